@@ -8,6 +8,7 @@ const { chromium } = load("playwright-core");
 const axe = load("axe-core");
 
 const WIDTHS = [320, 360, 980];
+const isTooWide = page => page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
 
 async function faults(browser, url, colorScheme) {
   const found = [];
@@ -19,13 +20,14 @@ async function faults(browser, url, colorScheme) {
   for (const { id, nodes } of result.violations) found.push(`${id}: ${nodes[0].html.slice(0, 200)}`);
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 780 });
-    if (await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth))
-      found.push(`wider than ${width} pixels`);
+    if (await isTooWide(page)) found.push(`wider than ${width} pixels`);
   }
   await page.setViewportSize({ width: 360, height: 780 });
   const small = await page.evaluate(() => [...document.querySelectorAll("a, button, .choice, select")]
     .filter(e => e.getClientRects().length && e.getBoundingClientRect().height < 24).map(e => e.outerHTML.slice(0, 100)));
   found.push(...small.map(html => `smaller than 24 pixels: ${html}`));
+  await page.addStyleTag({ content: "html { font-size: 200% }" });
+  if (await isTooWide(page)) found.push("wider than the phone with letters of twice the size");
   await context.close();
   return found;
 }
@@ -58,6 +60,10 @@ async function story(browser) {
   await page.getByRole("button", { name: "Save" }).first().click();
   await page.getByText("What happened?").waitFor();
   seen.undone = await page.locator("main").innerText();
+  await page.getByLabel("Not mine").check();
+  await page.getByLabel("Whose is it?").selectOption("ben");
+  await page.getByRole("button", { name: "Save" }).first().click();
+  await page.getByText("has this case now").waitFor();
   await page.goBack();
   await context.close();
   return seen;
@@ -78,11 +84,12 @@ async function photograph(browser, { url, width, path, choice }) {
 (async () => {
   const browser = await chromium.launch({ executablePath: input.browser, args: ["--no-sandbox"] });
   try {
-    const result = { faults: {}, story: input.case && await story(browser) };
+    const result = { faults: {} };
     for (const picture of input.pictures ?? []) await photograph(browser, picture);
     for (const url of input.pages)
       for (const scheme of ["light", "dark"])
         for (const fault of await faults(browser, url, scheme)) (result.faults[`${url} ${scheme}`] ??= []).push(fault);
+    result.story = input.case && await story(browser);
     console.log(JSON.stringify(result));
   } finally {
     await browser.close();

@@ -56,13 +56,15 @@ class Phone:
 def opened(env: Env, comment: str = "Nobody called back after the installer left.", who: str = "ana", conf: Optional[dict] = None,
            policy: Optional[dict] = None, **people: Any) -> tuple[Daemon, Receivers, Phone]:
     """An unhappy customer of Ana's, and the page that her alert leads to."""
-    kafka, receivers = env.kafka(), env.receivers()
+    kafka, receivers = env.kafka(), env.receivers(http=0, smtp=0)
     topic = env.topic(kafka)
     web = page(env) | people.get("web", {})
     web["url"] = f"http://{web['listen']}"
     staff = [row | people.get(row["id"], {}) for row in PEOPLE]
+    mail = {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{receivers.ports['smtp']}", "from": "loop@example.com",
+            "tls": "none"}
     daemon = env.daemon(env.config(kafka, topic, receivers, {
-        "closedloopd.conf": {"web": web} | (conf or {}), "people.csv": staff,
+        "closedloopd.conf": {"web": web} | (conf or {}), "people.csv": staff, "channels.d/mail.conf": {"channels": (mail,)},
         "policies.d/one-day.conf": policy or {},
         "sources.d/survey.conf": {"source.fields.phone": "customer.phone", "source.fields.account": "account.name",
                                   "source.fields.touchpoint": "touchpoint"}})).start()
@@ -78,7 +80,8 @@ def opened(env: Env, comment: str = "Nobody called back after the installer left
 
 def links_to(receivers: Receivers, who: str) -> list[str]:
     said = [json.loads(record["body"])["data"] for record in receivers.records("http")]
-    return [s["case"]["url"] for s in said if s["recipient"]["id"] == who and "url" in s["case"]]
+    mails = "".join(mail.get_body(("html",)).get_content() for _, mail in receivers.mails() if f"{who}@" in mail["To"])
+    return [s["case"]["url"] for s in said if s["recipient"]["id"] == who and "url" in s["case"]] + re.findall(r'href="(http[^"]+)"', mails)
 
 
 def link_to(receivers: Receivers, who: str) -> str:
@@ -265,7 +268,7 @@ def test_who_comes_through_the_companys_login_has_their_cases_at_once(env: Env) 
 
 
 def test_a_browser_without_scripts_a_keyboard_and_a_checker_of_accessibility_get_along_with_it(env: Env) -> None:
-    daemon, receivers, ana = opened(env, ben={"language": "ar"})
+    daemon, receivers, ana = opened(env, ana={"channels": "mail"}, ben={"language": "ar"})
     base = ana.url.rpartition("/c/")[0]
     daemon.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "a new card", "--due", "23:59")
     arabic = link_to(receivers, "ben")
@@ -279,6 +282,7 @@ def test_a_browser_without_scripts_a_keyboard_and_a_checker_of_accessibility_get
     assert 'dir="rtl"' in Phone(arabic).ask().text
     notes = [event["detail"].get("note") for event in daemon.ctl("case", 1)["events"] if event["kind"] == "contact"]
     assert notes == ["She is glad that we called"]
+    assert daemon.ctl("case", 1)["case"]["owner"] == "ben"
     assert all(len(Phone(page).ask().text) < 30000 for page in pages)
 
 
