@@ -191,14 +191,18 @@ Text arena_lower(Arena *arena, Text text)
         return (Text){ copy, text.len };
 }
 
+/* Most are short: they are written once. */
 Text arena_textv(Arena *arena, const char *format, va_list args)
 {
+        char some[256];
         must(format != NULL);
         va_list again;
         va_copy(again, args);
-        int len = vsnprintf(NULL, 0, format, again);
+        int len = vsnprintf(some, sizeof(some), format, again);
         va_end(again);
         must(len >= 0);
+        if ((size_t)len < sizeof(some))
+                return arena_text(arena, (Text){ some, (size_t)len });
         char *copy = block_take(arena, (size_t)len + 1);
         (void)vsnprintf(copy, (size_t)len + 1, format, args);
         return (Text){ copy, (size_t)len };
@@ -211,6 +215,18 @@ Text arena_textf(Arena *arena, const char *format, ...)
         Text text = arena_textv(arena, format, args);
         va_end(args);
         return text;
+}
+
+Text arena_join_all(Arena *arena, const Text *parts, size_t count)
+{
+        size_t len = 0;
+        for (size_t i = 0; i < count; i++)
+                len += parts[i].len;
+        char *joined = block_take(arena, len + 1), *at = joined;
+        for (size_t i = 0; i < count; i++)
+                at = mempcpy(at, parts[i].data ? parts[i].data : "", parts[i].len);
+        *at = '\0';
+        return (Text){ joined, len };
 }
 
 Text arena_capital(Arena *arena, Text text)

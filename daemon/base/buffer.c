@@ -11,6 +11,7 @@ char *buffer_grow(Buffer *b, size_t bytes)
         return b->data + b->len;
 }
 
+/* Where there is room for it, it is written once. */
 void buffer_putf(Buffer *b, const char *format, ...)
 {
         must(format != NULL);
@@ -18,10 +19,13 @@ void buffer_putf(Buffer *b, const char *format, ...)
         va_start(args, format);
         va_list again;
         va_copy(again, args);
-        int len = vsnprintf(NULL, 0, format, again);
+        char *at = buffer_room(b, 64);
+        size_t room = b->capacity - b->len;
+        int len = vsnprintf(at, room, format, again);
         va_end(again);
         must(len >= 0);
-        (void)vsnprintf(buffer_room(b, (size_t)len + 1), (size_t)len + 1, format, args);
+        if ((size_t)len >= room)
+                (void)vsnprintf(buffer_room(b, (size_t)len + 1), (size_t)len + 1, format, args);
         b->len += (size_t)len;
         va_end(args);
 }

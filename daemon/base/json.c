@@ -81,26 +81,26 @@ static bool key_stands_before(yyjson_val *object, yyjson_val *sought)
 }
 
 /* Marks of the keys so far: a key whose mark is new is new. */
-static bool few_keys_repeat(yyjson_val *object)
+static bool few_keys_repeat(yyjson_val *object, size_t count)
 {
         uint64_t seen[MARK_WORDS] = { 0 };
-        yyjson_obj_iter it = yyjson_obj_iter_with(object);
-        for (yyjson_val *key; (key = yyjson_obj_iter_next(&it)) != NULL;) {
+        for (yyjson_val *key = unsafe_yyjson_get_first(object); count > 0; count--) {
                 unsigned mark = key_mark(key);
                 uint64_t bit = UINT64_C(1) << mark % 64, *word = &seen[mark / 64];
                 if ((*word & bit) != 0 && key_stands_before(object, key))
                         return true;
                 *word |= bit;
+                key = unsafe_yyjson_get_next(key + 1); /* behind its value */
         }
         return false;
 }
 
 static bool keys_repeat(yyjson_val *container, Arena *arena)
 {
-        size_t count = yyjson_obj_size(container); /* of an array: 0 */
+        size_t count = unsafe_yyjson_is_obj(container) ? unsafe_yyjson_get_len(container) : 0;
         if (count < 2)
                 return false;
-        return count <= FEW_KEYS_MAX ? few_keys_repeat(container) : many_keys_repeat(container, count, arena);
+        return count <= FEW_KEYS_MAX ? few_keys_repeat(container, count) : many_keys_repeat(container, count, arena);
 }
 
 /* One pass over the document's values, which stand in a row: a container ends where its offset says.

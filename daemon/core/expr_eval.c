@@ -128,7 +128,7 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
         const Value *value = response_value(e->r, node->field);
         Text name = e->r->fields->fields[node->field].name;
         if (value->type == VALUE_UNKNOWN)
-                return arena_textf(e->arena, TEXT_F " is %s", TEXT_ARG(name), value_why_text(value->why));
+                return arena_join(e->arena, name, TEXT(" is "), text_from(value_why_text(value->why)));
         if (node->kind == NODE_EXISTS)
                 return TEXT("it is there");
         if (node->kind == NODE_MATCHES)
@@ -136,19 +136,18 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
                        : truth == TRUTH_TRUE  ? TEXT("it matches")
                                               : TEXT("it does not match");
         if (value->type == VALUE_FLAG)
-                return arena_textf(e->arena, TEXT_F " is %s", TEXT_ARG(name), value->flag ? "yes" : "no");
+                return arena_join(e->arena, name, TEXT(" is "), value->flag ? TEXT("yes") : TEXT("no"));
         if (value->type == VALUE_NUMBER)
-                return arena_textf(e->arena, TEXT_F " is " TEXT_F, TEXT_ARG(name),
-                                   TEXT_ARG(number_written(value->number, e->arena)));
+                return arena_join(e->arena, name, TEXT(" is "), number_written(value->number, e->arena));
         bool is_search = node->kind == NODE_CONTAINS, is_list = value->type == VALUE_LIST;
         const Value *found = is_search ? folded_find(node, e->r) : literal_find(node, value);
         if (found)
-                return arena_textf(e->arena, "%s'" TEXT_F "'%s",
-                                   is_search ? ""
-                                   : is_list ? "it has "
-                                             : "it is ",
-                                   TEXT_ARG(text_clip(e->arena, found->text, EXPLAINED_LITERAL_BYTES_MAX)),
-                                   is_search ? " is in it" : "");
+                return arena_join(e->arena,
+                                  is_search ? TEXT("'")
+                                  : is_list ? TEXT("it has '")
+                                            : TEXT("it is '"),
+                                  text_clip(e->arena, found->text, EXPLAINED_LITERAL_BYTES_MAX),
+                                  is_search ? TEXT("' is in it") : TEXT("'"));
         if (is_search)
                 return node->literal_count == 1 ? TEXT("not in it") : TEXT("none is in it");
         return is_list ? TEXT("none of its items is") : TEXT("it is something else");
@@ -158,10 +157,15 @@ static Text explain_value(const Explanation *e, const Node *node, Truth truth)
 static void explain_clause(Explanation *e, const Node *node, Truth truth)
 {
         bool is_unknown = truth == TRUTH_UNKNOWN;
-        if (++e->clauses <= EXPLAINED_CLAUSES_MAX)
-                buffer_putf(&e->out, "%s" TEXT_F "%s" TEXT_F "%s", e->clauses > 1 ? "; " : "",
-                            TEXT_ARG(text_clip(e->arena, node->written, EXPLAINED_BYTES_MAX)), is_unknown ? ": " : " (",
-                            TEXT_ARG(explain_value(e, node, truth)), is_unknown ? "" : ")");
+        if (++e->clauses > EXPLAINED_CLAUSES_MAX)
+                return;
+        if (e->clauses > 1)
+                buffer_put_literal(&e->out, "; ");
+        buffer_put(&e->out, text_clip(e->arena, node->written, EXPLAINED_BYTES_MAX));
+        buffer_put(&e->out, is_unknown ? TEXT(": ") : TEXT(" ("));
+        buffer_put(&e->out, explain_value(e, node, truth));
+        if (!is_unknown)
+                buffer_put_char(&e->out, ')');
 }
 
 /* One child decided, the first of its kind as written; or all of them together did. */

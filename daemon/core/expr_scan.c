@@ -20,7 +20,7 @@ Text text_clip(Arena *arena, Text text, size_t bytes_max)
 {
         if (text.len <= bytes_max)
                 return text;
-        return arena_textf(arena, TEXT_F "...", TEXT_ARG(text_cut(text, bytes_max)));
+        return arena_join(arena, text_cut(text, bytes_max), TEXT("..."));
 }
 
 Text token_found(const Parser *p)

@@ -75,9 +75,8 @@ static Party territory_owner(const Router *router, Text *ret_why)
                         arena_textf(router->arena, "territory \"" TEXT_F "\" is not in the list now" TEXT_F,
                                     TEXT_ARG(foreign(router, territory)), TEXT_ARG(in_other_case(router, territory)));
         else
-                *ret_why = arena_textf(router->arena, "territory " TEXT_F " belongs to " TEXT_F "%s",
-                                       TEXT_ARG(row->pattern), TEXT_ARG(row->owner),
-                                       party_is_somebody(owner) ? "" : ", who is not in the roster now");
+                *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner,
+                                      party_is_somebody(owner) ? TEXT("") : TEXT(", who is not in the roster now"));
         return owner;
 }
 
@@ -94,7 +93,7 @@ static Party field_owner(const Router *router, FieldId field, Text *ret_why)
                 *ret_why = arena_textf(router->arena, TEXT_F " is \"" TEXT_F "\", who is not in the roster now",
                                        TEXT_ARG(name), TEXT_ARG(foreign(router, id)));
         else
-                *ret_why = arena_textf(router->arena, "named by " TEXT_F, TEXT_ARG(name));
+                *ret_why = arena_join(router->arena, TEXT("named by "), name);
         return owner;
 }
 

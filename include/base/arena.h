@@ -53,4 +53,8 @@ Text arena_text(Arena *arena, Text text);
 Text arena_lower(Arena *arena, Text text); /* with small ASCII letters for capital ones */
 Text arena_capital(Arena *arena, Text text); /* for the start of a sentence, if it begins with an ASCII letter */
 Text arena_textf(Arena *arena, const char *format, ...) PRINTF_LIKE(2, 3);
+/* The same without a format, and cheaper: arena_join(arena, name, TEXT(" is "), TEXT("yes")). */
+#define arena_join(arena, ...) \
+        arena_join_all((arena), (const Text[]){ __VA_ARGS__ }, COUNT_OF(((const Text[]){ __VA_ARGS__ })))
+Text arena_join_all(Arena *arena, const Text *parts, size_t count);
 Text arena_textv(Arena *arena, const char *format, va_list args) PRINTF_LIKE(2, 0);
