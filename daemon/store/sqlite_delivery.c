@@ -163,7 +163,7 @@ int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, in
         return rows_find(store, STATEMENT_DELIVERIES_PENDING, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }
 
-int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Arena *arena, Delivery **ret_rows)
+int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Arena *arena, int64_t **ret_rows)
 {
         return rows_find(store, STATEMENT_DELIVERIES_DUE, VALUES(V_TEXT(channel), V_INTEGER(now.us), V_PAGE(page)),
                          arena, ret_rows);

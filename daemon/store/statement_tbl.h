@@ -148,7 +148,7 @@
           "SELECT {alert} FROM delivery WHERE case_number = ? AND epoch = ? AND message IN (0, 7) AND why = 0 "        \
           "AND state <> 3")                                                                                            \
         X(DELIVERIES_DUE, TURN,                                                                                        \
-          "SELECT {delivery} FROM delivery WHERE state = 0 AND channel = ? AND next_at <= ? "                          \
+          "SELECT {number} FROM delivery WHERE state = 0 AND channel = ? AND next_at <= ? "                            \
           "ORDER BY next_at, number LIMIT ? OFFSET ?")                                                                 \
         X(DELIVERY_TRIED, TURN,                                                                                        \
           "SELECT {delivery} FROM delivery WHERE number IN (SELECT number FROM delivery WHERE state = 0 "              \

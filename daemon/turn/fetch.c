@@ -10,31 +10,31 @@ enum {
 };
 
 typedef struct Fetch {
-        Delivery *rows;
+        int64_t *rows;
         size_t count, capacity;
         bool has_more;
 } Fetch;
 
-static void fetch_add(const Work *w, Fetch *f, const Delivery *row)
+static void fetch_add(const Work *w, Fetch *f, int64_t row)
 {
-        f->rows = arena_grow(w->arena, f->rows, f->count, &f->capacity, sizeof(Delivery));
-        f->rows[f->count++] = *row;
+        f->rows = arena_grow(w->arena, f->rows, f->count, &f->capacity, sizeof(int64_t));
+        f->rows[f->count++] = row;
 }
 
 /* Those that are due and not with the loop yet, as many as are asked for. */
 static int due_find(Work *w, const Errand *errand, Fetch *f)
 {
         Page page = { .limit = ROWS_AT_ONCE };
-        Delivery *rows;
+        int64_t *rows;
         int count;
         do {
                 count = store_deliveries_due(w->store, errand->channel, w->now, page, w->arena, &rows);
                 for (int i = 0; i < count && !f->has_more; i++) {
-                        if (work_is_out(w, rows[i].row))
+                        if (work_is_out(w, rows[i]))
                                 continue;
                         f->has_more = f->count == errand->count;
                         if (!f->has_more)
-                                fetch_add(w, f, &rows[i]);
+                                fetch_add(w, f, rows[i]);
                 }
                 page.skip += ROWS_AT_ONCE;
         } while (count == ROWS_AT_ONCE && !f->has_more);
@@ -68,7 +68,10 @@ static int rows_follow(Work *w, const Errand *errand, Fetch *f)
 {
         int r = 0;
         for (size_t i = 0; i < f->count && r >= 0 && !f->has_more; i++) {
-                r = errand->kind == ERRAND_PUT_OFF ? work_put_off(w, &f->rows[i]) : work_hand_out(w, &f->rows[i]);
+                Delivery row;
+                r = store_delivery_load(w->store, f->rows[i], w->arena, &row);
+                if (r >= 0)
+                        r = errand->kind == ERRAND_PUT_OFF ? work_put_off(w, &row) : work_hand_out(w, &row);
                 f->has_more = errand->kind == ERRAND_FETCH && i + 1 < f->count && batch_room(w->batch) == 0;
         }
         return r;

@@ -32,19 +32,22 @@ static Waiting *waiting_of_host(const ChannelView *view, Waiting *list, size_t c
 static int waiting_add(Work *w, const ChannelView *view, Waiting *ret)
 {
         const Channel *channel = config_channel(w->config, view->name);
-        const Delivery *first = NULL;
-        Delivery *rows;
+        Delivery first = { 0 }, row;
+        int64_t *rows;
         int left = LOOKED_AT_MAX - (int)ret->count;
         int count = store_deliveries_due(w->store, view->name, WALL_NEVER, (Page){ .limit = (size_t)left + 1 },
                                          w->arena, &rows);
         ret->is_more = count > left;
-        for (int i = 0; i < MIN_OF(count, left); i++)
-                if (waiting_count(ret, &rows[i], channel, w->now))
-                        first = &rows[i];
-        if (!first)
-                return MIN_OF(count, 0);
-        const Channel *next = work_channel_after(w, first);
-        ret->reader = first->recipient;
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < MIN_OF(count, left) && r >= 0; i++) {
+                r = store_delivery_load(w->store, rows[i], w->arena, &row);
+                if (r >= 0 && waiting_count(ret, &row, channel, w->now))
+                        first = row;
+        }
+        if (r < 0 || first.row == 0)
+                return r;
+        const Channel *next = work_channel_after(w, &first);
+        ret->reader = first.recipient;
         ret->next_channel = next ? arena_text(w->arena, next->name) : TEXT_NONE;
         return 0;
 }

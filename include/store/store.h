@@ -301,9 +301,10 @@ int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime 
 int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret,
                       WallTime *ret_told_at) MUST_CHECK;
 
-/* Pending on this channel with next_at <= now, in order of next_at: the page begins with the first of them. */
+/* Pending on this channel with next_at <= now, in order of next_at: the page begins with the first of them. Only their
+ * rows' numbers, which stand in the index: whoever looks for a few passes over many that are on their way. */
 int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Arena *arena,
-                         Delivery **ret_rows) MUST_CHECK;
+                         int64_t **ret_rows) MUST_CHECK;
 /* Of the first 512 that are pending on this channel, whenever their time is: one that was tried, or put off. -ENOENT */
 int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret) MUST_CHECK;
 /* The clock was set: what is pending waits no longer for that, and has been tried for as long as before. */

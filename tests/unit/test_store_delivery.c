@@ -252,7 +252,8 @@ static void due_deliveries_come_in_order_each_once(void **state UNUSED)
                 AT_ONCE = 128
         };
         int seen = 0;
-        Delivery last = { 0 }, *rows, tried;
+        int64_t *rows;
+        Delivery last = { 0 }, next, tried;
         begin();
         for (int64_t i = 1; i <= COUNT; i++) {
                 Delivery row = sample_delivery(i, i);
@@ -263,9 +264,10 @@ static void due_deliveries_come_in_order_each_once(void **state UNUSED)
                 Page page = { (size_t)seen, AT_ONCE };
                 count = store_deliveries_due(store, TEXT("slack-ana"), noon_plus(3), page, arena, &rows);
                 for (int i = 0; i < count; i++) {
-                        assert_true(last.next_at.us < rows[i].next_at.us ||
-                                    (last.next_at.us == rows[i].next_at.us && last.row < rows[i].row));
-                        last = rows[i];
+                        assert_int_equal(store_delivery_load(store, rows[i], arena, &next), 0);
+                        assert_true(last.next_at.us < next.next_at.us ||
+                                    (last.next_at.us == next.next_at.us && last.row < next.row));
+                        last = next;
                 }
         }
         assert_int_equal(seen, COUNT / 5 * 4);
@@ -276,8 +278,10 @@ static void due_deliveries_come_in_order_each_once(void **state UNUSED)
         assert_int_equal(store_delivery_tried(store, TEXT("slack-ana"), arena, &tried), 0);
         assert_int_equal(tried.row, last.row);
         assert_int_equal(store_deliveries_due(store, TEXT("slack-ana"), noon_plus(3), PAGE_ALL, arena, &rows), seen);
-        for (int i = 0; i < seen; i++)
-                delivery_tried(&rows[i], DELIVERY_ACCEPTED, NOON);
+        for (int i = 0; i < seen; i++) {
+                assert_int_equal(store_delivery_load(store, rows[i], arena, &next), 0);
+                delivery_tried(&next, DELIVERY_ACCEPTED, NOON);
+        }
         commit();
         assert_int_equal(counts_at(NOON).deliveries_pending, COUNT / 5);
         assert_same_time(counts_at(NOON).oldest_pending, noon_plus(4));
