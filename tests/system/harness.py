@@ -189,6 +189,7 @@ class Kafka:
             number, partition, offset = map(int, line.split())
             places[number] = (partition, offset)
         offsets.unlink()
+        assert len({place for place in places.values() if place[1] >= 0}) == len(lines), "each record has an offset of its own"
         return [places[i + 1] for i in range(len(lines))]
 
     def produce(self, topic: str, made: list[dict], *options: Any) -> list[Produced]:

@@ -417,6 +417,8 @@ static rd_kafka_t *client_open(const Options *o, Tally *tally)
         const char *settings[][2] = {
                 { "bootstrap.servers", o->bootstrap },
                 { "enable.idempotence", "true" },
+                /* A new partition may refuse the first batch and take the second; the client then counts both as taken. */
+                { "max.in.flight", "1" },
                 { "acks", "all" },
                 { "linger.ms", "1" },
                 { "message.timeout.ms", timeout },

@@ -419,7 +419,7 @@ def test_a_thousand_overdue_cases_after_two_days_come_paced_oldest_first_each_on
     assert daemon.stop() == 0
     known = len(list(receivers.records("http")))
     faults.set(wall_us=48 * HOUR * 1_000_000, boot_us=48 * HOUR * 1_000_000)
-    start = time.monotonic()
+    start, started_at = time.monotonic(), time.time()
     daemon.start()
     fresh = unhappy_answers(1, at=datetime.now(timezone.utc) + timedelta(hours=48))
     fresh[0] |= {"response_id": "fresh", "customer": {"id": "fresh"}}
@@ -436,9 +436,8 @@ def test_a_thousand_overdue_cases_after_two_days_come_paced_oldest_first_each_on
         assert all(abs(number - place) < 2 * rate for place, number in enumerate(numbers)), "the oldest first"
         assert all(m["data"]["rung"]["late_seconds"] > 20 * HOUR for m in messages if m["type"] == kind), "marked"
         at = sorted(record["at_us"] for record in late if record["path"] == f"/hook/{reader}")
-        most = max(sum(first <= other < first + 1_000_000 for other in at[place:place + 5 * rate])
-                   for place, first in enumerate(at))
-        assert most <= 2 * rate + 50, f"{most} in one second"
+        # Of a receiver that was not let run for a second, two seconds' worth come together; but none before its second.
+        assert all(came / 1e6 >= started_at + (place - 1) // rate for place, came in enumerate(at)), "at their pace"
     env.fault("Service: down for two days, a thousand cases overdue", noticed="reminders and escalations come at "
               "channel.late_per_second, the oldest first, each says how late; new alerts do not wait for them", within=60,
               over=60, logged="nothing")
