@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 enum {
-        STEP_PAGES = 128,        /* 1 MiB: others who only look wait a millisecond or so */
+        STEP_PAGES = 32,         /* 256 KiB: a commit that comes behind it on the disk waits half a millisecond */
         LOG_BYTES_MAX = 1 << 30, /* then it gives up: a disk is not to be filled by its backup */
 };
 
