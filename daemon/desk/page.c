@@ -9,8 +9,7 @@
 
 enum {
         STORY_MAX = 50, /* events, the newest */
-        OWN_MAX = 200,  /* of a person's open cases that are looked at */
-        SHOWN_MAX = 50, /* and shown */
+        SHOWN_MAX = 50, /* of a person's open cases */
         EARLIER_MAX = 6 /* of the same customer */
 };
 
@@ -82,33 +81,30 @@ static int by_window(const void *a, const void *b)
         return x->window_ends_at.us < y->window_ends_at.us ? -1 : x->window_ends_at.us > y->window_ends_at.us;
 }
 
-/* Behind the count that are there; returns how many there are then. */
-static int cases_add(const PageView *p, Text owner, Case *cases, int count)
+/* The `max` most urgent of the count that are there and of this owner's; there is room for twice as many. */
+static int cases_add(const PageView *p, Text owner, Case *cases, int count, int max)
 {
         Case *more;
-        const CaseFilter filter = {
-                .only_open = true, .now = p->now, .owner = owner, .limit = (size_t)(OWN_MAX - count)
-        };
-        int found = count < OWN_MAX ? store_cases(turn_store(p->turn), &filter, p->q->arena, &more) : 0;
-        if (found > 0)
-                memcpy(cases + count, more, (size_t)found * sizeof(*cases));
-        return found < 0 ? found : count + found;
+        int found = store_cases_of_owner(turn_store(p->turn), owner, (size_t)max, p->q->arena, &more);
+        if (found <= 0)
+                return found < 0 ? found : count;
+        memcpy(cases + count, more, (size_t)found * sizeof(*cases));
+        qsort(cases, (size_t)count + (size_t)found, sizeof(*cases), by_window);
+        return MIN_OF(count + found, max);
 }
 
 /* The most urgent first, without this one; also those of their groups. */
 static int own_write(const PageView *p, const char *key, int64_t without, int max)
 {
         const Roster *roster = &p->config->roster;
-        Case *cases = arena_array(p->q->arena, Case, OWN_MAX);
-        int count = cases_add(p, p->reader->id, cases, 0), written = 0;
+        Case *cases = arena_array(p->q->arena, Case, 2 * ((size_t)max + 1));
+        int count = cases_add(p, p->reader->id, cases, 0, max + 1), written = 0;
         for (size_t i = 0; i < roster->group_count && count >= 0; i++)
                 if (group_has(&roster->groups[i], p->reader->id))
-                        count = cases_add(p, roster->groups[i].id, cases, count);
-        if (count > 1)
-                qsort(cases, (size_t)count, sizeof(*cases), by_window);
+                        count = cases_add(p, roster->groups[i].id, cases, count, max + 1);
         json_field_open(&p->q->json, key, '[');
         for (int i = 0; i < count && written < max; i++)
-                if (cases[i].number != without && cases[i].mode == MODE_LIVE) {
+                if (cases[i].number != without) {
                         page_case_write(p, &cases[i]);
                         written++;
                 }

@@ -294,6 +294,10 @@ const char *const schema_migrations[] = {
         " case_number INTEGER NOT NULL,"
         " sequence INTEGER NOT NULL,"
         " type TEXT NOT NULL) STRICT;", /* as other systems know it: "case.opened" */
+
+        /* version 8 */
+        /* everybody looks for their own */
+        "CREATE INDEX case_owner ON cases (owner, state, window_ends_at) WHERE state < 3 AND mode = 0;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -26,7 +26,7 @@ int store_case_add(Store *store, const Case *c)
 int store_case_save(Store *store, const Case *before, const Case *c)
 {
         bool is_in_place = before->state == c->state && before->mode == c->mode &&
-                           before->window_ends_at.us == c->window_ends_at.us;
+                           before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner);
         int r = statement_change(store, is_in_place ? STATEMENT_CASE_SAVE_IN_PLACE : STATEMENT_CASE_SAVE, c,
                                  VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
         if (r == 0)
@@ -162,6 +162,11 @@ int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena,
 {
         return rows_find(store, STATEMENT_CASE_OWNERS,
                          VALUES(V_INTEGER(after.at.us), V_INTEGER(after.number), V_INTEGER(limit)), arena, ret_rows);
+}
+
+int store_cases_of_owner(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store, STATEMENT_CASES_OF_OWNER, VALUES(V_TEXT(owner), V_INTEGER(limit)), arena, ret_rows);
 }
 
 /* What no index finds is looked for among the newest only: a list must not hold up the turns (100 ms at the most). */

@@ -67,7 +67,7 @@
         X(CASE_NOT_CLOSED_OF_CUSTOMER, TURN,                                                                           \
           "SELECT {cases} FROM cases WHERE number IN (SELECT number FROM cases WHERE customer = ? "                    \
           "AND source = ? ORDER BY number DESC LIMIT 64) AND state < 3 ORDER BY state, number DESC LIMIT 1")           \
-        /* two halves: a comparison of pairs would walk through all that are due at the same moment */                  \
+        /* two halves: a comparison of pairs would walk through all that are due at the same moment */                 \
         X(CASES_DUE, TURN,                                                                                             \
           "SELECT {case_due} FROM cases WHERE due_at = ?1 AND number > ?2 UNION ALL "                                  \
           "SELECT {case_due} FROM cases WHERE due_at > ?1 AND due_at <= ?3 ORDER BY due_at, number LIMIT ?4")          \
@@ -79,23 +79,26 @@
           "SELECT {case_owner} FROM cases "                                                                            \
           "WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at > ?1 "                                        \
           "ORDER BY window_ends_at, number LIMIT ?3")                                                                  \
+        X(CASES_OF_OWNER, TURN,                                                                                        \
+          "SELECT {cases} FROM cases WHERE owner = ? AND state < 3 AND mode = 0 ORDER BY state, window_ends_at LIMIT " \
+          "?")                                                                                                         \
         X(CASES_OVERDUE_BETWEEN, TURN,                                                                                 \
           "SELECT count(*) FROM cases "                                                                                \
           "WHERE state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ? AND window_ends_at < ?")           \
         X(CASES_ALL, LIST,                                                                                             \
-          "SELECT {cases} FROM (SELECT * FROM cases WHERE number < ?9 ORDER BY number DESC LIMIT ?1) "                   \
+          "SELECT {cases} FROM (SELECT * FROM cases WHERE number < ?9 ORDER BY number DESC LIMIT ?1) "                 \
           "WHERE " CASE_FILTER)                                                                                        \
         X(CASES_OPEN, LIST,                                                                                            \
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
-          "(SELECT number FROM cases WHERE state < 3 AND number < ?9 ORDER BY number DESC LIMIT ?1) "                    \
+          "(SELECT number FROM cases WHERE state < 3 AND number < ?9 ORDER BY number DESC LIMIT ?1) "                  \
           "AND " CASE_FILTER)                                                                                          \
         X(CASES_OVERDUE, LIST,                                                                                         \
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
           "(SELECT number FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at < ?7 "        \
-          "AND number < ?9 ORDER BY number DESC LIMIT ?1) AND " CASE_FILTER)                                            \
+          "AND number < ?9 ORDER BY number DESC LIMIT ?1) AND " CASE_FILTER)                                           \
         X(CASES_OF_CUSTOMER, LIST,                                                                                     \
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
-          "(SELECT number FROM cases WHERE customer = ?4 AND number < ?9 ORDER BY number DESC LIMIT ?1) "                \
+          "(SELECT number FROM cases WHERE customer = ?4 AND number < ?9 ORDER BY number DESC LIMIT ?1) "              \
           "AND " CASE_FILTER)                                                                                          \
         X(BOARD, LIST,                                                                                                 \
           "SELECT {board} FROM cases WHERE mode = 0 AND (state = 1 OR submitted_at >= ?4) AND number IN "              \
@@ -116,7 +119,8 @@
           "SELECT {case_event} FROM case_event WHERE case_number = ? AND kind > 1 ORDER BY sequence DESC "             \
           "LIMIT ? OFFSET ?")                                                                                          \
         X(EVENTS_UP_TO, TURN,                                                                                          \
-          "SELECT {case_event} FROM case_event WHERE case_number = ? AND sequence <= ? ORDER BY sequence DESC LIMIT ?") \
+          "SELECT {case_event} FROM case_event WHERE case_number = ? AND sequence <= ? ORDER BY sequence DESC LIMIT "  \
+          "?")                                                                                                         \
         X(KAFKA_EVENT_LAST, TURN, "SELECT max(number) FROM kafka_event")                                               \
         X(KAFKA_EVENT_ADD, TURN, "INSERT INTO kafka_event ({kafka_event}) VALUES ({kafka_event?})")                    \
         X(KAFKA_EVENTS, LIST,                                                                                          \

@@ -219,6 +219,9 @@ typedef struct CaseOwner {
 } CaseOwner;
 int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows) MUST_CHECK;
 
+/* Their live ones that are not closed: who waits for a call first, then by the end of the window. */
+int store_cases_of_owner(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows) MUST_CHECK;
+
 typedef struct CaseFilter {
         bool only_open;    /* not closed */
         bool only_overdue; /* open and not a shadow, and the window has ended before `now` */

@@ -637,6 +637,26 @@ static void assert_no_walk(StatementId id)
                 fail_msg("%s: sorts all it finds", sql);
 }
 
+static void an_owner_finds_the_most_urgent_of_their_cases_also_after_a_hand_over(void **state UNUSED)
+{
+        Case *cases;
+        add_five_cases();
+        begin();
+        for (int number = 1; number <= 3; number++) {
+                Case before = load(number), open = before;
+                open.state = CASE_OPEN;
+                open.mode = MODE_LIVE;
+                open.window_ends_at = noon_plus(number == 2 ? 1 : 5);
+                assert_int_equal(store_case_save(store, &before, &open), 0);
+                Case given = open;
+                given.owner = TEXT("zoe");
+                assert_int_equal(store_case_save(store, &open, &given), 0);
+        }
+        commit();
+        assert_int_equal(store_cases_of_owner(store, TEXT("zoe"), 1, arena, &cases), 1);
+        assert_int_equal(cases[0].number, 2);
+}
+
 static void no_statement_of_a_turn_walks_through_a_table(void **state UNUSED)
 {
 #define IS_OF_A_TURN(id, kind, sql) [STATEMENT_##id] = sizeof(#kind) == sizeof("TURN") && #kind[0] == 'T',
@@ -665,6 +685,7 @@ int main(void)
         const struct CMUnitTest tests[] = {
                 IN_MEMORY(an_offset_moves_only_from_where_it_is),
                 IN_MEMORY(of_records_that_the_process_died_of_a_thousand_are_known_and_all_that_are_still_to_come),
+                IN_MEMORY(an_owner_finds_the_most_urgent_of_their_cases_also_after_a_hand_over),
                 IN_MEMORY(an_offset_is_added_once),
                 IN_MEMORY(an_offset_comes_back_with_its_anchor),
                 IN_MEMORY(a_response_is_stored_once_by_id_and_once_by_place),
