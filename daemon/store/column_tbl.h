@@ -2,6 +2,7 @@
  * statements, the view for analysts with its documentation, a case's copy and what an undo brings back follow from these
  * lines. A new column is one of them, with a member in the row's struct and an ALTER TABLE in schema.c. What statements
  * find besides whole rows stands behind them.
+ * Each text says whether it is OURS or PERSONAL (table.h).
  * The order is that of the view. The first column is the row's number, where it has one. */
 #pragma once
 
@@ -57,7 +58,7 @@ static const char *submitted_note_of(int number)
 
 static const Column CASES[] = {
         { KEPT(COLUMN_NUMBER, "number", Case, number), FIXED, MEANS = "the short number that people use" },
-        { OF(Case, id), FIXED, .sql = UUID,
+        { OF(Case, id), OURS, FIXED, .sql = UUID,
           MEANS = "UUID; the same answer always opens the case with the same id, also after a restored backup" },
         { OF(Case, state), SELDOM, WORD(case_state_text, CASE_STATE_MAX), .least = CASE_OPEN, .back = "state",
           MEANS = "open: nobody has reached the customer; contacted: reached; closed: with an outcome" },
@@ -67,15 +68,15 @@ static const Column CASES[] = {
           MEANS = "low, normal, high, critical: the highest of its answers" },
         { KEPT(COLUMN_NAME, "source", Case, source), FIXED,
           MEANS = "where its answers come from, a name of the configuration" },
-        { OF(Case, customer), FIXED, MEANS = "id of the customer; null: anonymous" },
-        { OF(Case, territory), FIXED, MEANS = "territory of the first answer" },
-        { OF(Case, rule), FIXED, MEANS = "the rule that flagged the first answer" },
+        { OF(Case, customer), PERSONAL, FIXED, MEANS = "id of the customer; null: anonymous" },
+        { OF(Case, territory), OURS, FIXED, MEANS = "territory of the first answer" },
+        { OF(Case, rule), OURS, FIXED, MEANS = "the rule that flagged the first answer" },
         { KEPT(COLUMN_POLICY, "policy", Case, policy_name), FIXED,
           .sql = "(SELECT name FROM policy WHERE policy.number = cases.policy)",
           MEANS = "the policy that the case follows" },
         { VIEW("policy_version", "(SELECT version FROM policy WHERE policy.number = cases.policy)"),
           MEANS = "its version: a case keeps the one it was opened under" },
-        { OF(Case, owner), SELDOM, MEANS = "id of the person or group it belongs to" },
+        { OF(Case, owner), OURS, SELDOM, MEANS = "id of the person or group it belongs to" },
         { OF(Case, owner_is_group), MEANS = "1: a group, until one of its members claims the case" },
         { OF(Case, submitted_at), .back = "submitted",
           MEANS = "when the customer answered; of a case that opened again: the latest time" },
@@ -95,8 +96,8 @@ static const Column CASES[] = {
         { OF(Case, attempts), .back = "attempts",
           MEANS = "attempts that did not reach the customer, since the case was last opened" },
         { OF(Case, last_attempt_at), .back = "last_attempt", MEANS = "the last of them" },
-        { OF(Case, last_attempt_channel), .back = "last_channel", MEANS = "how: phone, visit, email, chat" },
-        { OF(Case, last_attempt_result), .back = "last_result",
+        { OF(Case, last_attempt_channel), OURS, .back = "last_channel", MEANS = "how: phone, visit, email, chat" },
+        { OF(Case, last_attempt_result), OURS, .back = "last_result",
           MEANS = "what came of it: no-answer, voicemail, bounced, ..." },
         { OF(Case, attempts_apart), .back = "apart",
           MEANS = "attempts that count towards unreachable: they are apart as the policy's pause says" },
@@ -108,15 +109,15 @@ static const Column CASES[] = {
         { OF(Case, epoch),
           MEANS = "how often its ladder was started: 1, more after it was opened or handed over again" },
         { OF(Case, sequence), .shown = "events", MEANS = "number of its last event" },
-        { OF(Case, outcome), .back = "outcome",
+        { OF(Case, outcome), OURS, .back = "outcome",
           MEANS = "of a closed case: recovered, partly, lost, declined, wrong-person, already-handled, duplicate, "
                   "not-a-complaint, unreachable" },
-        { OF(Case, cause), .back = "cause", MEANS = "root cause, as it was given at the close" },
+        { OF(Case, cause), PERSONAL, .back = "cause", MEANS = "root cause, as it was given at the close" },
         { OF(Case, due_at), .shown = "next_step_at",
           MEANS = "when the ladder looks at it next; null: it waits for nothing" },
         { OF(Case, is_held), MEANS = "1: a step is due and waits for the fate of the owner's alert" },
-        { KEPT(COLUMN_STEPS, "steps", Case, steps) },
-        { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups) },
+        { KEPT(COLUMN_STEPS, "steps", Case, steps), OURS },
+        { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
         { OF(Case, ladder_at) },
         { OF(Case, news_at), .back = "news_at" },
 };
@@ -126,7 +127,7 @@ static const Column RESPONSE[] = {
         { OF(ResponseRow, case_number), MEANS = "the case it opened or joined" },
         { KEPT(COLUMN_NAME, "source", ResponseRow, source),
           MEANS = "where it comes from, a name of the configuration" },
-        { AS("response_id", ResponseRow, id),
+        { AS("response_id", ResponseRow, id), PERSONAL,
           MEANS = "its id there; TOPIC/PARTITION/OFFSET where answers have none, and /LOG if that is not 0" },
         { KEPT(COLUMN_NAME, "topic", ResponseRow, place.topic), MEANS = "its place in Kafka: topic," },
         { AS("partition", ResponseRow, place.partition), MEANS = "partition" },
@@ -138,9 +139,9 @@ static const Column RESPONSE[] = {
           MEANS = "given; else the record's time is used, because it was missing, unreadable, or in-future: later than "
                   "the record; undated: the record has none either, when it arrived is used" },
         { OF(ResponseRow, recorded_at), MEANS = "when it was stored here; what is lost until then is our delay" },
-        { OF(ResponseRow, fields), MEANS = "the fields that were read from it, as a JSON object" },
-        { OF(ResponseRow, trail), MEANS = "which rules and routes were tried and what decided, as JSON" },
-        { OF(ResponseRow, traceparent), MEANS = "W3C trace context of the record, if it had one" },
+        { OF(ResponseRow, fields), PERSONAL, MEANS = "the fields that were read from it, as a JSON object" },
+        { OF(ResponseRow, trail), PERSONAL, MEANS = "which rules and routes were tried and what decided, as JSON" },
+        { OF(ResponseRow, traceparent), PERSONAL, MEANS = "W3C trace context of the record, if it had one" },
 };
 
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
@@ -158,7 +159,8 @@ static const Column CASE_EVENT[] = {
         { JSON("door", "door"), MEANS = "of an act: how it was told: closedloopctl" },
         { JSON("caller", "caller"),
           MEANS = "who told it there, as the door knows them: a user of this machine, or uid N" },
-        { AS("act_key", EventRow, event.key), MEANS = "the sender's key of an act: the same key twice is one act" },
+        { AS("act_key", EventRow, event.key), PERSONAL,
+          MEANS = "the sender's key of an act: the same key twice is one act" },
         { VIEW_TIME("due_at", "json_extract(detail, '$.due')"),
           MEANS = "of plan, appointment, commit and refer: when it is to be" },
         { JSON("keeper", "keeper"), MEANS = "of commit and refer: who has to do it" },
@@ -176,7 +178,7 @@ static const Column CASE_EVENT[] = {
         { JSON("credit", "credit"), MEANS = "of close: departments and people whose work helped" },
         { VIEW("may_quote", "coalesce(json_extract(detail, '$.may_quote'), 0)"),
           MEANS = "of close: 1: the customer may be quoted" },
-        { KEPT(COLUMN_EVENT, "detail", EventRow, event),
+        { KEPT(COLUMN_EVENT, "detail", EventRow, event), PERSONAL,
           MEANS = "the whole event as JSON; a case's events replayed give the case" },
 };
 
@@ -206,8 +208,8 @@ static const Column DELIVERY[] = {
           MEANS = "rung of the policy's ladder, from 0; null: told of an event" },
         { OF(Delivery, occurrence), FIXED, MEANS = "0, then 1, 2, ... of a rung that repeats" },
         { OF(Delivery, sequence), FIXED, .shown = "event", MEANS = "the case event that decided it" },
-        { OF(Delivery, recipient), FIXED, MEANS = "id of the person, or channel:NAME" },
-        { OF(Delivery, channel), FIXED, MEANS = "name of the channel" },
+        { OF(Delivery, recipient), OURS, FIXED, MEANS = "id of the person, or channel:NAME" },
+        { OF(Delivery, channel), OURS, FIXED, MEANS = "name of the channel" },
         { OF(Delivery, why), FIXED, WORD(recipient_kind_text, RECIPIENT_KIND_MAX),
           MEANS = "what the recipient is to the case" },
         { OF(Delivery, message), FIXED, WORD(message_text, MESSAGE_MAX),
@@ -221,28 +223,28 @@ static const Column DELIVERY[] = {
         { OF(Delivery, ended_at), MEANS = "when it was accepted, failed or dropped" },
         { OF(Delivery, attempts), MEANS = "how often it was tried" },
         { AS("code", Delivery, fate.code), MEANS = "the last answer: HTTP status, SMTP code; 0: none" },
-        { OF(Delivery, detail), MEANS = "the last answer in words" },
+        { OF(Delivery, detail), PERSONAL, MEANS = "the last answer in words" },
         { OF(Delivery, late), FIXED, .shown = "late_seconds", .sql = "late / 1000000",
           MEANS = "how late its rung was decided" },
         { OF(Delivery, fell_over), MEANS = "1: it took too long or failed, so the next channel was asked as well" },
-        { OF(Delivery, note), FIXED,
+        { OF(Delivery, note), PERSONAL, FIXED,
           MEANS = "rungs that it stands for as well, as JSON; the text of a message to operators" },
-        { OF(Delivery, language), FIXED },
-        { OF(Delivery, receipt) },
-        { OF(Delivery, changes), FIXED },
+        { OF(Delivery, language), OURS, FIXED },
+        { OF(Delivery, receipt), OURS },
+        { OF(Delivery, changes), OURS, FIXED },
 };
 
 static const Column DEAD_LETTER[] = {
         { KEPT(COLUMN_NUMBER, "number", DeadLetterRow, row), MEANS = "as shown by closedloopctl dead-letters" },
-        { AS("topic", DeadLetterRow, place.topic), MEANS = "the record's place: topic," },
+        { AS("topic", DeadLetterRow, place.topic), OURS, MEANS = "the record's place: topic," },
         { AS("partition", DeadLetterRow, place.partition), MEANS = "partition" },
         { AS("record_offset", DeadLetterRow, place.offset), .shown = "offset", MEANS = "and offset" },
         { AS("log", DeadLetterRow, place.log), MEANS = "the log that it stands in, as in v_offset" },
         { AS("record_at", DeadLetterRow, place.record_time), MEANS = "the record's own time" },
-        { OF(DeadLetterRow, reason), MEANS = "why it was set aside" },
-        { KEPT(COLUMN_BYTES, "key", DeadLetterRow, key), MEANS = "its key, the original bytes" },
-        { KEPT(COLUMN_BYTES, "value", DeadLetterRow, value), MEANS = "its value, the original bytes" },
-        { OF(DeadLetterRow, headers), MEANS = "its headers: JSON array of name and base64 value" },
+        { OF(DeadLetterRow, reason), PERSONAL, MEANS = "why it was set aside" },
+        { KEPT(COLUMN_BYTES, "key", DeadLetterRow, key), PERSONAL, MEANS = "its key, the original bytes" },
+        { KEPT(COLUMN_BYTES, "value", DeadLetterRow, value), PERSONAL, MEANS = "its value, the original bytes" },
+        { OF(DeadLetterRow, headers), PERSONAL, MEANS = "its headers: JSON array of name and base64 value" },
         { OF(DeadLetterRow, bytes), MEANS = "of key, value and headers; 0 once they were taken away to make room" },
         { OF(DeadLetterRow, recorded_at), MEANS = "when it was set aside" },
         { OF(DeadLetterRow, state), WORD(dead_letter_state_text, DEAD_LETTER_STATE_MAX),
@@ -251,7 +253,7 @@ static const Column DEAD_LETTER[] = {
 };
 
 static const Column KAFKA_OFFSET[] = {
-        { OF(OffsetRow, topic), MEANS = "topic" },
+        { OF(OffsetRow, topic), OURS, MEANS = "topic" },
         { OF(OffsetRow, partition), MEANS = "partition" },
         { OF(OffsetRow, next_offset), MEANS = "the next record to read: all before it are decided" },
         { OF(OffsetRow, generation), MEANS = "raised when an operator resets the offset" },
@@ -267,7 +269,7 @@ static const Column KAFKA_OFFSET[] = {
 static const Column ANONYMOUS[] = {
         { KEPT(COLUMN_NAME, "source", AnonymousRow, source),
           MEANS = "where they come from, a name of the configuration" },
-        { OF(AnonymousRow, territory), .sql = "nullif(territory, '')",
+        { OF(AnonymousRow, territory), OURS, .sql = "nullif(territory, '')",
           MEANS = "as it stands in territories.csv; null: none of those there" },
         { OF(AnonymousRow, answers), MEANS = "how many were unhappy" },
         { OF(AnonymousRow, first_at), MEANS = "when the first of them was counted" },
@@ -275,7 +277,7 @@ static const Column ANONYMOUS[] = {
 };
 
 static const Column KAFKA_GAP[] = {
-        { OF(GapRow, topic), MEANS = "topic" },
+        { OF(GapRow, topic), OURS, MEANS = "topic" },
         { OF(GapRow, partition), MEANS = "partition" },
         { AS("from_offset", GapRow, from), MEANS = "the first record that was never read" },
         { AS("to_offset", GapRow, to), MEANS = "the record behind the last of them" },
@@ -285,14 +287,14 @@ static const Column KAFKA_GAP[] = {
 };
 
 static const Column POLICY[] = {
-        { OF(Policy, name) },
+        { OF(Policy, name), OURS },
         { OF(Policy, version) },
-        { OF(Policy, text) },
+        { OF(Policy, text), OURS },
 };
 
 static const Column CHANNEL_STATE[] = {
-        { OF(ChannelRow, name) },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
-        { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail) },
+        { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
+        { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
 };
 
 static const Column FIGURE[] = {
@@ -308,7 +310,7 @@ static const Column FIGURE[] = {
 };
 
 static const Column KAFKA_ATTEMPT[] = {
-        { OF(Place, topic) },
+        { OF(Place, topic), OURS },
         { OF(Place, partition) },
         { AS("record_offset", Place, offset) },
 };
@@ -317,10 +319,18 @@ static const Column KAFKA_EVENT[] = {
         { KEPT(COLUMN_NUMBER, "number", EventOut, row) },
         { OF(EventOut, case_number) },
         { OF(EventOut, sequence) },
-        { OF(EventOut, type) },
+        { OF(EventOut, type), OURS },
 };
 
-static const Column ADDRESS_LOST[] = { { OF(LostAddress, channel) }, { OF(LostAddress, recipient) } };
+static const Column ADDRESS_LOST[] = {
+        { OF(LostAddress, channel), OURS },
+        { OF(LostAddress, recipient), OURS },
+        { .name = "reason", OURS },
+};
+
+/* No struct has their rows. */
+static const Column META[] = { { .name = "key", OURS }, { .name = "value", OURS } };
+static const Column NAME[] = { { .name = "text", OURS } };
 
 /* ---- parts of rows ---------------------------------------------------------------------------------------------- */
 
@@ -397,6 +407,8 @@ const Table store_tables[] = {
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },
         { TABLE(KAFKA_EVENT, "kafka_event", EventOut, "event") },
         { TABLE(ADDRESS_LOST, "address_lost", LostAddress, "address") },
+        { TABLE(META, "meta", Text, "value") },
+        { TABLE(NAME, "name", Text, "name") },
         { TABLE(NUMBER, "number", int64_t, "number") },
         { TABLE(TEXT_ALONE, "text", Text, "text") },
         { TABLE(NUMBERED, "numbered", Numbered, "name") },

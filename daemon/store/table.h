@@ -32,6 +32,15 @@ typedef enum ColumnKind {
                  : COLUMN_ID, default         \
                  : COLUMN_INT32)
 
+/* Has a text anything of a customer in it? Each one that is stored says so, or tests/unit/test_schema.c fails. */
+typedef enum Privacy {
+        PRIVACY_UNSAID,
+        PRIVACY_OURS,     /* no: it comes from the program, the configuration or people.csv, or names no single customer */
+        PRIVACY_PERSONAL, /* it may: who they are, what they wrote, or what somebody wrote about them */
+} Privacy;
+#define OURS .privacy = PRIVACY_OURS
+#define PERSONAL .privacy = PRIVACY_PERSONAL
+
 typedef struct Column {
         const char *name; /* or an expression, where nothing is written */
         ColumnKind kind;
@@ -39,6 +48,7 @@ typedef struct Column {
         int least, end;   /* of a number that is read back; end 0: any */
         bool is_fixed;    /* no change of the row changes it */
         bool is_seldom;   /* few changes do, and an index has it, which SQLite writes again for each that names it */
+        Privacy privacy;  /* of a text, of bytes, of JSON */
         const char *back; /* in a Case: what an undo brings back, by its name in the event */
         /* the view */
         const char *meaning; /* NULL: not there */

@@ -470,6 +470,33 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
                   "answer");
 }
 
+static Privacy privacy_of(const char *table, const char *column)
+{
+        for (const Table *t = store_tables; t->name; t++)
+                for (const Column *c = t->columns; c < t->columns + t->count; c++)
+                        if (strcmp(t->name, table) == 0 && strcmp(c->name, column) == 0)
+                                return c->privacy;
+        return PRIVACY_UNSAID;
+}
+
+static void every_text_that_is_stored_says_whether_it_is_personal(void **state UNUSED)
+{
+        const char *sql = "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c "
+                          "WHERE t.type = 'table' AND c.type NOT IN ('INTEGER', 'REAL')";
+        sqlite3_stmt *s;
+        int personal = 0;
+        assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
+        while (sqlite3_step(s) == SQLITE_ROW) {
+                const char *table = (const char *)sqlite3_column_text(s, 0);
+                const char *column = (const char *)sqlite3_column_text(s, 1);
+                if (privacy_of(table, column) == PRIVACY_UNSAID)
+                        fail_msg("%s.%s: say OURS or PERSONAL in daemon/store/column_tbl.h", table, column);
+                personal += privacy_of(table, column) == PRIVACY_PERSONAL;
+        }
+        (void)sqlite3_finalize(s);
+        assert_true(personal > 0);
+}
+
 #define FOR_ANALYST(test) cmocka_unit_test_setup_teardown(test, make_analyst, take_memory)
 
 int main(void)
@@ -501,6 +528,7 @@ int main(void)
                 FOR_ANALYST(answers_without_a_customer_are_counted_by_territory_and_not_kept),
                 FOR_ANALYST(every_column_of_every_view_is_documented_in_order),
                 FOR_ANALYST(a_view_carries_the_meaning_of_its_columns),
+                FOR_ANALYST(every_text_that_is_stored_says_whether_it_is_personal),
                 cmocka_unit_test(stored_numbers_keep_their_meaning),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
