@@ -286,6 +286,19 @@ static const Column KAFKA_GAP[] = {
         { OF(GapRow, found_at), MEANS = "when it was found, or skipped" },
 };
 
+static const Column PROMOTER[] = {
+        { AS("number", PromoterRow, answer.row) },
+        { KEPT(COLUMN_NAME, "source", PromoterRow, answer.source) },
+        { OF(PromoterRow, customer), PERSONAL },
+        { AS("response_id", PromoterRow, answer.id), PERSONAL },
+        { KEPT(COLUMN_NAME, "topic", PromoterRow, answer.place.topic) },
+        { AS("partition", PromoterRow, answer.place.partition) },
+        { AS("record_offset", PromoterRow, answer.place.offset) },
+        { AS("submitted_at", PromoterRow, answer.submitted_at) },
+        { OF(PromoterRow, thanked_at) },
+        { AS("fields", PromoterRow, answer.fields), PERSONAL },
+};
+
 static const Column POLICY[] = {
         { OF(Policy, name), OURS },
         { OF(Policy, version) },
@@ -401,6 +414,7 @@ const Table store_tables[] = {
           "unhappy answers without a customer, which are only counted" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
+        { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },
         { TABLE(POLICY, "policy", Policy, "policy") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },

@@ -298,6 +298,22 @@ const char *const schema_migrations[] = {
         /* version 8 */
         /* everybody looks for their own */
         "CREATE INDEX case_owner ON cases (owner, state, window_ends_at) WHERE state < 3 AND mode = 0;",
+
+        /* version 9 */
+        /* who is to be thanked, for some weeks. A row may be deleted at any time: its message is then not sent */
+        "CREATE TABLE promoter ("
+        " number INTEGER PRIMARY KEY," /* of the delivery that asks for the thanks */
+        " source INTEGER NOT NULL,"    /* name.number */
+        " customer TEXT NOT NULL,"
+        " response_id TEXT NOT NULL,"
+        " topic INTEGER NOT NULL," /* name.number */
+        " partition INTEGER NOT NULL,"
+        " record_offset INTEGER NOT NULL,"
+        " submitted_at INTEGER NOT NULL,"
+        " thanked_at INTEGER,"
+        " fields TEXT) STRICT;"
+        "CREATE UNIQUE INDEX promoter_customer ON promoter (customer);"
+        "CREATE INDEX promoter_age ON promoter (submitted_at);",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

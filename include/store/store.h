@@ -182,6 +182,13 @@ int store_responses_of_case(Store *store, int64_t case_number, Page page, Arena 
 /* Of whatever source: ids repeat between them. */
 int store_responses_of_id(Store *store, Text id, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
 
+/* A customer who is to be thanked. */
+typedef struct PromoterRow {
+        ResponseRow answer; /* row: that of the delivery that asks for the thanks */
+        Text customer;
+        WallTime thanked_at;
+} PromoterRow;
+
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
 /* With its texts and steps in the arena. */
