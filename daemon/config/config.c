@@ -49,6 +49,14 @@ const Policy *config_policy(const Config *config, Text name)
         return NULL;
 }
 
+const Unit *config_unit(const Config *config, Text name)
+{
+        const Unit *unit = config->units;
+        while (unit < config->units + config->unit_count && !text_equal(unit->name, name))
+                unit++;
+        return unit;
+}
+
 const Source *config_source(const Config *config, Text name)
 {
         for (size_t i = 0; i < config->source_count; i++)

@@ -250,6 +250,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         load_inbox(&l);
         load_sources(&l);
         load_channels(&l);
+        load_units(&l);
         load_roster(&l);
         load_api(&l);
         load_policies(&l);

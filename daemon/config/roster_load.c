@@ -30,6 +30,8 @@ enum {
         PERSON_UNIT,
         PERSON_FROM,
         PERSON_UNTIL,
+        PERSON_COUNTRY,
+        PERSON_HOLIDAYS,
         PERSON_COLUMNS,
 };
 
@@ -39,16 +41,23 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_EMAIL] = { "email", false, "the address for channels of type email" },
         [PERSON_CHANNELS] = { "channels", false, "how to reach them, in order of preference: names of channels" },
         [PERSON_PHONE] = { "phone", false, "for colleagues" },
-        [PERSON_TIME_ZONE] = { "time_zone", false, "such as Europe/Berlin; without it that of closedloopd.conf" },
+        [PERSON_TIME_ZONE] = { "time_zone", false,
+                               "such as Europe/Berlin; without it that of the unit, or of closedloopd.conf" },
         [PERSON_HOURS] = { "hours", false,
-                           "working hours: Mo-Fr 08:00-12:00 13:00-18:00, Sa 09:00-12:00; without them always" },
+                           "working hours: Mo-Fr 08:00-12:00 13:00-18:00, Sa 09:00-12:00; without them the unit's, or "
+                           "always" },
         [PERSON_LANGUAGE] = { "language", false, "such as en or pt-BR" },
         [PERSON_MANAGER] = { "manager", false, "the id of the person or group that is asked to help" },
         [PERSON_DIRECTOR] = { "director", false, "the id of the person or group above" },
         [PERSON_DELEGATE] = { "delegate", false, "the id of who stands in" },
-        [PERSON_UNIT] = { "unit", false, "a part of the company, for figures" },
+        [PERSON_UNIT] = { "unit", false,
+                          "a part of the company: for figures, and for zone, hours and holidays, if it is one of "
+                          "units" },
         [PERSON_FROM] = { "from", false, "the first day; without it always" },
         [PERSON_UNTIL] = { "until", false, "the last day, included; without it for ever" },
+        [PERSON_COUNTRY] = { "country", false,
+                             "whose holidays they have, in place of the unit's: de stands for holidays/de.ics" },
+        [PERSON_HOLIDAYS] = { "holidays", false, "further calendars of days off, their own: names of .ics files" },
 };
 
 enum {
@@ -58,6 +67,7 @@ enum {
         GROUP_TIME_ZONE,
         GROUP_MANAGER,
         GROUP_DIRECTOR,
+        GROUP_UNIT,
         GROUP_COLUMNS
 };
 
@@ -68,6 +78,7 @@ static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
         [GROUP_TIME_ZONE] = { "time_zone", false, "as in people.csv" },
         [GROUP_MANAGER] = { "manager", false, "as in people.csv" },
         [GROUP_DIRECTOR] = { "director", false, "as in people.csv" },
+        [GROUP_UNIT] = { "unit", false, "as in people.csv" },
 };
 
 enum {
@@ -209,25 +220,40 @@ static Text replaced(Arena *arena, Text text, const char *old, const char *new)
         return text.data ? buffer_text(&b) : TEXT_NONE;
 }
 
-static const Zone *cell_zone(const RosterRow *row, size_t column)
+/* Not each needs a calendar of its own; but one that is nearly called so was meant. */
+static const Unit *cell_unit(const RosterRow *row, size_t column)
 {
-        const char *fault = NULL;
-        const Zone *zone = loader_zone(row->l, cell_line(row, column), &fault);
-        if (fault)
-                row_error(row, "%s", fault);
-        return zone ? zone : row->l->zone;
+        const Config *config = row->l->config;
+        const Unit *unit = config_unit(config, row->cells[column]);
+        for (size_t i = 0; i < config->unit_count && !unit->name.data && row->cells[column].len > 0; i++)
+                if (text_distance(config->units[i].name, row->cells[column]) <= (row->cells[column].len > 3))
+                        row_report(row, true, "unit %s is none of units; did you mean %s?",
+                                   quoted(row->l, row->cells[column]), quoted(row->l, config->units[i].name));
+        return unit;
 }
 
-static Hours cell_hours(const RosterRow *row, size_t column)
+static const Zone *cell_zone(const RosterRow *row, size_t column, const Unit *unit)
+{
+        const char *fault = NULL;
+        Text name = cell_line(row, column);
+        const Zone *zone = name.data ? loader_zone(row->l, name, &fault) : NULL;
+        if (fault)
+                row_error(row, "%s", fault);
+        return zone ? zone : unit->zone;
+}
+
+static Hours cell_hours(const RosterRow *row, size_t column, const Unit *unit, const Zone *zone, Text holidays)
 {
         Text text = replaced(row->l->arena, cell_line(row, column), "–", "-"); /* as spreadsheets improve it */
-        Hours hours = { .is_always = true };
+        Hours hours = unit->hours;
         size_t offset = 0;
         const char *fault = NULL;
         if (text.data && !hours_parse(text, &hours, &offset, &fault)) {
                 hours = (Hours){ .is_always = true };
                 row_error(row, "hours: %s%s", fault, report_caret(row->l->scratch, text, offset));
         }
+        if ((fault = loader_close(row->l, &hours, zone, holidays, unit->closed)))
+                row_error(row, "%s", fault);
         return hours;
 }
 
@@ -321,12 +347,6 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
         return rows;
 }
 
-static WallTime day_begins(const Zone *zone, int64_t day)
-{
-        Civil date = civil_from_days(day);
-        return zone_instant(zone, &date);
-}
-
 /* When a row is in force, in the zone of whom it is about. From one day to the next, and from one time zone to another, it
  * follows the row before it at midnight where it is itself. */
 static void row_place(RosterRow *rows, size_t i, const Zone *zone, WallTime *ret_from, WallTime *ret_until)
@@ -335,8 +355,8 @@ static void row_place(RosterRow *rows, size_t i, const Zone *zone, WallTime *ret
         const RosterRow *before = i > 0 ? row - 1 : row;
         row->from = ret_from;
         row->until = ret_until;
-        *ret_from = row->first_day == DAY_MIN ? WALL_NONE : day_begins(zone, row->first_day);
-        *ret_until = row->last_day == DAY_MAX ? WALL_NEVER : day_begins(zone, row->last_day + 1);
+        *ret_from = row->first_day == DAY_MIN ? WALL_NONE : zone_day_begins(zone, row->first_day);
+        *ret_until = row->last_day == DAY_MAX ? WALL_NEVER : zone_day_begins(zone, row->last_day + 1);
         if (!text_equal(before->id, row->id) || row->first_day != before->last_day + 1)
                 return;
         if (wall_before(*ret_from, *before->from))
@@ -432,15 +452,27 @@ static Text cell_email(const RosterRow *row)
         return written;
 }
 
+static Text person_holidays(const RosterRow *row, const Unit *unit)
+{
+        Arena *arena = row->l->scratch;
+        Text country = arena_lower(arena, cell_line(row, PERSON_COUNTRY));
+        Text own = replaced(arena, replaced(arena, cell_line(row, PERSON_HOLIDAYS), ",", " "), " ", "\n");
+        return arena_join(
+                arena, country.len > 0 ? arena_join(arena, TEXT("holidays/"), country, TEXT(".ics")) : unit->holidays,
+                TEXT("\n"), own);
+}
+
 static Person person_read(const RosterRow *row)
 {
+        const Unit *unit = cell_unit(row, PERSON_UNIT);
+        const Zone *zone = cell_zone(row, PERSON_TIME_ZONE, unit);
         Person p = {
                 .id = row->id,
                 .name = cell_line(row, PERSON_NAME),
                 .email = cell_email(row),
                 .phone = cell_line(row, PERSON_PHONE),
-                .zone = cell_zone(row, PERSON_TIME_ZONE),
-                .hours = cell_hours(row, PERSON_HOURS),
+                .zone = zone,
+                .hours = cell_hours(row, PERSON_HOURS, unit, zone, person_holidays(row, unit)),
                 .language = cell_line(row, PERSON_LANGUAGE),
                 .manager = cell_line(row, PERSON_MANAGER),
                 .director = cell_line(row, PERSON_DIRECTOR),
@@ -520,11 +552,13 @@ static Group group_read(const RosterRow *rows, size_t count)
         for (size_t i = 0; i < count; i++)
                 bytes += rows[i].cells[GROUP_MEMBER].len + 1;
         Text *members = arena_array(rows->l->arena, Text, bytes / 2 + 1);
+        const Unit *unit = cell_unit(rows, GROUP_UNIT);
+        const Zone *zone = cell_zone(rows, GROUP_TIME_ZONE, unit);
         Group group = {
                 .id = rows->id,
                 .members = members,
-                .zone = cell_zone(rows, GROUP_TIME_ZONE),
-                .hours = cell_hours(rows, GROUP_HOURS),
+                .zone = zone,
+                .hours = cell_hours(rows, GROUP_HOURS, unit, zone, unit->holidays),
                 .manager = cell_line(rows, GROUP_MANAGER),
                 .director = cell_line(rows, GROUP_DIRECTOR),
         };

@@ -1,5 +1,7 @@
 #include "core/calendar.h"
 
+#include <stdlib.h>
+
 /* Two notions carry this file.
  *
  * A local time is kept as microseconds since 1970-01-01 00:00 on the wall clock of the zone, as if that were UTC.
@@ -72,17 +74,47 @@ WallTime zone_instant(const Zone *zone, const Civil *local)
         return local_instant(zone, (LocalTime){ civil_to_us(local) });
 }
 
-/* The open spans that end after `start`, in order, none empty, the first cut at start. The zone's table is read
- * forwards only, from the change before the one in force at start. So a local time first shown before start may get
- * a later instant than its own, but one under that earlier change, and so not after start: the cut makes it right. */
+int64_t zone_day(const Zone *zone, WallTime t)
+{
+        return floor_div(local_of(zone, change_at(zone, t), t).us, DAY_US);
+}
+
+WallTime zone_day_begins(const Zone *zone, int64_t day)
+{
+        return local_instant(zone, (LocalTime){ day * DAY_US });
+}
+
+static int closure_order(const void *left, const void *right)
+{
+        const Closure *a = left, *b = right;
+        return a->from.us != b->from.us ? (a->from.us < b->from.us ? -1 : 1) : text_compare(a->name, b->name);
+}
+
+size_t closures_sort(Closure *closures, size_t count)
+{
+        size_t kept = 0;
+        if (count > 1)
+                qsort(closures, count, sizeof(*closures), closure_order);
+        for (size_t i = 0; i < count; i++) {
+                Closure c = closures[i];
+                if (kept > 0)
+                        c.from = wall_later(c.from, closures[kept - 1].until);
+                if (wall_before(c.from, c.until))
+                        closures[kept++] = c;
+        }
+        return kept;
+}
+
+/* The working hours from an instant on, in order, in pieces that are all open or all closed; none is empty. The zone's
+ * table is read forwards only, from the change before the one in force at the start. So a local time first shown before
+ * the start may get a later instant than its own, but one under that earlier change, and so not after the start. */
 typedef struct OpenWalk {
         const Hours *hours;
         const Zone *zone;
-        WallTime start;
-        size_t change;
+        size_t change, closure;
         int64_t day, last_day; /* local days since 1970-01-01 */
-        int span;              /* the next one of that day */
-        WallTime from, until;  /* what walk_next() found */
+        int span;              /* of that day */
+        WorkSpan found;        /* by walk_next(), which goes on at its end */
 } OpenWalk;
 
 static int weekday_of(int64_t day)
@@ -90,83 +122,134 @@ static int weekday_of(int64_t day)
         return (int)((day % 7 + 10) % 7); /* 1970-01-01 was a Thursday, 3 */
 }
 
-static OpenWalk walk_from(const Hours *hours, const Zone *zone, WallTime start, int64_t days)
+/* NULL: the day has no more. */
+static const DaySpan *span_of(const Hours *hours, int64_t day, int span)
 {
-        must(wall_is_set(start) && wall_before(start, WALL_NEVER));
+        static const DaySpan whole = { 0, 1440 };
+        if (hours->is_always)
+                return span == 0 ? &whole : NULL;
+        return span < hours->span_count[weekday_of(day)] ? &hours->spans[weekday_of(day)][span] : NULL;
+}
+
+static OpenWalk walk_from(const Hours *hours, const Zone *zone, WallTime start)
+{
+        must(wall_before(start, WALL_NEVER));
         size_t in_force = change_at(zone, start);
-        OpenWalk w = { .hours = hours, .zone = zone, .start = start, .change = in_force > 0 ? in_force - 1 : 0 };
-        w.day = floor_div(local_of(zone, in_force, start).us, DAY_US);
-        w.last_day = w.day + days;
+        OpenWalk w = { .hours = hours, .zone = zone, .found.until = start, .change = in_force > 0 ? in_force - 1 : 0 };
+        w.closure = FIRST_INDEX(hours->closure_count, i, wall_before(start, hours->closures[i].until));
+        w.day = floor_div(local_of(zone, in_force, start).us, DAY_US) - 1; /* whose night may go on */
+        w.last_day = w.day + 1 + HOURS_HORIZON_DAYS;
         return w;
 }
 
-static WallTime walk_instant(OpenWalk *w, int minute)
+static WallTime walk_instant(const OpenWalk *w, int minute, size_t *change)
 {
         LocalTime local = { w->day * DAY_US + minute * MINUTE_US };
-        while (local_is_after(w->zone, w->change, local))
-                w->change++;
-        return instant_under(w->zone, w->change, local);
+        while (local_is_after(w->zone, *change, local))
+                ++*change;
+        return instant_under(w->zone, *change, local);
+}
+
+/* The first piece of a span. */
+static WorkSpan walk_cut(OpenWalk *w, WallTime from, WallTime until)
+{
+        while (w->closure < w->hours->closure_count && !wall_before(from, w->hours->closures[w->closure].until))
+                w->closure++;
+        if (w->closure == w->hours->closure_count)
+                return (WorkSpan){ from, until, NULL };
+        const Closure *c = &w->hours->closures[w->closure];
+        bool is_open = wall_before(from, c->from);
+        return (WorkSpan){ from, wall_earlier(until, is_open ? c->from : c->until), is_open ? NULL : c };
 }
 
 static bool walk_next(OpenWalk *w)
 {
-        for (; w->day <= w->last_day; w->day++, w->span = 0) {
-                int weekday = weekday_of(w->day);
-                while (w->span < w->hours->span_count[weekday]) {
-                        const DaySpan *span = &w->hours->spans[weekday][w->span++];
-                        w->from = wall_later(w->start, walk_instant(w, span->from_minute));
-                        w->until = walk_instant(w, span->until_minute);
-                        if (wall_before(w->from, w->until))
+        for (; w->day <= w->last_day; w->day++, w->span = 0)
+                for (const DaySpan *span; (span = span_of(w->hours, w->day, w->span)); w->span++) {
+                        WallTime from = wall_later(w->found.until, walk_instant(w, span->from_minute, &w->change));
+                        WallTime until = walk_instant(w, span->until_minute, &(size_t){ w->change });
+                        if (wall_before(from, until)) {
+                                w->found = walk_cut(w, from, until);
                                 return true;
+                        }
                 }
-        }
         return false;
+}
+
+static bool walk_next_open(OpenWalk *w)
+{
+        while (walk_next(w))
+                if (!w->found.closure)
+                        return true;
+        return false;
+}
+
+static bool is_never_closed(const Hours *hours)
+{
+        return hours->is_always && hours->closure_count == 0;
+}
+
+static WallTime horizon_of(WallTime t)
+{
+        return wall_add(t, span_times(SPAN_DAY, HOURS_HORIZON_DAYS));
 }
 
 WallTime hours_next_open(const Hours *hours, const Zone *zone, WallTime t)
 {
-        if (hours->is_always)
+        if (is_never_closed(hours))
                 return t;
-        OpenWalk w = walk_from(hours, zone, t, HOURS_HORIZON_DAYS);
-        bool is_found = walk_next(&w);
-        must(is_found); /* a week has at least one span */
-        return w.from;
+        OpenWalk w = walk_from(hours, zone, t);
+        return walk_next_open(&w) ? w.found.from : horizon_of(t);
 }
 
 WallTime hours_add(const Hours *hours, const Zone *zone, WallTime t, Span work)
 {
         if (work.us <= 0)
                 return hours_next_open(hours, zone, t);
-        WallTime horizon = wall_add(t, span_times(SPAN_DAY, HOURS_HORIZON_DAYS));
-        if (hours->is_always)
+        WallTime horizon = horizon_of(t);
+        if (is_never_closed(hours))
                 return wall_since(horizon, t).us < work.us ? horizon : wall_add(t, work);
 
-        OpenWalk w = walk_from(hours, zone, t, HOURS_HORIZON_DAYS);
-        for (int64_t left_us = work.us; walk_next(&w) && wall_before(w.from, horizon);) {
-                int64_t open_us = wall_since(w.until, w.from).us;
+        OpenWalk w = walk_from(hours, zone, t);
+        for (int64_t left_us = work.us; walk_next_open(&w) && wall_before(w.found.from, horizon);) {
+                int64_t open_us = wall_since(w.found.until, w.found.from).us;
                 if (left_us <= open_us)
-                        return wall_earlier(wall_add(w.from, (Span){ left_us }), horizon);
+                        return wall_earlier(wall_add(w.found.from, (Span){ left_us }), horizon);
                 left_us -= open_us;
         }
         return horizon;
 }
 
-static bool is_working_day(const Hours *hours, int64_t day)
+size_t hours_spans(const Hours *hours, const Zone *zone, WallTime from, WallTime until, WorkSpan *ret, size_t max)
 {
-        return hours->is_always || hours->span_count[weekday_of(day)] > 0;
+        size_t count = 0;
+        for (OpenWalk w = walk_from(hours, zone, from);
+             count < max && walk_next(&w) && wall_before(w.found.from, until);)
+                ret[count++] = (WorkSpan){ w.found.from, wall_earlier(w.found.until, until), w.found.closure };
+        return count;
 }
 
-/* The days'th working day after this one; days > 0. */
-static int64_t working_day_after(const Hours *hours, int64_t day, int days)
+static bool is_working_day(const Hours *hours, const Zone *zone, int64_t day)
 {
-        int in_week = 0;
-        for (int64_t d = 0; d < 7; d++)
-                in_week += is_working_day(hours, d);
-        must(in_week > 0);
-        int64_t found = day + (days - 1) / in_week * INT64_C(7);
-        for (int left = (days - 1) % in_week + 1; left > 0; left -= is_working_day(hours, found))
-                found++;
-        return MIN_OF(found, day + HOURS_HORIZON_DAYS);
+        if (!span_of(hours, day, 0) || hours->closure_count == 0)
+                return span_of(hours, day, 0) != NULL;
+        OpenWalk w = walk_from(hours, zone, zone_day_begins(zone, day));
+        bool is_closed = false;
+        for (w.day = w.last_day = day; walk_next(&w); is_closed = true)
+                if (!w.found.closure)
+                        return true;
+        return !is_closed;
+}
+
+/* The small hours of a night belong to the day on which it began. */
+static int64_t work_day_of(const Hours *hours, LocalTime local)
+{
+        int64_t before = floor_div(local.us, DAY_US) - 1;
+        const DaySpan *span;
+        for (int i = 0; (span = span_of(hours, before, i)); i++)
+                if (local.us < before * DAY_US + span->until_minute * MINUTE_US)
+                        return before;
+        return before + 1;
 }
 
 WallTime hours_add_days(const Hours *hours, const Zone *zone, WallTime t, int days)
@@ -175,10 +258,11 @@ WallTime hours_add_days(const Hours *hours, const Zone *zone, WallTime t, int da
                 return hours_next_open(hours, zone, t);
         must(wall_is_set(t) && wall_before(t, WALL_NEVER));
         LocalTime local = local_of(zone, change_at(zone, t), t);
-        int64_t day = floor_div(local.us, DAY_US);
-        int64_t time_of_day_us = is_working_day(hours, day) ? local.us - day * DAY_US : 0;
-        int64_t target = working_day_after(hours, day, MIN_OF(days, HOURS_HORIZON_DAYS));
-        WallTime then = local_instant(zone, (LocalTime){ target * DAY_US + time_of_day_us });
+        int64_t day = work_day_of(hours, local), last = day + HOURS_HORIZON_DAYS;
+        int64_t time_of_day_us = is_working_day(hours, zone, day) ? local.us - day * DAY_US : 0;
+        while (days > 0 && day < last)
+                days -= is_working_day(hours, zone, ++day);
+        WallTime then = local_instant(zone, (LocalTime){ day * DAY_US + time_of_day_us });
         return hours_next_open(hours, zone, wall_later(t, then));
 }
 
@@ -239,10 +323,13 @@ static bool read_span(HoursReader *r, DaySpan *ret)
                 return false;
         if (r->rest.len > 0 && !strchr(" \t,", r->rest.data[0]))
                 return read_fault(r, r->rest.data, "expected a space or a comma after the time");
+        /* Not each end before its start: who writes 09:00-05:00 means five in the afternoon. */
+        if (ret->from_minute >= 15 * 60 && ret->until_minute <= 12 * 60)
+                ret->until_minute += 1440;
         if (ret->until_minute <= ret->from_minute)
-                return read_fault(
-                        r, start,
-                        "the end is not after the start; a night is two parts, as in Mo 22:00-24:00, Tu 00:00-06:00");
+                return read_fault(r, start,
+                                  "the end is not after the start; a night begins from 15:00 on and ends by 12:00, as "
+                                  "in 22:00-06:00");
         return true;
 }
 
@@ -257,6 +344,11 @@ static const char *day_put(Hours *hours, int day, DaySpan span)
         for (int i = 0; i < count; i++)
                 if (span.from_minute <= spans[i].until_minute && spans[i].from_minute <= span.until_minute)
                         return "touches or overlaps another span of the same day";
+        int eve = (day + 6) % 7, morrow = (day + 1) % 7;
+        if ((hours->span_count[eve] > 0 &&
+             hours->spans[eve][hours->span_count[eve] - 1].until_minute > span.from_minute + 1440) ||
+            (hours->span_count[morrow] > 0 && span.until_minute > hours->spans[morrow][0].from_minute + 1440))
+                return "a night reaches into the hours of the next day";
         for (; place > 0 && spans[place - 1].from_minute > span.from_minute; place--)
                 spans[place] = spans[place - 1];
         spans[place] = span;

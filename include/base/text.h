@@ -132,7 +132,7 @@ typedef struct Suggestion {
 Suggestion suggestion_for(Text wanted);
 void suggestion_offer(Suggestion *s, Text candidate);
 
-/* FNV-1a, 64 bits: for hash tables in memory only, never stored. */
+/* FNV-1a, 64 bits: for hash tables, and to see that something has changed; nothing is named by it. */
 uint64_t text_hash(Text text);
 
 bool text_is_utf8(Text text);

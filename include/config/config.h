@@ -181,6 +181,8 @@ typedef struct Config {
         size_t policy_count;
         RouteTable routes;
         Roster roster;
+        const Unit *units; /* behind the last of them stands the company as a whole, without a name */
+        size_t unit_count;
         Text lists[LIST_MAX]; /* what it was read from; absent: there is none */
         Text rescued; /* why people or policies are not what the files say; absent: they are */
         bool is_rescue_news; /* operators have not heard of it */
@@ -210,6 +212,7 @@ DEFINE_CLEANUP(Config, config_unref)
 int channel_order(const void *a, const void *b); /* by name */
 const Channel *config_channel(const Config *config, Text name);
 const Policy *config_policy(const Config *config, Text name);
+const Unit *config_unit(const Config *config, Text name); /* the company, if there is none of that name */
 const Source *config_source(const Config *config, Text name);
 const Source *config_source_of(const Config *config, Text topic); /* there is one at most; also config->acts */
 

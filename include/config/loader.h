@@ -38,6 +38,7 @@ struct Loader {
         bool is_trial;     /* secrets are not read */
         const Text *lists; /* read in place of the files; NULL: the files are */
         ZoneCache *zones;
+        struct DaysOff *days_off; /* that were worked out: see calendar_load.c */
         const Zone *zone; /* of those who name none */
         Text main_file;   /* without its folder */
         /* A file could not be read: what is missing may be in it. */
@@ -76,6 +77,9 @@ void setting_report(const Loader *l, bool is_warning, const Setting *setting, co
 /* Reads the secret of that name in the group; SECRET_NONE if it is not given. False after reporting. */
 bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret);
 
+/* Gives hours their closures and their mark; holidays and closed as in a Unit. NULL, or what is wrong, the first time. */
+const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holidays, Text closed);
+
 /* "tls" of a mail server. */
 MailTls mail_tls_read(const Setting *group);
 
@@ -84,6 +88,7 @@ void load_main(Loader *l);
 void load_inbox(Loader *l);
 void load_sources(Loader *l);
 void load_channels(Loader *l);
+void load_units(Loader *l);
 void load_roster(Loader *l);
 void load_api(Loader *l);
 void load_policies(Loader *l);

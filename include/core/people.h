@@ -6,6 +6,15 @@
 #include "base/arena.h"
 #include "core/calendar.h"
 
+/* A part of the company: zone, hours and holidays of those whose rows say nothing else. */
+typedef struct Unit {
+        Text name;
+        const Zone *zone;
+        Hours hours;   /* without closures: those depend on each person's zone */
+        Text holidays; /* names of files, each behind a line feed */
+        Text closed;   /* likewise days, "2026-12-24", and runs of days, "2026-12-28..2026-12-31" */
+} Unit;
+
 typedef struct Person {
         Text id;
         Text name;

@@ -1,0 +1,186 @@
+/* Units, holidays and closing days. */
+#include <string.h>
+
+#include "config/date.h"
+#include "config/file.h"
+#include "config/ics.h"
+#include "config/loader.h"
+
+enum {
+        DAYS_BACK = 2 * 366, /* of holidays that are known */
+        DAYS_AHEAD = 10 * 366,
+        DAYS_CLOSED_MAX = 92, /* in one piece: more is a slip in the year */
+};
+
+/* One file, with a zone of NULL; or all that hundreds of people have in common. */
+typedef struct DaysOff {
+        struct DaysOff *next;
+        Text key;
+        const Zone *zone;
+        IcsEvents events;
+        Closure *closures;
+        size_t count, capacity;
+        uint64_t mark;
+} DaysOff;
+
+/* True: it is new, and empty. */
+static bool days_off_find(Loader *l, Text key, const Zone *zone, DaysOff **ret)
+{
+        for (*ret = l->days_off; *ret; *ret = (*ret)->next)
+                if ((*ret)->zone == zone && text_equal((*ret)->key, key))
+                        return false;
+        *ret = arena_new_of(l->scratch, DaysOff);
+        **ret = (DaysOff){ .next = l->days_off, .key = key, .zone = zone };
+        l->days_off = *ret;
+        return true;
+}
+
+static uint64_t mark_with(uint64_t mark, uint64_t more)
+{
+        const uint64_t both[] = { mark, more };
+        return text_hash((Text){ (const char *)both, sizeof(both) });
+}
+
+static const char *holidays_read(Loader *l, DaysOff *file)
+{
+        Text content, name = arena_text(l->scratch, file->key);
+        int r = file_read(l->scratch, loader_path(l, name).data, ICS_BYTES_MAX, &content);
+        if (r < 0)
+                return arena_textf(l->scratch, "holidays: %s could not be read: %s", quoted(l, name), strerror(-r))
+                        .data;
+        const char *fault = ics_read(content, wall_sub(l->now, span_times(SPAN_DAY, DAYS_BACK)),
+                                     wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)), l->scratch, &file->events);
+        bool has_more = false;
+        for (size_t i = 0; i < file->events.count; i++) {
+                const IcsEvent *e = &file->events.items[i];
+                has_more |= e->until.us > l->now.us;
+                if (e->until.us - e->from.us > DAYS_CLOSED_MAX * SPAN_DAY.us)
+                        fault = arena_textf(l->scratch, "%s lasts for more than three months", quoted(l, e->summary))
+                                        .data;
+        }
+        if (fault)
+                report_error(l->report, name, 0, "%s", fault);
+        else if (!has_more)
+                report_warning(l->report, name, 0, "it has run out: none of its holidays is still to come");
+        file->mark = text_hash(content);
+        return NULL;
+}
+
+/* "2026-12-28..2026-12-31" */
+static const char *days_parse(Text text, Arena *arena, int64_t *ret_first, int64_t *ret_last)
+{
+        const char *dots = memmem(text.data, text.len, "..", 2);
+        size_t len = dots ? (size_t)(dots - text.data) : text.len;
+        const char *fault = date_parse(text_trim((Text){ text.data, len }), arena, ret_first);
+        if (!fault)
+                fault = date_parse(text_trim(text_from_offset(text, dots ? len + 2 : 0)), arena, ret_last);
+        if (!fault && *ret_last < *ret_first)
+                return "ends before it begins";
+        return !fault && *ret_last - *ret_first >= DAYS_CLOSED_MAX ? "lasts for more than three months" : fault;
+}
+
+static void closure_add(Loader *l, DaysOff *all, WallTime from, WallTime until, Text name)
+{
+        all->closures = arena_grow(l->arena, all->closures, all->count, &all->capacity, sizeof(Closure));
+        all->closures[all->count++] = (Closure){ from, until, arena_text(l->arena, name) };
+}
+
+static const char *days_off_make(Loader *l, DaysOff *all, Text holidays, Text closed)
+{
+        const Zone *zone = all->zone;
+        const char *fault = NULL;
+        int64_t first, last;
+        all->mark = text_hash(closed);
+        for (size_t i = 0; i < zone->count; i++)
+                all->mark = mark_with(all->mark,
+                                      (uint64_t)zone->changes[i].at.us + (uint64_t)zone->changes[i].offset_seconds);
+        for (Text days; text_split(&closed, '\n', &days);)
+                if (days.len > 0 && !days_parse(days, l->scratch, &first, &last))
+                        closure_add(l, all, zone_day_begins(zone, first), zone_day_begins(zone, last + 1), TEXT_NONE);
+        for (Text name; !fault && text_split(&holidays, '\n', &name);) {
+                DaysOff *file;
+                if (days_off_find(l, name, NULL, &file) && name.len > 0)
+                        fault = holidays_read(l, file);
+                all->mark = mark_with(all->mark, file->mark);
+                for (size_t i = 0; i < file->events.count; i++) {
+                        const IcsEvent *e = &file->events.items[i];
+                        closure_add(l, all, ics_instant(e->from, zone), ics_instant(e->until, zone), e->summary);
+                }
+        }
+        all->count = closures_sort(all->closures, all->count);
+        return fault;
+}
+
+const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holidays, Text closed)
+{
+        DaysOff *all;
+        bool is_new = days_off_find(l, arena_join(l->scratch, holidays, TEXT("\t"), closed), zone, &all);
+        const char *fault = is_new ? days_off_make(l, all, holidays, closed) : NULL;
+        hours->closures = all->closures;
+        hours->closure_count = all->count;
+        hours->mark = (int64_t)(all->mark >> 1 | 1);
+        if (!fault && all->count > 0 && wall_since(hours_next_open(hours, zone, l->now), l->now).us > 366 * SPAN_DAY.us)
+                return "the holidays leave no working hour in a whole year";
+        return fault;
+}
+
+/* ---- units ------------------------------------------------------------------------------------------------------ */
+
+static Text lines_add(Loader *l, Text lines, const Setting *list)
+{
+        for (const Setting *item = NULL; (item = setting_item(list, item));)
+                if (!item->is_bad)
+                        lines = arena_join(l->arena, lines, TEXT("\n"), item->text);
+        return lines;
+}
+
+/* Over those that it has from the company. */
+static void days_read(Loader *l, const Setting *group, Unit *unit)
+{
+        const Setting *holidays = setting_get(group, "holidays"), *closed = setting_get(group, "closed");
+        const char *fault;
+        int64_t first, last;
+        for (const Setting *item = NULL; (item = setting_item(closed, item));)
+                if (!item->is_bad && (fault = days_parse(item->text, l->scratch, &first, &last)))
+                        setting_error(l, item, "closed %s %s", quoted(l, item->text), fault);
+        unit->closed = lines_add(l, unit->closed, closed);
+        if (!holidays)
+                return;
+        unit->holidays = lines_add(l, TEXT_NONE, holidays);
+        Hours tried = unit->hours;
+        if ((fault = loader_close(l, &tried, unit->zone, unit->holidays, unit->closed)))
+                setting_error(l, holidays, "%s", fault);
+}
+
+static Unit unit_read(Loader *l, const Setting *group, Unit unit)
+{
+        const Setting *hours = setting_get(group, "hours");
+        const char *fault = NULL;
+        size_t offset;
+        unit.name = setting_text(group, "name");
+        const Zone *zone = loader_zone(l, setting_text(group, "time_zone"), &fault);
+        if (fault)
+                setting_error(l, setting_get(group, "time_zone"), "time_zone: %s", fault);
+        unit.zone = zone ? zone : unit.zone;
+        if (hours && !hours_parse(hours->text, &unit.hours, &offset, &fault))
+                setting_error(l, hours, "hours: %s%s", fault, report_caret(l->scratch, hours->text, offset));
+        days_read(l, group, &unit);
+        return unit;
+}
+
+void load_units(Loader *l)
+{
+        const Setting *list = setting_get(l->tree->main, "units");
+        Unit company = { .zone = l->zone, .hours.is_always = true };
+        Unit *units = arena_array(l->arena, Unit, (list ? setting_count(list) : 0) + 2);
+        days_read(l, l->tree->main, &company);
+        l->config->units = units;
+        for (const Setting *group = NULL; (group = setting_item(list, group));) {
+                if (group->is_bad || !setting_text(group, "name").len)
+                        continue;
+                if (config_unit(l->config, setting_text(group, "name"))->name.data)
+                        setting_error(l, group, "a unit of this name is defined already");
+                units[l->config->unit_count++] = unit_read(l, group, company);
+        }
+        units[l->config->unit_count] = company;
+}

@@ -1,0 +1,32 @@
+/* ics.h - the events of a calendar, each time that one takes place; the only header that speaks for libical.
+ * Owns:    nothing; events live in the arena.
+ * Errors:  words for whoever keeps the calendar. One that was cut off, or has a date or rule that cannot be read, is
+ *          refused as a whole: a holiday that is left out without a word is a reminder on Christmas Day.
+ * Called:  by any thread; reads the files of the zones that are named.
+ * Source:  RFC 5545: VEVENT with DTSTART, DTEND or DURATION, RRULE, RDATE, EXDATE, RECURRENCE-ID and STATUS. */
+#pragma once
+
+#include "base/arena.h"
+#include "core/calendar.h"
+
+enum { ICS_BYTES_MAX = 8 << 20 };
+
+typedef struct IcsTime {
+        int64_t us;    /* since 1970 */
+        bool is_local; /* a date, or a time without a zone: by the clock of whoever it is about */
+} IcsTime;
+WallTime ics_instant(IcsTime t, const Zone *zone);
+
+typedef struct IcsEvent {
+        IcsTime from, until;
+        Text summary;
+        Text organizer, attendee; /* mail addresses; the latter only if there is just one */
+} IcsEvent;
+
+typedef struct IcsEvents {
+        IcsEvent *items;
+        size_t count, capacity;
+} IcsEvents;
+
+/* Those between two instants, give or take a day; in no order. NULL, or what is wrong. */
+const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret) MUST_CHECK;

@@ -1,0 +1,93 @@
+#include <glob.h>
+
+#include "base/buffer.h"
+#include "config/file.h"
+#include "config/ics.h"
+#include "survey.h"
+
+#define EVENT(lines) "BEGIN:VEVENT\nUID:a\n" lines "\nEND:VEVENT\n"
+#define DAY(date) "DTSTART;VALUE=DATE:" date "\n"
+
+/* Of 2026 and 2027: "26-12-25 00+24", hours behind the plus; a Z where it is not by the reader's clock. */
+static Text events_of(Text content)
+{
+        IcsEvents events;
+        Buffer b = buffer_in(arena);
+        const char *fault = ics_read(content, (WallTime){ civil_days(2026, 1, 3) * SPAN_DAY.us },
+                                     (WallTime){ civil_days(2027, 12, 31) * SPAN_DAY.us }, arena, &events);
+        for (size_t i = 0; !fault && i < events.count; i++) {
+                const IcsEvent *e = &events.items[i];
+                Civil c = civil_from_us(e->from.us);
+                buffer_putf(&b, "%s%d-%02d-%02d %02d%s+%d", i ? ", " : "", c.year % 100, c.month, c.day, c.hour,
+                            e->from.is_local ? "" : "Z", (int)((e->until.us - e->from.us) / SPAN_HOUR.us));
+        }
+        return arena_join(arena, fault ? text_from(fault) : buffer_text(&b));
+}
+
+static void calendars_are_read_as_programs_write_them(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { EVENT(DAY("20261225") "DESCRIPTION:"), "26-12-25 00+24" },
+                { EVENT("DTSTART:20261225"), "26-12-25 00+24" },
+                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261225"), "26-12-25 00+24" },
+                { EVENT(DAY("20261228") "DTEND;VALUE=DATE:20270101"), "26-12-28 00+96" },
+                { EVENT(DAY("20261225") "STATUS:CANCELLED"), "" },
+                { EVENT("DTSTART:20261224T120000\nDURATION:PT12H"), "26-12-24 12+12" },
+                { EVENT(DAY("19001225") "RRULE:FREQ=YEARLY"), "26-12-25 00+24, 27-12-25 00+24" },
+                { EVENT(DAY("20201126") "RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH"), "26-11-26 00+24, 27-11-25 00+24" },
+                { EVENT(DAY("20201225") "RRULE:FREQ=YEARLY;UNTIL=20261225"), "26-12-25 00+24" },
+                { EVENT(DAY("20201225") "RRULE:FREQ=YEARLY;UNTIL=20211225"), "" },
+                { EVENT(DAY("20301225") "RRULE:FREQ=YEARLY"), "" },
+                { EVENT(DAY("20260605") "RRULE:FREQ=WEEKLY;COUNT=4\nEXDATE;VALUE=DATE:20260605,20260619"),
+                  "26-06-12 00+24, 26-06-26 00+24" },
+                { EVENT(DAY("20201225") "RRULE:FREQ=YEARLY\nEXDATE;TZID=Europe/Berlin:20261225T000000"),
+                  "27-12-25 00+24" },
+                { EVENT(DAY("20250418") "RDATE;VALUE=DATE:20260403,2027\n 0326"), "26-04-03 00+24, 27-03-26 00+24" },
+                { EVENT(DAY("20250418") "RDATE;VALUE=PERIOD:20260403T080000Z/PT5H"), "26-04-03 08Z+5" },
+                { EVENT(DAY("20201226") "RRULE:FREQ=YEARLY") EVENT(DAY("20261228") "RECURRENCE-ID;VALUE=DATE:20261226"),
+                  "27-12-26 00+24, 26-12-28 00+24" },
+                { EVENT("DTSTART;TZID=Europe/"
+                        "Berlin:20260327T130000\nDURATION:PT5H\nRRULE:FREQ=WEEKLY;UNTIL=20260403T110000Z"),
+                  "26-03-27 12Z+5, 26-04-03 11Z+5" },
+                { "BEGIN:VTIMEZONE\nTZID:Arab Standard "
+                  "Time\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+0300\nEND:"
+                  "STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=Arab Standard Time:20260301T080000\nDURATION:PT8H"),
+                  "26-03-01 05Z+8" },
+                { EVENT("DTSTART;TZID=Mars:20260301T080000"), "event 1: its time zone is not known" },
+                { EVENT(DAY("20260230")), "event 1: there is no such date" },
+                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261220"), "event 1: it ends before it begins" },
+                { EVENT(DAY("20261225") "RRULE:FREQ=SECONDLY"), "event 1: its rule gives no day, or is one of hours" },
+                { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"),
+                  "event 1: a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225" },
+                { "BEGIN:VEVENT\n", "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++)
+                assert_text(events_of(arena_textf(arena,
+                                                  "\xEF\xBB\xBF"
+                                                  "BEGIN:VCALENDAR\n%sEND:VCALENDAR",
+                                                  rows[i][0])),
+                            rows[i][1]);
+        assert_true(text_starts(events_of(TEXT("<html>Please log in</html>")), TEXT("it is not one whole")));
+}
+
+static void each_country_that_is_shipped_has_holidays(void **state UNUSED)
+{
+        glob_t files;
+        assert_int_equal(glob("conf/holidays/*.ics", 0, NULL, &files), 0);
+        for (size_t i = 0; i < files.gl_pathc; i++) {
+                Text content;
+                assert_int_equal(file_read(arena, files.gl_pathv[i], ICS_BYTES_MAX, &content), 0);
+                assert_non_null(strstr(events_of(content).data,
+                                       strstr(files.gl_pathv[i], "de.ics") ? "27-03-26 00+24" : ", 27-"));
+        }
+        globfree(&files);
+}
+
+int main(void)
+{
+        const struct CMUnitTest tests[] = {
+                cmocka_unit_test(calendars_are_read_as_programs_write_them),
+                cmocka_unit_test(each_country_that_is_shipped_has_holidays),
+        };
+        return cmocka_run_group_tests(tests, make_arena, free_arena);
+}
