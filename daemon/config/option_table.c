@@ -262,6 +262,7 @@ const Option OPTIONS[] = {
         { "source.fields.*", OPTION_TEXT_OR_GROUP, .sentence = "a path in the message, or a group with more" },
         { "source.fields.*.at", OPTION_TEXTS, .is_required = true,
           .sentence = "the path, or several: the first that is there counts" },
+        { "source.fields.*.join", OPTION_TEXT, .sentence = "all of these paths make one text, with this between them" },
         { "source.fields.*.type", OPTION_CHOICE, "text|number|flag|list",
           .sentence = "what it is; a text unless said" },
         { "source.fields.*.scale", OPTION_NUMBERS, .sentence = "the smallest and largest number; others are unknown" },
@@ -290,6 +291,8 @@ const Option OPTIONS[] = {
         { "source.expired", OPTION_CHOICE, "go-on|stop", .fallback = "\"go-on\"",
           .sentence = "when Kafka has deleted records before they were read: go on behind them, recorded and told to "
                       "operators, or stop until an operator says where to go on" },
+        { "source.tombstones", OPTION_CHOICE, "set-aside|ignore", .fallback = "\"set-aside\"",
+          .sentence = "what becomes of records without a value, as compacted topics have them" },
         { "source.limits", OPTION_GROUP, .fallback = "{}", .sentence = "what is too much for one message" },
         { "source.limits.bytes", OPTION_BYTES, .min = 1024, .max = 64 << 20, .fallback = "\"256 KiB\"",
           .sentence = "the longest message" },

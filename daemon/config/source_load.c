@@ -93,6 +93,16 @@ static void labels_read(Loader *l, const Setting *s, FieldType type, FieldPlace 
         }
 }
 
+/* What tells answers or customers apart stands in one place: with a part missing, strangers would be taken for one. */
+static void join_read(Loader *l, const Setting *s, FieldType type, FieldPlace *place)
+{
+        bool is_whole = place->field == FIELD_ID || place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER;
+        place->join = setting_text(s, "join");
+        if (place->join.data && (type != FIELD_TYPE_TEXT || is_whole))
+                setting_error(l, s, "field %s: join is for texts other than id, submitted and customer",
+                              quoted(l, s->name));
+}
+
 static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
 {
         FieldPlace place = { 0 };
@@ -110,6 +120,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         type = l->config->fields.fields[place.field].type;
         place.unit = setting_text(s, "unit");
         paths_read(l, s, &place);
+        join_read(l, s, type, &place);
         scale_read(l, s, type, &place);
         labels_read(l, s, type, &place);
         l->config->fields.fields[place.field].has_scale |= place.has_scale;
@@ -265,6 +276,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 .max_age = setting_span(group, "max_age"),
                 .anonymous = text_is(setting_text(group, "anonymous"), "case") ? ANONYMOUS_CASE : ANONYMOUS_COUNT,
                 .stops_at_gap = text_is(setting_text(group, "expired"), "stop"),
+                .ignores_tombstones = text_is(setting_text(group, "tombstones"), "ignore"),
                 .limits = {
                         .bytes_max = (size_t)setting_integer(limits, "bytes"),
                         .depth_max = (unsigned)setting_integer(limits, "depth"),

@@ -173,6 +173,18 @@ static Text path_word(PathReader *p, const char *missing)
         return word;
 }
 
+static void path_inner(PathReader *p, Segment *segment)
+{
+        Text *keys = NULL;
+        size_t capacity = 0;
+        while (*p->at == '.') {
+                p->at++;
+                keys = arena_grow(p->arena, keys, segment->inner_count, &capacity, sizeof(Text));
+                keys[segment->inner_count++] = path_word(p, "expected a key after the dot");
+        }
+        segment->inner = keys;
+}
+
 static void path_brackets(PathReader *p, Segment *segment)
 {
         static const char missing[] = "expected a number, or key='text', in the brackets";
@@ -189,6 +201,7 @@ static void path_brackets(PathReader *p, Segment *segment)
                         path_fault(p, p->at, missing);
                 segment->kind = SEGMENT_SEARCH;
                 segment->key = path_word(p, missing);
+                path_inner(p, segment);
                 path_sign(p, '=', "expected \"=\" and the text to look for");
                 p->at += strspn(p->at, " ");
                 segment->wanted = path_word(p, "expected the text to look for");
@@ -275,9 +288,13 @@ static const JsonValue *segment_search(const Segment *segment, const JsonValue *
 {
         if (json_type(array) != JSON_ARRAY)
                 return NULL;
-        for (JsonWalk w = json_walk(array); json_next(&w);)
-                if (value_is_written(json_get(w.value, segment->key), segment->wanted))
+        for (JsonWalk w = json_walk(array); json_next(&w);) {
+                const JsonValue *member = json_get(w.value, segment->key);
+                for (size_t i = 0; i < segment->inner_count; i++)
+                        member = json_get(member, segment->inner[i]);
+                if (value_is_written(member, segment->wanted))
                         return w.value;
+        }
         return NULL;
 }
 
@@ -308,6 +325,8 @@ static void segment_put(Buffer *b, const Segment *segment)
         bool is_plain = true;
         for (size_t i = 0; i < key.len; i++)
                 is_plain &= is_bare(key.data[i]);
+        for (size_t i = 0; i < segment->inner_count; i++)
+                key = arena_join(b->arena, key, TEXT("."), segment->inner[i]);
         if (segment->kind == SEGMENT_INDEX)
                 buffer_putf(b, "[%zu]", segment->index);
         else if (segment->kind == SEGMENT_SEARCH)

@@ -193,6 +193,21 @@ static bool is_nobody(Text customer)
         return false;
 }
 
+/* First and last name: those of them that are there. */
+static Value joined_read(Response *r, const FieldPlace *place)
+{
+        Value all = value_unknown(WHY_NOT_A_TEXT);
+        for (size_t i = 0; i < place->path_count; i++) {
+                Value part = text_read(path_look(r, &place->paths[i]), r->arena);
+                if (part.type != VALUE_TEXT)
+                        continue;
+                if (all.type == VALUE_TEXT)
+                        part.text = arena_join(r->arena, all.text, place->join, part.text);
+                all = part;
+        }
+        return all;
+}
+
 static Value field_read(Response *r, FieldId field)
 {
         ValueWhy why;
@@ -203,7 +218,7 @@ static Value field_read(Response *r, FieldId field)
         const JsonValue *value = place_find(r, place, type, &why);
         if (!value)
                 return value_unknown(why);
-        Value v = value_read(type, place, value, r->arena);
+        Value v = place->join.data ? joined_read(r, place) : value_read(type, place, value, r->arena);
         bool names_nobody = field == FIELD_CUSTOMER && v.type == VALUE_TEXT && is_nobody(v.text);
         return names_nobody ? value_unknown(WHY_NOBODY) : v;
 }

@@ -18,7 +18,7 @@ static bool words_take(Ask *q, const DeadLetterRow *record, AskWords *w)
         static const JsonLimits LIMITS = { 64 * 1024, 4 };
         const JsonValue *body;
         int64_t number = 0;
-        JsonFault fault = json_read(q->arena, record->value, LIMITS, &body);
+        JsonFault fault = json_read(q->arena, json_unframed(record->value), LIMITS, &body);
         if (fault != JSON_FAULT_NONE)
                 return ask_fail(q, EX_DATAERR, "%s", json_fault_text(fault));
         if (!json_integer(json_get(body, TEXT("case")), &number) || number <= 0)

@@ -68,7 +68,7 @@ void service_outcomes_flush(Service *s)
                 { "satisfied", JUDGED_SATISFIED }, { "unjudgeable", JUDGED_UNJUDGEABLE },
                 { "dead", JUDGED_DEAD },           { "flagged", JUDGED_MAX },
                 { "repeated", JUDGED_MAX },        { "too_old", JUDGED_MAX },
-                { "anonymous", JUDGED_MAX },
+                { "anonymous", JUDGED_MAX },       { "ignored", JUDGED_IGNORED },
         };
         static const char *const ACTS[] = { "done", "repeated", "refused" };
         for (size_t i = 0; s->config->acts && i < COUNT_OF(ACTS); i++)

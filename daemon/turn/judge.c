@@ -37,7 +37,7 @@ static const char *record_read(Judge *judge, const Config *config, const Source 
         const JsonValue *root;
         if (!value.data)
                 return "tombstone";
-        JsonFault fault = json_read(judge->scratch, value, source->limits, &root);
+        JsonFault fault = json_read(judge->scratch, json_unframed(value), source->limits, &root);
         if (fault != JSON_FAULT_NONE)
                 return json_fault_text(fault);
         return response_read(source, &config->fields, root, place, judge->scratch, ret);
@@ -100,6 +100,8 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
 {
         Response response;
         Verdict verdict;
+        if (!value.data && source->ignores_tombstones)
+                return JUDGED_IGNORED;
         arena_reset(judge->scratch);
         *ret_reason = record_read(judge, config, source, place, value, &response);
         if (!*ret_reason)

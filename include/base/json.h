@@ -48,6 +48,14 @@ JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue 
 /* The same without duplicate and depth checks: for documents that we wrote. */
 JsonFault json_read_in(Arena *arena, Text text, const JsonValue **ret_root);
 
+/* Of a record in Kafka: without the zero and the four bytes of a schema's id that Confluent's serializers put before an
+ * object. No JSON begins with a zero, so nobody has to say so. */
+static inline Text json_unframed(Text value)
+{
+        bool is_framed = value.len > 5 && value.data[0] == 0 && value.data[5] == '{';
+        return is_framed ? text_from_offset(value, 5) : value;
+}
+
 /* Is it one document? If not, where it stops being one. */
 bool json_is_whole(Arena *arena, Text text, size_t *ret_offset);
 

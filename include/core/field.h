@@ -68,7 +68,8 @@ FieldTable field_table_known(void);
 bool field_find(const FieldTable *table, Text name, FieldId *ret);
 
 /* A path: segments from the document's root. Written: customer.id, 'Account ID'.name, items[2].value,
- * fields[key='question_1'].value (search: the first element whose member has that text), a."b.c" or a.'b.c'. */
+ * fields[key='question_1'].value (search: the first element whose member has that text; also of a member further
+ * down: answers[field.ref='nps']), a."b.c" or a.'b.c'. */
 typedef enum SegmentKind {
         SEGMENT_KEY,
         SEGMENT_INDEX,
@@ -80,6 +81,8 @@ typedef struct Segment {
         Text key;    /* SEGMENT_KEY, SEGMENT_SEARCH: the member's name */
         Text wanted; /* SEGMENT_SEARCH: its text; numbers and flags compare by how they are written */
         size_t index;
+        const Text *inner; /* SEGMENT_SEARCH: the keys that lead from that member to the text */
+        size_t inner_count;
 } Segment;
 
 typedef struct Path {
@@ -131,6 +134,7 @@ typedef struct FieldPlace { /* where one source keeps one field */
         FieldId field;
         const Path *paths; /* the first that is there and not null counts */
         size_t path_count;
+        Text join; /* all that are there count, with this between them; absent: the first */
         bool has_scale;
         double scale_min, scale_max;
         Text unit; /* "EUR"; for people only */
@@ -170,5 +174,6 @@ typedef struct Source {
         Span max_age;
         Anonymous anonymous;
         bool stops_at_gap; /* records have expired unread: stand still instead of going on */
+        bool ignores_tombstones;
         JsonLimits limits;
 } Source;

@@ -13,6 +13,7 @@ typedef enum Judged {
         JUDGED_FLAGGED,   /* *ret_answer: to be given to a turn */
         JUDGED_UNJUDGEABLE,
         JUDGED_DEAD, /* *ret_reason: why it cannot be read, one of a fixed list */
+        JUDGED_IGNORED, /* a tombstone that means nothing */
         JUDGED_MAX,
 } Judged;
 
