@@ -123,8 +123,9 @@ static const Column CASES[] = {
 };
 
 static const Column RESPONSE[] = {
-        { KEPT(COLUMN_NUMBER, "number", ResponseRow, row), MEANS = "counts the answers that were flagged" },
-        { OF(ResponseRow, case_number), MEANS = "the case it opened or joined" },
+        { KEPT(COLUMN_NUMBER, "number", ResponseRow, row), MEANS = "counts the answers that were flagged; one that changes gets a new one" },
+        { OF(ResponseRow, case_number), .sql = "nullif(case_number, 0)",
+          MEANS = "the case it opened or joined; null: it waits for more of itself" },
         { KEPT(COLUMN_NAME, "source", ResponseRow, source),
           MEANS = "where it comes from, a name of the configuration" },
         { AS("response_id", ResponseRow, id), PERSONAL,
@@ -142,6 +143,10 @@ static const Column RESPONSE[] = {
         { OF(ResponseRow, fields), PERSONAL, MEANS = "the fields that were read from it, as a JSON object" },
         { OF(ResponseRow, trail), PERSONAL, MEANS = "which rules and routes were tried and what decided, as JSON" },
         { OF(ResponseRow, traceparent), PERSONAL, MEANS = "W3C trace context of the record, if it had one" },
+        { OF(ResponseRow, settles_at), MEANS = "until when it waits for more of itself; null: it is in a case" },
+        { OF(ResponseRow, changes), MEANS = "how often it came again, changed; its place is that of the last time" },
+        { OF(ResponseRow, is_withdrawn), MEANS = "1: it was changed into one that asks for no call" },
+        { OF(ResponseRow, changed_at) },
 };
 
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
@@ -351,6 +356,13 @@ static const Column NUMBER[] = { { .name = "number", .kind = COLUMN_INTEGER } };
 static const Column TEXT_ALONE[] = { { .name = "text", .kind = COLUMN_TEXT } };
 static const Column NUMBERED[] = { { OF(Numbered, number) }, { OF(Numbered, text) }, { OF(Numbered, version) } };
 
+static const Column RESPONSE_ID[] = {
+        { AS("number", ResponseRow, row) },
+        { KEPT(COLUMN_NAME, "source", ResponseRow, source) },
+        { AS("response_id", ResponseRow, id) },
+        { OF(ResponseRow, recorded_at) },
+};
+
 static const Column CASE_DUE[] = { { AS("due_at", CasePlace, at) }, { OF(CasePlace, number) } };
 
 static const Column CASE_OWNER[] = {
@@ -426,6 +438,7 @@ const Table store_tables[] = {
         { TABLE(NUMBER, "number", int64_t, "number") },
         { TABLE(TEXT_ALONE, "text", Text, "text") },
         { TABLE(NUMBERED, "numbered", Numbered, "name") },
+        { TABLE(RESPONSE_ID, "response_id", ResponseRow, "response") },
         { TABLE(CASE_DUE, "case_due", CasePlace, "case") },
         { TABLE(CASE_OWNER, "case_owner", CaseOwner, "case") },
         { TABLE(BOARD, "board", BoardRow, "board") },

@@ -314,6 +314,14 @@ const char *const schema_migrations[] = {
         " fields TEXT) STRICT;"
         "CREATE UNIQUE INDEX promoter_customer ON promoter (customer);"
         "CREATE INDEX promoter_age ON promoter (submitted_at);",
+
+        /* version 10 */
+        /* answers that grow; one that waits for more of itself has the case_number 0 */
+        "ALTER TABLE response ADD COLUMN settles_at INTEGER;"
+        "ALTER TABLE response ADD COLUMN changed_at INTEGER;"
+        "ALTER TABLE response ADD COLUMN changes INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE response ADD COLUMN is_withdrawn INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX response_settles ON response (settles_at) WHERE settles_at IS NOT NULL;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -55,7 +55,16 @@
           "NOTHING")                                                                                                   \
         X(RESPONSES_OF_CASE, TURN,                                                                                     \
           "SELECT {response} FROM response WHERE case_number = ? ORDER BY number DESC LIMIT ? OFFSET ?")               \
-        X(RESPONSE_AFTER, TURN, "SELECT min(submitted_at) FROM response WHERE case_number = ? AND submitted_at >= ?")  \
+        X(RESPONSE_STANDING, TURN,                                                                                     \
+          "SELECT {response} FROM response WHERE case_number = ? AND is_withdrawn = 0 ORDER BY number DESC LIMIT 1")   \
+        X(RESPONSE_FIND, TURN, "SELECT {response} FROM response WHERE response_id = ? AND source = ?")                 \
+        X(RESPONSE_REMOVE, TURN, "DELETE FROM response WHERE number = ?")                                              \
+        X(RESPONSE_WAITING, TURN,                                                                                      \
+          "SELECT {response} FROM response WHERE settles_at IS NOT NULL ORDER BY settles_at, number LIMIT 1")          \
+        X(RESPONSES_SHIFT, LIST, "UPDATE response SET settles_at = settles_at + ? WHERE settles_at IS NOT NULL")       \
+        X(RESPONSE_IDS, TURN, "SELECT {response_id} FROM response WHERE number < ? ORDER BY number DESC LIMIT ?")      \
+        X(RESPONSE_AFTER, TURN,                                                                                        \
+          "SELECT min(submitted_at) FROM response WHERE case_number = ? AND submitted_at >= ? AND is_withdrawn = 0")   \
         /* cases */                                                                                                    \
         X(CASE_NEXT, TURN, "SELECT max(number) + 1 FROM cases")                                                        \
         X(CASE_ADD, TURN, "INSERT INTO cases ({cases}) VALUES ({cases?})")                                             \

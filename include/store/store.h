@@ -160,7 +160,7 @@ typedef struct Page {
 
 typedef struct ResponseRow {
         int64_t row;
-        int64_t case_number;
+        int64_t case_number; /* 0: it waits for more of itself */
         Text source, id;
         Place place;
         WallTime submitted_at, recorded_at;
@@ -168,11 +168,25 @@ typedef struct ResponseRow {
         Text fields; /* JSON object of the mapped fields */
         Text trail;  /* JSON object: rules tried, routes tried */
         Text traceparent;
+
+        /* of one that grows; its place is that of its newest record, its times are those of its first */
+        WallTime settles_at; /* it waits until then; unset: it is in a case */
+        WallTime changed_at; /* the last `submitted` that a later record gave */
+        int32_t changes;
+        bool is_withdrawn; /* as it reads now, it asks for no call */
 } ResponseRow;
 
 /* The keys: (source, id), and (topic, partition, offset, log). */
 int store_response_add(Store *store, ResponseRow *row) MUST_CHECK;
-/* Of a case: the newest first. Returns -ENOENT if there is none. */
+int store_response_find(Store *store, Text source, Text id, Arena *arena, ResponseRow *ret) MUST_CHECK; /* -ENOENT */
+int store_response_remove(Store *store, int64_t row) MUST_CHECK;
+/* Of those that wait, the one that settles first. -ENOENT */
+int store_response_waiting(Store *store, Arena *arena, ResponseRow *ret) MUST_CHECK;
+/* The clock was set back: they wait no longer for that. */
+int store_responses_shift(Store *store, Span by) MUST_CHECK;
+/* Number, source, id and recorded_at of those with a smaller number, the newest first. */
+int store_response_ids(Store *store, int64_t before, size_t limit, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
+/* What a case is about: its newest answer that is not withdrawn, else its newest. -ENOENT */
 int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret) MUST_CHECK;
 /* When the first of a case's answers was given that was not given before t; WALL_NEVER: there is none. */
 int store_response_after(Store *store, int64_t case_number, WallTime t, WallTime *ret) MUST_CHECK;
