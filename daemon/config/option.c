@@ -355,8 +355,6 @@ static void check_child(Loader *l, Setting *s, const Setting *group, const char 
                     words_text(l->scratch, strchr(o->only, '=') + 1));
         else
                 check_value(l, s);
-        if (o && o->later && !s->is_bad)
-                setting_warning(l, s, TEXT_F " comes later; %s", TEXT_ARG(setting_key(l, s)), o->later);
 }
 
 static void mark_default(Setting *s, const Setting *group)
@@ -452,8 +450,7 @@ void option_write_table(Buffer *b)
                         buffer_putf(b, "; only for %s", words_text(b->arena, strchr(o->only, '=') + 1));
                 if (o->needs_restart && has_value)
                         buffer_put_literal(b, "; needs a restart");
-                if (o->later)
-                        buffer_putf(b, "; comes later, %s", o->later);
+
                 buffer_put_literal(b, " |\n");
         }
 }

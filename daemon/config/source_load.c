@@ -265,6 +265,26 @@ static void topic_check(Loader *l, const Setting *group)
                                       quoted(l, l->config->sources[i].name));
 }
 
+static void growth_read(Loader *l, const Setting *group, Source *source)
+{
+        const Setting *at_most = setting_get(group, "settle_at_most");
+        Span settle = setting_span(group, "settle"), longest = { MAX_OF(settle.us, 30 * SPAN_MINUTE.us) };
+        if (at_most)
+                longest = setting_span(group, "settle_at_most");
+        if (settle.us > 0 || setting_child(group, "complete")) {
+                source->settle = setting_get(group, "settle") ? settle : longest;
+                source->settle_at_most = longest;
+        } else if (at_most && !setting_child(group, "settle")) {
+                setting_warning(l, at_most, "settle_at_most does nothing without complete or settle");
+        }
+        source->updates = setting_span(group, "updates");
+        if (settle.us > longest.us)
+                setting_error(l, at_most, "settle_at_most is shorter than settle");
+        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id"))
+                setting_error(l, group,
+                              "complete, settle and updates need the field id: by it an answer is known again");
+}
+
 static void source_read(Loader *l, const Setting *group, Source *ret)
 {
         const Setting *limits = setting_get(group, "limits"), *zone = setting_get(group, "time_zone");
@@ -288,6 +308,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         places_read(l, group, ret);
         timestamp_format_read(l, group, ret);
         start_read(l, group, ret);
+        growth_read(l, group, ret);
 }
 
 void load_sources(Loader *l)
@@ -301,7 +322,9 @@ void load_sources(Loader *l)
         /* What a source says when its answers are complete reads the fields of all. */
         for (Setting *group = list->first; group; group = group->next) {
                 const Setting *complete = group->is_bad ? NULL : setting_get(group, "complete");
-                if (complete)
-                        (void)loader_expression(l, complete);
+                const Expr *expr = complete ? loader_expression(l, complete) : NULL;
+                for (size_t i = 0; i < l->config->source_count && expr; i++)
+                        if (text_equal(sources[i].name, setting_text(group, "name")))
+                                sources[i].complete = expr;
         }
 }

@@ -349,6 +349,13 @@ static void verb_again(CaseWork *w)
                 w->next.state = w->c->state;
 }
 
+/* As with a join, never the policy or the window. */
+static void verb_follow(CaseWork *w)
+{
+        w->next.severity = w->event->severity;
+        tells_of_event(w);
+}
+
 static void steps_replace(CaseWork *w)
 {
         if (!w->event->has_steps)
@@ -662,12 +669,12 @@ static const char *const case_mode_texts[MODE_MAX] = {
 DEFINE_TEXT(CaseMode, case_mode)
 
 static const char *const event_kind_texts[EVENT_KIND_MAX] = {
-        [EVENT_FLAGGED] = "flagged", [EVENT_DUE] = "due",       [EVENT_ATTEMPT] = "attempt",
-        [EVENT_CONTACT] = "contact", [EVENT_CLAIM] = "claim",   [EVENT_ASSIGN] = "assign",
-        [EVENT_CLOSE] = "close",     [EVENT_UNDO] = "undo",     [EVENT_REOPEN] = "reopen",
-        [EVENT_PLAN] = "plan",       [EVENT_COMMIT] = "commit", [EVENT_APPOINTMENT] = "appointment",
-        [EVENT_REFER] = "refer",     [EVENT_KEPT] = "kept",     [EVENT_ESCALATE] = "escalate",
-        [EVENT_NOTE] = "note",
+        [EVENT_FLAGGED] = "flagged", [EVENT_DUE] = "due",         [EVENT_ATTEMPT] = "attempt",
+        [EVENT_CONTACT] = "contact", [EVENT_CLAIM] = "claim",     [EVENT_ASSIGN] = "assign",
+        [EVENT_CLOSE] = "close",     [EVENT_UNDO] = "undo",       [EVENT_REOPEN] = "reopen",
+        [EVENT_PLAN] = "plan",       [EVENT_COMMIT] = "commit",   [EVENT_APPOINTMENT] = "appointment",
+        [EVENT_REFER] = "refer",     [EVENT_KEPT] = "kept",       [EVENT_ESCALATE] = "escalate",
+        [EVENT_NOTE] = "note",       [EVENT_CHANGED] = "changed",
 };
 DEFINE_TEXT(EventKind, event_kind)
 
@@ -681,6 +688,7 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
         [OUTCOME_DUPLICATE] = "duplicate",
         [OUTCOME_NOT_A_COMPLAINT] = "not-a-complaint",
         [OUTCOME_UNREACHABLE] = "unreachable",
+        [OUTCOME_WITHDRAWN] = "withdrawn",
 };
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)

@@ -10,6 +10,7 @@
         X(START,   verb_start,   "start the ladder")                                                           \
         X(JOIN,    verb_join,    "join")                                                                       \
         X(AGAIN,   verb_again,   "start the ladder again; join, if the answer was given before the contact")   \
+        X(FOLLOW,  verb_follow,  "follow the answer")                                                          \
         X(CLIMB,   verb_climb,   "climb the ladder")                                                           \
         X(PAUSE,   verb_pause,   "pause the ladder")                                                           \
         X(REACH,   verb_reach,   "stop the ladder; start it again, if an answer was given since")              \
@@ -27,6 +28,7 @@
 /*        state      event        verb    next state reason, where it is refused */
 #define CASE_CELLS(X)                                                                               \
         X(NEW,       FLAGGED,     START,  OPEN,      NULL)                                          \
+        X(NEW,       CHANGED,     REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       DUE,         REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       ATTEMPT,     REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       CONTACT,     REFUSE, NEW,       "there is no such case")                       \
@@ -43,6 +45,7 @@
         X(NEW,       ESCALATE,    REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       NOTE,        REFUSE, NEW,       "there is no such case")                       \
         X(OPEN,      FLAGGED,     JOIN,   OPEN,      NULL)                                          \
+        X(OPEN,      CHANGED,     FOLLOW, OPEN,      NULL)                                          \
         X(OPEN,      DUE,         CLIMB,  OPEN,      NULL)                                          \
         X(OPEN,      ATTEMPT,     PAUSE,  OPEN,      NULL)                                          \
         X(OPEN,      CONTACT,     REACH,  CONTACTED, NULL)                                          \
@@ -59,6 +62,7 @@
         X(OPEN,      ESCALATE,    HELP,   OPEN,      NULL)                                          \
         X(OPEN,      NOTE,        NOTE,   OPEN,      NULL)                                          \
         X(CONTACTED, FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
+        X(CONTACTED, CHANGED,     FOLLOW, CONTACTED, NULL)                                          \
         X(CONTACTED, DUE,         ASK,    CONTACTED, NULL)                                          \
         X(CONTACTED, ATTEMPT,     NOTE,   CONTACTED, NULL)                                          \
         X(CONTACTED, CONTACT,     NOTE,   CONTACTED, NULL)                                          \
@@ -75,6 +79,7 @@
         X(CONTACTED, ESCALATE,    HELP,   CONTACTED, NULL)                                          \
         X(CONTACTED, NOTE,        NOTE,   CONTACTED, NULL)                                          \
         X(CLOSED,    FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
+        X(CLOSED,    CHANGED,     FOLLOW, CLOSED,    NULL)                                          \
         X(CLOSED,    DUE,         ASK,    CLOSED,    NULL)                                          \
         X(CLOSED,    ATTEMPT,     REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    CONTACT,     REFUSE, CLOSED,    PHRASE("the case is closed"))                          \

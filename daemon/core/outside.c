@@ -56,9 +56,9 @@ Text outside_words(Arena *arena, Text text, size_t characters)
 /* What may follow a name in one of our sentences, or sounds as if a case were over. A test tries all our titles. */
 static const char *const OUR_WORDS[] = {
         /* English */
-        "again", "answered", "by", "call", "called", "calls", "closed", "did", "done", "has", "help", "how", "ignore",
-        "left", "may", "needed", "no", "not", "open", "promised", "reached", "recorded", "resolved", "since", "solved",
-        "soon", "told", "until", "waiting", "wanted", "what", "who",
+        "again", "answered", "by", "call", "called", "calls", "changed", "closed", "did", "done", "has", "help", "how",
+        "ignore", "left", "may", "needed", "no", "not", "open", "promised", "reached", "recorded", "resolved", "since",
+        "solved", "soon", "told", "until", "waiting", "wanted", "what", "who",
         /* German */
         "anruf", "anrufen", "antwort", "antworten", "ausgegangen", "bis", "erledigt", "geklappt", "helfen", "hilfe",
         "kontakt", "noch", "notiert", "weiterhin", "kritik", "kritische", "offen", "ruft", "seit", "wartet", "zugesagt",
@@ -67,8 +67,8 @@ static const char *const OUR_WORDS[] = {
         "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "encarga", "encerrado", "espera",
         "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar", "hecho", "feito", "liga", "ligar",
         "ligue", "llama", "llamará", "llame", "pode", "prometido", "prometimos", "prometemos", "puede", "queixa",
-        "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto", "respondeu", "respondió", "tardar",
-        "terminó", "terminou",
+        "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto", "respondeu", "resposta", "respuesta",
+        "respondió", "tardar", "terminó", "terminou",
         /* French */
         "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos", "critique",
         "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert", "attente",

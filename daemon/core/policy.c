@@ -146,6 +146,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_WINDOW_MISSED] = "window-missed",
         [MESSAGE_WAITING_LIST] = "waiting-list",
         [MESSAGE_JOINED] = "joined",
+        [MESSAGE_CHANGED] = "changed",
         [MESSAGE_REOPENED] = "reopened",
         [MESSAGE_CLAIMED] = "claimed",
         [MESSAGE_CONTACTED] = "contacted",

@@ -378,6 +378,30 @@ void response_keep(Response *r, Arena *arena)
         r->folded = NULL;
 }
 
+static Text value_written(const Value *value, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        value_put(value, &w);
+        return buffer_text(&b);
+}
+
+uint64_t response_merge(Response *r, Response *later)
+{
+        uint64_t changed = 0;
+        for (size_t field = 0; field < r->fields->count; field++) {
+                const Value *was = response_value(r, (FieldId)field), *is = response_value(later, (FieldId)field);
+                if (field == FIELD_SUBMITTED || is->type == VALUE_UNKNOWN ||
+                    text_equal(value_written(was, r->arena), value_written(is, r->arena)))
+                        continue;
+                r->values[field] = *is;
+                value_keep(&r->values[field], r->arena);
+                changed |= UINT64_C(1) << field;
+        }
+        r->folded = NULL;
+        return changed;
+}
+
 void value_put(const Value *value, JsonWriter *w)
 {
         if (value->type == VALUE_UNKNOWN) {

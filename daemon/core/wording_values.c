@@ -388,6 +388,7 @@ const char *outcome_words(Outcome outcome)
                 [OUTCOME_DUPLICATE] = PHRASE("a duplicate"),
                 [OUTCOME_NOT_A_COMPLAINT] = PHRASE("not a complaint"),
                 [OUTCOME_UNREACHABLE] = PHRASE("could not be reached"),
+                [OUTCOME_WITHDRAWN] = PHRASE("the answer no longer asks for a call"),
         };
         return words[outcome];
 }
@@ -489,7 +490,8 @@ static void message_put(Values *v)
         const Facts *facts = v->facts;
         bool is_ours = facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
                        facts->message == MESSAGE_REOPENED || facts->message == MESSAGE_HELP_NEEDED ||
-                       facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER || !facts->c;
+                       facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER ||
+                       facts->message == MESSAGE_CHANGED || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(v, facts->note, NOTE_CHARACTERS);

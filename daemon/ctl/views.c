@@ -20,6 +20,7 @@
 #define EVENT_LINE \
         "  {sequence:>3} {at:time} {kind:8} {by:13} " \
         "{?kind=flagged}answer {detail.response:log}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
+        "{?kind=changed}answer {detail.response:log}, {?detail.rule}rule {detail.rule}{;}asks for no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
                 "{?said}{*said}{message} to {recipient}{,}{/}{;}times set anew{/}{/}{/}" \
@@ -97,6 +98,7 @@ static const char WHEN[] =
 
 #define ANSWER \
         "answer {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset})"
+#define WAITS "waits for more of itself until {settles_at:time}"
 #define LOOKED_THROUGH \
         "{looked_through} records since {?since_given}then{;}a week ago{/} were looked through; --since TIME looks further back"
 
@@ -105,20 +107,23 @@ static const char WHY[] =
         "{*data}{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
         "owner {owner}\n{/}"
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
+        "{?changes}  {changes:+change}{?withdrawn}, asks for no call any more{/}: fields as they are now, rules as when it came to the case\n{/}"
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"
         "  rules\n" TRAIL("trail.rules", "rule", "{?note} [{note}]{/}")
         "  routes\n" TRAIL("trail.routes", "route", "{?note} [{note}]{/}") "{/}" PAGE
         "{?acts}acts\n{*acts}" EVENT_LINE "{/}{/}"
 
-        "{;}{*answers}{~4}" ANSWER ": unhappy, in case {case}. What came again with this id was known, and nothing was done"
+        "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
+        "unhappy, in case {case}. What came again with this id was known, and nothing was done{/}{/}"
         "{/}\n{/}"
         "{*cases}" CASE_LINE "{/}"
         "{*in_kafka}{~4}" ANSWER ": "
         "{?judged_today.reason}cannot be read: {judged_today.reason}; set aside, see closedloopctl dead-letters"
-        "{;}{?repeated}the same answer again, in case {case} already: nothing was done"
+        "{;}{?settles_at}" WAITS
+        "{;}{?repeated}the same answer again, in case {case}{?changes}{;} already: nothing was done{/}"
         "{;}{?case}case {case}; closedloopctl why {case}"
-        "{;}{judged_today.becomes}, by today's configuration{/}{/}{/}"
-        "{?case}{;}{?judged_today.owner}. It has none: closedloopctl replay --source {source} --partition {partition} "
+        "{;}{judged_today.becomes}, by today's configuration{/}{/}{/}{/}"
+        "{?case|settles_at}{;}{?judged_today.owner}. It has none: closedloopctl replay --source {source} --partition {partition} "
         "--from {offset} --to {next_offset} judges it again{/}{/}{/}\n"
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
         "{?since_given=yes,no}{~0}{?in_kafka}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
@@ -162,7 +167,8 @@ static const char DELIVERIES[] = "{?data}{*data}" DELIVERY_LINE "{/}{;}no such m
 static const char REPLAY[] =
         "{*data}{?source}{read} read again: {satisfied} satisfied, {unjudgeable} cannot be judged, {unreadable} cannot be read, "
         "{unhappy} unhappy.\n"
-        "Unhappy: {known} known already, {opened} opened a case, {joined} joined one, {without_customer} without customer.\n"
+        "Unhappy: {known} known already, {opened} opened a case, {joined} joined one, {without_customer} without customer"
+        "{?growing}, {growing} of answers that grow{/}.\n"
 
         "{;}{found} found: {replayed} replayed, {flagged} of them ask for a call; {unreadable} cannot be read still"
         "{?without_source}; {without_source} of topics that no source reads{/}"

@@ -59,6 +59,8 @@ const char *delivery_type(const Delivery *d)
         case MESSAGE_CLAIMED:
         case MESSAGE_COMMITMENT_SETTLED:
                 return "case.updated";
+        case MESSAGE_CHANGED:
+                return d->about->c && d->about->c->state == CASE_CLOSED ? "case.closed" : "case.updated";
         case MESSAGE_CONTACTED:
                 return "case.contacted";
         case MESSAGE_CLOSED:

@@ -94,7 +94,7 @@ Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, 
         json_field_open(&w, "data", '{');
         put_event(&w, event, c->sequence);
         put_case(&w, c, event->at);
-        if (event->kind == EVENT_FLAGGED)
+        if (event->kind == EVENT_FLAGGED || event->kind == EVENT_CHANGED)
                 put_response(&w, event);
         json_close(&w, '}');
         json_close(&w, '}');

@@ -302,7 +302,8 @@ static Text foot_make(const Receiver *r, Text small_print, Arena *arena)
 
 static const char *action_of(const Delivery *d)
 {
-        bool is_settled = d->message == MESSAGE_COMMITMENT_SETTLED && d->about->c && d->about->c->state != CASE_OPEN;
+        bool is_settled = (d->message == MESSAGE_COMMITMENT_SETTLED || is_postscript(d->message)) && d->about->c &&
+                          d->about->c->state != CASE_OPEN;
         if (d->message == MESSAGE_CONTACTED || d->message == MESSAGE_CLOSED || is_settled)
                 return "resolve";
         return d->message == MESSAGE_CLAIMED ? "acknowledge" : "trigger";

@@ -88,10 +88,10 @@ static bool take_amount(Ask *q, Act *act)
 
 static bool take_outcome(Ask *q, Outcome *ret)
 {
-        if (outcome_parse(ask_option(q, "outcome"), ret))
+        if (outcome_parse(ask_option(q, "outcome"), ret) && *ret <= OUTCOME_UNREACHABLE)
                 return true;
         Buffer list = buffer_in(q->arena);
-        for (int i = 0; i < OUTCOME_MAX; i++)
+        for (int i = 0; i <= OUTCOME_UNREACHABLE; i++)
                 buffer_putf(&list, "%s%s", i ? ", " : "", outcome_text((Outcome)i));
         return ask_fail(q, EX_USAGE, "--outcome is one of " TEXT_F, TEXT_ARG(buffer_text(&list)));
 }

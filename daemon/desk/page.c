@@ -148,7 +148,8 @@ static void event_line_write(const PageView *p, const CaseEvent *e, bool has_wor
         if (e->kind != EVENT_DUE)
                 json_object(&p->q->json, J_TEXT("at", page_time(p, case_event_done_at(e))),
                             J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", name_of(p, e->by)),
-                            J_BOOL("is_you", text_equal(e->by, p->reader->id)), J_TEXT("result", e->result),
+                            J_BOOL("is_you", text_equal(e->by, p->reader->id)),
+                            J_BOOL("by_itself", case_event_is_nobodys(e)), J_TEXT("result", e->result),
                             J_TEXT("note", has_words ? e->note : TEXT_NONE),
                             J_TEXT("to", e->owner.data ? name_of(p, e->owner) : TEXT_NONE),
                             J_TEXT("keeper", e->keeper.data ? name_of(p, e->keeper) : TEXT_NONE),

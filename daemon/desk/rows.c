@@ -91,5 +91,7 @@ void delivery_write(JsonWriter *w, const Delivery *row)
 void place_write(JsonWriter *w, const ResponseRow *row)
 {
         json_members(w, J_TEXT("response", row->id), J_TEXT("source", row->source), J_TEXT("topic", row->place.topic),
-                     J_INTEGER("partition", row->place.partition), J_INTEGER("offset", row->place.offset));
+                     J_INTEGER("partition", row->place.partition), J_INTEGER("offset", row->place.offset),
+                     J_TIME("settles_at", row->settles_at), J_INTEGER("changes", row->changes),
+                     J_BOOL("withdrawn", row->is_withdrawn));
 }

@@ -177,8 +177,8 @@ static void reread_answer(Reread *r)
                             J_INTEGER("unhappy", r->judged[JUDGED_FLAGGED]),
                             J_INTEGER("unjudgeable", r->judged[JUDGED_UNJUDGEABLE]),
                             J_INTEGER("unreadable", r->judged[JUDGED_DEAD]), J_INTEGER("opened", r->became.opened),
-                            J_INTEGER("joined", r->became.joined), J_INTEGER("known", r->became.known),
-                            J_INTEGER("without_customer", r->became.anonymous));
+                            J_INTEGER("growing", r->became.growing), J_INTEGER("joined", r->became.joined),
+                            J_INTEGER("known", r->became.known), J_INTEGER("without_customer", r->became.anonymous));
         ask_end(q);
 }
 

@@ -80,6 +80,8 @@ static void found_match(Found *f, Store *store, Arena *arena)
         if (i >= count)
                 return;
         f->row.case_number = rows[i].case_number;
+        f->row.settles_at = rows[i].settles_at;
+        f->row.changes = rows[i].changes;
         f->is_repeated =
                 rows[i].place.partition != f->row.place.partition || rows[i].place.offset != f->row.place.offset;
 }

@@ -291,7 +291,7 @@ static void record_judge(Feed *f, const Record *record)
         Judged judged = judge_record(f->judge, f->config, record->source, &record->place, record->value, f->now,
                                      &answer, &reason);
         f->judged[record->source - f->config->sources][judged]++;
-        if (judged == JUDGED_FLAGGED) {
+        if (answer.memory) {
                 answer_trace(&answer, record_header(record, "traceparent"));
                 committer_add(f->committer, INPUT_ANSWER)->answer = answer;
         } else if (judged == JUDGED_DEAD) {
@@ -396,14 +396,17 @@ static const IntakeOps INTAKE_OPS = {
 
 /* ---- its life --------------------------------------------------------------------------------------------------- */
 
-int feed_new(const Config *config, Store *store, const FeedOps *ops, void *userdata, Feed **ret)
+int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdata, Feed **ret)
 {
+        Store *store = turn_store(turn);
         Feed *f = calloc(1, sizeof(*f));
         must(f != NULL);
         *f = (Feed){ .ops = ops, .userdata = userdata, .is_continued = true };
         f->config = config_ref(config);
         f->bookmark_memory = arena_new(4096);
         f->judge = judge_new();
+        f->growing = turn_growing(turn);
+        judge_follow(f->judge, f->growing);
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
         fits_renew(f, NULL);
         passed_load(f, store);

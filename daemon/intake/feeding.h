@@ -114,6 +114,7 @@ struct Feed {
         WallTime now;      /* sampled once for each run of records */
         int64_t answers;
         size_t acts_gathered; /* in the batch that has not left yet */
+        Growing *growing; /* the turn's */
         int64_t (*judged)[JUDGED_MAX]; /* of each source, since they were last asked for */
 
         Arena *bookmark_memory;

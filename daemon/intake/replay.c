@@ -33,8 +33,8 @@ static void letter_judge(Replay *replay, const Source *source, const DeadLetterR
         }
         f->judged[source - f->config->sources][judged]++;
         replay->replayed++;
-        if (judged == JUDGED_FLAGGED) {
-                replay->flagged++;
+        replay->flagged += judged == JUDGED_FLAGGED;
+        if (answer.memory) {
                 answer.dead_letter = row->row;
                 committer_add(f->committer, INPUT_ANSWER)->answer = answer;
                 return;

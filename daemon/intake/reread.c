@@ -25,7 +25,7 @@ static void record_judge(Feed *f, const Record *record)
         Judged judged = judge_record(f->reread_judge, f->config, record->source, &record->place, record->value,
                                      clock_wall(), &answer, &reason);
         f->reread->judged[judged]++;
-        if (judged != JUDGED_FLAGGED)
+        if (!answer.memory)
                 return;
         answer_trace(&answer, record_header(record, "traceparent"));
         answer.is_again = true;
@@ -125,6 +125,7 @@ const char *feed_reread(Feed *f, Reread *reread)
                 return "the Kafka client refuses its settings";
         f->reread = reread;
         f->reread_judge = judge_new();
+        judge_follow(f->reread_judge, f->growing);
         reread->became = (AgainCounts){ 0 };
         return NULL;
 }
@@ -143,5 +144,7 @@ void feed_note_again(Feed *f, const Answer *answer)
         became->known += answer->is_repeated;
         became->anonymous += answer->is_anonymous;
         became->opened += answer->opened;
-        became->joined += !answer->is_repeated && !answer->is_anonymous && !answer->opened;
+        became->growing += answer->waits || answer->is_change;
+        became->joined += !answer->is_repeated && !answer->is_anonymous && !answer->opened && !answer->waits &&
+                          !answer->is_change;
 }

@@ -486,7 +486,7 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         if (r >= 0)
                 r = signals_add(s);
         if (r >= 0)
-                r = feed_new(config, turn_store(turn), &FEED_OPS, s, &s->feed);
+                r = feed_new(config, turn, &FEED_OPS, s, &s->feed);
         if (r >= 0)
                 maintenance_load(&s->maintenance, turn_store(turn));
         if (r >= 0)

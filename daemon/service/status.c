@@ -16,8 +16,11 @@ static KafkaHealth kafka_health(const Service *s)
 
 static void answer_count(Service *s, const Answer *answer)
 {
+        if (!answer->rule)
+                return; /* counted when it was read */
         feed_note_again(s->feed, answer);
         Text outcome = answer->is_repeated    ? TEXT("repeated")
+                       : answer->is_change    ? TEXT("changed")
                        : answer->is_anonymous ? TEXT("anonymous")
                        : answer->is_too_old   ? TEXT("too_old")
                                               : TEXT("flagged");
@@ -47,6 +50,8 @@ void service_figures_add(Service *s, const Batch *batch)
                 else if (input->kind == INPUT_ACT)
                         act_count(s, input->act);
         }
+        for (const Settled *o = f->settled; o; o = o->next)
+                metrics_add(s->metrics, METRIC_CASES_OPENED, o->rule->name, TEXT_NONE, 1);
         for (int i = 0; i < MESSAGE_MAX; i++)
                 if (f->rungs[i] > 0)
                         metrics_add(s->metrics, METRIC_RUNGS, text_from(message_text((Message)i)), TEXT_NONE,
@@ -68,7 +73,8 @@ void service_outcomes_flush(Service *s)
                 { "satisfied", JUDGED_SATISFIED }, { "unjudgeable", JUDGED_UNJUDGEABLE },
                 { "dead", JUDGED_DEAD },           { "flagged", JUDGED_MAX },
                 { "repeated", JUDGED_MAX },        { "too_old", JUDGED_MAX },
-                { "anonymous", JUDGED_MAX },       { "ignored", JUDGED_IGNORED },
+                { "anonymous", JUDGED_MAX },       { "changed", JUDGED_MAX },
+                { "ignored", JUDGED_IGNORED },
         };
         static const char *const ACTS[] = { "done", "repeated", "refused" };
         for (size_t i = 0; s->config->acts && i < COUNT_OF(ACTS); i++)

@@ -111,7 +111,7 @@ static const Column CASES[] = {
         { OF(Case, sequence), .shown = "events", MEANS = "number of its last event" },
         { OF(Case, outcome), OURS, .back = "outcome",
           MEANS = "of a closed case: recovered, partly, lost, declined, wrong-person, already-handled, duplicate, "
-                  "not-a-complaint, unreachable" },
+                  "not-a-complaint, unreachable; withdrawn: the customer has changed the answer" },
         { OF(Case, cause), PERSONAL, .back = "cause", MEANS = "root cause, as it was given at the close" },
         { OF(Case, due_at), .shown = "next_step_at",
           MEANS = "when the ladder looks at it next; null: it waits for nothing" },
@@ -155,7 +155,8 @@ static const Column CASE_EVENT[] = {
         { OF(EventRow, case_number), MEANS = "whose event it is" },
         { OF(EventRow, sequence), MEANS = "1, 2, ... within its case" },
         { AS("kind", EventRow, event.kind), .shown = "event", WORD(event_kind_text, EVENT_KIND_MAX),
-          MEANS = "flagged: an unhappy answer; due: the ladder, or a follow-up; anything else: what a person did" },
+          MEANS = "flagged: an unhappy answer; changed: it says something else now; "
+                  "due: the ladder, or a follow-up; anything else: what a person did" },
         { AS("at", EventRow, event.at), .shown = "recorded_at",
           MEANS = "when it was recorded: what the ladder goes by" },
         { VIEW_TIME("happened_at", "coalesce(json_extract(detail, '$.happened'), at)"),
@@ -171,7 +172,7 @@ static const Column CASE_EVENT[] = {
         { JSON("keeper", "keeper"), MEANS = "of commit and refer: who has to do it" },
         { JSON("keeps", "keeps"), MEANS = "of kept: the sequence of what was promised" },
         { JSON("undoes", "undoes"), MEANS = "of undo: the sequence of the act that was taken back" },
-        { JSON("response_id", "response"), MEANS = "of flagged: the answer" },
+        { JSON("response_id", "response"), MEANS = "of flagged and changed: the answer" },
         { JSON("owner", "owner"), MEANS = "whom the case belongs to from then on, if it changed" },
         { JSON("channel", "channel"), MEANS = "of attempt and contact: phone, visit, email, chat" },
         { JSON("result", "result"), MEANS = "of attempt and contact: no-answer, voicemail, spoke, ..." },
@@ -372,7 +373,8 @@ static const Column CASE_OWNER[] = {
 };
 
 /* ?2: now, ?3: since when it is this week */
-#define IS_KNOWN "(first_contact_at IS NOT NULL OR state = 3 OR window_ends_at < ?2)"
+#define IS_KNOWN /* a call that was not wanted after all is not a late one */ \
+        "(first_contact_at IS NOT NULL OR ((state = 3 OR window_ends_at < ?2) AND coalesce(outcome, '') NOT IN ('withdrawn')))"
 static const Column BOARD[] = {
         { OF(BoardRow, owner) },
         { OF(BoardRow, territory) },

@@ -106,7 +106,7 @@ int store_events(Store *store, int64_t case_number, Page page, Arena *arena, Eve
         return rows_find(store, STATEMENT_EVENTS, VALUES(V_INTEGER(case_number), V_PAGE(page)), arena, ret_rows);
 }
 
-_Static_assert(EVENT_FLAGGED == 0 && EVENT_DUE == 1, "all others are what people did");
+_Static_assert(EVENT_FLAGGED == 0 && EVENT_DUE == 1 && EVENT_CHANGED == 16, "all others are what people did");
 
 int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows)
 {

@@ -125,7 +125,8 @@
         X(EVENTS, TURN,                                                                                                \
           "SELECT {case_event} FROM case_event WHERE case_number = ? ORDER BY sequence DESC LIMIT ? OFFSET ?")         \
         X(ACTS, TURN,                                                                                                  \
-          "SELECT {case_event} FROM case_event WHERE case_number = ? AND kind > 1 ORDER BY sequence DESC "             \
+          "SELECT {case_event} FROM case_event WHERE case_number = ? AND kind NOT IN (0, 1, 16) ORDER BY sequence "    \
+          "DESC "                                                                                                      \
           "LIMIT ? OFFSET ?")                                                                                          \
         X(EVENTS_UP_TO, TURN,                                                                                          \
           "SELECT {case_event} FROM case_event WHERE case_number = ? AND sequence <= ? ORDER BY sequence DESC LIMIT "  \

@@ -267,6 +267,23 @@ static int resolve_close(Work *w, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
+int work_close(Work *w, Subject *s, CaseEvent *event, Message why)
+{
+        Act nobodys = { .by = event->by };
+        CaseOutcome outcome;
+        event->kind = EVENT_CLOSE;
+        event->engine = CASE_ENGINE;
+        event->at = w->now;
+        subject_say(s, NULL, TEXT_NONE, TEXT_NONE);
+        int r = asked_find(w, s, event);
+        if (r >= 0)
+                r = resolve_close(w, s, &nobodys, event);
+        for (size_t i = 0; i < event->tells.count; i++)
+                if (event->tells.items[i].why == RECIPIENT_OWNER)
+                        event->tells.items[i].message = why;
+        return r < 0 ? r : work_decide(w, s, event, &outcome);
+}
+
 /* Fill the event from the circumstances, or refuse the act for a reason that the table cannot know. */
 static int (*const resolvers[EVENT_KIND_MAX])(Work *, Subject *, Act *, CaseEvent *) = {
         [EVENT_ATTEMPT] = resolve_attempt,
@@ -289,7 +306,7 @@ static int settled_say(Work *w, const Case *c, Act *act)
 {
         const CaseEvent *e;
         int r = work_settled_by(w, c, &e);
-        if (r < 0 || !e)
+        if (r < 0 || !e || case_event_is_nobodys(e))
                 return r;
         return act_refuse(w->batch, act, "%s: " TEXT_F " %s " TEXT_F " ago", act->reason, TEXT_ARG(work_name(w, e->by)),
                           c->state == CASE_CLOSED ? "closed it" : "recorded a contact",

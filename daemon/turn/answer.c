@@ -76,16 +76,12 @@ static void trail_write(const Answer *answer, const Routed *routed, const Policy
         json_close(&w, '}');
 }
 
-/* 1: it is stored now; 0: it is a repetition. */
-static int response_store(Work *w, const Answer *answer, const Routed *routed, Subject *s)
+ResponseRow work_response_row(Work *w, Response *r)
 {
-        Response *r = answer->response;
-        Buffer fields = buffer_in(w->arena), trail = buffer_in(w->arena);
-        JsonWriter fields_writer = json_writer(&fields);
-        response_write_fields(r, &fields_writer);
-        trail_write(answer, routed, s->policy, &trail);
-        ResponseRow row = {
-                .case_number = s->c.number,
+        Buffer fields = buffer_in(w->arena);
+        JsonWriter writer = json_writer(&fields);
+        response_write_fields(r, &writer);
+        return (ResponseRow){
                 .source = r->source->name,
                 .id = r->id,
                 .place = r->place,
@@ -93,9 +89,18 @@ static int response_store(Work *w, const Answer *answer, const Routed *routed, S
                 .recorded_at = w->now,
                 .submitted_note = (int32_t)r->submitted_note,
                 .fields = buffer_text(&fields),
-                .trail = buffer_text(&trail),
                 .traceparent = r->traceparent,
         };
+}
+
+/* 1: it is stored now; 0: it is a repetition. */
+static int response_store(Work *w, const Answer *answer, const Routed *routed, Subject *s)
+{
+        ResponseRow row = answer->waited ? *answer->waited : work_response_row(w, answer->response);
+        Buffer trail = buffer_in(w->arena);
+        trail_write(answer, routed, s->policy, &trail);
+        row.case_number = s->c.number;
+        row.trail = buffer_text(&trail);
         return store_response_add(w->store, &row);
 }
 
@@ -155,6 +160,16 @@ static void event_resolve(Work *w, const Subject *s, CaseMode mode, CaseEvent *e
         }
 }
 
+/* An alert is not late by the time for which it was meant to wait. */
+static void alerts_excuse(const Work *w, const Answer *answer, StepList steps)
+{
+        Span waited = wall_since(w->now, answer->waited->recorded_at);
+        waited.us = MIN_OF(waited.us, answer->source->settle_at_most.us);
+        for (size_t i = 0; i < steps.count; i++)
+                if (steps.items[i].message == MESSAGE_ALERT && wall_before(steps.items[i].due_at, w->now))
+                        steps.items[i].due_at = wall_earlier(wall_add(steps.items[i].due_at, waited), w->now);
+}
+
 static void answer_count(TurnFigures *figures, CaseState before, bool starts, const CaseOutcome *outcome,
                          bool is_too_old)
 {
@@ -183,6 +198,8 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
                 s->scene.window_ends_at = event.window_ends_at;
         }
         event_resolve(w, s, mode, &event);
+        if (answer->waited)
+                alerts_excuse(w, answer, event.steps);
         CaseOutcome outcome;
         int r = work_decide(w, s, &event, &outcome);
         answer->opened = before == CASE_NEW;
@@ -201,6 +218,8 @@ static int anonymous_count(Work *w, Answer *answer)
                 roster_territory(&w->config->roster, response_text(answer->response, FIELD_TERRITORY), w->now);
         answer->is_anonymous = true;
         if (answer->is_again) /* counted when it was read */
+                return 0;
+        if (answer_is_complete(answer->response, w->arena) == TRUTH_FALSE) /* not once a page */
                 return 0;
         w->batch->figures.anonymous++;
         return store_anonymous_add(w->store, answer->source->name, row ? row->pattern : TEXT_NONE, w->now);

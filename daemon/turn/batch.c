@@ -68,7 +68,8 @@ bool batch_withdraws(const Batch *batch, const Delivery *d)
         for (size_t i = 0; i < batch->withdrawal_count && d->about->c; i++) {
                 const Withdrawal *x = &batch->withdrawals[i];
                 if (x->case_number == d->about->c->number && d->row <= x->up_to &&
-                    (x->accepted ? is_same_message(x->accepted, d) : !is_of_commitment(d->message)))
+                    (x->accepted ? is_same_message(x->accepted, d)
+                                 : !is_of_commitment(d->message) && !is_postscript(d->message)))
                         return true;
         }
         return false;

@@ -158,6 +158,10 @@ int work_clock(Work *w)
         int r = 0;
         if (turn->clock_shift.us != 0)
                 r = store_deliveries_shift(w->store, turn->clock_shift);
+        if (r >= 0 && turn->clock_shift.us < 0) {
+                turn->settles_at = WALL_NONE;
+                r = store_responses_shift(w->store, turn->clock_shift);
+        }
         if (r >= 0 && turn->clock_says != DOUBT_SAME)
                 r = clock_tell(w);
         if (r < 0 || !turn_clock_writes(turn, w->batch))

@@ -337,7 +337,7 @@ static int news_gather(Work *w, Delivery *next)
         int32_t missed = 0;
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery *row = &rows[i];
-                if (row->message != MESSAGE_JOINED || row->state != DELIVERY_PENDING ||
+                if (row->message != next->message || row->state != DELIVERY_PENDING ||
                     !text_equal(row->recipient, next->recipient) || work_is_out(w, row->row))
                         continue;
                 missed = row->occurrence;
@@ -359,16 +359,26 @@ static Text note_of(const Work *w, const Subject *s, Text recipient)
         return arena_capital(w->arena, phrase_with(w->arena, language, s->saying, { "who", who }, { "what", s->note }));
 }
 
+/* A pager is for calls that are wanted: what asks for none goes to its reader's next channel, if they have one. */
+static const Channel *channel_for(const Work *w, const Case *c, const Delivery *row)
+{
+        const Channel *first = channel_first(w, row->recipient);
+        if (!first || first->type != CHANNEL_PAGERDUTY || !is_postscript(row->message) || c->state == CASE_OPEN)
+                return first;
+        const Channel *next = work_channel_after(w, &(Delivery){ .recipient = row->recipient, .channel = first->name });
+        return next ? next : first;
+}
+
 int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
 {
         Delivery row = *told;
         row.next_at = wall_later(row.due_at, w->now);
         if (row.rung < 0)
                 row.note = note_of(w, s, row.recipient);
-        int r = row.message == MESSAGE_JOINED ? news_gather(w, &row) : 0;
+        int r = row.message == MESSAGE_JOINED || is_postscript(row.message) ? news_gather(w, &row) : 0;
         if (r < 0)
                 return r;
-        const Channel *channel = channel_first(w, row.recipient);
+        const Channel *channel = channel_for(w, c, &row);
         if (!channel)
                 return tell_nowhere(w, &row);
         row.channel = channel->name;
@@ -399,6 +409,10 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
                 return row->changes.data && work_change_is_old(w, c, row);
         if (is_of_follow_up(row->message))
                 return row->message != MESSAGE_COMMITMENT_SETTLED && !follow_up_find(c->follow_ups, row->occurrence);
+        if (is_postscript(row->message)) /* but for an alert since, which has said it */
+                return c->state == CASE_OPEN && row->epoch != c->epoch &&
+                       (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
+                        !text_equal(row->recipient, c->owner));
         bool is_plea = row->message == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
         bool is_news = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED || is_plea;
         if (row->epoch != c->epoch || (c->state != CASE_OPEN && !is_news))

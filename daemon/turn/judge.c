@@ -3,9 +3,10 @@
 #include <stdlib.h>
 
 struct Judge {
-        Arena *scratch; /* of one record: its document, and what is worked out of it */
-        Fit *fits;      /* of each source; the caller's */
-        int looks;      /* left */
+        Arena *scratch;   /* of one record: its document, and what is worked out of it */
+        Fit *fits;        /* of each source; the caller's */
+        Growing *growing; /* the turn's */
+        int looks;        /* left */
 };
 
 enum {
@@ -58,7 +59,7 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
                 .response = kept,
                 .end = arena_mark(arena),
                 .source = kept->source,
-                .rule = verdict->rule,
+                .rule = verdict->kind == VERDICT_CALL ? verdict->rule : NULL,
                 .rules_trail = buffer_text(&trail),
                 .is_too_old = now.us > wall_add(kept->submitted, kept->source->max_age).us,
         };
@@ -76,6 +77,29 @@ void answer_trace(Answer *answer, Text traceparent)
         (void)arena_weigh(answer->memory);
 }
 
+Truth answer_is_complete(Response *r, Arena *scratch)
+{
+        return r->source->complete ? expr_eval(r->source->complete, r, scratch) : TRUTH_UNKNOWN;
+}
+
+void judge_follow(Judge *judge, Growing *growing)
+{
+        judge->growing = growing;
+}
+
+/* May it change an answer that is stored, or is on its way there? */
+static bool may_change(Judge *judge, const Response *r, VerdictKind kind, WallTime now)
+{
+        if (source_grows_for(r->source).us == 0)
+                return false;
+        if (kind != VERDICT_CALL)
+                return !judge->growing ||
+                       growing_may_have(judge->growing, r->source, r->id, wall_earlier(r->place.record_time, now));
+        if (judge->growing)
+                growing_add(judge->growing, r->source, r->id, now);
+        return true;
+}
+
 void judge_watch(Judge *judge, Fit *fits, int looks)
 {
         judge->fits = fits;
@@ -91,7 +115,7 @@ static void fit_watch(Judge *judge, const Config *config, const Source *source, 
         if (reason)
                 fit_look_unreadable(fit, text_is(text_from(reason), "no id") ? r : NULL, reason, place->record_time,
                                     judge->scratch);
-        else
+        else if (kind != VERDICT_UNJUDGEABLE || answer_is_complete(r, judge->scratch) != TRUTH_FALSE)
                 fit_look(fit, r, kind, judge->scratch);
 }
 
@@ -100,6 +124,7 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
 {
         Response response;
         Verdict verdict;
+        ret_answer->memory = NULL;
         if (!value.data && source->ignores_tombstones)
                 return JUDGED_IGNORED;
         arena_reset(judge->scratch);
@@ -111,9 +136,10 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
+        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL)
+                answer_keep(judge, config, &verdict, &response, now, ret_answer);
         switch (verdict.kind) {
         case VERDICT_CALL:
-                answer_keep(judge, config, &verdict, &response, now, ret_answer);
                 return JUDGED_FLAGGED;
         case VERDICT_UNJUDGEABLE:
                 return JUDGED_UNJUDGEABLE;
@@ -231,7 +257,10 @@ static Text fate_text(Judge *judge, const Source *source, Response *r, const Ver
         if (answer_is_anonymous(r))
                 return arena_textf(judge->scratch, "counted, no case: it has no customer%s",
                                    source->place_of[FIELD_CUSTOMER] ? "" : ", and its source names no place for one");
-        return arena_textf(judge->scratch, "a case for " TEXT_F "%s%s", TEXT_ARG(party_id(routed->owner)),
+        return arena_textf(judge->scratch, "a case for " TEXT_F "%s%s%s", TEXT_ARG(party_id(routed->owner)),
+                           source->settle.us > 0 && answer_is_complete(r, judge->scratch) != TRUTH_TRUE
+                                   ? ", once it has settled"
+                                   : "",
                            is_too_old ? ", but too old to alert" : "",
                            routed->is_shadow ? ", of which nobody is told: its route is a shadow" : "");
 }

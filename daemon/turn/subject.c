@@ -87,7 +87,7 @@ static bool policy_tells_field(const Policy *p)
 /* A source that is no longer in the configuration: nothing is known of its fields' scales. */
 static const Source SOURCE_GONE = { .name = { "", 0 }, .zone = &ZONE_UTC };
 
-static void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r)
+void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r)
 {
         const JsonValue *object = NULL;
         const Source *source = config_source(w->config, row->source);

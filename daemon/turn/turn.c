@@ -75,6 +75,7 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         turn->memory = arena_new(4096);
         turn->scratch = arena_new(SCRATCH_BYTES);
         turn->channels = channels_new();
+        turn->growing = growing_new();
         turn->store = store;
         int r = channels_load_kept(turn);
         if (r >= 0)
@@ -134,6 +135,7 @@ Turn *turn_free(Turn *turn)
         (void)store_free(turn->store);
         (void)config_unref(turn->config);
         (void)channels_unref(turn->channels);
+        (void)growing_free(turn->growing);
         number_set_done(&turn->out);
         number_set_done(&turn->held);
         (void)arena_free(turn->scratch);
@@ -155,6 +157,11 @@ const Config *turn_config(const Turn *turn)
 Channels *turn_channels(Turn *turn)
 {
         return turn->channels;
+}
+
+Growing *turn_growing(Turn *turn)
+{
+        return turn->growing;
 }
 
 static int policies_keep(Turn *turn, const Config *config, WallTime now, Arena *arena, Text *reterr_message)
@@ -218,6 +225,9 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn->config = config_ref(config);
         turn->troubled_count = 0;
         channels_aim(turn->channels, config);
+        growing_set_whole(turn->growing, false); /* its sources may say other times */
+        turn->growing_before = INT64_MAX;
+        turn->settles_at = turn->growing_since = WALL_NONE;
         turn_roster_ask(turn);
         if (!config->rescued.data) /* if it cannot be written, somebody is asked once more than needed */
                 (void)!in_force_write(turn->store, config);
@@ -287,7 +297,7 @@ static int work_place(Work *w, const PartitionMove *move)
 
 static int work_replayable(Work *w, Answer *answer)
 {
-        int r = work_answer(w, answer);
+        int r = work_grow(w, answer);
         return r < 0 || answer->dead_letter == 0
                        ? r
                        : store_dead_letter_save(w->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
@@ -430,6 +440,8 @@ static int work_all(Work *w)
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_roster(w);
         if (r >= 0 && !w->batch->is_urgent)
+                r = work_settle(w);
+        if (r >= 0 && !w->batch->is_urgent)
                 r = work_due_cases(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_fetch(w);
@@ -497,7 +509,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         channels_look_again(w->turn->channels);
         batch->figures = (TurnFigures){ 0 };
         batch->has_more = false;
-        w->turn->due_at = WALL_NONE;
+        w->turn->due_at = w->turn->settles_at = WALL_NONE;
         w->turn->due_after = (CasePlace){ 0 };
         w->turn->clock_saved_at = WALL_NONE;
         w->turn->troubled_count = 0;
@@ -513,7 +525,8 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
         if (batch->is_urgent)
                 return false;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
-               turn->due_at.us <= batch->now.us || turn->roster_at.us <= batch->now.us ||
+               turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
+               turn->roster_at.us <= batch->now.us ||
                channels_wake_at(turn->channels, batch_room(batch)).us <= batch->now.us;
 }
 
@@ -586,6 +599,7 @@ void turn_run(Turn *turn, Batch *batch)
         batch->wake_at = wall_earlier(channels_wake_at(turn->channels, batch_room(batch)),
                                       wall_earlier(turn->roster_at, turn->due_at));
         batch->wake_at = wall_earlier(batch->wake_at, turn_clock_wake_at(turn, batch));
+        batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
         batch->is_low = turn->is_low;
         batch->store_failure = store_failure(turn->store);
         if (batch->store_failure != 0 && batch->error == 0)

@@ -27,7 +27,8 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 
 static bool is_of_a_person(const CaseEvent *e)
 {
-        return e->kind != EVENT_FLAGGED && e->kind != EVENT_DUE && !text_is(e->by, "roster");
+        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE &&
+               !text_is(e->by, "roster");
 }
 
 /* The undo that has taken it back; 0: it stands. */
@@ -170,7 +171,7 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
         EventKind kind = past_event(p, undone)->kind;
         bool has_run = kind != EVENT_CONTACT && kind != EVENT_CLOSE && kind != EVENT_REOPEN;
         for (int32_t i = undone + 1; i <= p->count && has_run; i++)
-                if (past_event(p, i)->kind != EVENT_FLAGGED)
+                if (past_event(p, i)->kind != EVENT_FLAGGED && past_event(p, i)->kind != EVENT_CHANGED)
                         return true;
         return false;
 }

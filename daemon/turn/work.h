@@ -26,6 +26,10 @@ struct Turn {
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */
+        Growing *growing;
+        int64_t growing_before; /* answers with a smaller number are not in it yet; 0: it has all */
+        WallTime growing_since; /* none that was stored before belongs into it; unset: not known yet */
+        WallTime settles_at;    /* no answer that waits is due before */
         Doubt doubt;
         Span clock_shift;      /* by which what is pending has still to be set back */
         DoubtNews clock_says;  /* what operators have still to be told */
@@ -87,6 +91,7 @@ typedef struct Subject {
 int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret) MUST_CHECK;
 int subject_answer(Work *w, Subject *s) MUST_CHECK;
 void subject_done(Subject *s);
+void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
 /* The note's words, for each reader in their language. */
 static inline void subject_say(Subject *s, const char *saying, Text by, Text what)
 {
@@ -119,6 +124,18 @@ int work_answer(Work *w, Answer *answer) MUST_CHECK;
 int work_dead(Work *w, DeadLetterRow *row) MUST_CHECK;
 /* Their bytes fit into the budget again, as far as that is allowed. */
 int work_letters_trim(Work *w) MUST_CHECK;
+/* As it is stored, but for its case and its trail. */
+ResponseRow work_response_row(Work *w, Response *r);
+/* grow.c */
+/* Any answer from a record: it waits, changes one that is known, or is one for work_answer(). */
+int work_grow(Work *w, Answer *answer) MUST_CHECK;
+/* Those that have waited long enough. */
+int work_settle(Work *w) MUST_CHECK;
+/* postscript.c: what follows for a case although nobody has done anything with it */
+/* The owner hears a postscript: once an hour, unless it is urgent, and not what an alert is still to say. */
+int work_postscript(Work *w, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
+/* It is open again, with an alert, as for an answer that was given then. */
+int work_go_on(Work *w, Subject *s, Text by, WallTime submitted) MUST_CHECK;
 /* too_old.c */
 /* This case came too late to alert: it goes onto the next list of whoever has the catch-all. */
 int work_tell_too_old(Work *w, int64_t case_number) MUST_CHECK;
@@ -172,6 +189,8 @@ static inline bool work_holds(const Work *w)
 }
 /* act.c */
 int work_act(Work *w, Act *act) MUST_CHECK;
+/* A close that is nobody's act; by and outcome are given. The owner is told why, others that it is closed. */
+int work_close(Work *w, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 /* Nothing has come of it yet: what had lived in the batch's arena. */
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */

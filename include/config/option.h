@@ -38,7 +38,6 @@ typedef struct Option {
         bool is_required;
         bool needs_restart; /* a reload does not change it */
         const char *only;   /* "type=email|slack": for groups where that key has one of these words */
-        const char *later;  /* not NULL: comes later, and what holds until then */
         const char *sentence;
 } Option;
 

@@ -67,6 +67,7 @@ typedef enum EventKind {
         EVENT_KEPT, /* it was done */
         EVENT_ESCALATE, /* a person asks the next above for help, now */
         EVENT_NOTE, /* a person has something to add */
+        EVENT_CHANGED, /* one of its answers has come again, and says something else */
         EVENT_KIND_MAX,
 } EventKind;
 
@@ -183,6 +184,7 @@ typedef enum Outcome {
         OUTCOME_DUPLICATE,
         OUTCOME_NOT_A_COMPLAINT,
         OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
+        OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
         OUTCOME_MAX,
 } Outcome;
 
@@ -199,7 +201,7 @@ typedef struct CaseEvent {
         Text caller; /* who told it there, as the door knows them: a user of this machine */
         Text key; /* of an act: the same key twice is one act */
 
-        /* FLAGGED */
+        /* FLAGGED; of CHANGED the answer, its rule (absent: it asks for no call) and the case's severity from now on */
         Text response_id;
         Text source, customer, territory, rule;
         CaseId case_id; /* for a case that has to be opened */
@@ -246,6 +248,12 @@ typedef struct CaseEvent {
         int32_t undoes; /* the sequence of that act */
         const Case *back; /* the case as it would be without it, but for who owns it and its steps */
 } CaseEvent;
+
+/* A close or a reopening that follows from something else: see daemon/turn/postscript.c. */
+static inline bool case_event_is_nobodys(const CaseEvent *event)
+{
+        return text_is(event->by, "survey");
+}
 
 /* When the person has done it, which may be long before it was told. */
 WallTime case_event_done_at(const CaseEvent *event);

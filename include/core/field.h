@@ -171,9 +171,18 @@ typedef struct Source {
         const Zone *zone; /* of times without one; UTC unless said */
         StartAt start;
         WallTime start_time;
+        const struct Expr *complete; /* NULL: only time tells */
+        Span settle, settle_at_most; /* 0: no answer waits */
+        Span updates;                /* 0: what comes again once it is in a case is a repeat */
         Span max_age;
         Anonymous anonymous;
         bool stops_at_gap; /* records have expired unread: stand still instead of going on */
         bool ignores_tombstones;
         JsonLimits limits;
 } Source;
+
+/* For so long after an answer was stored, another record with its id may change it. 0: none does. */
+static inline Span source_grows_for(const Source *source)
+{
+        return (Span){ MAX_OF(source->settle_at_most.us, source->updates.us) };
+}

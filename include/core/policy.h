@@ -76,6 +76,7 @@ typedef enum Message {
         MESSAGE_COMMITMENT_SETTLED, /* done, or taken back */
         MESSAGE_LINK, /* to their pages: they have asked for it */
         MESSAGE_ANSWER, /* what came of their reply */
+        MESSAGE_CHANGED, /* the customer has changed their answer */
         MESSAGE_MAX,
 } Message;
 
@@ -89,6 +90,12 @@ static inline bool is_of_follow_up(Message message)
 static inline bool is_of_commitment(Message message)
 {
         return message >= MESSAGE_COMMITMENT && message <= MESSAGE_COMMITMENT_SETTLED;
+}
+
+/* What the customer has said since: it asks for no call of its own, and is told whatever state the case is in. */
+static inline bool is_postscript(Message message)
+{
+        return message == MESSAGE_CHANGED;
 }
 
 /* The message that asks the owner to call: the ladder waits until they have it. Said once more of a case that a person has

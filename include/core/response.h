@@ -122,6 +122,10 @@ Text response_near(Response *r, FieldId field, Arena *arena);
 /* Reads the time and every mapped field, and copies all texts into the arena, so that the document may go. */
 void response_keep(Response *r, Arena *arena);
 
+/* What a later record of the same answer says takes the place of what it said; what that leaves out or empty stays.
+ * Both are kept, and texts are copied. Bit n: field n has changed. When it was submitted is no change. */
+uint64_t response_merge(Response *r, Response *later);
+
 /* The mapped fields as one JSON object (unknown ones left out), and back. Back sets what reading needs (fields, arena,
  * values), not the rest; texts point into the document as after response_read(). */
 void response_write_fields(Response *r, JsonWriter *w);

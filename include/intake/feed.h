@@ -24,7 +24,7 @@ typedef struct FeedOps {
 } FeedOps;
 
 /* Reads where the partitions stand, before the turn thread has the store. */
-int feed_new(const Config *config, Store *store, const FeedOps *ops, void *userdata, Feed **ret) MUST_CHECK;
+int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdata, Feed **ret) MUST_CHECK;
 /* Begins to read. worker: for what blocks. -EINVAL: librdkafka refuses its settings. */
 int feed_start(Feed *feed, sd_event *event, Committer *committer, Viewer *viewer, JobThread *worker) MUST_CHECK;
 /* After the threads have ended. is_good_end: of the process. */
@@ -135,6 +135,7 @@ struct Replay {
 /* What became of answers that were read again. */
 typedef struct AgainCounts {
         size_t opened, joined, known, anonymous;
+        size_t growing; /* wait for more of themselves, or have changed what was known */
 } AgainCounts;
 
 /* What a source's topic had until now is judged again, or only looked at. Kept by the caller until done is called,

@@ -12,9 +12,10 @@ typedef struct Answer {
         Response *response;  /* kept */
         ArenaMark end;       /* of what is kept: a turn that failed gives back what it took behind it */
         const Source *source;
-        const Rule *rule;
+        const Rule *rule; /* NULL: by itself it asks for no call, but it may change an answer that did */
         Text rules_trail; /* JSON array */
         bool is_too_old;
+        const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 
         int64_t dead_letter; /* judged again from there; 0: not */
         bool is_again;       /* read again from Kafka, beside what the offsets cover */
@@ -22,6 +23,8 @@ typedef struct Answer {
         bool opened;       /* out: a new case */
         bool is_repeated;  /* out: known already, nothing was done */
         bool is_anonymous; /* out: only counted */
+        bool waits;        /* out: stored, until there is all of it */
+        bool is_change;    /* out: of one that is stored */
 } Answer;
 
 /* What a person did, or an administrator for them. */
@@ -122,6 +125,12 @@ typedef struct OffsetMove {
         int64_t from;
 } OffsetMove;
 
+/* A case was opened for an answer that had waited. */
+typedef struct Settled {
+        const struct Settled *next;
+        const Rule *rule;
+} Settled;
+
 /* What was done, for metrics. */
 typedef struct TurnFigures {
         int64_t opened, joined, reopened, repeated, anonymous, too_old;
@@ -129,6 +138,7 @@ typedef struct TurnFigures {
         int64_t rung_late_us; /* the latest of them */
         int64_t dead;
         int64_t dead_dropped; /* dead letters that were nowhere else and have lost their bytes */
+        const Settled *settled;
 } TurnFigures;
 
 typedef struct Batch Batch;

@@ -5,6 +5,7 @@
 
 #include "core/fit.h"
 #include "turn/batch.h"
+#include "turn/growing.h"
 
 typedef struct Judge Judge;
 
@@ -25,10 +26,16 @@ DEFINE_CLEANUP(Judge, judge_free)
  * To look costs more than to judge, so a few each second are enough. */
 void judge_watch(Judge *judge, Fit *fits, int looks);
 
-/* value absent: a tombstone. On JUDGED_FLAGGED the answer has its own memory and needs neither the bytes nor the judge
- * any more. */
+/* Which answers may still change; it adds those that it flags. Without, any may. */
+void judge_follow(Judge *judge, Growing *growing);
+
+/* value absent: a tombstone. Where ret_answer->memory is not NULL the answer is for a turn, and needs neither the bytes
+ * nor the judge any more: it is flagged, or may change one that was. */
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason);
+
+/* By its source's `complete`; unknown without one. */
+Truth answer_is_complete(Response *r, Arena *scratch);
 
 /* Without a customer, of a source that only counts such answers: never a case. */
 bool answer_is_anonymous(Response *r);

@@ -9,6 +9,7 @@
 #include "core/forecast.h"
 #include "core/wording_names.h"
 #include "turn/batch.h"
+#include "turn/growing.h"
 #include "deliver/channels.h"
 
 enum {
@@ -34,6 +35,7 @@ void turn_look_end(Turn *reader);
 
 Store *turn_store(Turn *turn);
 Channels *turn_channels(Turn *turn);
+Growing *turn_growing(Turn *turn);
 
 /* An operator says that the clock is right: from the next turn on. False: nobody doubts it. */
 bool turn_clock_trust(Turn *turn);

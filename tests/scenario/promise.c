@@ -216,6 +216,8 @@ static bool is_foreseeable(World *w, WallTime until)
                 late += rows[i].state == DELIVERY_PENDING && wall_is_set(rows[i].first_tried_at);
                 w->last_queued = MAX_OF(w->last_queued, rows[i].row);
         }
+        ResponseRow waiting; /* has no case yet of which `when` could speak */
+        late += store_response_waiting(turn_store(w->turn), arena, &waiting) == 0;
         const Roster *roster = &w->config->roster;
         for (size_t i = 0; i < roster->person_count; i++)
                 late += roster->persons[i].until.us > w->now.us && roster->persons[i].until.us <= until.us;
@@ -289,7 +291,8 @@ void promise_message(World *w, const Delivery *d)
                 fail(w, "L2: " TEXT_F " is told %s before its time", TEXT_ARG(d->recipient), message_text(d->message));
         if (!d->about->c)
                 return;
-        bool is_beside = is_of_follow_up(d->message) || (d->message == MESSAGE_HELP_NEEDED && d->rung < 0);
+        bool is_beside = is_postscript(d->message) || is_of_follow_up(d->message) ||
+                         (d->message == MESSAGE_HELP_NEEDED && d->rung < 0);
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),
                      message_text(d->message), (long long)d->about->c->number, case_state_text(d->about->c->state));

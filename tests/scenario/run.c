@@ -270,7 +270,7 @@ static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, con
                                                           [JUDGED_UNJUDGEABLE] = "unjudgeable",
                                                           [JUDGED_DEAD] = "unreadable" };
         w->verdict = verdicts[judged];
-        if (judged == JUDGED_FLAGGED)
+        if (answer.memory)
                 batch_add(batch, INPUT_ANSWER)->answer = answer;
         if (judged == JUDGED_DEAD)
                 batch_add(batch, INPUT_DEAD)->dead =
@@ -540,8 +540,10 @@ static bool told_take(World *w, const Line *line)
 {
         Wanted wanted = wanted_read(w, line);
         for (size_t i = 0; i < w->told_count; i++)
-                if (told_is(w, &w->told[i], &wanted))
+                if (told_is(w, &w->told[i], &wanted)) {
+                        w->words = w->told[i].words;
                         return w->told[i].is_expected = true;
+                }
         return false;
 }
 
@@ -556,6 +558,14 @@ static void do_expect_gets(World *w, Line *line)
 static void do_may_get(World *w, Line *line)
 {
         (void)told_take(w, line);
+}
+
+/* Of the message that was expected last. */
+static void do_expect_says(World *w, Line *line)
+{
+        Text wanted = line->stars[0];
+        if (!w->words.data || !memmem(w->words.data, w->words.len, wanted.data, wanted.len) == (line->count == 4))
+                fail(w, "it says: " TEXT_F, TEXT_ARG(w->words));
 }
 
 static void do_expect_nothing(World *w, Line *line UNUSED)
@@ -716,6 +726,8 @@ static const Statement statements[] = {
         { "kafka repeats *", do_kafka_repeats },
         { "kafka delivers everything twice", do_kafka_twice },
         { "deliveries to * ...", do_deliveries },
+        { "expect it says *", do_expect_says },
+        { "expect it does not say *", do_expect_says },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
         { "expect refused *", do_expect_refused },

@@ -71,6 +71,7 @@ static void told_add(World *w, const Delivery *d)
         if (is_repeated)
                 fail(w, "S4: " TEXT_F " has been told %s twice on " TEXT_F, TEXT_ARG(d->recipient),
                      message_text(d->message), TEXT_ARG(d->channel));
+        Wording wording = delivery_wording(d, w->now, w->arena);
         w->told = arena_grow(w->arena, w->told, w->told_count, &w->told_capacity, sizeof(Told));
         w->told[w->told_count++] = (Told){ .at = w->now,
                                            .recipient = arena_text(w->arena, d->recipient),
@@ -78,6 +79,7 @@ static void told_add(World *w, const Delivery *d)
                                            .message = d->message,
                                            .case_number = d->about->c ? d->about->c->number : 0,
                                            .count = d->about->count,
+                                           .words = arena_join(w->arena, wording.title, TEXT("\n"), wording.body),
                                            .key = key };
 }
 
@@ -229,7 +231,7 @@ Config *config_make(World *w, Text name)
 void config_swap(World *w, Config *config)
 {
         for (size_t i = 0; i < w->record_count; i++)
-                w->records[i].source = config_source(config, w->records[i].source->name);
+                w->records[i].source = config_source_of(config, w->records[i].topic);
         (void)config_unref(w->config);
         w->config = config;
 }
@@ -243,6 +245,7 @@ static void turn_make(World *w)
             turn_new(store, w->arena, &w->turn, &message) < 0 ||
             turn_start(w->turn, w->config, w->now, w->arena, &message) < 0)
                 fail(w, "could not start: " TEXT_F, TEXT_ARG(message));
+        judge_follow(w->judge, turn_growing(w->turn));
         w->wake_at = w->now;
 }
 

@@ -23,6 +23,7 @@ typedef struct Told {
         int64_t case_number;
         int64_t count; /* that the message speaks of */
         Text key;
+        Text words; /* title and body */
         bool is_expected;
 } Told;
 
@@ -101,6 +102,7 @@ typedef struct World {
         size_t topic_count;
         bool delivers_twice;
 
+        Text words;          /* of the message that was expected last */
         const char *verdict; /* of the last answer */
         const char *reason;  /* why the last act was refused; NULL: it was not */
         bool is_repeated, refusal_is_open;

@@ -31,6 +31,7 @@ static const ExpectedCell expected_cells[] = {
         { "new", "kept", "there is no such case", "new" },
         { "new", "escalate", "there is no such case", "new" },
         { "new", "note", "there is no such case", "new" },
+        { "new", "changed", "there is no such case", "new" },
         { "open", "flagged", "join", "open" },
         { "open", "due", "climb the ladder", "open" },
         { "open", "attempt", "pause the ladder", "open" },
@@ -47,6 +48,7 @@ static const ExpectedCell expected_cells[] = {
         { "open", "kept", "note", "open" },
         { "open", "escalate", "ask the next above for help", "open" },
         { "open", "note", "note", "open" },
+        { "open", "changed", "follow the answer", "open" },
         { "contacted", "flagged", "start the ladder again; join, if the answer was given before the contact", "open" },
         { "contacted", "due", "ask about what was promised, and how it ended", "contacted" },
         { "contacted", "attempt", "note", "contacted" },
@@ -63,6 +65,7 @@ static const ExpectedCell expected_cells[] = {
         { "contacted", "kept", "note", "contacted" },
         { "contacted", "escalate", "ask the next above for help", "contacted" },
         { "contacted", "note", "note", "contacted" },
+        { "contacted", "changed", "follow the answer", "contacted" },
         { "closed", "flagged", "start the ladder again; join, if the answer was given before the contact", "open" },
         { "closed", "due", "ask about what was promised, and how it ended", "closed" },
         { "closed", "attempt", "the case is closed", "closed" },
@@ -79,6 +82,7 @@ static const ExpectedCell expected_cells[] = {
         { "closed", "kept", "note", "closed" },
         { "closed", "escalate", "the case is closed", "closed" },
         { "closed", "note", "note", "closed" },
+        { "closed", "changed", "follow the answer", "closed" },
 };
 
 static void the_table_is_the_one_that_was_agreed(void **state UNUSED)

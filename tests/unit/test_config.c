@@ -129,19 +129,7 @@ TEST(example, is_accepted_and_says_what_comes_later)
                 said(),
                 "rules.d/50-everybody.conf:8: warning: in rule \"promoter\": then = \"thank\" comes later; until then "
                 "it is "
-                "counted and nobody is told\n"
-                "sources.d/nps.conf:30: warning: in source \"relationship\": complete comes later; until then every "
-                "answer "
-                "counts as complete\n"
-                "sources.d/nps.conf:31: warning: in source \"relationship\": settle comes later; until then every "
-                "answer "
-                "counts as complete\n"
-                "sources.d/nps.conf:32: warning: in source \"relationship\": settle_at_most comes later; until then "
-                "every "
-                "answer counts as complete\n"
-                "sources.d/nps.conf:33: warning: in source \"relationship\": updates comes later; until then an answer "
-                "that "
-                "comes again is a repeat\n");
+                "counted and nobody is told\n");
 }
 
 TEST(example, is_read_as_it_is_written)

@@ -1,0 +1,66 @@
+#include "turn/growing.h"
+
+#include <stdatomic.h>
+#include <stdlib.h>
+
+enum {
+        PLACE_BITS = 19,
+        PROBES = 3
+};
+
+struct Growing {
+        atomic_bool is_whole;
+        atomic_ushort last_days[1 << PLACE_BITS]; /* since 1970 */
+};
+
+Growing *growing_new(void)
+{
+        Growing *g = calloc(1, sizeof(*g));
+        must(g != NULL);
+        return g;
+}
+
+Growing *growing_free(Growing *g)
+{
+        free(g);
+        return NULL;
+}
+
+void growing_set_whole(Growing *g, bool is_whole)
+{
+        atomic_store(&g->is_whole, is_whole);
+}
+
+static uint16_t day_of(WallTime t)
+{
+        return (uint16_t)MIN_OF(t.us / SPAN_DAY.us, (int64_t)UINT16_MAX);
+}
+
+static size_t place_next(uint64_t *hash)
+{
+        *hash = (*hash ^ *hash >> 32) * 0x9e3779b97f4a7c15;
+        return (size_t)(*hash >> (64 - PLACE_BITS));
+}
+
+void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at)
+{
+        uint64_t hash = text_hash(source->name) + text_hash(id);
+        uint16_t last = day_of(wall_add(stored_at, source_grows_for(source)));
+        for (int i = 0; i < PROBES; i++) {
+                atomic_ushort *place = &g->last_days[place_next(&hash)];
+                uint16_t was = atomic_load(place);
+                while (was < last && !atomic_compare_exchange_weak(place, &was, last))
+                        continue;
+        }
+}
+
+bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at)
+{
+        if (!atomic_load(&g->is_whole))
+                return true;
+        uint64_t hash = text_hash(source->name) + text_hash(id);
+        for (int i = 0; i < PROBES; i++)
+                if (atomic_load(&g->last_days[place_next(&hash)]) < day_of(at))
+                        return false;
+        return true;
+}

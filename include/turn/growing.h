@@ -1,0 +1,19 @@
+/* growing.h - which answers are stored and may still change, roughly: a satisfied record costs a look into the store only
+ * where it may be the correction of an unhappy one. A Bloom filter whose places hold the last day for which they count, so
+ * that nothing ever has to be taken out. It may say yes in vain, and never says no wrongly.
+ * Owns:    one MiB, of which no page is touched where no source has answers that grow.
+ * Called:  from any thread. */
+#pragma once
+
+#include "core/field.h"
+
+typedef struct Growing Growing;
+
+Growing *growing_new(void);
+Growing *growing_free(Growing *g);
+
+/* While what the store has is being added, it says yes to everything; so it does at first. */
+void growing_set_whole(Growing *g, bool is_whole);
+
+void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at);
+bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at);
