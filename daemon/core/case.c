@@ -56,10 +56,22 @@ static WallTime ladder_due_at(const Case *c)
         return c->follow_ups.count > 0 ? c->ladder_at : c->due_at;
 }
 
+/* Who was never asked to call, because a silence has held their alert, need not hear that they need not. */
+static bool is_needless(const Case *c, const Step *s)
+{
+        bool is_relief =
+                s->message == MESSAGE_CLAIMED || s->message == MESSAGE_CONTACTED || s->message == MESSAGE_CLOSED;
+        for (size_t i = 0; is_relief && wall_is_set(c->silenced_until) && i < c->steps.count; i++)
+                if (c->steps.items[i].message == MESSAGE_ALERT && text_equal(c->steps.items[i].recipient, s->recipient))
+                        return true;
+        return false;
+}
+
 static void tells_of_event(CaseWork *w)
 {
         for (size_t i = 0; i < w->event->tells.count; i++)
-                tell_add(w, &w->event->tells.items[i], -1, SPAN_ZERO, TEXT_NONE);
+                if (!is_needless(w->c, &w->event->tells.items[i]))
+                        tell_add(w, &w->event->tells.items[i], -1, SPAN_ZERO, TEXT_NONE);
 }
 
 static bool is_escalation(const Step *s)
@@ -69,7 +81,7 @@ static bool is_escalation(const Step *s)
 
 static bool is_due(const CaseWork *w, const Step *s)
 {
-        return s->due_at.us <= w->event->at.us;
+        return s->due_at.us <= w->event->at.us && w->event->silence == 0;
 }
 
 /* More answers have joined: a message of its own beside those of the rungs, but for the alert, which says it, too. */
@@ -365,6 +377,20 @@ static void steps_replace(CaseWork *w)
         w->next.due_at = w->next.steps.count > 0 ? w->next.steps.items[0].due_at : WALL_NONE; /* also what is overdue */
 }
 
+/* A ladder that is silenced looks again at the silence's end; one that no longer is, at once. */
+static void silence_follow(CaseWork *w)
+{
+        const CaseEvent *e = w->event;
+        Case *n = &w->next;
+        bool is_open = n->state == CASE_OPEN;
+        n->silence = is_open ? e->silence : 0;
+        n->silenced_until = n->epoch == w->c->epoch ? wall_earlier(w->c->silenced_until, e->at) : WALL_NONE;
+        if (n->silence != 0)
+                n->due_at = n->silenced_until = e->silenced_until;
+        else if (w->c->silence != 0 && is_open && e->kind != EVENT_DUE)
+                n->due_at = e->at;
+}
+
 static void verb_climb(CaseWork *w)
 {
         const CaseEvent *e = w->event;
@@ -372,8 +398,10 @@ static void verb_climb(CaseWork *w)
                 w->next.told_at = e->told_at;
         tells_of_event(w);
         ladder_climb(w, e->has_steps ? e->steps : w->c->steps);
-        w->is_silent = w->count == 0 && e->follow_ups.count == 0 && w->next.is_held == w->c->is_held &&
-                       w->next.due_at.us == ladder_due_at(w->c).us && w->next.told_at.us == w->c->told_at.us;
+        silence_follow(w);
+        w->is_silent = w->count == 0 && e->follow_ups.count == 0 && w->next.silence == w->c->silence &&
+                       w->next.is_held == w->c->is_held && w->next.due_at.us == ladder_due_at(w->c).us &&
+                       w->next.told_at.us == w->c->told_at.us;
 }
 
 /* The customer was reached: no ladder, but what was promised. */
@@ -620,6 +648,7 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
                 *ret = (CaseOutcome){ .refusal = w.refusal, .next = *c };
                 return;
         }
+        silence_follow(&w);
         follow_ups_merge(&w);
         case_check(&w.next);
         *ret = (CaseOutcome){

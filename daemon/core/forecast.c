@@ -63,7 +63,7 @@ StepList forecast_make(const LadderScene *scene, const Case *c, AlertState alert
                         o.alert = ALERT_ACCEPTED;
                 CaseEvent due = ladder_due(&o.scene, &o.c, o.alert, o.told_at, arena);
                 CaseOutcome outcome;
-                case_step(&o.c, &due, arena, &outcome);
+                silence_step(scene->silences, scene->roster, &o.c, &due, arena, &outcome);
                 for (size_t i = 0; i < outcome.tell_count; i++)
                         said_add(&o, &outcome.tells[i]);
                 o.c = outcome.next;

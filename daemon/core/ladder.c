@@ -445,9 +445,22 @@ static StepList steps_today(const LadderScene *scene, const Case *c, Arena *aren
         return list;
 }
 
+/* What a silence has held is not late, and wakes nobody: its end may be at midnight. */
+static void steps_release(const LadderScene *scene, StepList *list, WallTime end)
+{
+        for (size_t i = 0; i < list->count; i++) {
+                Step *s = &list->items[i];
+                const Person *reader = roster_person(scene->roster, s->recipient, scene->now);
+                if (wall_before(s->due_at, end))
+                        s->due_at = reader ? hours_next_open(&reader->hours, reader->zone, end) : end;
+        }
+}
+
 StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena)
 {
         StepList list = steps_today(scene, c, arena);
+        if (c->silence != 0 && !scene->holds && !silence_find(scene->silences, scene->roster, c, scene->now))
+                steps_release(scene, &list, wall_earlier(c->silenced_until, scene->now));
         if (scene->holds)
                 ; /* nothing is moved by a time that may be wrong */
         else if (alert == ALERT_ACCEPTED)

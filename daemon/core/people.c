@@ -152,3 +152,23 @@ Text party_director(Party p)
         must(party_is_somebody(p));
         return p.person ? p.person->director : p.group->director;
 }
+
+Text party_unit(const Roster *roster, Party p, WallTime at)
+{
+        const Person *first = p.person;
+        for (size_t i = 0; !p.person && p.group && i < p.group->member_count; i++) {
+                const Person *member = roster_person(roster, p.group->members[i], at);
+                if (first && member && !text_equal(member->unit, first->unit))
+                        return TEXT_NONE;
+                first = first ? first : member;
+        }
+        return first && first->unit.len > 0 ? first->unit : TEXT_NONE;
+}
+
+bool roster_has_unit(const Roster *roster, Text unit)
+{
+        for (size_t i = 0; i < roster->person_count && unit.len > 0; i++)
+                if (text_equal(roster->persons[i].unit, unit))
+                        return true;
+        return false;
+}

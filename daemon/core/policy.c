@@ -153,6 +153,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_CLOSED] = "closed",
         [MESSAGE_TOO_OLD] = "too-old",
         [MESSAGE_OPERATOR] = "operator",
+        [MESSAGE_SIGNAL] = "signal",
         [MESSAGE_TEST] = "test",
         [MESSAGE_DID_YOU_MEET] = "did-you-meet",
         [MESSAGE_HOW_IT_ENDED] = "how-it-ended",

@@ -194,6 +194,9 @@ static void times_put(Values *v)
         v->texts[WORDING_SINCE] = time_text(v, v->c->submitted_at, false);
         v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, true);
         v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, false);
+        if (wall_is_set(v->c->silenced_until) && v->c->silence == 0)
+                v->texts[WORDING_SILENCED] = say_with(v, PHRASE("It was held back on purpose until %time%."),
+                                                      { "time", time_text(v, v->c->silenced_until, false) });
 }
 
 /* --- the customer --- */
@@ -493,8 +496,11 @@ static void message_put(Values *v)
                        facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER ||
                        facts->message == MESSAGE_CHANGED || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
+        Text note = facts->note, headline;
+        if (facts->message == MESSAGE_SIGNAL && is_ours && text_split(&note, '\n', &headline))
+                v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
-                v->texts[WORDING_NOTE] = inside_text(v, facts->note, NOTE_CHARACTERS);
+                v->texts[WORDING_NOTE] = inside_text(v, note, NOTE_CHARACTERS);
         if (facts->count > 1)
                 v->texts[WORDING_COUNT] = arena_textf(v->arena, "%lld", (long long)facts->count);
         if (facts->late.us >= SPAN_MINUTE.us)
@@ -505,7 +511,7 @@ static void message_put(Values *v)
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
 {
         must(facts->c || facts->count > 1 || facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
-             facts->message == MESSAGE_LINK);
+             facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_LINK);
         Values v = { .facts = facts, .language = facts->language, .c = facts->c, .arena = arena, .texts = ret_values };
         for (size_t i = 0; i < WORDING_MAX; i++)
                 ret_values[i] = TEXT_NONE;

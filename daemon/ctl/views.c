@@ -5,7 +5,7 @@
 
 /* ---- parts ------------------------------------------------------------------------------------------------------ */
 
-#define MODE "{?mode!=live} ({mode}){/}"
+#define MODE "{?mode!=live} ({mode}){/}{?silence} (silence {silence}){/}"
 #define TIME_LINE(label, name) "{?" name "}  " label " {" name ":time}\n{/}"
 #define PAGE "{*page}({first} to {last} of {all}, counted from the newest{?has_older}; --skip {last} for older ones{/})\n{/}"
 
@@ -31,6 +31,7 @@
         "{?kind=commit,refer}{detail.keeper}, by {detail.due:time}{/}" \
         "{?kind=kept}event {detail.keeps} is done{/}" \
         "{?kind=undo}event {detail.undoes} is taken back: {back_to}{/}" \
+        "{?detail.silence}; held by silence {detail.silence}{/}" \
         "{?detail.note} ({detail.note:log}){/}{?detail.caller}, told by {detail.caller:log} with {detail.door}{/}\n"
 
 /* What rules and routes said: which of them decided, and by what. */
@@ -86,6 +87,7 @@ static const char WHEN[] =
         "{*data}case {case}, window ends {window_ends_at:time}\n"
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
         "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
+        "{*silence}  {~}held by silence {number} of {author} until {until:time}: {reason:log}{/}\n{/}"
         "{?steps}  each waits for its reader's working hours, unless it says any time\n"
         "{*steps}  {at:time} {message:13} {recipient:8} {why:8} {reason}\n{/}"
         "{;}  nothing"
@@ -148,6 +150,17 @@ static const char ACT[] =
         "is wrong, and when it can be tried again"
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
         "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}\n{/}";
+
+/* ---- silences --------------------------------------------------------------------------------------------------- */
+
+static const char SILENCES[] =
+        "{?data}{*data}silence {silence}: {scope}{?customer} ({customer:log}){/}\n"
+        "  why       {~}{reason:log}{/}\n"
+        "  began     {began_at:time}, by {author}\n"
+        "{?state=runs}  reminder  {remind_at:time}\n{/}"
+        "  {?state=ending,over}ended{;}ends {/}     {until:time}{?changed_by}, as {changed_by} has said{/}\n"
+        "{?cases_held}  {?state=ending}lets go{;}holds  {/}   {cases_held:+case}\n{/}{/}"
+        "{;}nothing is silenced\n{/}";
 
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */
 
@@ -228,6 +241,7 @@ static const char STATUS[] =
         "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with held reminders or escalations{/}\n{/}{/}"
         "{*cases}{~13}cases        {open} open, {overdue} of them past their window; {contacted} contacted; {closed} closed{/}\n"
         "{/}"
+        "{?silences}{~13}silences     {silences} in force: closedloopctl silences{/}\n{/}"
         "{?dead_letters}{~13}set aside    {dead_letters:+record}: closedloopctl dead-letters says why{/}\n"
         "{?paused_by_dead_letters}             no room for more of them: READING HAS PAUSED\n{/}{/}"
         "{?events_waiting}{~13}events       {events_waiting} on the way to Kafka, the first of {events_since}{/}\n{/}"
@@ -265,6 +279,10 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_CLOSE] = ACT,
         [VERB_UNDO] = ACT,
         [VERB_REOPEN] = ACT,
+        [VERB_SILENCE_EXTEND] = SILENCES,
+        [VERB_SILENCE_END] = SILENCES,
+        [VERB_SILENCE] = SILENCES,
+        [VERB_SILENCES] = SILENCES,
         [VERB_DELIVERIES] = DELIVERIES,
         [VERB_RETRY] = "delivery {data.delivery} is tried again now\n",
         [VERB_DEAD_LETTERS] = DEAD_LETTERS,

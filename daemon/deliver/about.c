@@ -69,6 +69,8 @@ const char *delivery_type(const Delivery *d)
                 return d->about->c ? "case.opened" : "cases.too-old";
         case MESSAGE_OPERATOR:
                 return "operator";
+        case MESSAGE_SIGNAL:
+                return "signal";
         case MESSAGE_TEST:
                 return "test";
         case MESSAGE_LINK:

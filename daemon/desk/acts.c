@@ -96,7 +96,7 @@ static bool take_outcome(Ask *q, Outcome *ret)
         return ask_fail(q, EX_USAGE, "--outcome is one of " TEXT_F, TEXT_ARG(buffer_text(&list)));
 }
 
-static bool texts_fit(Ask *q)
+bool ask_texts_fit(Ask *q)
 {
         for (size_t i = 0; i < q->option_count; i++)
                 if (q->options[i].value.len > ASK_TEXT_BYTES_MAX || !text_is_utf8(q->options[i].value))
@@ -150,7 +150,7 @@ bool act_take(Ask *q, EventKind kind)
                 .userdata = q,
         };
         bool has_result = kind == EVENT_ATTEMPT || kind == EVENT_CONTACT;
-        return ask_number(q, q->operands[0], &act->case_number) && texts_fit(q) && take_times(q, act) &&
+        return ask_number(q, q->operands[0], &act->case_number) && ask_texts_fit(q) && take_times(q, act) &&
                take_amount(q, act) && has_needed(q, kind) && (!event.data || ask_number(q, event, &act->event)) &&
                (kind != EVENT_CLOSE || take_outcome(q, &act->outcome)) &&
                (!has_result || (ask_choice(q, "channel", &act->channel) && ask_choice(q, "result", &act->result)));

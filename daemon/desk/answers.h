@@ -14,6 +14,9 @@ VERB_ROWS(VERB_DECLARE)
 EventKind verb_event(const Verb *verb); /* desk.c: as which an act is done */
 /* acts.c: what somebody says they did becomes q->act; false: it has failed */
 bool act_take(Ask *q, EventKind kind);
+bool ask_texts_fit(Ask *q); /* its options can be stored; else it has failed */
+/* questions.c: r is no error of the store; else it has failed */
+bool store_answered(Ask *q, Turn *turn, int r);
 /* traces.c: instead of a case, an answer or a customer */
 void desk_traces(Ask *q, Turn *turn);
 

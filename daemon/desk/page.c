@@ -134,7 +134,7 @@ static void told_write(const PageView *p, const CaseEvent *e)
 {
         for (size_t i = 0; i < e->steps.count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
                 const Step *s = &e->steps.items[i];
-                if (s->due_at.us <= e->at.us && !text_starts(s->recipient, TEXT("channel:")))
+                if (s->due_at.us <= e->at.us && e->silence == 0 && !text_starts(s->recipient, TEXT("channel:")))
                         json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
                                     J_TEXT("who", name_of(p, s->recipient)),
                                     J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
@@ -241,6 +241,16 @@ static void next_step_write(const PageView *p, const StepList *said)
         }
 }
 
+static void silence_write(const PageView *p, const CaseSight *s)
+{
+        const Silence *silence = s->outlook.silence;
+        if (!silence)
+                return;
+        json_key(&p->q->json, "silence");
+        json_object(&p->q->json, J_TEXT("who", name_of(p, silence->author)), J_TEXT("at", page_time(p, silence->until)),
+                    J_TEXT("note", s->role != RECIPIENT_INFORM ? silence->reason : TEXT_NONE));
+}
+
 static int body_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count)
 {
         JsonWriter *w = &p->q->json;
@@ -254,6 +264,7 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         const char *reason = reason_of(p, s, newest, count, &giver);
         json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver));
         promises_write(p, c);
+        silence_write(p, s);
         colleagues_write(p);
         next_step_write(p, &s->outlook.said);
         json_field_open(w, "causes", '[');

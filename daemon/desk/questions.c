@@ -43,7 +43,7 @@ static void page_write(JsonWriter *w, Page page, size_t count, int64_t all)
                     J_INTEGER("all", all), J_BOOL("has_older", last < all));
 }
 
-static bool store_answered(Ask *q, Turn *turn, int r)
+bool store_answered(Ask *q, Turn *turn, int r)
 {
         if (r == -ENOENT) /* only one case is ever looked for by its number */
                 return ask_fail(q, EX_NOINPUT, "there is no case " TEXT_F, TEXT_ARG(q->operands[0]));
@@ -262,6 +262,12 @@ void desk_when(Ask *q, Turn *turn, WallTime now)
                      J_WORD("mode", case_mode_text(c.mode)), J_TIME("window_ends_at", c.window_ends_at),
                      J_BOOL("held", c.is_held), J_BOOL("awaits_alert", outlook.alert == ALERT_PENDING),
                      J_TIME("paused_until", c.state == CASE_OPEN ? c.paused_until : WALL_NONE));
+        if (outlook.silence) {
+                json_key(&q->json, "silence");
+                json_object(&q->json, J_INTEGER("number", outlook.silence->number),
+                            J_TIME("until", outlook.silence->until), J_TEXT("author", outlook.silence->author),
+                            J_TEXT("reason", outlook.silence->reason));
+        }
         json_field_open(&q->json, "steps", '[');
         for (size_t i = 0; i < outlook.said.count; i++)
                 if (!is_shown(&outlook.said, i))

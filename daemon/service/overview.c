@@ -11,6 +11,7 @@ static void overview_run(void *userdata, Turn *turn, WallTime now)
         if (turn_waiting(turn, now, o->arena, o->waits, WAITS_MAX, &o->wait_count) < 0)
                 o->wait_count = 0;
         o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
+        o->silences = turn_silence_count(turn);
 }
 
 static void overview_done(void *userdata)

@@ -26,6 +26,7 @@ typedef struct Overview {
         size_t wait_count;
         AnonymousRow *anonymous; /* unhappy answers without a customer; most first */
         int anonymous_count;
+        size_t silences; /* in force */
 } Overview;
 
 struct Service {

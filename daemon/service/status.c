@@ -366,6 +366,7 @@ void service_status(Service *s, JsonWriter *w, Arena *arena)
         clock_status(&s->clock, w);
         cases_status(s, w);
         anonymous_status(s, w);
+        json_field_integer(w, "silences", (int64_t)s->overview.silences);
         outbox_status(s, w, arena);
         channels_write(s, w, arena, channel_health_write);
 }

@@ -224,6 +224,8 @@ static const EventMember MEMBERS[] = {
         { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) },
         { { AS("undoes", CaseEvent, undoes) }, IN(UNDO) },
         { { AS("holds", CaseEvent, holds) }, 0 },
+        { { AS("silence", CaseEvent, silence) }, 0 },
+        { { AS("silenced_until", CaseEvent, silenced_until) }, 0 },
         { { AS("alert", CaseEvent, alert), .end = ALERT_STATE_MAX }, 0 },
         { { AS("told", CaseEvent, told_at) }, 0 },
 };

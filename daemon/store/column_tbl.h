@@ -23,6 +23,7 @@ WORDS(message_text, Message)
 WORDS(delivery_state_text, DeliveryState)
 WORDS(dead_letter_state_text, DeadLetterState)
 WORDS(gap_why_text, GapWhy)
+WORDS(silence_state_text, SilenceState)
 
 /* The core has sentences for these. */
 static const char *submitted_note_of(int number)
@@ -116,6 +117,8 @@ static const Column CASES[] = {
         { OF(Case, due_at), .shown = "next_step_at",
           MEANS = "when the ladder looks at it next; null: it waits for nothing" },
         { OF(Case, is_held), MEANS = "1: a step is due and waits for the fate of the owner's alert" },
+        { OF(Case, silence), SELDOM, .sql = "nullif(silence, 0)", MEANS = "the silence that holds its ladder back now" },
+        { OF(Case, silenced_until), MEANS = "until when a silence holds it back, or has held it" },
         { KEPT(COLUMN_STEPS, "steps", Case, steps), OURS },
         { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
         { OF(Case, ladder_at) },
@@ -311,6 +314,24 @@ static const Column POLICY[] = {
         { OF(Policy, text), OURS },
 };
 
+static const Column SILENCE[] = {
+        { KEPT(COLUMN_NUMBER, "number", Silence, number), FIXED, MEANS = "as shown by closedloopctl silences" },
+        { OF(Silence, state), WORD(silence_state_text, SILENCE_STATE_MAX),
+          MEANS = "runs; ends-soon: its author was reminded; ending: its cases are being looked at; over" },
+        { OF(Silence, rule), OURS, FIXED, MEANS = "it is for cases of this rule; null: of any" },
+        { OF(Silence, source), OURS, FIXED, MEANS = "likewise" },
+        { OF(Silence, territory), OURS, FIXED, MEANS = "likewise; it may end in *" },
+        { OF(Silence, customer), PERSONAL, FIXED, MEANS = "likewise" },
+        { OF(Silence, unit), OURS, FIXED, MEANS = "likewise, of the owner" },
+        { OF(Silence, severity), FIXED, .end = SEVERITY_MAX },
+        { OF(Silence, author), OURS, FIXED, MEANS = "id of who began it" },
+        { OF(Silence, reason), PERSONAL, FIXED, MEANS = "why" },
+        { OF(Silence, began_at), FIXED, MEANS = "when" },
+        { OF(Silence, remind_at) },
+        { AS("ends_at", Silence, until), MEANS = "when it ends, or has ended" },
+        { OF(Silence, changed_by), OURS, MEANS = "id of who has last extended it, or has ended it early" },
+};
+
 static const Column CHANNEL_STATE[] = {
         { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
         { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
@@ -426,6 +447,7 @@ const Table store_tables[] = {
           "one row a partition: how far it is read" },
         { TABLE(ANONYMOUS, "anonymous", AnonymousRow, "count"), "v_anonymous",
           "unhappy answers without a customer, which are only counted" },
+        { TABLE(SILENCE, "silence", Silence, "silence"), "v_silence", "one row a silence" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
         { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },

@@ -16,6 +16,7 @@ _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LE
                        DEAD_LETTER_LEFT == 4,
                "stored");
 _Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
+_Static_assert(SILENCE_OVER == 3, "stored");
 _Static_assert(EVENT_UNDO == 7 && EVENT_COMMIT == 11 && EVENT_REFER == 12 && EVENT_KEPT == 13, "stored");
 _Static_assert(MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "stored");
 _Static_assert(MESSAGE_ALERT == 0 && MESSAGE_TOO_OLD == 11 && EPOCH_OF_LISTS == 1 && RECIPIENT_OWNER == 0, "stored");
@@ -322,6 +323,27 @@ const char *const schema_migrations[] = {
         "ALTER TABLE response ADD COLUMN changes INTEGER NOT NULL DEFAULT 0;"
         "ALTER TABLE response ADD COLUMN is_withdrawn INTEGER NOT NULL DEFAULT 0;"
         "CREATE INDEX response_settles ON response (settles_at) WHERE settles_at IS NOT NULL;",
+
+        /* version 11 */
+        "CREATE TABLE silence ("
+        " number INTEGER PRIMARY KEY,"
+        " state INTEGER NOT NULL,"
+        " rule TEXT,"
+        " source TEXT,"
+        " territory TEXT,"
+        " customer TEXT,"
+        " unit TEXT,"
+        " severity INTEGER NOT NULL,"
+        " author TEXT NOT NULL,"
+        " reason TEXT,"
+        " began_at INTEGER NOT NULL,"
+        " remind_at INTEGER NOT NULL,"
+        " ends_at INTEGER NOT NULL,"
+        " changed_by TEXT) STRICT;"
+        "CREATE INDEX silence_in_force ON silence (number) WHERE state < 3;"
+        "ALTER TABLE cases ADD COLUMN silence INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN silenced_until INTEGER;"
+        "CREATE INDEX case_silence ON cases (silence) WHERE silence > 0;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

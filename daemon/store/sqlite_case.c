@@ -25,7 +25,7 @@ int store_case_add(Store *store, const Case *c)
 
 int store_case_save(Store *store, const Case *before, const Case *c)
 {
-        bool is_in_place = before->state == c->state && before->mode == c->mode &&
+        bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
                            before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner);
         int r = statement_change(store, is_in_place ? STATEMENT_CASE_SAVE_IN_PLACE : STATEMENT_CASE_SAVE, c,
                                  VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));

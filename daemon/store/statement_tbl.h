@@ -203,6 +203,13 @@
         X(ADDRESSES_TRY, LIST,                                                                                         \
           "DELETE FROM address_lost WHERE (?1 IS NULL OR channel = ?1) AND (?2 IS NULL OR recipient = ?2)")            \
         X(ADDRESSES_LOST, LIST, "SELECT {address_lost} FROM address_lost")                                             \
+        /* silences */                                                                                                 \
+        X(SILENCE_ADD, TURN, "INSERT INTO silence ({silence}) VALUES ({silence?})")                                    \
+        X(SILENCE_SAVE, TURN, "UPDATE silence SET {silence=} WHERE number = ?")                                        \
+        X(SILENCES, LIST, "SELECT {silence} FROM silence WHERE state < 3 ORDER BY number DESC LIMIT ?")                \
+        X(SILENCES_ALL, LIST, "SELECT {silence} FROM silence ORDER BY number DESC LIMIT ?")                            \
+        X(CASES_SILENCED, TURN, "SELECT {number} FROM cases WHERE silence > 0 AND silence = ? LIMIT ?")                \
+        X(CASES_COUNT_SILENCED, TURN, "SELECT count(*) FROM cases WHERE silence > 0 AND silence = ?")                  \
         /* policies and names */                                                                                       \
         X(POLICIES, LIST, "SELECT {numbered} FROM (SELECT number, name AS text, version FROM policy)")                 \
         X(NAMES, LIST, "SELECT {numbered} FROM (SELECT number, text, 0 AS version FROM name)")                         \

@@ -45,9 +45,9 @@ static int event_publish(Work *w, const Case *before, const CaseEvent *event, co
         return store_event_out_add(w->store, &out);
 }
 
-int work_decide(Work *w, Subject *s, const CaseEvent *event, CaseOutcome *ret)
+int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
-        case_step(&s->c, event, w->arena, ret);
+        silence_step(w->turn->silences, &w->config->roster, &s->c, event, w->arena, ret);
         if (!ret->is_recorded)
                 return 0;
         bool is_new = s->c.state == CASE_NEW;

@@ -6,6 +6,7 @@
 int work_forecast(Work *w, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret)
 {
         CaseOutlook o = { .c = case_copy(arena, &s->c) };
+        o.silence = silence_find(s->scene.silences, s->scene.roster, &s->c, w->now);
         int r = work_alert(w, &s->c, &o.alert, &o.c.told_at);
         WallTime arrives_at = o.c.told_at;
         if (r >= 0 && o.alert == ALERT_PENDING)

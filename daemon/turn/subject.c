@@ -29,6 +29,7 @@ void subject_scene(Work *w, Subject *s, Party owner)
         s->scene = (LadderScene){
                 .policy = s->policy,
                 .roster = &w->config->roster,
+                .silences = w->turn->silences,
                 .owner = owner,
                 .catch_all = work_catch_all(w),
                 .response = s->response,

@@ -74,12 +74,15 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         must(turn != NULL);
         turn->memory = arena_new(4096);
         turn->scratch = arena_new(SCRATCH_BYTES);
+        turn->silence_memory = arena_new(1024);
         turn->channels = channels_new();
         turn->growing = growing_new();
         turn->store = store;
         int r = channels_load_kept(turn);
         if (r >= 0)
                 r = turn_clock_load(turn);
+        if (r >= 0)
+                r = silences_load(turn);
         if (r >= 0)
                 r = channels_load_pending(turn);
         if (r >= 0)
@@ -106,6 +109,7 @@ int turn_new_reader(Turn *turn, Turn **ret)
         Turn *reader = calloc(1, sizeof(*reader));
         must(reader != NULL);
         reader->memory = arena_new(4096);
+        reader->silence_memory = arena_new(1024);
         reader->channels = channels_ref(turn->channels);
         reader->store = store;
         *ret = reader;
@@ -120,6 +124,8 @@ int turn_look(Turn *reader, const Config *config)
         reader->old_policies = NULL;
         arena_reset(reader->memory);
         int r = store_begin(reader->store);
+        if (r >= 0)
+                r = silences_load(reader);
         return r < 0 ? r : disabled_load(reader);
 }
 
@@ -139,6 +145,7 @@ Turn *turn_free(Turn *turn)
         number_set_done(&turn->out);
         number_set_done(&turn->held);
         (void)arena_free(turn->scratch);
+        (void)arena_free(turn->silence_memory);
         (void)arena_free(turn->memory);
         free(turn);
         return NULL;
@@ -427,6 +434,8 @@ static int work_due_cases(Work *w)
 static int work_all(Work *w)
 {
         int r = store_begin(w->store);
+        if (r >= 0 && !w->turn->knows_silences)
+                r = silences_load(w->turn);
         if (r >= 0)
                 r = work_clock(w);
         if (r >= 0)
@@ -441,6 +450,8 @@ static int work_all(Work *w)
                 r = work_roster(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_settle(w);
+        if (r >= 0 && !w->batch->is_urgent)
+                r = work_silences(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_due_cases(w);
         if (r >= 0 && !w->batch->is_urgent)
@@ -512,6 +523,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->due_at = w->turn->settles_at = WALL_NONE;
         w->turn->due_after = (CasePlace){ 0 };
         w->turn->clock_saved_at = WALL_NONE;
+        w->turn->knows_silences = false;
         w->turn->troubled_count = 0;
         turn_roster_ask(w->turn);
         (void)channels_load_kept(w->turn);
@@ -524,6 +536,8 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
                         return true;
         if (batch->is_urgent)
                 return false;
+        if (silences_wake_at(turn).us <= batch->now.us)
+                return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
                turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
                turn->roster_at.us <= batch->now.us ||
@@ -600,6 +614,7 @@ void turn_run(Turn *turn, Batch *batch)
                                       wall_earlier(turn->roster_at, turn->due_at));
         batch->wake_at = wall_earlier(batch->wake_at, turn_clock_wake_at(turn, batch));
         batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
+        batch->wake_at = wall_earlier(batch->wake_at, silences_wake_at(turn));
         batch->is_low = turn->is_low;
         batch->store_failure = store_failure(turn->store);
         if (batch->store_failure != 0 && batch->error == 0)

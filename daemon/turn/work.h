@@ -23,6 +23,9 @@ struct Turn {
         LostAddress *disabled;
         size_t disabled_count, disabled_capacity;
         Channels *channels;
+        SilenceList silences; /* that are not over */
+        Arena *silence_memory;
+        bool knows_silences; /* else they are read again before anything is decided */
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */
@@ -114,7 +117,7 @@ bool work_is_out(const Work *w, int64_t row);
 void turn_roster_ask(Turn *turn);
 /* case_write.c */
 /* Stores what case_step() decided. */
-int work_decide(Work *w, Subject *s, const CaseEvent *event, CaseOutcome *ret) MUST_CHECK;
+int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret) MUST_CHECK;
 /* The clock's decision about an open case; `more` are steps that it owes besides those that wait. */
 int work_decide_due(Work *w, Subject *s, Text by, Text note, StepList more) MUST_CHECK;
 /* Has its owner been told? */
@@ -175,6 +178,10 @@ int in_force_write(Store *store, const Config *config) MUST_CHECK;
 Text policies_changed(const Config *config, Store *store, const InForce *files, Arena *arena);
 /* As they were kept. What cannot be read any more stays as it is, and is refused. */
 void policies_restore(Config *config, Store *store);
+/* silences.c */
+int silences_load(Turn *turn) MUST_CHECK;
+WallTime silences_wake_at(const Turn *turn);
+int work_silences(Work *w) MUST_CHECK;
 /* clock_turn.c */
 int turn_clock_load(Turn *turn) MUST_CHECK;
 void turn_clock(Turn *turn, Batch *batch); /* first of all in a turn: may its time be believed? */
@@ -216,6 +223,8 @@ int work_withdraw(Work *w, int64_t case_number, const Delivery *accepted) MUST_C
 int work_tell_apart(Work *w, Delivery *row) MUST_CHECK;
 /* Words for whoever has to mend something. */
 int work_tell_operators(Work *w, Text text) MUST_CHECK;
+/* A title, a line feed, and words, for somebody who runs the programme; in their working hours, or at once. */
+int work_tell_signal(Work *w, const Person *reader, bool is_at_once, Text text) MUST_CHECK;
 /* The reader's next channel; NULL: none. */
 const Channel *work_channel_after(const Work *w, const Delivery *row);
 /* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */

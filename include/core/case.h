@@ -168,6 +168,8 @@ typedef struct Case {
         Text outcome, cause;
         StepList steps; /* in order of due_at */
         bool is_held; /* due, but the owner's alert is still on its way */
+        int32_t silence; /* the one that holds its ladder back; 0: none */
+        WallTime silenced_until; /* by that one; or by the last one, since the ladder was started */
         FollowUpList follow_ups;
         WallTime ladder_at; /* where there are some: when the ladder looks again; else that is due_at */
         WallTime due_at; /* when to look again; unset: never */
@@ -223,6 +225,8 @@ typedef struct CaseEvent {
         FollowUpList follow_ups; /* those that are new or have changed */
 
         bool holds; /* the clock is in doubt: of the ladder only alerts go, what else is due waits */
+        int32_t silence; /* the one that holds the whole ladder back from now on; 0: none */
+        WallTime silenced_until;
 
         /* DUE; REOPEN: the owner is being told by the event itself */
         AlertState alert;

@@ -6,12 +6,12 @@
  * owner again or nobody, the next above takes it: manager, director, then the catch-all. */
 #pragma once
 
-#include "core/case.h"
-#include "core/people.h"
+#include "core/silence.h"
 
 typedef struct LadderScene {
         const Policy *policy;
         const Roster *roster;
+        SilenceList silences;
         Party owner;
         Party catch_all;
         const Text *inform; /* the route's list */

@@ -93,3 +93,7 @@ const Hours *party_hours(Party p);
 const Zone *party_zone(Party p);
 Text party_manager(Party p);
 Text party_director(Party p);
+
+/* A person's; of a group the one that all of its members have. Absent: none, or nobody. */
+Text party_unit(const Roster *roster, Party p, WallTime at);
+bool roster_has_unit(const Roster *roster, Text unit); /* is it anybody's? */

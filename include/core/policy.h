@@ -77,6 +77,7 @@ typedef enum Message {
         MESSAGE_LINK, /* to their pages: they have asked for it */
         MESSAGE_ANSWER, /* what came of their reply */
         MESSAGE_CHANGED, /* the customer has changed their answer */
+        MESSAGE_SIGNAL, /* to who runs the programme; the first line of its note is its title */
         MESSAGE_MAX,
 } Message;
 

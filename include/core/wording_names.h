@@ -26,6 +26,7 @@
         X(ENDED, "ended", "when the promise ended, once that has passed")                               \
         X(LEFT, "left", "how long until the promise ends: \"2 h\"")                                     \
         X(NEXT, "next", "when the reminders go on by themselves: \"tomorrow 10:00\"")                   \
+        X(SILENCED, "silenced", "\"It was held back on purpose until Fri 09:00.\", after a silence") \
         X(OWNER, "owner", "the owner's name, or \"the group desk\"")                                    \
         X(OWNER_FIRST, "Owner", "the same at the start of a sentence")                                  \
         X(MANAGER, "manager", "the manager's name, or \"your manager\"")                                \
@@ -43,6 +44,7 @@
         X(PROMISED, "promised", "what was promised to the customer, in the words of who did")           \
         X(DUE, "due", "when that, or a planned call, is or was to be")                                  \
         X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
+        X(HEADLINE, "headline", "of a signal: what it is about") \
         X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help; of a list, which cases") \
         X(COUNT, "count", "how many cases a list is of, or new answers an update, if there are several") \
         X(LATE, "late", "how late this message is: \"3 h\"")                                            \

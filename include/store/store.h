@@ -18,6 +18,7 @@
 #pragma once
 
 #include "core/delivery.h"
+#include "core/silence.h"
 
 typedef struct Store Store;
 
@@ -351,6 +352,16 @@ int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, D
 int store_list_last(Store *store, Text recipient, Arena *arena, Delivery *ret) MUST_CHECK;
 /* The one after `list` for the same recipient, which begins with another case. -ENOENT */
 int store_list_next(Store *store, const Delivery *list, Arena *arena, Delivery *ret) MUST_CHECK;
+
+/* ---- silences --------------------------------------------------------------------------------------------------- */
+
+int store_silence_add(Store *store, Silence *s) MUST_CHECK;
+int store_silence_save(Store *store, const Silence *s) MUST_CHECK;
+/* The newest first. Also outside a transaction. */
+int store_silences(Store *store, bool with_over, Arena *arena, Silence **ret_rows) MUST_CHECK;
+/* The cases that it holds back. */
+int store_cases_silenced(Store *store, int64_t silence, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
+int store_count_silenced(Store *store, int64_t silence, int64_t *ret) MUST_CHECK;
 
 /* ---- channels, policies, dead letters, meta --------------------------------------------------------------------- */
 

@@ -51,6 +51,7 @@ typedef struct CaseOutlook {
         Case c; /* told_at: as soon as the owner's alert was accepted */
         AlertState alert;
         StepList said;
+        const Silence *silence; /* that holds it back, until the turn is used again; NULL: none */
 } CaseOutlook;
 int turn_forecast(Turn *turn, int64_t case_number, WallTime now, size_t max, Arena *arena,
                   CaseOutlook *ret) MUST_CHECK;
@@ -75,6 +76,11 @@ const Config *turn_config(const Turn *turn); /* by which it looks, or decides */
 
 /* A delivery that had ended is tried again now, by an administrator. -ENOENT, -EINVAL if it is still pending. */
 int turn_retry(Turn *turn, int64_t delivery, WallTime now) MUST_CHECK;
+
+/* What s->author asks for. Number 0: a new silence. Else that one lasts until s->until, or with SILENCE_ENDING ends now.
+ * Then *s is the silence as it stands, in the arena, unless *ret_refusal says why nothing was done. */
+int turn_silence(Turn *turn, Silence *s, WallTime now, Arena *arena, const char **ret_refusal) MUST_CHECK;
+size_t turn_silence_count(const Turn *turn);
 
 /* What waits for a channel that does not work. */
 typedef struct Waiting {

@@ -71,6 +71,8 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TEXT(outcome);
         SAME_TEXT(cause);
         SAME_NUMBER(is_held);
+        SAME_NUMBER(silence);
+        SAME_TIME(silenced_until);
         SAME_TIME(due_at);
         SAME_TIME(ladder_at);
         SAME_NUMBER(follow_ups.count);

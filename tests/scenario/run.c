@@ -436,6 +436,33 @@ static bool act_try(World *w, Line *line)
         return true;
 }
 
+/* ---- statements: silences --------------------------------------------------------------------------------------- */
+
+static void do_silence(World *w, Line *line)
+{
+        Text until = option_of(line, "until");
+        Silence s = {
+                .state = text_is(line->words[1], "ends") ? SILENCE_ENDING : SILENCE_RUNS,
+                .rule = option_of(line, "rule"),
+                .source = option_of(line, "source"),
+                .territory = option_of(line, "territory"),
+                .customer = option_of(line, "customer"),
+                .unit = option_of(line, "unit"),
+                .author = line->words[0],
+                .reason = option_of(line, "reason"),
+        };
+        if (line->count > 2 && !text_integer(line->stars[1], &s.number))
+                fail(w, "expected the number of a silence");
+        if (until.data) {
+                Moment m = moment_of(w, until);
+                s.until = moment_instant(w, &m);
+        }
+        check(w, turn_silence(w->turn, &s, w->now, w->arena, &w->reason), "store a silence");
+        w->refusal_is_open = w->reason != NULL;
+        w->wake_at = w->now;
+        world_settle(w);
+}
+
 /* ---- statements: receivers -------------------------------------------------------------------------------------- */
 
 static void do_deliveries(World *w, Line *line)
@@ -728,6 +755,9 @@ static const Statement statements[] = {
         { "deliveries to * ...", do_deliveries },
         { "expect it says *", do_expect_says },
         { "expect it does not say *", do_expect_says },
+        { "* silences", do_silence },
+        { "* extends silence *", do_silence },
+        { "* ends silence *", do_silence },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
         { "expect refused *", do_expect_refused },

@@ -289,7 +289,8 @@ static void messages_are_named_as_their_templates(void **state UNUSED)
                                              "commitment-settled",
                                              "link",
                                              "answer",
-                                             "changed" };
+                                             "changed",
+                                             "signal" };
         assert_int_equal(COUNT_OF(names), MESSAGE_MAX);
         for (Message message = 0; message < MESSAGE_MAX; message++) {
                 Message found = MESSAGE_MAX;

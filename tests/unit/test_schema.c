@@ -39,7 +39,7 @@ static void an_empty_file_becomes_a_store_of_the_newest_schema(void **state UNUS
         (void)close(fd);
         assert_int_equal(open_at(path), 0);
         assert_int_equal(query("PRAGMA user_version"), schema_version);
-        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 9);
+        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 10);
         store = store_free(store);
         assert_int_equal(open_at(path), 0); /* and is not migrated twice */
         assert_int_equal(query("PRAGMA user_version"), schema_version);
@@ -467,7 +467,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
-                  "answer");
+                  "answer", "changed", "signal");
 }
 
 static Privacy privacy_of(const char *table, const char *column)
