@@ -256,6 +256,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         load_policies(&l);
         load_rules(&l);
         load_routes(&l);
+        load_drill(&l);
         load_templates(&l);
         check_people(&l);
         return config;

@@ -53,6 +53,17 @@ const Option OPTIONS[] = {
         { "operators", OPTION_TEXTS,
           .sentence = "who is told what needs an operator; the journal says it in any case" },
 
+        { "drill", OPTION_GROUP,
+          .sentence = "a made-up unhappy answer that tries the whole way, from Kafka to a person" },
+        { "drill.source", OPTION_TEXT, .is_required = true, .sentence = "the source to whose topic it is written" },
+        { "drill.answer", OPTION_TEXT, .is_required = true,
+          .sentence = "a file with that answer, as the survey would write it" },
+        { "drill.at", OPTION_TEXTS,
+          .sentence = "when, in time_zone: 09:00 each day, Mon 09:00 each week; without it only closedloopctl drill "
+                      "sends one" },
+        { "drill.within", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"15 minutes\"",
+          .sentence = "by when the owner's alert has to be accepted, or operators are told; then its case is closed" },
+
         { "metrics", OPTION_GROUP, .needs_restart = true, .sentence = "figures for a monitoring system" },
         { "metrics.listen", OPTION_TEXT, .fallback = "\"127.0.0.1:9464\"", .needs_restart = true,
           .sentence = "the address and port for /metrics, /healthz and /readyz" },

@@ -59,8 +59,8 @@ static WallTime ladder_due_at(const Case *c)
 /* Who was never asked to call, because a silence has held their alert, need not hear that they need not. */
 static bool is_needless(const Case *c, const Step *s)
 {
-        bool is_relief =
-                s->message == MESSAGE_CLAIMED || s->message == MESSAGE_CONTACTED || s->message == MESSAGE_CLOSED;
+        bool is_relief = s->message == MESSAGE_CLAIMED || s->message == MESSAGE_CONTACTED ||
+                         s->message == MESSAGE_CLOSED || s->message == MESSAGE_CHANGED;
         for (size_t i = 0; is_relief && wall_is_set(c->silenced_until) && i < c->steps.count; i++)
                 if (c->steps.items[i].message == MESSAGE_ALERT && text_equal(c->steps.items[i].recipient, s->recipient))
                         return true;
@@ -268,6 +268,7 @@ static void owner_change(CaseWork *w)
 static void start_first(Case *n, const CaseEvent *e)
 {
         n->id = e->case_id;
+        n->is_drill = e->is_drill;
         n->source = e->source;
         n->customer = e->customer;
         n->territory = e->territory;
@@ -526,6 +527,8 @@ static void verb_end(CaseWork *w)
         w->next.closed_at = w->event->at;
         w->next.outcome = text_from(outcome_text(w->event->outcome));
         w->next.cause = w->event->cause;
+        if (w->c->is_drill) /* what was promised in it was promised to nobody */
+                w->next.follow_ups = (FollowUpList){ 0 };
         ladder_stop(w);
         tells_of_event(w);
 }
@@ -537,6 +540,7 @@ static void verb_back(CaseWork *w)
         Case n = *w->event->back;
         n.number = c->number;
         n.id = c->id;
+        n.is_drill = c->is_drill;
         n.source = c->source;
         n.customer = c->customer;
         n.territory = c->territory;

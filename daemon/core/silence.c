@@ -23,7 +23,7 @@ static bool is_about(const Silence *s, const Roster *roster, const Case *c, Wall
 static const Silence *longest(SilenceList list, const Roster *roster, const Case *c, WallTime at, WallTime beyond)
 {
         const Silence *found = NULL;
-        if (c->state != CASE_OPEN || c->mode != MODE_LIVE)
+        if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill)
                 return NULL;
         for (size_t i = 0; i < list.count; i++) {
                 const Silence *s = &list.items[i];

@@ -106,12 +106,29 @@ static const Mustache *default_compile(const Facts *facts, Arena *arena)
         return template;
 }
 
-static Wording page_make(WordingPage page)
+/* Before title and body, whatever the template says; so the customer's name needs no mark of its own. */
+static Wording drill_marks(WordingPage *page, const Facts *facts)
 {
+        if (!facts->c || !facts->c->is_drill)
+                return (Wording){ 0 };
+        for (int i = WORDING_CUSTOMER; i <= WORDING_CUSTOMER_FIRST; i++)
+                page->values[i] = text_from_offset(page->values[i], strlen(DRILL_MARK));
+        const char *words = phrase(facts->language, PHRASE("This is only a drill. Do not call anybody."));
+        return (Wording){ .title = TEXT(DRILL_MARK), .body = arena_textf(page->arena, DRILL_MARK "%s\n", words) };
+}
+
+static Wording page_make(WordingPage page, const Facts *facts)
+{
+        const Wording marks = drill_marks(&page, facts);
         WordingPage shortened = page;
-        Text title = page_fit(&shortened, true, TITLE_CHARACTERS, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
+        Text title =
+                page_fit(&shortened, true, TITLE_CHARACTERS - marks.title.len, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
         page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
-        Text body = page_fit(&page, false, BODY_CHARACTERS, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
+        Text body = page_fit(&page, false, BODY_CHARACTERS - marks.body.len, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
+        if (marks.title.data) {
+                title = arena_join(page.arena, marks.title, title);
+                body = arena_join(page.arena, marks.body, body);
+        }
         Text comment = page.values[WORDING_COMMENT];
         bool is_said = comment.len > 0 && memmem(body.data, body.len, comment.data, comment.len);
         return (Wording){ .title = title, .body = body, .comment = is_said ? comment : TEXT_NONE };
@@ -158,11 +175,11 @@ Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
         wording_values(facts, arena, page.values);
         if (template && (!facts->is_shared || wording_is_for_rooms(facts->message))) {
                 page.template = template;
-                wording = page_make(page);
+                wording = page_make(page, facts);
         }
         if (wording.title.len == 0 || wording.body.len == 0) { /* receivers refuse a message with an empty part */
                 page.template = default_compile(facts, arena);
-                wording = page_make(page);
+                wording = page_make(page, facts);
         }
         button_put(&wording, facts, page.values);
         return wording;

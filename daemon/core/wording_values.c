@@ -293,6 +293,8 @@ static void customer_put(Values *v)
                 subject_put(v, WORDING_CUSTOMER, NULL, name);
         else
                 subject_put(v, WORDING_CUSTOMER, id.data ? PHRASE("customer %name%") : PHRASE("a customer"), id);
+        for (int i = WORDING_CUSTOMER; i <= WORDING_CUSTOMER_FIRST && v->c && v->c->is_drill; i++)
+                v->texts[i] = arena_join(v->arena, TEXT(DRILL_MARK), v->texts[i]);
 }
 
 /* How the customer can be reached and what they wrote: for who is asked to act, and nobody else. */

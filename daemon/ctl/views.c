@@ -5,7 +5,7 @@
 
 /* ---- parts ------------------------------------------------------------------------------------------------------ */
 
-#define MODE "{?mode!=live} ({mode}){/}{?silence} (silence {silence}){/}"
+#define MODE "{?drill} [DRILL]{/}{?mode!=live} ({mode}){/}{?silence} (silence {silence}){/}"
 #define TIME_LINE(label, name) "{?" name "}  " label " {" name ":time}\n{/}"
 #define PAGE "{*page}({first} to {last} of {all}, counted from the newest{?has_older}; --skip {last} for older ones{/})\n{/}"
 
@@ -134,7 +134,7 @@ static const char WHY[] =
 
 /* ---- acts ------------------------------------------------------------------------------------------------------- */
 
-#define CASE_NOW "case {case.number} ({customer}) is {case.state}, owner {case.owner}"
+#define CASE_NOW "{?case.drill}[DRILL] {/}case {case.number} ({customer}) is {case.state}, owner {case.owner}"
 
 /* Who has mistyped a number sees whose case it was, and how to take it back. */
 static const char ACT[] =
@@ -151,7 +151,7 @@ static const char ACT[] =
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
         "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}\n{/}";
 
-/* ---- silences --------------------------------------------------------------------------------------------------- */
+/* ---- silences, drills ------------------------------------------------------------------------------------------- */
 
 static const char SILENCES[] =
         "{?data}{*data}silence {silence}: {scope}{?customer} ({customer:log}){/}\n"
@@ -161,6 +161,12 @@ static const char SILENCES[] =
         "  {?state=ending,over}ended{;}ends {/}     {until:time}{?changed_by}, as {changed_by} has said{/}\n"
         "{?cases_held}  {?state=ending}lets go{;}holds  {/}   {cases_held:+case}\n{/}{/}"
         "{;}nothing is silenced\n{/}";
+
+static const char DRILLS[] =
+        "{?data}{*data}{drill:>5} {began_at:time} {~}{?fault}FAILED: {fault}"
+        "{;}{?told_at}passed: the alert of case {case} was accepted"
+        "{;}{?case}case {case} is open; its alert{;}on its way through Kafka; it{/} has until {until:time}{/}{/}{/}\n{/}"
+        "{;}there was no drill yet\n{/}";
 
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */
 
@@ -242,6 +248,7 @@ static const char STATUS[] =
         "{*cases}{~13}cases        {open} open, {overdue} of them past their window; {contacted} contacted; {closed} closed{/}\n"
         "{/}"
         "{?silences}{~13}silences     {silences} in force: closedloopctl silences{/}\n{/}"
+        "{?drill_passed_at}{~13}drill        the last one passed {drill_passed_at}{/}\n{/}"
         "{?dead_letters}{~13}set aside    {dead_letters:+record}: closedloopctl dead-letters says why{/}\n"
         "{?paused_by_dead_letters}             no room for more of them: READING HAS PAUSED\n{/}{/}"
         "{?events_waiting}{~13}events       {events_waiting} on the way to Kafka, the first of {events_since}{/}\n{/}"
@@ -291,6 +298,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_CLUSTER_ACCEPT] = "this cluster is read from now on; closedloopctl status says where it stands\n",
         [VERB_MAP_TEST] = MAP_TEST,
         [VERB_NOTIFY_TEST] = "{*data}{?accepted}accepted{;}NOT accepted{/}: {answer}\n\nthe message was:\n{sent}\n{/}",
+        [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills says how far it has come\n",
+        [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,
         [VERB_RELOAD] = RELOAD,
         [VERB_MAIL] = "",

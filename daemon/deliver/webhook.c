@@ -28,6 +28,8 @@ void webhook_put_case(JsonWriter *w, const Case *c, WallTime now)
         json_members(w, J_TIME("opened_at", c->opened_at), J_TIME("window_ends_at", c->window_ends_at),
                      J_BOOL("late", is_late(c, now)), J_INTEGER("level", c->level),
                      J_INTEGER("our_delay_seconds", delay_us / SPAN_SECOND.us));
+        if (c->is_drill)
+                json_field_bool(w, "drill", true);
         if (c->outcome.data)
                 json_field_text(w, "outcome", c->outcome);
         if (c->cause.data)

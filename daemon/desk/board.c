@@ -107,7 +107,7 @@ static int oldest_write(const PageView *p)
         json_field_open(w, "oldest", '[');
         for (int i = count - 1; i >= 0 && written < OLDEST_MAX; i--) {
                 const Case *c = &cases[i];
-                if (c->state != CASE_OPEN || c->mode != MODE_LIVE || !page_shows(p, c->owner))
+                if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill || !page_shows(p, c->owner))
                         continue;
                 page_case_write(p, c);
                 written++;

@@ -370,8 +370,8 @@ void desk_page(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_members(&q->json, J_TEXT("reader", p.reader->name), J_INTEGER("number", c->number),
                      J_INTEGER("sequence", c->sequence), J_WORD("state", case_state_text(c->state)),
-                     J_BOOL("is_theirs", has_it), J_TEXT("has_it", name_of(&p, c->owner)),
-                     J_TEXT("own_token", token_of(&p, 0, 0)),
+                     J_BOOL("is_drill", c->is_drill), J_BOOL("is_theirs", has_it),
+                     J_TEXT("has_it", name_of(&p, c->owner)), J_TEXT("own_token", token_of(&p, 0, 0)),
                      J_BOOL("has_board", desk_has_board(p.config, q->caller, now)),
                      J_INTEGER("undo", can_undo(&p, events, count)));
         r = has_it ? body_write(&p, &s, events, count) : 0;

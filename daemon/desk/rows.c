@@ -42,6 +42,8 @@ void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now)
                      J_TIME("paused_until", c->paused_until), J_TIME("first_contact_at", c->first_contact_at),
                      J_TIME("contacted_at", c->contacted_at), J_TIME("closed_at", c->closed_at),
                      J_TEXT("outcome", c->outcome), J_TEXT("cause", c->cause), J_TIME("due_at", c->due_at));
+        if (c->is_drill)
+                json_field_bool(w, "drill", true);
         if (c->silence != 0)
                 json_members(w, J_INTEGER("silence", c->silence), J_TIME("silenced_until", c->silenced_until));
         follow_ups_put(w, c->follow_ups);

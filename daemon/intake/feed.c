@@ -314,6 +314,8 @@ static bool record_take(Feed *f, Bookmark *b, const Record *record)
         mark_set(f->mark, &record->place);
         if (record->source == f->config->acts)
                 act_read(f, record);
+        else if (is_of_drill(record))
+                committer_add(f->committer, INPUT_DRILL)->dead = record_letter(record, committer_arena(f->committer));
         else
                 record_judge(f, record);
         mark_clear(f->mark);
@@ -331,7 +333,7 @@ static void on_record(void *userdata, Record *record)
         record->place.log = b->at.log;
         if (!record_take(f, b, record))
                 return;
-        f->answers += record->source != f->config->acts;
+        f->answers += record->source != f->config->acts && !is_of_drill(record);
         b->at.next_offset = record->place.offset + 1;
         if (b->at.anchor_offset < b->stored_offset) { /* one for each batch: hashing every record would cost a tenth */
                 b->at.anchor_offset = record->place.offset;
@@ -392,6 +394,7 @@ static const IntakeOps INTAKE_OPS = {
         .health = on_health,
         .dead_letter = on_dead_letter,
         .event = on_event,
+        .drill = on_drill,
 };
 
 /* ---- its life --------------------------------------------------------------------------------------------------- */

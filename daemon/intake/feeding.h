@@ -180,6 +180,12 @@ void passed_note(Feed *f, const Source *source, WallTime since); /* each second,
 void passed_forget(Feed *f, Text source, WallTime since);        /* judged again since then */
 /* The command that judges them again; absent: none are known, or the mapping is still the same. */
 Text passed_words(const Feed *f, const Source *source, Arena *arena);
+/* drill.c */
+void on_drill(void *userdata, int64_t number, int error);
+static inline bool is_of_drill(const Record *record)
+{
+        return text_starts(record->key, TEXT(DRILL_KEY));
+}
 /* events.c */
 void on_event(void *userdata, int64_t number, int error);
 void events_tick(Feed *f);

@@ -52,7 +52,8 @@ static void *tag_of(const Outgoing *out)
 
 static void results_take(const Intake *intake, rd_kafka_event_t *event)
 {
-        void (*const written[OUTGOING_MAX])(void *, int64_t, int) = { intake->ops->dead_letter, intake->ops->event };
+        void (*const written[OUTGOING_MAX])(void *, int64_t, int) = { intake->ops->dead_letter, intake->ops->event,
+                                                                      intake->ops->drill };
         const rd_kafka_message_t *message;
         while (rd_kafka_event_type(event) == RD_KAFKA_EVENT_DR && (message = rd_kafka_event_message_next(event))) {
                 rd_kafka_resp_err_t fatal = message->err ? fatal_error(intake) : RD_KAFKA_RESP_ERR_NO_ERROR;
@@ -161,5 +162,18 @@ int intake_write_event(Intake *intake, Text key, Text event, int64_t number)
                 .headers = rd_kafka_headers_new(1),
         };
         must(rd_kafka_header_add(out.headers, "content-type", -1, CLOUD_EVENT_CONTENT, -1) == 0);
+        return record_write(intake, &out);
+}
+
+int intake_write_drill(Intake *intake, Text key)
+{
+        const Outgoing out = {
+                .kind = OUTGOING_DRILL,
+                .topic = intake->config->drill.source->topic,
+                .key = key,
+                .value = intake->config->drill.answer,
+                .headers = rd_kafka_headers_new(1),
+        };
+        must(rd_kafka_header_add(out.headers, "closedloop-drill", -1, "true", -1) == 0);
         return record_write(intake, &out);
 }

@@ -110,6 +110,7 @@ typedef struct Outgoing {
         enum {
                 OUTGOING_DEAD_LETTER,
                 OUTGOING_EVENT,
+                OUTGOING_DRILL,
                 OUTGOING_MAX,
         } kind;
         int64_t number; /* of these; comes back with the result */

@@ -22,6 +22,8 @@ static void record_judge(Feed *f, const Record *record)
 {
         Answer answer;
         const char *reason;
+        if (is_of_drill(record))
+                return;
         Judged judged = judge_record(f->reread_judge, f->config, record->source, &record->place, record->value,
                                      clock_wall(), &answer, &reason);
         f->reread->judged[judged]++;

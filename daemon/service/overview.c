@@ -1,6 +1,16 @@
 /* overview.c - what is known of the store for whoever watches: asked for each second, and as of then. */
 #include "parts.h"
 
+static DrillRow drill_find(Turn *turn, Arena *arena)
+{
+        DrillRow *rows;
+        int count = turn_config(turn)->drill.source ? store_drills(turn_store(turn), 2, arena, &rows) : 0;
+        for (int i = 0; i < count; i++)
+                if (rows[i].fault.data || wall_is_set(rows[i].told_at))
+                        return rows[i];
+        return (DrillRow){ 0 };
+}
+
 static void overview_run(void *userdata, Turn *turn, WallTime now)
 {
         Service *s = userdata;
@@ -12,6 +22,7 @@ static void overview_run(void *userdata, Turn *turn, WallTime now)
                 o->wait_count = 0;
         o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
         o->silences = turn_silence_count(turn);
+        o->drill = drill_find(turn, o->arena);
 }
 
 static void overview_done(void *userdata)

@@ -27,6 +27,7 @@ typedef struct Overview {
         AnonymousRow *anonymous; /* unhappy answers without a customer; most first */
         int anonymous_count;
         size_t silences; /* in force */
+        DrillRow drill;  /* the last one that has passed or failed; zeros: none */
 } Overview;
 
 struct Service {

@@ -301,6 +301,7 @@ static void on_committed(void *userdata, Batch *batch)
                 s->quiet_ticks = 0;
         sender_take(s->sender, batch);
         feed_letters_write(s->feed, batch->letters, batch->letter_count);
+        feed_drill(s->feed, &batch->figures);
         service_figures_add(s, batch);
 }
 

@@ -47,7 +47,7 @@ void service_figures_add(Service *s, const Batch *batch)
                 const Input *input = &batch->inputs[i];
                 if (input->kind == INPUT_ANSWER)
                         answer_count(s, &input->answer);
-                else if (input->kind == INPUT_ACT)
+                else if (input->kind == INPUT_ACT && !input->act->after.is_drill)
                         act_count(s, input->act);
         }
         for (const Settled *o = f->settled; o; o = o->next)
@@ -141,6 +141,7 @@ static void gauges_set(Service *s)
         gauge_set(s, METRIC_RUNGS_HELD, (double)s->clock.cases_held);
         gauge_set(s, METRIC_KAFKA_UP, kafka == KAFKA_OK);
         gauge_set(s, METRIC_POISON, (double)counts->poison);
+        gauge_set(s, METRIC_DRILL_FAILED, s->overview.drill.fault.data != NULL);
         gauge_set(s, METRIC_DEATHS, (double)feed_figures(s->feed).deaths);
         gauge_set(s, METRIC_STORE_UP, committer_trouble(s->committer, NULL)[0] == '\0');
         metrics_set(s->metrics, METRIC_BUILD_INFO, TEXT(CLOSEDLOOP_VERSION), TEXT_NONE, 1);
@@ -367,6 +368,7 @@ void service_status(Service *s, JsonWriter *w, Arena *arena)
         cases_status(s, w);
         anonymous_status(s, w);
         json_field_integer(w, "silences", (int64_t)s->overview.silences);
+        json_field_time(w, "drill_passed_at", s->overview.drill.told_at);
         outbox_status(s, w, arena);
         channels_write(s, w, arena, channel_health_write);
 }

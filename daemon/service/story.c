@@ -130,6 +130,9 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
                 trouble_add(troubles, NOTICE_EVENTS_WAIT, "Kafka's topic of events",
                             arena_textf(arena, "%lld of them wait", (long long)counts->events_out),
                             counts->events_since);
+        if (s->overview.drill.fault.data)
+                trouble_add(troubles, NOTICE_DRILL_FAILED, "where it got stuck", s->overview.drill.fault,
+                            s->overview.drill.began_at);
         if (s->config->rescued.data)
                 trouble_add(troubles, NOTICE_PART_KEPT, "the configuration", s->config->rescued, WALL_NONE);
         else if (s->reload_failed)

@@ -203,6 +203,7 @@ static const EventMember MEMBERS[] = {
         { { AS("submitted", CaseEvent, submitted_at) }, 0 },
         { { AS("window_ends", CaseEvent, window_ends_at) }, 0 },
         { { AS("id", CaseEvent, case_id) }, IN(FLAGGED) },
+        { { AS("drill", CaseEvent, is_drill) }, IN(FLAGGED) },
         { { AS("response", CaseEvent, response_id) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("source", CaseEvent, source) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("customer", CaseEvent, customer) }, IN(FLAGGED) },

@@ -122,6 +122,7 @@ static const Column CASES[] = {
         { KEPT(COLUMN_STEPS, "steps", Case, steps), OURS },
         { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
         { OF(Case, ladder_at) },
+        { OF(Case, is_drill), FIXED },
         { OF(Case, news_at), .back = "news_at" },
 };
 
@@ -332,6 +333,17 @@ static const Column SILENCE[] = {
         { OF(Silence, changed_by), OURS, MEANS = "id of who has last extended it, or has ended it early" },
 };
 
+static const Column DRILL[] = {
+        { KEPT(COLUMN_NUMBER, "number", DrillRow, row), FIXED },
+        { OF(DrillRow, began_at), FIXED },
+        { OF(DrillRow, read_at) },
+        { OF(DrillRow, told_at) },
+        { AS("ends_at", DrillRow, until) },
+        { OF(DrillRow, case_number) },
+        { OF(DrillRow, fault), OURS },
+        { OF(DrillRow, is_over) },
+};
+
 static const Column CHANNEL_STATE[] = {
         { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
         { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
@@ -428,19 +440,21 @@ static const Column DEAD_LETTER_LINE[] = {
         { OF(DeadLetterRow, state) },
 };
 
+#define OF_NO_DRILL "case_number NOT IN (SELECT case_number FROM drill WHERE case_number > 0)"
 #define TABLE(columns, table, Type, row) .name = table, row, sizeof(Type), columns, COUNT_OF(columns)
 /* In the order in which the documentation has the views. */
 const Table store_tables[] = {
         { TABLE(CASES, "cases", Case, "case"), "v_case",
-          "one row a case: a dissatisfied customer until somebody has reached them" },
+          "one row a case: a dissatisfied customer until somebody has reached them", .where = "is_drill = 0" },
         { TABLE(RESPONSE, "response", ResponseRow, "response"), "v_response",
-          "one row an answer that asked for a call" },
+          "one row an answer that asked for a call", .where = OF_NO_DRILL },
         { TABLE(CASE_EVENT, "case_event", EventRow, "event of case"), "v_case_event",
-          "one row for each thing that happened to a case" },
-        { TABLE(COMMITMENT, "case_event p WHERE p.kind IN (11, 12)" NOT_UNDONE("p"), EventRow, "commitment"),
-          "v_commitment", "one row for each promise to a customer that was not taken back" },
+          "one row for each thing that happened to a case", .where = OF_NO_DRILL },
+        { TABLE(COMMITMENT, "case_event p", EventRow, "commitment"),
+          "v_commitment", "one row for each promise to a customer that was not taken back",
+          .where = "p.kind IN (11, 12) AND " OF_NO_DRILL NOT_UNDONE("p") },
         { TABLE(DELIVERY, "delivery", Delivery, "delivery"), "v_delivery",
-          "one row a message to one recipient on one channel" },
+          "one row a message to one recipient on one channel", .where = OF_NO_DRILL },
         { TABLE(DEAD_LETTER, "dead_letter", DeadLetterRow, "dead letter"), "v_dead_letter",
           "one row a record that was set aside", .is_large = true },
         { TABLE(KAFKA_OFFSET, "kafka_offset", OffsetRow, "offset"), "v_offset",
@@ -452,6 +466,7 @@ const Table store_tables[] = {
           "one row for each run of records that were never read" },
         { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },
         { TABLE(POLICY, "policy", Policy, "policy") },
+        { TABLE(DRILL, "drill", DrillRow, "drill") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },

@@ -344,6 +344,19 @@ const char *const schema_migrations[] = {
         "ALTER TABLE cases ADD COLUMN silence INTEGER NOT NULL DEFAULT 0;"
         "ALTER TABLE cases ADD COLUMN silenced_until INTEGER;"
         "CREATE INDEX case_silence ON cases (silence) WHERE silence > 0;",
+
+        /* version 12 */
+        "CREATE TABLE drill ("
+        " number INTEGER PRIMARY KEY,"
+        " began_at INTEGER NOT NULL,"
+        " read_at INTEGER,"
+        " told_at INTEGER,"
+        " ends_at INTEGER NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " fault TEXT,"
+        " is_over INTEGER NOT NULL) STRICT;"
+        "CREATE INDEX drill_case ON drill (case_number);" /* for who counts cases in an index */
+        "ALTER TABLE cases ADD COLUMN is_drill INTEGER NOT NULL DEFAULT 0;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

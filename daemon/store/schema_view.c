@@ -70,6 +70,8 @@ Text view_sql(const Table *t, Arena *arena)
                 comma = ",";
         }
         buffer_putf(&b, "FROM %s", t->name);
+        if (t->where)
+                buffer_putf(&b, " WHERE %s", t->where);
         return buffer_text(&b);
 }
 

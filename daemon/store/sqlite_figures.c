@@ -25,6 +25,8 @@ int figures_save(Store *store)
 
 void figures_count_case(StoreCounts *f, int64_t by, const Case *c)
 {
+        if (c->is_drill)
+                return;
         bool is_overdue = c->state == CASE_OPEN && c->mode != MODE_SHADOW && wall_is_set(c->window_ends_at) &&
                           wall_before(c->window_ends_at, f->overdue_at);
         f->cases[c->state] += by;

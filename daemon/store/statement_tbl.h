@@ -12,6 +12,9 @@
         "AND (?5 = 0 OR state < 3) AND (?6 = 0 OR (state = 1 AND mode IN (0, 2) AND window_ends_at < ?7)) " \
         "ORDER BY number DESC LIMIT ?8"
 
+/* Counted in an index, which does not know drills; of these only the last one can be open. */
+#define OVERDUE_BETWEEN "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2"
+
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \
         "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
@@ -92,8 +95,8 @@
           "SELECT {cases} FROM cases WHERE owner = ? AND state < 3 AND mode = 0 ORDER BY state, window_ends_at LIMIT " \
           "?")                                                                                                         \
         X(CASES_OVERDUE_BETWEEN, TURN,                                                                                 \
-          "SELECT count(*) FROM cases "                                                                                \
-          "WHERE state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ? AND window_ends_at < ?")           \
+          "SELECT count(*) - (SELECT count(*) FROM cases WHERE number = (SELECT max(case_number) FROM drill) "         \
+          "AND " OVERDUE_BETWEEN ") FROM cases WHERE " OVERDUE_BETWEEN)                                                \
         X(CASES_ALL, LIST,                                                                                             \
           "SELECT {cases} FROM (SELECT * FROM cases WHERE number < ?9 ORDER BY number DESC LIMIT ?1) "                 \
           "WHERE " CASE_FILTER)                                                                                        \
@@ -110,7 +113,8 @@
           "(SELECT number FROM cases WHERE customer = ?4 AND number < ?9 ORDER BY number DESC LIMIT ?1) "              \
           "AND " CASE_FILTER)                                                                                          \
         X(BOARD, LIST,                                                                                                 \
-          "SELECT {board} FROM cases WHERE mode = 0 AND (state = 1 OR submitted_at >= ?4) AND number IN "              \
+          "SELECT {board} FROM cases WHERE mode = 0 AND is_drill = 0 AND (state = 1 OR submitted_at >= ?4) AND "       \
+          "number IN "                                                                                                 \
           "(SELECT number FROM cases WHERE state < 3 AND state = 1 UNION "                                             \
           "SELECT number FROM (SELECT number FROM cases ORDER BY number DESC LIMIT ?1)) GROUP BY owner, territory")    \
         X(CASES_TOO_OLD, TURN,                                                                                         \
@@ -210,6 +214,10 @@
         X(SILENCES_ALL, LIST, "SELECT {silence} FROM silence ORDER BY number DESC LIMIT ?")                            \
         X(CASES_SILENCED, TURN, "SELECT {number} FROM cases WHERE silence > 0 AND silence = ? LIMIT ?")                \
         X(CASES_COUNT_SILENCED, TURN, "SELECT count(*) FROM cases WHERE silence > 0 AND silence = ?")                  \
+        /* drills */                                                                                                   \
+        X(DRILL_ADD, TURN, "INSERT INTO drill ({drill}) VALUES ({drill?})")                                            \
+        X(DRILL_SAVE, TURN, "UPDATE drill SET {drill=} WHERE number = ?")                                              \
+        X(DRILLS, LIST, "SELECT {drill} FROM drill ORDER BY number DESC LIMIT ?")                                      \
         /* policies and names */                                                                                       \
         X(POLICIES, LIST, "SELECT {numbered} FROM (SELECT number, name AS text, version FROM policy)")                 \
         X(NAMES, LIST, "SELECT {numbered} FROM (SELECT number, text, 0 AS version FROM name)")                         \

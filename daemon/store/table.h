@@ -69,6 +69,7 @@ struct Table {
         const Column *columns;
         size_t count;
         const char *view, *meaning; /* NULL: it has none */
+        const char *where;          /* which rows that has; NULL: all */
         bool is_large; /* a row may be as large as a record: of a list there are as many as there is memory for */
 };
 

@@ -259,7 +259,7 @@ static int resolve_close(Work *w, Subject *s, Act *act, CaseEvent *event)
         if (s->c.mode != MODE_LIVE)
                 return 0;
         StepList tells = ladder_tell_channels(&s->scene, MESSAGE_CLOSED, w->arena);
-        if (s->c.state == CASE_OPEN) /* who was asked to call need not call any more */
+        if (s->c.state == CASE_OPEN && !s->c.is_drill) /* who was asked to call need not call any more */
                 steps_append(&tells, steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLOSED, w->arena), act->by),
                              w->arena);
         steps_append(&tells, steps_without(s->asked, act->by), w->arena);
@@ -410,6 +410,8 @@ static int act_perform(Work *w, Subject *s, Act *act)
                 return act_refuse(w->batch, act, "the case has changed since");
         if (!by_is_known(w, act->by))
                 return refuse_unknown(w, act, act->by, "nobody in people.csv has this id");
+        if (s->c.is_drill && s->c.state == CASE_CLOSED)
+                return act_refuse(w->batch, act, PHRASE("the case is closed"));
         r = time_look(w, s, act, &event);
         return r < 0 || act->reason ? r : act_decide(w, s, event, act);
 }

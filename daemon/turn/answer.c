@@ -46,7 +46,7 @@ static int case_find(Work *w, const Answer *answer, Subject *s)
         Text customer = response_text(r, FIELD_CUSTOMER);
         s->c = (Case){ 0 };
         s->policy = answer->rule->policy;
-        if (!customer.data || !answer->rule->policy->joins)
+        if (!customer.data || answer->is_drill || !answer->rule->policy->joins)
                 return 0;
         Case found;
         const Policy *of_case;
@@ -122,7 +122,8 @@ static CaseEvent flagged_event(Work *w, const Answer *answer, const Subject *s, 
         CaseEvent e = { .kind = EVENT_FLAGGED, .engine = CASE_ENGINE, .at = w->now, .by = TEXT("survey") };
         e.response_id = r->id;
         e.source = r->source->name;
-        e.customer = response_text(r, FIELD_CUSTOMER);
+        e.is_drill = answer->is_drill;
+        e.customer = e.is_drill ? TEXT_NONE : response_text(r, FIELD_CUSTOMER); /* no real answer finds it */
         e.territory = response_text(r, FIELD_TERRITORY);
         e.rule = answer->rule->name;
         e.case_id = s->c.state == CASE_NEW ? id_of_case(r->submitted, r->source->name, r->id) : s->c.id;
@@ -205,7 +206,7 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
         answer->opened = before == CASE_NEW;
         if (r >= 0 && event.has_steps && mode == MODE_TOO_OLD)
                 r = work_tell_too_old(w, s->c.number);
-        if (r >= 0)
+        if (r >= 0 && !answer->is_drill)
                 answer_count(&w->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);
         return r;
 }

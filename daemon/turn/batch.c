@@ -79,7 +79,7 @@ bool input_is_of_log(const Input *input)
 {
         return (input->kind == INPUT_ANSWER && input->answer.dead_letter == 0 && !input->answer.is_again) ||
                (input->kind == INPUT_ACT && input->act->record && input->act->record->row == 0) ||
-               input->kind == INPUT_DEAD || input->kind == INPUT_PLACE;
+               input->kind == INPUT_DEAD || input->kind == INPUT_DRILL || input->kind == INPUT_PLACE;
 }
 
 void batch_cut(Batch *batch, size_t count)

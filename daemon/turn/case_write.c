@@ -29,7 +29,8 @@ static int outcome_follow(Work *w, Subject *s, const CaseEvent *event, const Cas
                 r = work_withdraw(w, outcome->next.number, NULL);
         for (size_t i = 0; i < outcome->tell_count && r >= 0; i++) {
                 r = work_tell(w, s, &outcome->next, &outcome->tells[i]);
-                figures_count(w, &outcome->tells[i]);
+                if (!outcome->next.is_drill)
+                        figures_count(w, &outcome->tells[i]);
         }
         return r < 0 ? r : work_overtake(w, s, event, &outcome->next);
 }
@@ -54,7 +55,7 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
         int r = is_new ? store_case_add(w->store, &ret->next) : store_case_save(w->store, &s->c, &ret->next);
         if (r >= 0)
                 r = store_event_add(w->store, &(EventRow){ ret->next.number, ret->next.sequence, *event });
-        if (r >= 0 && w->config->kafka.events.data)
+        if (r >= 0 && w->config->kafka.events.data && !ret->next.is_drill)
                 r = event_publish(w, &s->c, event, ret);
         if (r >= 0)
                 r = outcome_follow(w, s, event, ret);

@@ -195,3 +195,17 @@ void turn_roster_ask(Turn *turn)
         turn->roster_at = WALL_NONE;
         turn->roster_after = (CasePlace){ 0 };
 }
+
+int work_number_get(Work *w, const char *key, int64_t *ret)
+{
+        Text kept;
+        int r = store_meta_get(w->store, key, w->arena, &kept);
+        if (r >= 0 && kept.data)
+                (void)text_integer(kept, ret);
+        return r;
+}
+
+int work_number_set(Work *w, const char *key, int64_t number)
+{
+        return store_meta_set(w->store, key, arena_textf(w->arena, "%lld", (long long)number));
+}

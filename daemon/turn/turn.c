@@ -96,6 +96,7 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
                 return r;
         }
         turn->reply_key = turn_reply_key(turn, turn->memory);
+        turn->installation = turn_installation(turn, turn->memory);
         *ret = steal(turn);
         return 0;
 }
@@ -232,6 +233,7 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn->config = config_ref(config);
         turn->troubled_count = 0;
         channels_aim(turn->channels, config);
+        turn->drill_at = WALL_NONE;
         growing_set_whole(turn->growing, false); /* its sources may say other times */
         turn->growing_before = INT64_MAX;
         turn->settles_at = turn->growing_since = WALL_NONE;
@@ -347,6 +349,8 @@ static int input_follow(Work *w, Input *input)
                 return work_replayable(w, &input->answer);
         case INPUT_DEAD:
                 return work_dead(w, &input->dead);
+        case INPUT_DRILL:
+                return work_drill_read(w, &input->dead);
         case INPUT_LETTER:
                 return work_letter(w, input->letter.row, input->letter.state);
         case INPUT_PLACE:
@@ -453,6 +457,8 @@ static int work_all(Work *w)
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_silences(w);
         if (r >= 0 && !w->batch->is_urgent)
+                r = work_drill(w);
+        if (r >= 0 && !w->batch->is_urgent)
                 r = work_due_cases(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_fetch(w);
@@ -524,9 +530,17 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->due_after = (CasePlace){ 0 };
         w->turn->clock_saved_at = WALL_NONE;
         w->turn->knows_silences = false;
+        w->turn->drill_at = WALL_NONE;
+        w->turn->drill_written = 0;
         w->turn->troubled_count = 0;
         turn_roster_ask(w->turn);
         (void)channels_load_kept(w->turn);
+}
+
+/* What does not begin or end by a clock in doubt. */
+static WallTime watches_wake_at(const Turn *turn)
+{
+        return wall_earlier(silences_wake_at(turn), turn->doubt.is_open ? WALL_NEVER : turn->drill_at);
 }
 
 static bool batch_writes(const Batch *batch, const Turn *turn)
@@ -536,7 +550,7 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
                         return true;
         if (batch->is_urgent)
                 return false;
-        if (silences_wake_at(turn).us <= batch->now.us)
+        if (watches_wake_at(turn).us <= batch->now.us)
                 return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
                turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
@@ -614,7 +628,7 @@ void turn_run(Turn *turn, Batch *batch)
                                       wall_earlier(turn->roster_at, turn->due_at));
         batch->wake_at = wall_earlier(batch->wake_at, turn_clock_wake_at(turn, batch));
         batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
-        batch->wake_at = wall_earlier(batch->wake_at, silences_wake_at(turn));
+        batch->wake_at = wall_earlier(batch->wake_at, watches_wake_at(turn));
         batch->is_low = turn->is_low;
         batch->store_failure = store_failure(turn->store);
         if (batch->store_failure != 0 && batch->error == 0)

@@ -26,6 +26,9 @@ struct Turn {
         SilenceList silences; /* that are not over */
         Arena *silence_memory;
         bool knows_silences; /* else they are read again before anything is decided */
+        WallTime drill_at;     /* none begins or ends before */
+        bool awaits_drill;     /* each turn looks whether it has arrived */
+        int64_t drill_written; /* the last one that the loop was asked to write */
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */
@@ -44,6 +47,7 @@ struct Turn {
         size_t troubled_count, troubled_capacity;
         bool is_low, told_low; /* the disk; what operators have been told of it */
         Text reply_key;        /* signs the addresses to which people reply */
+        Text installation;
 };
 
 /* One turn. */
@@ -115,6 +119,9 @@ void work_wake(Work *w, int64_t case_number);
 /* Is this delivery with the loop, or on its way there with this turn? */
 bool work_is_out(const Work *w, int64_t row);
 void turn_roster_ask(Turn *turn);
+/* A number that is kept under this name; *ret stays as it is where there is none. */
+int work_number_get(Work *w, const char *key, int64_t *ret) MUST_CHECK;
+int work_number_set(Work *w, const char *key, int64_t number) MUST_CHECK;
 /* case_write.c */
 /* Stores what case_step() decided. */
 int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret) MUST_CHECK;
@@ -182,6 +189,9 @@ void policies_restore(Config *config, Store *store);
 int silences_load(Turn *turn) MUST_CHECK;
 WallTime silences_wake_at(const Turn *turn);
 int work_silences(Work *w) MUST_CHECK;
+/* drill.c */
+int work_drill(Work *w) MUST_CHECK;
+int work_drill_read(Work *w, const DeadLetterRow *record) MUST_CHECK;
 /* clock_turn.c */
 int turn_clock_load(Turn *turn) MUST_CHECK;
 void turn_clock(Turn *turn, Batch *batch); /* first of all in a turn: may its time be believed? */

@@ -59,6 +59,13 @@ groups:
           summary: "Partition {{ $labels.partition }} of {{ $labels.topic }} is not read"
           description: "closedloopctl status and the journal say why: an offset that is gone, a checksum, a permission."
 
+      - alert: ClosedloopDrillFailed
+        expr: closedloop_drill_failed == 1
+        labels: { severity: page }
+        annotations:
+          summary: "A drill has not reached its owner, so real alerts may not either"
+          description: "closedloopctl drills says how far it came. When that is mended, closedloopctl drill sends another."
+
       - alert: ClosedloopEventsWait
         expr: closedloop_events_oldest_seconds > 900
         for: 15m

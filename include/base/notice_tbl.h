@@ -371,6 +371,11 @@
           "dead letters cannot be written to their topic", \
           "The topic of kafka.dead_letters does not exist, may not be written to, or no broker answers.", \
           "Make the topic or allow WRITE on it. They are kept in the store and tried again each minute.") \
+        X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
+          "a drill has failed", \
+          "Its made-up unhappy answer has not reached its owner, so a real one may not either.", \
+          "closedloopctl drills says how far it came. Its topic has to allow WRITE; closedloopctl map test tries its " \
+          "answer. When that is mended: closedloopctl drill") \
         X(EVENTS_WAIT, WARNING, "f68798bec22d45cfad0af14aee5e7b2b", \
           "events of cases cannot be written to their topic", \
           "The topic of kafka.events does not exist, may not be written to or does not take records of this size, or " \

@@ -138,6 +138,15 @@ typedef struct InboxAccess {
         bool deletes; /* mails that were taken in */
 } InboxAccess;
 
+/* A made-up unhappy answer that is sent the whole way: see turn/drill.c. */
+typedef struct DrillPlan {
+        const Source *source; /* NULL: there are no drills */
+        Text answer;          /* the bytes of its record */
+        const Text *times;    /* "Mon 09:00", in the configuration's zone */
+        size_t time_count;
+        Span within;
+} DrillPlan;
+
 /* The files with people, as a CRM exports them. */
 typedef enum ListId {
         LIST_PEOPLE,
@@ -180,6 +189,7 @@ typedef struct Config {
         const Policy *policies;
         size_t policy_count;
         RouteTable routes;
+        DrillPlan drill;
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;

@@ -94,6 +94,7 @@ void load_api(Loader *l);
 void load_policies(Loader *l);
 void load_rules(Loader *l);
 void load_routes(Loader *l);
+void load_drill(Loader *l);
 void load_templates(Loader *l);
 void check_people(Loader *l); /* what holds between the parts */
 

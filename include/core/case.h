@@ -133,12 +133,15 @@ typedef enum AlertState {
         ALERT_STATE_MAX,
 } AlertState;
 
+#define DRILL_MARK "[DRILL] "
+
 /* All zeros: there is none yet. */
 typedef struct Case {
         int64_t number; /* for people */
         CaseId id;
         CaseState state;
         CaseMode mode;
+        bool is_drill; /* treated like any other, marked wherever it is shown, counted nowhere */
         Severity severity;
         int32_t epoch; /* how often the ladder was started: 1, 2 ... */
         int32_t sequence; /* of the last event: 1, 2 ... */
@@ -207,6 +210,7 @@ typedef struct CaseEvent {
         Text response_id;
         Text source, customer, territory, rule;
         CaseId case_id; /* for a case that has to be opened */
+        bool is_drill;  /* likewise */
         CaseMode mode;
         Severity severity;
         Text policy_name;
@@ -281,7 +285,7 @@ bool case_starts_ladder(const Case *c, EventKind kind, CaseMode mode, WallTime s
 /* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
-        return c->state == CASE_OPEN && c->mode != MODE_SHADOW && c->window_ends_at.us < now.us;
+        return c->state == CASE_OPEN && c->mode != MODE_SHADOW && !c->is_drill && c->window_ends_at.us < now.us;
 }
 
 /* The table, for the documentation: what the event does in that state, and which one follows. */

@@ -85,6 +85,9 @@
           "what would become of the messages in a file (-: standard input), field by field if it is one; -c: by the "  \
           "configuration in DIR, without the daemon")                                                                  \
         X(NOTIFY_TEST, task, desk_notify_test, 2, 2, "notify test CHANNEL PERSON", "send a message marked [TEST] now") \
+        X(DRILL, work, desk_drill, 0, 0, "drill",                                                                      \
+          "send an unhappy answer marked [DRILL] the whole way, from Kafka to its owner")                              \
+        X(DRILLS, look, desk_drills, 0, 0, "drills", "how far the last ones have come")                                \
         X(MAIL, task, desk_take_mail, 0, 0, "mail",                                                                    \
           "a mail on standard input: what a mail server hands over, see inbox")                                        \
         X(CLOCK_TRUST, work, desk_clock_trust, 0, 0, "clock trust",                                                    \

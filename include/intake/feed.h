@@ -45,6 +45,8 @@ void feed_letters_write(Feed *feed, const DeadLetterRow *rows, size_t count);
 void feed_letters_budget(Feed *feed, int64_t bytes, int64_t dropped);
 /* So many events of cases are in the store that kafka.events does not have yet. */
 void feed_events_write(Feed *feed, int64_t waiting);
+/* What a turn has to say of a drill. */
+void feed_drill(Feed *feed, const TurnFigures *figures);
 /* What became of answers that were read again. */
 void feed_note_again(Feed *feed, const Answer *answer);
 /* What became of an act that was read from a record. */

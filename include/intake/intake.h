@@ -92,6 +92,7 @@ typedef struct IntakeOps {
         void (*dead_letter)(void *userdata, int64_t row, int error);
         /* The same of an event, by the number that it was given with. */
         void (*event)(void *userdata, int64_t number, int error);
+        void (*drill)(void *userdata, int64_t number, int error); /* and of a drill */
 } IntakeOps;
 
 /* What librdkafka thinks of the brokers' properties, without connecting: 0, or -EINVAL and what is wrong, in arena. */
@@ -158,6 +159,7 @@ enum {
 int intake_write_dead_letter(Intake *intake, const DeadLetterRow *letter) MUST_CHECK;
 /* Likewise a cloud_event() to kafka.events, which is configured. */
 int intake_write_event(Intake *intake, Text key, Text event, int64_t number) MUST_CHECK;
+int intake_write_drill(Intake *intake, Text key) MUST_CHECK; /* the answer of config->drill, to its source's topic */
 
 /* For status and metrics. */
 typedef struct PartitionView {

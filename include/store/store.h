@@ -363,6 +363,20 @@ int store_silences(Store *store, bool with_over, Arena *arena, Silence **ret_row
 int store_cases_silenced(Store *store, int64_t silence, size_t limit, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 int store_count_silenced(Store *store, int64_t silence, int64_t *ret) MUST_CHECK;
 
+/* ---- drills ----------------------------------------------------------------------------------------------------- */
+
+typedef struct DrillRow {
+        int64_t row;
+        WallTime began_at, read_at, told_at; /* as far as it has come; the last: it has passed */
+        WallTime until;
+        int64_t case_number; /* 0: none */
+        Text fault;          /* absent: it has not failed */
+        bool is_over;        /* its case was closed */
+} DrillRow;
+int store_drill_add(Store *store, DrillRow *row) MUST_CHECK;
+int store_drill_save(Store *store, const DrillRow *row) MUST_CHECK;
+int store_drills(Store *store, size_t limit, Arena *arena, DrillRow **ret_rows) MUST_CHECK; /* the newest first */
+
 /* ---- channels, policies, dead letters, meta --------------------------------------------------------------------- */
 
 /* How a channel does, or the host that several lead to: what has to survive a restart. One that works has no row. */

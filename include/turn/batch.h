@@ -15,6 +15,7 @@ typedef struct Answer {
         const Rule *rule; /* NULL: by itself it asks for no call, but it may change an answer that did */
         Text rules_trail; /* JSON array */
         bool is_too_old;
+        bool is_drill;
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 
         int64_t dead_letter; /* judged again from there; 0: not */
@@ -84,10 +85,13 @@ typedef struct PartitionMove {
         Text notice; /* for operators; absent: none */
 } PartitionMove;
 
+#define DRILL_KEY "closedloop-drill/" /* what the key of a drill's record begins with */
+
 typedef enum InputKind {
         INPUT_RESULT,
         INPUT_ANSWER,
         INPUT_DEAD,   /* a record to set aside */
+        INPUT_DRILL,  /* a record of a drill, in `dead` as well */
         INPUT_LETTER, /* a dead letter is in its topic now, or will never be */
         INPUT_PLACE,  /* a partition goes on somewhere else */
         INPUT_NOTICE, /* operators have to be told */
@@ -138,6 +142,8 @@ typedef struct TurnFigures {
         int64_t rung_late_us; /* the latest of them */
         int64_t dead;
         int64_t dead_dropped; /* dead letters that were nowhere else and have lost their bytes */
+        Text drill_key;   /* the answer of a drill has to be written to Kafka, with this key */
+        Text drill_fault; /* one has failed */
         const Settled *settled;
 } TurnFigures;
 

@@ -82,6 +82,9 @@ int turn_retry(Turn *turn, int64_t delivery, WallTime now) MUST_CHECK;
 int turn_silence(Turn *turn, Silence *s, WallTime now, Arena *arena, const char **ret_refusal) MUST_CHECK;
 size_t turn_silence_count(const Turn *turn);
 
+/* Begins a drill, unless one is under way; *ret is that. -ENOENT: none is configured. */
+int turn_drill(Turn *turn, WallTime now, Arena *arena, DrillRow *ret) MUST_CHECK;
+
 /* What waits for a channel that does not work. */
 typedef struct Waiting {
         Text channel;

@@ -61,6 +61,8 @@
           "Cases with rungs that are due and held because the clock is in doubt.") \
         X(POISON, "poison_records", GAUGE, NULL, NULL, NULL, \
           "Records that were set aside because the service dies of them, until somebody has decided.") \
+        X(DRILL_FAILED, "drill_failed", GAUGE, NULL, NULL, NULL, \
+          "1 if the last drill has not reached its owner, else 0.") \
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \
           "How often the service has died and was started again, one soon after the other.") \
         X(SOURCE_MISFITS, "source_misfits", GAUGE, "source", NULL, NULL, \

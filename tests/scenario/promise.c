@@ -71,6 +71,7 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TEXT(outcome);
         SAME_TEXT(cause);
         SAME_NUMBER(is_held);
+        SAME_NUMBER(is_drill);
         SAME_NUMBER(silence);
         SAME_TIME(silenced_until);
         SAME_TIME(due_at);
@@ -131,6 +132,7 @@ static void promise_answers(World *w, const CaseList *list)
 {
         int64_t stored = 0, said = 0, taken = w->figures.opened + w->figures.joined + w->figures.reopened;
         for (size_t i = 0; i < list->count; i++) {
+                taken += list->cases[i].is_drill; /* which no figure counts */
                 said += list->cases[i].responses;
                 ResponseRow *rows;
                 int count = store_responses_of_case(turn_store(w->turn), list->cases[i].number, PAGE_ALL, list->arena,
@@ -175,7 +177,7 @@ static void promise_events(World *w, const CaseList *list)
         int count = store_events_out(turn_store(w->turn), 0, 100000, list->arena, &rows);
         check(w, MIN_OF(count, 0), "read what is to be published");
         for (size_t i = 0; i < list->count; i++)
-                expected += list->cases[i].sequence;
+                expected += list->cases[i].is_drill ? 0 : list->cases[i].sequence;
         if (count != expected)
                 fail(w, "expected %lld events to be published, got %d", (long long)expected, count);
         for (int i = 0; i < count; i++) {
@@ -240,6 +242,8 @@ void forecast_take(World *w, WallTime until)
                 return;
         CaseList list = cases_read(w, arena);
         for (size_t i = 0; i < list.count; i++) {
+                if (list.cases[i].is_drill) /* it is closed before its ladder ends */
+                        continue;
                 CaseOutlook outlook;
                 check(w, turn_forecast(w->turn, list.cases[i].number, w->now, 200, w->arena, &outlook), "foresee");
                 for (size_t j = 0; j < outlook.said.count && outlook.said.items[j].due_at.us <= until.us; j++) {
@@ -255,7 +259,7 @@ static void forecast_met(World *w, const Delivery *d)
          * already for its reader's hours is no longer foreseen. */
         bool is_of_act = d->rung < 0 && d->message != MESSAGE_JOINED &&
                          !(is_of_follow_up(d->message) && d->rung != -d->occurrence);
-        if (!w->has_forecast || !d->about->c || is_of_act || d->row <= w->last_queued)
+        if (!w->has_forecast || !d->about->c || d->about->c->is_drill || is_of_act || d->row <= w->last_queued)
                 return;
         for (size_t i = 0; i < w->said_count; i++) {
                 Said *s = &w->said[i];

@@ -436,7 +436,7 @@ static bool act_try(World *w, Line *line)
         return true;
 }
 
-/* ---- statements: silences --------------------------------------------------------------------------------------- */
+/* ---- statements: silences, drills ------------------------------------------------------------------------------- */
 
 static void do_silence(World *w, Line *line)
 {
@@ -461,6 +461,19 @@ static void do_silence(World *w, Line *line)
         w->refusal_is_open = w->reason != NULL;
         w->wake_at = w->now;
         world_settle(w);
+}
+
+static void do_drill(World *w, Line *line UNUSED)
+{
+        DrillRow row;
+        check(w, turn_drill(w->turn, w->now, w->arena, &row), "begin a drill");
+        w->wake_at = w->now;
+        world_settle(w);
+}
+
+static void do_kafka_loses(World *w, Line *line UNUSED)
+{
+        w->loses_drills = true;
 }
 
 /* ---- statements: receivers -------------------------------------------------------------------------------------- */
@@ -758,6 +771,8 @@ static const Statement statements[] = {
         { "* silences", do_silence },
         { "* extends silence *", do_silence },
         { "* ends silence *", do_silence },
+        { "drill", do_drill },
+        { "kafka loses drills", do_kafka_loses },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
         { "expect refused *", do_expect_refused },

@@ -134,6 +134,17 @@ static void figures_add(World *w, const TurnFigures *more)
         w->figures.dead += more->dead;
 }
 
+/* Twice, as after a crash. It has a partition to itself. */
+static void drill_deliver(World *w, Batch *batch)
+{
+        const DrillPlan *plan = &w->config->drill;
+        for (int i = 0; i < 2 && w->drill_key.data && !w->loses_drills; i++)
+                batch_add(batch, INPUT_DRILL)->dead =
+                        (DeadLetterRow){ .place = { plan->source->topic, 1, w->now.us + i, w->now },
+                                         .key = w->drill_key,
+                                         .value = plan->answer };
+}
+
 void world_turn(World *w, Batch *batch)
 {
         batch->now = w->now;
@@ -142,6 +153,7 @@ void world_turn(World *w, Batch *batch)
         batch->is_synchronised = w->is_synchronised;
         batch->deliveries_wanted = OUTBOX_ROOM;
         batch->bytes_wanted = INT64_MAX;
+        drill_deliver(w, batch);
         turn_run(w->turn, batch);
         if (batch->error != 0)
                 fail(w, "a turn failed: %s: " TEXT_F, strerror(-batch->error), TEXT_ARG(batch->error_text));
@@ -155,7 +167,8 @@ void world_turn(World *w, Batch *batch)
         w->in_doubt = batch->clock.is_open;
         if (!w->in_doubt)
                 w->believed = w->jumped;
-        w->wake_at = batch->has_more ? w->now : batch->wake_at;
+        w->drill_key = arena_text(w->arena, batch->figures.drill_key);
+        w->wake_at = batch->has_more || w->drill_key.data ? w->now : batch->wake_at;
         promises_check(w);
 }
 

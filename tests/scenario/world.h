@@ -101,6 +101,8 @@ typedef struct World {
         Topic topics[TOPICS_MAX];
         size_t topic_count;
         bool delivers_twice;
+        Text drill_key; /* of a record that was written and is not read yet */
+        bool loses_drills;
 
         Text words;          /* of the message that was expected last */
         const char *verdict; /* of the last answer */

@@ -1,0 +1,44 @@
+/* The drill: which answer, into which source, when. */
+#include "config/file.h"
+#include "config/loader.h"
+#include "core/timestamp.h"
+
+enum {
+        ANSWER_BYTES_MAX = 64 * 1024
+};
+
+/* Of each day or week: a date would come only once. */
+static void times_read(Loader *l, const Setting *group, DrillPlan *plan)
+{
+        plan->times = setting_texts(l->arena, group, "at", &plan->time_count);
+        for (size_t i = 0; i < plan->time_count; i++) {
+                WallTime t;
+                bool has_zone;
+                if (wall_parse(plan->times[i], &t, &has_zone) ||
+                    !timestamp_said(plan->times[i], l->zone, l->now, true, &t))
+                        setting_error(l, setting_get(group, "at"),
+                                      "drill.at %s is no time of the day or the week, such as \"Mon 09:00\"",
+                                      quoted(l, plan->times[i]));
+        }
+}
+
+void load_drill(Loader *l)
+{
+        const Setting *group = setting_get(l->tree->main, "drill");
+        const Setting *source = setting_get(group, "source"), *answer = setting_get(group, "answer");
+        DrillPlan *plan = &l->config->drill;
+        if (!source || !answer)
+                return;
+        plan->source = config_source(l->config, source->text);
+        if (!plan->source && !l->is_incomplete[SECTION_SOURCE])
+                setting_error(l, source, "drill.source %s is none of the sources%s", quoted(l, source->text),
+                              loader_nearest(l, SECTION_SOURCE, source->text));
+        int r = file_read(l->arena, loader_path(l, answer->text).data, ANSWER_BYTES_MAX, &plan->answer);
+        if (r < 0)
+                setting_error(l, answer, "drill.answer %s could not be read: %s", quoted(l, answer->text),
+                              strerror(-r));
+        plan->within = setting_span(group, "within");
+        times_read(l, group, plan);
+        if (plan->time_count > 0 && !setting_get(l->tree->main, "operators"))
+                setting_warning(l, group, "without operators nobody gets a message when a drill fails");
+}

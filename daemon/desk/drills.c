@@ -1,0 +1,41 @@
+/* drills.c - a drill is begun, and how far each has come. */
+#include <errno.h>
+#include <sysexits.h>
+
+#include "answers.h"
+
+static void drill_write(JsonWriter *w, const DrillRow *d)
+{
+        const char *state = d->fault.data ? "failed" : wall_is_set(d->told_at) ? "passed" : "under-way";
+        json_object(w, J_INTEGER("drill", d->row), J_WORD("state", state), J_TIME("began_at", d->began_at),
+                    J_TIME("read_at", d->read_at), J_INTEGER("case", d->case_number), J_TIME("told_at", d->told_at),
+                    J_TIME("until", d->until), J_TEXT("fault", d->fault));
+}
+
+void desk_drill(Ask *q, Turn *turn, WallTime now)
+{
+        DrillRow d;
+        int r = turn_drill(turn, now, q->arena, &d);
+        if (r == -ENOENT)
+                ask_fail(q, EX_CONFIG,
+                         "closedloopd.conf does not say what to send: drill = { source = \"NAME\"; "
+                         "answer = \"FILE\"; };");
+        else if (r < 0)
+                ask_fail(q, EX_TEMPFAIL, "could not store it: %s", store_error(turn_store(turn)));
+        else
+                drill_write(&q->json, &d);
+}
+
+void desk_drills(Ask *q, Turn *turn, WallTime now UNUSED)
+{
+        enum {
+                NEWEST = 20
+        };
+        DrillRow *rows;
+        int count = store_drills(turn_store(turn), NEWEST, q->arena, &rows);
+        json_open(&q->json, '[');
+        for (int i = 0; i < count; i++)
+                drill_write(&q->json, &rows[i]);
+        json_close(&q->json, ']');
+        (void)!store_answered(q, turn, count);
+}

@@ -1,0 +1,79 @@
+"""Silences, drills and signals through the real daemon, as docs/silences.md, docs/drills.md and docs/signals.md show them."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+import subprocess
+
+from chats import page
+from harness import CTL, ROOT, SOURCE, Daemon, Env, eventually, view_rows
+from receivers import Receivers
+from test_clock import unhappy_answers
+from test_page import Phone
+
+
+def shown(daemon: Daemon, document: str, command: str) -> None:
+    """The page has this command with what it says, but for the times."""
+    said = subprocess.run([CTL, "-s", daemon.socket, *shlex.split(command)], capture_output=True, text=True, check=True).stdout
+    has(document, f"$ closedloopctl {command}\n{said}")
+
+
+def has(document: str, example: str) -> None:
+    def plain(text: str) -> str:
+        return re.sub(r"\d{4}-\d\d-\d\d( \d\d:\d\d\S*)?", "TIME", " ".join(text.split()))
+    assert plain(example) in plain((ROOT / "docs" / document).read_text(encoding="utf-8")), f"docs/{document} lacks\n{example}"
+
+
+def got(receivers: Receivers, who: str, kind: str) -> list[dict]:
+    bodies = [json.loads(record["body"]) for record in receivers.records("http", f"/hook/{who}")]
+    return [body["data"] for body in bodies if body["type"] == kind]
+
+
+def started(env: Env, settings: dict, files: dict, topic: str) -> tuple[Daemon, Receivers]:
+    receivers, web = env.receivers(), page(env)
+    web["url"] = f"http://{web['listen']}"
+    return env.daemon(env.config(env.kafka(), topic, receivers, {"closedloopd.conf": settings | {"web": web}} | files)).start(), receivers
+
+
+def test_a_silence_holds_three_hundred_alerts_through_a_crash_and_loses_none(env: Env):
+    topic = env.topic(env.kafka())
+    daemon, receivers = started(env, {}, {}, topic)
+    shown(daemon, "silences.md", 'silence --territory UKI --until "2 days" --by joe --reason "Wrong invoices"')
+    env.kafka().produce(topic, unhappy_answers(300))
+    eventually(lambda: daemon.ctl("silences")[0]["cases_held"] == 300, "all are held")
+    daemon.kill()
+    daemon.start()
+    assert daemon.ctl("when", 1)["silence"]["author"] == "joe" and not daemon.ctl("deliveries")
+    shown(daemon, "silences.md", "silence end 1 --by ines")
+    eventually(lambda: not daemon.ctl("silences") and len(got(receivers, "ana", "case.opened")) >= 300, "all go on")
+    assert sorted(data["case"]["number"] for data in got(receivers, "ana", "case.opened")) == list(range(1, 301))
+    assert "held back 300 open cases" in eventually(lambda: got(receivers, "joe", "signal"), "its author hears")[0]["text"]
+
+
+def test_a_drill_goes_through_kafka_and_is_counted_nowhere(env: Env):
+    topic = env.topic(env.kafka())
+    daemon, receivers = started(env, {"operators": ["joe"], "drill": {"source": SOURCE, "answer": "drill.json"}},
+                                {"drill.json": json.dumps(unhappy_answers(1)[0])}, topic)
+    shown(daemon, "drills.md", "drill")
+    eventually(lambda: daemon.ctl("status")["drill_passed_at"], "it passes")
+    (alert,) = got(receivers, "ana", "case.opened")
+    assert alert["case"]["drill"] and "<h1>[DRILL] " in Phone(alert["case"]["url"]).ask().text
+    Phone(alert["case"]["url"]).send(result="spoke")
+    assert daemon.ctl("replay", "--source", SOURCE, "--since", "1 day")["unhappy"] == 0
+
+    (daemon.config.parent / "drill.json").write_text('{"response_id": "d", "answers": {"score": 0}}', encoding="utf-8")
+    daemon.ctl("reload")
+    daemon.ctl("drill")
+    eventually(lambda: got(receivers, "joe", "operator") and daemon.metric("closedloop_drill_failed"), "an alarm")
+    shown(daemon, "drills.md", "drills")
+    status = daemon.ctl("status")
+    assert [trouble["what"] for trouble in status["troubles"]] == ["a drill has failed"]
+    assert not any(status["cases"].values()) and status["answers_read"] == 0
+    counted = {name: value for name, value in daemon.metrics().items() if re.match("closedloop_(responses|cases|rungs|acts|first)", name)}
+    assert counted and not any(counted.values()), counted
+    assert daemon.stop() == 0
+    store = daemon.store_copy(env.folder / "copy.db")
+    assert not any(view_rows(store, view) for view in ("v_case", "v_response", "v_case_event"))
+    assert [row["message"] for row in view_rows(store, "v_delivery")] == ["operator"]
