@@ -8,7 +8,7 @@ import shlex
 import subprocess
 
 from chats import page
-from harness import CTL, ROOT, SOURCE, Daemon, Env, eventually, view_rows
+from harness import CTL, ROOT, SOURCE, Daemon, Env, eventually
 from receivers import Receivers
 from test_clock import unhappy_answers
 from test_page import Phone
@@ -75,5 +75,5 @@ def test_a_drill_goes_through_kafka_and_is_counted_nowhere(env: Env):
     assert counted and not any(counted.values()), counted
     assert daemon.stop() == 0
     store = daemon.store_copy(env.folder / "copy.db")
-    assert not any(view_rows(store, view) for view in ("v_case", "v_response", "v_case_event"))
-    assert [row["message"] for row in view_rows(store, "v_delivery")] == ["operator"]
+    assert not any(store.execute(f"SELECT 1 FROM {view}").fetchall() for view in ("v_case", "v_response", "v_case_event"))
+    assert [row[0] for row in store.execute("SELECT message FROM v_delivery")] == ["operator"]

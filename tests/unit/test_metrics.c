@@ -316,6 +316,7 @@ static void one_of_each(Metrics *m)
         metrics_set(m, METRIC_BUILD_INFO, TEXT("0.1.0"), TEXT_NONE, 1);
         metrics_set(m, METRIC_STORE_UP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_POISON, TEXT_NONE, TEXT_NONE, 0);
+        metrics_set(m, METRIC_DRILL_FAILED, TEXT_NONE, TEXT_NONE, 0);
         metrics_set(m, METRIC_DEATHS, TEXT_NONE, TEXT_NONE, 0);
         metrics_add(m, METRIC_CLOCK_JUMP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_RUNGS_HELD, TEXT_NONE, TEXT_NONE, 2);
@@ -362,6 +363,7 @@ static void every_metric_of_the_contract_is_on_the_page(void **state)
                 "closedloop_backup_age_seconds",
                 "closedloop_gap_records_total|topic=answers|partition=0",
                 "closedloop_poison_records",
+                "closedloop_drill_failed",
                 "closedloop_deaths_in_a_row",
                 "closedloop_source_misfits|source=relationship",
                 "closedloop_acts_total|door=kafka|outcome=done",
