@@ -50,6 +50,13 @@ const Option OPTIONS[] = {
           .sentence = "room on the disk that is kept for what people do when it is full; below twice of it no answer "
                       "is read" },
 
+        { "quiet", OPTION_GROUP, .sentence = "nobody is flooded" },
+        { "quiet.quarantine", OPTION_SPAN, .min = 0, .max = 366 * 86400,
+          .sentence = "for so long a customer who was reached is not called again, over all sources, unless it is more "
+                      "severe" },
+        { "quiet.links", OPTION_FLAG,
+          .sentence = "an alert says who else is in touch with the customer or their account; unless said, where there "
+                      "are several sources or a quarantine" },
         { "operators", OPTION_TEXTS,
           .sentence = "who is told what needs an operator; the journal says it in any case" },
 

@@ -311,6 +311,19 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         growth_read(l, group, ret);
 }
 
+/* What holds over all of them. */
+static void links_read(Loader *l)
+{
+        const Setting *quiet = setting_get(l->tree->main, "quiet"), *links = setting_get(quiet, "links");
+        Config *config = l->config;
+        config->quarantine = setting_span(quiet, "quarantine");
+        config->links_cases =
+                links ? setting_flag(quiet, "links") : config->source_count > 1 || config->quarantine.us > 0;
+        if (config->quarantine.us > 0 && !config->links_cases)
+                setting_error(l, links,
+                              "quiet.quarantine needs links: an owner has to hear who has reached the customer");
+}
+
 void load_sources(Loader *l)
 {
         Setting *list = l->tree->sections[SECTION_SOURCE];
@@ -319,6 +332,7 @@ void load_sources(Loader *l)
         l->config->sources = sources;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_SOURCE, group)); l->config->source_count++)
                 source_read(l, group, &sources[l->config->source_count]);
+        links_read(l);
         /* What a source says when its answers are complete reads the fields of all. */
         for (Setting *group = list->first; group; group = group->next) {
                 const Setting *complete = group->is_bad ? NULL : setting_get(group, "complete");

@@ -271,6 +271,7 @@ static void start_first(Case *n, const CaseEvent *e)
         n->is_drill = e->is_drill;
         n->source = e->source;
         n->customer = e->customer;
+        n->account = e->account;
         n->territory = e->territory;
         n->rule = e->rule;
         n->policy_name = e->policy_name;
@@ -543,6 +544,7 @@ static void verb_back(CaseWork *w)
         n.is_drill = c->is_drill;
         n.source = c->source;
         n.customer = c->customer;
+        n.account = c->account;
         n.territory = c->territory;
         n.rule = c->rule;
         n.policy_name = c->policy_name;
@@ -673,8 +675,7 @@ bool case_starts_ladder(const Case *c, EventKind kind, CaseMode mode, WallTime s
         if (c->state == CASE_OPEN)
                 return mode == MODE_LIVE && c->mode != MODE_LIVE;
         /* Only a contact settles what was said before it. A case that was closed without one settles nothing. */
-        WallTime settled_at = wall_is_set(c->contacted_at) ? c->contacted_at : c->first_contact_at;
-        return mode != MODE_TOO_OLD && submitted_at.us >= settled_at.us;
+        return mode != MODE_TOO_OLD && submitted_at.us >= case_reached_at(c).us;
 }
 
 /* The clock of who says it may be a little ahead. */
@@ -722,6 +723,7 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
         [OUTCOME_NOT_A_COMPLAINT] = "not-a-complaint",
         [OUTCOME_UNREACHABLE] = "unreachable",
         [OUTCOME_WITHDRAWN] = "withdrawn",
+        [OUTCOME_REACHED_BEFORE] = "reached-before",
 };
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)

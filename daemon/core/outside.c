@@ -67,8 +67,8 @@ static const char *const OUR_WORDS[] = {
         "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "encarga", "encerrado", "espera",
         "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar", "hecho", "feito", "liga", "ligar",
         "ligue", "llama", "llamará", "llame", "pode", "prometido", "prometimos", "prometemos", "puede", "queixa",
-        "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto", "respondeu", "resposta", "respuesta",
-        "respondió", "tardar", "terminó", "terminou",
+        "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto", "respondeu", "resposta", "llamada",
+        "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou",
         /* French */
         "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos", "critique",
         "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert", "attente",

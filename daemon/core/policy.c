@@ -147,6 +147,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_WAITING_LIST] = "waiting-list",
         [MESSAGE_JOINED] = "joined",
         [MESSAGE_CHANGED] = "changed",
+        [MESSAGE_NO_SECOND_CALL] = "no-second-call",
         [MESSAGE_REOPENED] = "reopened",
         [MESSAGE_CLAIMED] = "claimed",
         [MESSAGE_CONTACTED] = "contacted",

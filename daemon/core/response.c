@@ -240,6 +240,14 @@ Text response_text(Response *r, FieldId field)
         return value->type == VALUE_TEXT ? value->text : TEXT_NONE;
 }
 
+int64_t response_account(Response *r, Arena *scratch)
+{
+        Text name = response_text(r, FIELD_ACCOUNT);
+        return !name.data || is_nobody(name)
+                       ? 0
+                       : (int64_t)(text_hash(text_fold(scratch, name)) >> 11); /* exact in any JSON */
+}
+
 Text response_explain_unknown(Response *r, FieldId field, Arena *arena)
 {
         const Value *value = response_value(r, field);

@@ -379,6 +379,20 @@ static void history_put(Values *v)
         v->texts[WORDING_HISTORY] = told.data ? say_both(v, history, attempt) : history;
 }
 
+Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked)
+{
+        static const char *const WORDS[2][2] = {
+                { PHRASE("%who% is to call somebody else at this company (#%number%)."),
+                  PHRASE("%who% is in touch with this company: reached %time% (#%number%).") },
+                { PHRASE("%who% is also to call this customer (#%number%): agree who does."),
+                  PHRASE("%who% is in touch with this customer: reached %time% (#%number%).") },
+        };
+        return phrase_with(arena, reader->language, WORDS[linked->is_same_customer][wall_is_set(linked->reached_at)],
+                           { "who", grapheme_isolate(arena, wording_cut(arena, linked->owner_name, NAME_CHARACTERS)) },
+                           { "time", wording_time(arena, reader, now, linked->reached_at, DAY_NEAR) },
+                           { "number", arena_textf(arena, "%lld", (long long)linked->number) });
+}
+
 /* --- how it ended --- */
 
 const char *outcome_words(Outcome outcome)
@@ -394,6 +408,7 @@ const char *outcome_words(Outcome outcome)
                 [OUTCOME_NOT_A_COMPLAINT] = PHRASE("not a complaint"),
                 [OUTCOME_UNREACHABLE] = PHRASE("could not be reached"),
                 [OUTCOME_WITHDRAWN] = PHRASE("the answer no longer asks for a call"),
+                [OUTCOME_REACHED_BEFORE] = PHRASE("reached in another case"),
         };
         return words[outcome];
 }
@@ -480,6 +495,9 @@ static void case_put(Values *v)
         v->texts[WORDING_SEVERITY] = say(v, severity_text(v->c->severity));
         v->texts[WORDING_RULE] = inside_text(v, v->c->rule, NAME_CHARACTERS);
         history_put(v);
+        if (v->facts->linked)
+                v->texts[WORDING_LINKED] = wording_linked(v->arena, &(Reader){ v->facts->reader_zone, v->language },
+                                                          v->facts->now, v->facts->linked);
 }
 
 /* What a room may hear: of a promise while it runs, never that one has passed. */

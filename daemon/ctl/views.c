@@ -13,8 +13,11 @@
         "{number:>6} {?overdue}OVERDUE  {;}{state:9}{/} {severity:8} {owner:10} {window_ends_at:time} " \
         "{customer_name|customer:name=20}" MODE "\n"
 
+#define LINKED_LINES \
+        "{*linked}  linked       case {number}, same {same}: {owner}, {?reached_at}reached {reached_at:time}{;}still to call{/}\n{/}"
+
 #define DELIVERY_LINE \
-        "  {delivery:>5} {due_at:time} {message:13} {recipient:10} {channel:12} {state}{?case} #{case}{/}" \
+        "  {delivery:>5} {due_at:time} {message:14} {recipient:10} {channel:12} {state}{?case} #{case}{/}" \
         "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail}{/}{/}{?next_at}, next {next_at:time}{/}\n"
 
 #define EVENT_LINE \
@@ -32,6 +35,7 @@
         "{?kind=kept}event {detail.keeps} is done{/}" \
         "{?kind=undo}event {detail.undoes} is taken back: {back_to}{/}" \
         "{?detail.silence}; held by silence {detail.silence}{/}" \
+        "{?detail.reached_in}; no second call after case {detail.reached_in}{/}" \
         "{?detail.note} ({detail.note:log}){/}{?detail.caller}, told by {detail.caller:log} with {detail.door}{/}\n"
 
 /* What rules and routes said: which of them decided, and by what. */
@@ -73,10 +77,11 @@ static const char CASE[] =
         TIME_LINE("contacted   ", "contacted_at")
         TIME_LINE("closed      ", "closed_at")
         "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}\n{/}"
-        "{*follow_ups}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event})\n{/}"
+        "{*follow_ups}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=did-you-meet}  planned      {who}, {due_at:time}\n{/}{/}"
         TIME_LINE("next step   ", "due_at")
         "{?customer_name}  name         {customer_name:name=60}\n{/}{/}"
+        "{*data}" LINKED_LINES "{/}"
         "events\n"
         "{*data.events}" EVENT_LINE "{/}"
         "{*data}" PAGE "{/}"
@@ -107,7 +112,7 @@ static const char WHEN[] =
 /* Of a case; of an answer, or of all that a customer gave. Where since_given is there, Kafka was asked, too. */
 static const char WHY[] =
         "{*data}{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
-        "owner {owner}\n{/}"
+        "owner {owner}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
         "{?changes}  {changes:+change}{?withdrawn}, asks for no call any more{/}: fields as they are now, rules as when it came to the case\n{/}"
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"

@@ -60,6 +60,7 @@ const char *delivery_type(const Delivery *d)
         case MESSAGE_COMMITMENT_SETTLED:
                 return "case.updated";
         case MESSAGE_CHANGED:
+        case MESSAGE_NO_SECOND_CALL:
                 return d->about->c && d->about->c->state == CASE_CLOSED ? "case.closed" : "case.updated";
         case MESSAGE_CONTACTED:
                 return "case.contacted";
@@ -211,6 +212,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .note = is_of_ladder(d) ? TEXT_NONE : d->note, /* what it stands for as well */
                 .follow_up =
                         is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence) : NULL,
+                .linked = d->about->linked,
                 .keeper_name = d->about->keeper_name,
                 .told_at = d->about->told_at,
                 .next_at = d->about->next_at,

@@ -36,6 +36,13 @@ void webhook_put_case(JsonWriter *w, const Case *c, WallTime now)
                 json_field_text(w, "cause", c->cause);
 }
 
+void webhook_put_linked(JsonWriter *w, const Linked *linked)
+{
+        json_object(w, J_INTEGER("number", linked->number),
+                    J_WORD("same", linked->is_same_customer ? "customer" : "account"), J_TEXT("owner", linked->owner),
+                    J_TIME("reached_at", linked->reached_at));
+}
+
 static void put_case(JsonWriter *w, const Delivery *d, WallTime now, Arena *arena)
 {
         const Case *c = d->about->c;
@@ -46,6 +53,10 @@ static void put_case(JsonWriter *w, const Delivery *d, WallTime now, Arena *aren
         Text link = delivery_link(d, arena);
         if (link.data)
                 json_field_text(w, "url", link);
+        if (d->about->linked && !d->about->channel->is_shared) {
+                json_key(w, "linked");
+                webhook_put_linked(w, d->about->linked);
+        }
         json_close(w, '}');
 }
 

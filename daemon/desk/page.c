@@ -251,6 +251,26 @@ static void silence_write(const PageView *p, const CaseSight *s)
                     J_TEXT("note", s->role != RECIPIENT_INFORM ? silence->reason : TEXT_NONE));
 }
 
+static int linked_write(const PageView *p, const Case *c)
+{
+        Linked *linked;
+        int count = turn_linked(p->turn, c, p->now, p->q->arena, &linked);
+        json_field_open(&p->q->json, "linked", '[');
+        for (int i = 0; i < MIN_OF(count, (int)EARLIER_MAX); i++)
+                json_put_text(&p->q->json, wording_linked(p->q->arena, &p->eyes, p->now, &linked[i]));
+        json_close(&p->q->json, ']');
+        return MIN_OF(count, 0);
+}
+
+/* Has the customer said something that no call of this case was about? */
+static bool has_postscript(const EventRow *newest, int count)
+{
+        for (int i = 0; i < count && newest[i].event.kind != EVENT_CONTACT; i++)
+                if (newest[i].event.kind == EVENT_CHANGED || newest[i].event.reached_in != 0)
+                        return true;
+        return false;
+}
+
 static int body_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count)
 {
         JsonWriter *w = &p->q->json;
@@ -262,7 +282,9 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
                      J_BOOL("is_group", c->owner_is_group), J_BOOL("is_owner", text_equal(c->owner, p->reader->id)));
         Text giver = TEXT_NONE;
         const char *reason = reason_of(p, s, newest, count, &giver);
-        json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver));
+        json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver),
+                     J_BOOL("has_postscript", has_postscript(newest, count)),
+                     J_BOOL("is_closed", c->state == CASE_CLOSED));
         promises_write(p, c);
         silence_write(p, s);
         colleagues_write(p);
@@ -275,7 +297,8 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         for (int i = count - 1; i >= 0; i--)
                 event_line_write(p, &newest[i].event, s->role != RECIPIENT_INFORM);
         json_close(w, ']');
-        return earlier_write(p, c);
+        int r = linked_write(p, c);
+        return r < 0 ? r : earlier_write(p, c);
 }
 
 bool page_view(Ask *q, Turn *turn, WallTime now, PageView *ret)

@@ -4,6 +4,7 @@
 
 #include "answers.h"
 #include "core/ladder.h"
+#include "deliver/webhook.h"
 
 enum {
         LIMIT_DEFAULT = 50,
@@ -122,6 +123,17 @@ static int deliveries_write(Ask *q, Turn *turn, const DeliveryFilter *filter)
         return count;
 }
 
+static bool linked_write(Ask *q, Turn *turn, const Case *c, WallTime now)
+{
+        Linked *linked;
+        int count = turn_linked(turn, c, now, q->arena, &linked);
+        json_field_open(&q->json, "linked", '[');
+        for (int i = 0; i < count; i++)
+                webhook_put_linked(&q->json, &linked[i]);
+        json_close(&q->json, ']');
+        return store_answered(q, turn, count);
+}
+
 void desk_case(Ask *q, Turn *turn, WallTime now)
 {
         CaseOutlook outlook;
@@ -134,6 +146,8 @@ void desk_case(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_key(&q->json, "case");
         case_write(&q->json, &c, customer_name(turn, &c, q->arena), now);
+        if (!linked_write(q, turn, &c, now))
+                return;
         int count = store_events(turn_store(turn), c.number, page, q->arena, &events);
         if (!store_answered(q, turn, count))
                 return;
@@ -194,6 +208,8 @@ void desk_why(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_key(&q->json, "case");
         case_write(&q->json, &c, TEXT_NONE, now);
+        if (!linked_write(q, turn, &c, now))
+                return;
         json_field_open(&q->json, "responses", '[');
         int count = why_put(q, turn, c.number, page);
         json_close(&q->json, ']');

@@ -136,6 +136,11 @@ static bool id_read(Text hex, CaseId *ret)
         return true;
 }
 
+static bool is_wide(const Column *c)
+{
+        return c->kind == COLUMN_TIME || c->kind == COLUMN_INTEGER;
+}
+
 /* An absent member stands for an absent value: events stay short. */
 static void member_write(const Column *c, const char *key, const void *row, JsonWriter *w)
 {
@@ -146,7 +151,7 @@ static void member_write(const Column *c, const char *key, const void *row, Json
                         json_field_text(w, key, *(const Text *)at);
                 return;
         }
-        if (c->kind == COLUMN_TIME)
+        if (is_wide(c))
                 number = *(const int64_t *)at;
         else if (c->kind == COLUMN_INT32)
                 number = *(const int32_t *)at;
@@ -167,9 +172,9 @@ static bool member_read(const Column *c, const char *key, const JsonValue *objec
                 *(Text *)at = json_text(value);
         else if (c->kind == COLUMN_ID)
                 return id_read(json_text(value), at);
-        else if ((value && !json_integer(value, &number)) || (c->kind != COLUMN_TIME && (number < 0 || number >= end)))
+        else if ((value && !json_integer(value, &number)) || (!is_wide(c) && (number < 0 || number >= end)))
                 return false;
-        else if (c->kind == COLUMN_TIME)
+        else if (is_wide(c))
                 *(int64_t *)at = number;
         else if (c->kind == COLUMN_BOOL)
                 *(bool *)at = number == 1;
@@ -207,6 +212,8 @@ static const EventMember MEMBERS[] = {
         { { AS("response", CaseEvent, response_id) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("source", CaseEvent, source) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("customer", CaseEvent, customer) }, IN(FLAGGED) },
+        { { AS("account", CaseEvent, account) }, IN(FLAGGED) },
+        { { AS("reached_in", CaseEvent, reached_in) }, IN(FLAGGED) | IN(CHANGED) | IN(CLOSE) },
         { { AS("territory", CaseEvent, territory) }, IN(FLAGGED) },
         { { AS("rule", CaseEvent, rule) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("severity", CaseEvent, severity), .end = SEVERITY_MAX }, IN(FLAGGED) | IN(CHANGED) },

@@ -112,7 +112,8 @@ static const Column CASES[] = {
         { OF(Case, sequence), .shown = "events", MEANS = "number of its last event" },
         { OF(Case, outcome), OURS, .back = "outcome",
           MEANS = "of a closed case: recovered, partly, lost, declined, wrong-person, already-handled, duplicate, "
-                  "not-a-complaint, unreachable; withdrawn: the customer has changed the answer" },
+                  "not-a-complaint, unreachable; withdrawn: the customer has changed the answer; "
+                  "reached-before: in another case, within the quarantine" },
         { OF(Case, cause), PERSONAL, .back = "cause", MEANS = "root cause, as it was given at the close" },
         { OF(Case, due_at), .shown = "next_step_at",
           MEANS = "when the ladder looks at it next; null: it waits for nothing" },
@@ -123,6 +124,7 @@ static const Column CASES[] = {
         { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
         { OF(Case, ladder_at) },
         { OF(Case, is_drill), FIXED },
+        { OF(Case, account), FIXED },
         { OF(Case, news_at), .back = "news_at" },
 };
 
@@ -165,7 +167,7 @@ static const Column CASE_EVENT[] = {
           MEANS = "when it was recorded: what the ladder goes by" },
         { VIEW_TIME("happened_at", "coalesce(json_extract(detail, '$.happened'), at)"),
           MEANS = "when it happened, as the person says" },
-        { JSON("by_whom", "by"), MEANS = "id of the person; or survey, clock, roster, administrator" },
+        { JSON("by_whom", "by"), MEANS = "id of the person; or survey, quarantine, clock, roster, administrator" },
         { JSON("door", "door"), MEANS = "of an act: how it was told: closedloopctl" },
         { JSON("caller", "caller"),
           MEANS = "who told it there, as the door knows them: a user of this machine, or uid N" },
@@ -175,6 +177,7 @@ static const Column CASE_EVENT[] = {
           MEANS = "of plan, appointment, commit and refer: when it is to be" },
         { JSON("keeper", "keeper"), MEANS = "of commit and refer: who has to do it" },
         { JSON("keeps", "keeps"), MEANS = "of kept: the sequence of what was promised" },
+        { JSON("reached_in", "reached_in"), MEANS = "the case whose contact has spared the customer a second call" },
         { JSON("undoes", "undoes"), MEANS = "of undo: the sequence of the act that was taken back" },
         { JSON("response_id", "response"), MEANS = "of flagged and changed: the answer" },
         { JSON("owner", "owner"), MEANS = "whom the case belongs to from then on, if it changed" },
@@ -407,7 +410,8 @@ static const Column CASE_OWNER[] = {
 
 /* ?2: now, ?3: since when it is this week */
 #define IS_KNOWN /* a call that was not wanted after all is not a late one */ \
-        "(first_contact_at IS NOT NULL OR ((state = 3 OR window_ends_at < ?2) AND coalesce(outcome, '') NOT IN ('withdrawn')))"
+        "(first_contact_at IS NOT NULL OR ((state = 3 OR window_ends_at < ?2) AND " \
+        "coalesce(outcome, '') NOT IN ('withdrawn', 'reached-before')))"
 static const Column BOARD[] = {
         { OF(BoardRow, owner) },
         { OF(BoardRow, territory) },

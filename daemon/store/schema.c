@@ -357,6 +357,10 @@ const char *const schema_migrations[] = {
         " is_over INTEGER NOT NULL) STRICT;"
         "CREATE INDEX drill_case ON drill (case_number);" /* for who counts cases in an index */
         "ALTER TABLE cases ADD COLUMN is_drill INTEGER NOT NULL DEFAULT 0;",
+
+        /* version 13 */
+        "ALTER TABLE cases ADD COLUMN account INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX case_account ON cases (account) WHERE account <> 0;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -84,6 +84,18 @@ int store_case_not_closed_of_customer(Store *store, Text source, Text customer, 
         return case_of_customer(store, STATEMENT_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
 }
 
+int store_customer_in_touch(Store *store, Text customer, WallTime since, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store, STATEMENT_CUSTOMER_IN_TOUCH,
+                         VALUES(V_TEXT(customer), V_INTEGER(since.us), V_INTEGER(limit)), arena, ret_rows);
+}
+
+int store_account_in_touch(Store *store, int64_t account, WallTime since, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store, STATEMENT_ACCOUNT_IN_TOUCH,
+                         VALUES(V_INTEGER(account), V_INTEGER(since.us), V_INTEGER(limit)), arena, ret_rows);
+}
+
 int store_event_of_key(Store *store, Text key, int64_t case_number, Arena *arena, EventRow *ret)
 {
         return row_find(store, STATEMENT_EVENT_OF_KEY, VALUES(V_TEXT(key), V_INTEGER(case_number)), arena, ret);

@@ -15,6 +15,11 @@
 /* Counted in an index, which does not know drills; of these only the last one can be open. */
 #define OVERDUE_BETWEEN "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2"
 
+/* Behind the numbers of some cases: of the newest, those that wait for a call or have had one since ?2. */
+#define IN_TOUCH                                                                                                      \
+        " ORDER BY number DESC LIMIT 256) AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) " \
+        "> ?2) ORDER BY number DESC LIMIT ?3"
+
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \
         "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
@@ -79,6 +84,11 @@
         X(CASE_NOT_CLOSED_OF_CUSTOMER, TURN,                                                                           \
           "SELECT {cases} FROM cases WHERE number IN (SELECT number FROM cases WHERE customer = ? "                    \
           "AND source = ? ORDER BY number DESC LIMIT 64) AND state < 3 ORDER BY state, number DESC LIMIT 1")           \
+        X(CUSTOMER_IN_TOUCH, TURN,                                                                                     \
+          "SELECT {cases} FROM cases WHERE number IN (SELECT number FROM cases WHERE customer = ?1" IN_TOUCH)          \
+        X(ACCOUNT_IN_TOUCH, TURN,                                                                                      \
+          "SELECT {cases} FROM cases WHERE number IN (SELECT number FROM cases WHERE account = ?1 AND account <> "     \
+          "0" IN_TOUCH)                                                                                                \
         /* two halves: a comparison of pairs would walk through all that are due at the same moment */                 \
         X(CASES_DUE, TURN,                                                                                             \
           "SELECT {case_due} FROM cases WHERE due_at = ?1 AND number > ?2 UNION ALL "                                  \

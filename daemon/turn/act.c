@@ -278,6 +278,8 @@ int work_close(Work *w, Subject *s, CaseEvent *event, Message why)
         int r = asked_find(w, s, event);
         if (r >= 0)
                 r = resolve_close(w, s, &nobodys, event);
+        if (s->c.mode == MODE_LIVE && s->c.steps.count == 0) /* it never had a ladder: no room knows of it */
+                event->tells = ladder_tell_owner(&s->scene, why, w->arena);
         for (size_t i = 0; i < event->tells.count; i++)
                 if (event->tells.items[i].why == RECIPIENT_OWNER)
                         event->tells.items[i].message = why;
@@ -457,6 +459,7 @@ int work_act(Work *w, Act *act)
         }
         if (r < 0)
                 return r;
+        act->reached_before = case_reached_at(&s.c);
         r = act_perform(w, &s, act);
         if (r >= 0) {
                 act->after = case_copy(w->batch->arena, &s.c);

@@ -125,6 +125,7 @@ static CaseEvent flagged_event(Work *w, const Answer *answer, const Subject *s, 
         e.is_drill = answer->is_drill;
         e.customer = e.is_drill ? TEXT_NONE : response_text(r, FIELD_CUSTOMER); /* no real answer finds it */
         e.territory = response_text(r, FIELD_TERRITORY);
+        e.account = w->config->links_cases && !e.is_drill ? response_account(r, w->arena) : 0;
         e.rule = answer->rule->name;
         e.case_id = s->c.state == CASE_NEW ? id_of_case(r->submitted, r->source->name, r->id) : s->c.id;
         e.mode = mode;
@@ -171,6 +172,25 @@ static void alerts_excuse(const Work *w, const Answer *answer, StepList steps)
                         steps.items[i].due_at = wall_earlier(wall_add(steps.items[i].due_at, waited), w->now);
 }
 
+/* In quarantine no ladder starts. A case that is settled stays so, and its owner hears of the answer; a new one is
+ * closed at once, which tells them, too. */
+static int quarantine_resolve(Work *w, const Subject *s, CaseEvent *event)
+{
+        bool calls = event->has_steps && event->mode == MODE_LIVE;
+        int r = calls ? work_reached_in(w, event->customer, event->severity, &event->reached_in) : 0;
+        if (r < 0 || event->reached_in == 0)
+                return r;
+        event->steps = (StepList){ 0 };
+        if (s->c.state == CASE_NEW || s->c.state == CASE_OPEN)
+                return 0;
+        event->has_steps = false;
+        event->owner = TEXT_NONE;
+        r = work_postscript(w, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
+        for (size_t i = 0; i < event->tells.count; i++)
+                event->tells.items[i].occurrence = 1;
+        return r;
+}
+
 static void answer_count(TurnFigures *figures, CaseState before, bool starts, const CaseOutcome *outcome,
                          bool is_too_old)
 {
@@ -202,7 +222,11 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
         if (answer->waited)
                 alerts_excuse(w, answer, event.steps);
         CaseOutcome outcome;
-        int r = work_decide(w, s, &event, &outcome);
+        int r = quarantine_resolve(w, s, &event);
+        if (r >= 0)
+                r = work_decide(w, s, &event, &outcome);
+        if (r >= 0 && event.reached_in != 0 && event.has_steps)
+                r = work_spare(w, s, event.reached_in);
         answer->opened = before == CASE_NEW;
         if (r >= 0 && event.has_steps && mode == MODE_TOO_OLD)
                 r = work_tell_too_old(w, s->c.number);

@@ -86,6 +86,7 @@ static void about_add_case(const Work *w, const Subject *s, const Case *c, About
         about->c = copy;
         about->response = s->response;
         about->policy = policy;
+        about->linked = s->linked;
         about->owner_name = party_name(s->scene.owner);
         about->manager_name = manager_name(w, &s->scene);
         about->told_at = c->told_at;
@@ -127,9 +128,9 @@ void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, co
                 .config = config_ref(w->config),
                 .channel = config_channel(w->config, row->channel),
                 .reader = roster_person(&w->config->roster, row->recipient, w->now),
-                .count = list                             ? list->count
-                         : row->message == MESSAGE_JOINED ? row->occurrence
-                                                          : 0,
+                .count = list                                                                       ? list->count
+                         : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
+                                                                                                    : 0,
         };
         if (s) {
                 about_add_case(w, s, c, about);
@@ -381,9 +382,29 @@ static const Channel *channel_for(const Work *w, const Case *c, const Delivery *
         return next ? next : first;
 }
 
+/* A postscript is no step of a ladder, which a silence holds by itself: it waits for the end that is known now. */
+static WallTime silence_end(const Work *w, const Case *c)
+{
+        Case open = *c;
+        open.state = CASE_OPEN;
+        const Silence *silence = silence_find(w->turn->silences, &w->config->roster, &open, w->now);
+        return silence ? silence->until : WALL_NONE;
+}
+
+/* Its owner has been asked to call, and must hear at once that they need not. */
+static bool is_relief(const Case *before, const Case *c)
+{
+        for (size_t i = 0; i < before->steps.count; i++)
+                if (is_owner_alert(before->steps.items[i].message, before->steps.items[i].why))
+                        return false;
+        return before->steps.count > 0 && c->state == CASE_CLOSED;
+}
+
 int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
 {
         Delivery row = *told;
+        if (is_postscript(row.message) && !is_relief(&s->c, c))
+                row.due_at = wall_later(row.due_at, silence_end(w, c));
         row.next_at = wall_later(row.due_at, w->now);
         if (row.rung < 0)
                 row.note = note_of(w, s, row.recipient);
@@ -406,6 +427,8 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
                 return 0;
         }
         r = subject_answer(w, s);
+        if (r >= 0)
+                r = subject_link(w, s, c);
         if (r >= 0)
                 work_send(w, s, c, &row, NULL);
         return r;

@@ -203,16 +203,19 @@ static int case_follow(Work *w, Subject *s, const Growth *g)
         bool another_stands = s->response && !text_equal(s->response->id, g->row.id);
         bool ends = is_open && !g->rule && (g->declines || (g->has_turned && !another_stands));
         bool goes_on = !is_open && g->rule && (is_worse || (g->has_turned && !wall_is_set(s->c.contacted_at)));
-        bool is_told = s->c.mode == MODE_LIVE && !ends && !goes_on && (g->has_turned || !another_stands);
+        bool is_told = !ends && !goes_on && (g->has_turned || !another_stands);
         if (another_stands)
                 subject_say(s, PHRASE("Another answer of theirs no longer asks for a call. This one stands."),
                             TEXT_NONE, TEXT_NONE);
         if (g->declines)
                 subject_say(s, PHRASE("They do not want to be called any more."), TEXT_NONE, TEXT_NONE);
-        int r = is_told ? work_postscript(w, s, MESSAGE_CHANGED, is_worse, &event.tells) : 0;
+        int r = goes_on ? work_reached_in(w, s->c.customer, g->rule->severity, &event.reached_in) : 0;
+        bool is_spared = event.reached_in != 0;
+        if (r >= 0 && s->c.mode == MODE_LIVE && (is_told || is_spared))
+                r = work_postscript(w, s, is_spared ? MESSAGE_NO_SECOND_CALL : MESSAGE_CHANGED, is_worse, &event.tells);
         if (r >= 0)
                 r = work_decide(w, s, &event, &outcome);
-        if (r >= 0 && goes_on)
+        if (r >= 0 && goes_on && !is_spared)
                 return work_go_on(w, s, event.by, w->now);
         CaseEvent close = { .by = event.by, .outcome = g->declines ? OUTCOME_DECLINED : OUTCOME_WITHDRAWN };
         return r >= 0 && ends ? work_close(w, s, &close, MESSAGE_CHANGED) : r;

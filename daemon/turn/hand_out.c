@@ -17,6 +17,8 @@ static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
         int r = store_delivery_save(w->store, row);
         if (r >= 0 && row->message == MESSAGE_TOO_OLD)
                 return work_list_hand_on(w, row);
+        if (r >= 0 && s && is_postscript(row->message))
+                return work_postscript_hand_on(w, s, row);
         if (r < 0 || !s || row->rung < 0 || s->c.state != CASE_OPEN)
                 return r;
         Text note = arena_textf(w->arena, TEXT_F " is not in people.csv any more: the " TEXT_F " goes to somebody else",
@@ -87,6 +89,8 @@ static int fetched_of_case(Work *w, Delivery *row, Subject *s)
                 return store_delivery_save(w->store, row);
         }
         int r = row->changes.data ? last_act_find(w, s) : work_thread(w, row, &s->thread);
+        if (r >= 0)
+                r = subject_link(w, s, &s->c);
         if (r >= 0)
                 work_send(w, s, &s->c, row, NULL);
         return r;

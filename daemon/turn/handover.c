@@ -55,6 +55,29 @@ int work_redirect(Work *w, Subject *s, const Delivery *row, Text note)
         return work_decide_due(w, s, TEXT("roster"), note, more);
 }
 
+int work_postscript_hand_on(Work *w, Subject *s, const Delivery *row)
+{
+        if (work_owner_is_gone(w, s->c.owner))
+                subject_scene(w, s, work_successor(w, s));
+        else if (s->c.owner_is_group)
+                return 0; /* the others have it, too */
+        StepList heirs = ladder_tell_owner(&s->scene, row->message, w->arena);
+        int r = 0;
+        s->note = row->note;
+        for (size_t i = 0; i < heirs.count && r >= 0; i++)
+                r = work_tell(w, s, &s->c,
+                              &(Delivery){ .case_number = row->case_number,
+                                           .epoch = row->epoch,
+                                           .rung = row->rung,
+                                           .occurrence = row->occurrence,
+                                           .sequence = row->sequence,
+                                           .recipient = heirs.items[i].recipient,
+                                           .why = row->why,
+                                           .message = row->message,
+                                           .due_at = heirs.items[i].due_at });
+        return r;
+}
+
 void work_event_start(Work *w, Subject *s, CaseMode mode, WallTime submitted, CaseEvent *event)
 {
         Routed routed;

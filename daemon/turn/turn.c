@@ -312,6 +312,12 @@ static int work_replayable(Work *w, Answer *answer)
                        : store_dead_letter_save(w->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
 }
 
+static int act_follow(Work *w, Act *act)
+{
+        int r = work_act(w, act);
+        return r < 0 ? r : work_quarantine(w, act);
+}
+
 /* A record that tells what is not possible is set aside like one that cannot be read. */
 static int work_told(Work *w, Act *act)
 {
@@ -323,7 +329,7 @@ static int work_told(Work *w, Act *act)
         if (letter.reason.data)
                 act->reason = letter.reason.data;
         else
-                r = work_act(w, act);
+                r = act_follow(w, act);
         if (r < 0)
                 return r;
         if (letter.row > 0)
@@ -358,7 +364,7 @@ static int input_follow(Work *w, Input *input)
         case INPUT_NOTICE:
                 return work_tell_operators(w, input->notice);
         case INPUT_ACT:
-                return input->act->record ? work_told(w, input->act) : work_act(w, input->act);
+                return input->act->record ? work_told(w, input->act) : act_follow(w, input->act);
         case INPUT_CALL:
                 return 0; /* after the transaction */
         default:

@@ -110,7 +110,9 @@ static void case_without(const Work *w, const Past *p, int32_t undone, int64_t n
                         *ret_before = c;
                 if (is_left_out(p, i, undone))
                         continue;
-                if (i > undone && e.kind == EVENT_FLAGGED)
+                if (i > undone && e.kind == EVENT_FLAGGED && e.reached_in != 0)
+                        e.tells = (StepList){ 0 }; /* its owner has heard of it, and it starts no ladder */
+                else if (i > undone && e.kind == EVENT_FLAGGED)
                         e.has_steps = case_starts_ladder(&c, EVENT_FLAGGED, e.mode, e.submitted_at);
                 case_step(&c, &e, w->arena, &outcome);
                 c = outcome.next;

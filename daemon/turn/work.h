@@ -90,6 +90,7 @@ typedef struct Subject {
         Text sayer;         /* id of who says it */
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
+        const Linked *linked;     /* see subject_link() */
 } Subject;
 
 /* subject.c */
@@ -141,6 +142,16 @@ ResponseRow work_response_row(Work *w, Response *r);
 int work_grow(Work *w, Answer *answer) MUST_CHECK;
 /* Those that have waited long enough. */
 int work_settle(Work *w) MUST_CHECK;
+/* linked.c */
+/* Finds the nearest other case, for a message that is about to leave. */
+int subject_link(Work *w, Subject *s, const Case *c) MUST_CHECK;
+/* The case whose contact stands for a call of this severity, too; 0: none, the customer is to be called. */
+int work_reached_in(Work *w, Text customer, Severity severity, int64_t *ret) MUST_CHECK;
+/* quarantine.c */
+/* An open case needs no call for that reason. */
+int work_spare(Work *w, Subject *s, int64_t reached_in) MUST_CHECK;
+/* A person's act has changed a case: what follows for the customer's others. */
+int work_quarantine(Work *w, const Act *act) MUST_CHECK;
 /* postscript.c: what follows for a case although nobody has done anything with it */
 /* The owner hears a postscript: once an hour, unless it is urgent, and not what an alert is still to say. */
 int work_postscript(Work *w, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
@@ -170,6 +181,8 @@ Party work_successor(Work *w, const Subject *s);
 int work_hand_over(Work *w, Subject *s, bool *ret_is_done) MUST_CHECK;
 /* A message waits for somebody who has left: it goes to whom its rung names today, and the case's events say so. */
 int work_redirect(Work *w, Subject *s, const Delivery *row, Text note) MUST_CHECK;
+/* Likewise a postscript, to whom the routes name: no ladder would ever speak of it. */
+int work_postscript_hand_on(Work *w, Subject *s, const Delivery *row) MUST_CHECK;
 /* A ladder that begins with what the customer said then. */
 void work_event_start(Work *w, Subject *s, CaseMode mode, WallTime submitted, CaseEvent *event);
 /* in_force.c: beside the store, for whoever may not open that */

@@ -184,6 +184,8 @@ typedef struct Config {
         FieldTable fields;
         const Source *sources;
         size_t source_count;
+        Span quarantine; /* 0: none */
+        bool links_cases; /* of one customer, of one account */
         const Source *acts; /* kafka.acts: a topic that is read like a source's, and tells what people did; NULL: none */
         RuleSet rules;
         const Policy *policies;

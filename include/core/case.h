@@ -147,6 +147,7 @@ typedef struct Case {
         int32_t sequence; /* of the last event: 1, 2 ... */
         Text source;
         Text customer; /* absent: anonymous, never joins */
+        int64_t account; /* a hash of its name, by which cases are linked; 0: none */
         Text territory;
         Text rule;
         Text policy_name;
@@ -178,6 +179,14 @@ typedef struct Case {
         WallTime due_at; /* when to look again; unset: never */
 } Case;
 
+/* Another case of the same customer or account, as far as an owner has to know it. */
+typedef struct Linked {
+        int64_t number;
+        bool is_same_customer; /* else somebody else of the account */
+        Text owner, owner_name;
+        WallTime reached_at; /* unset: the call is still to come */
+} Linked;
+
 /* Outcomes of a close. */
 typedef enum Outcome {
         OUTCOME_RECOVERED, /* these three need a contact */
@@ -190,6 +199,7 @@ typedef enum Outcome {
         OUTCOME_NOT_A_COMPLAINT,
         OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
         OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
+        OUTCOME_REACHED_BEFORE, /* in another case, within the quarantine */
         OUTCOME_MAX,
 } Outcome;
 
@@ -209,6 +219,7 @@ typedef struct CaseEvent {
         /* FLAGGED; of CHANGED the answer, its rule (absent: it asks for no call) and the case's severity from now on */
         Text response_id;
         Text source, customer, territory, rule;
+        int64_t account;
         CaseId case_id; /* for a case that has to be opened */
         bool is_drill;  /* likewise */
         CaseMode mode;
@@ -224,6 +235,8 @@ typedef struct CaseEvent {
         /* the ladder's waiting steps from now on, times resolved; has_steps false: they stay as they are */
         bool has_steps;
         StepList steps;
+
+        int64_t reached_in; /* FLAGGED, CHANGED, CLOSE: no call is asked for, because of the contact in this case */
 
         StepList tells; /* who else is told of it, and from when */
         FollowUpList follow_ups; /* those that are new or have changed */
@@ -260,7 +273,7 @@ typedef struct CaseEvent {
 /* A close or a reopening that follows from something else: see daemon/turn/postscript.c. */
 static inline bool case_event_is_nobodys(const CaseEvent *event)
 {
-        return text_is(event->by, "survey");
+        return text_is(event->by, "survey") || text_is(event->by, "quarantine");
 }
 
 /* When the person has done it, which may be long before it was told. */
@@ -281,6 +294,12 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
 
 /* What the step will do with this event in this state, for those who resolve it: does it (re)start the ladder? */
 bool case_starts_ladder(const Case *c, EventKind kind, CaseMode mode, WallTime submitted_at);
+
+/* The last contact that it knows of; unset: there was none. */
+static inline WallTime case_reached_at(const Case *c)
+{
+        return wall_is_set(c->contacted_at) ? c->contacted_at : c->first_contact_at;
+}
 
 /* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
 static inline bool case_is_overdue(const Case *c, WallTime now)

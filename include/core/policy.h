@@ -78,6 +78,7 @@ typedef enum Message {
         MESSAGE_ANSWER, /* what came of their reply */
         MESSAGE_CHANGED, /* the customer has changed their answer */
         MESSAGE_SIGNAL, /* to who runs the programme; the first line of its note is its title */
+        MESSAGE_NO_SECOND_CALL, /* unhappy, but somebody has just reached them */
         MESSAGE_MAX,
 } Message;
 
@@ -96,7 +97,7 @@ static inline bool is_of_commitment(Message message)
 /* What the customer has said since: it asks for no call of its own, and is told whatever state the case is in. */
 static inline bool is_postscript(Message message)
 {
-        return message == MESSAGE_CHANGED;
+        return message == MESSAGE_CHANGED || message == MESSAGE_NO_SECOND_CALL;
 }
 
 /* The message that asks the owner to call: the ladder waits until they have it. Said once more of a case that a person has

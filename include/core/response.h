@@ -110,6 +110,9 @@ const Value *response_value(Response *r, FieldId field);
 /* The text of a field, TEXT_NONE if it is unknown or no text. */
 Text response_text(Response *r, FieldId field);
 
+/* The same number for all that name the same account, in capitals or not; it is stored. 0: it names none. */
+int64_t response_account(Response *r, Arena *scratch);
+
 /* The text, or the items of the list, case folded; made at the first call, at most once for a field. None if the field
  * is unknown or neither. */
 const Text *response_folded(Response *r, FieldId field, size_t *ret_count);

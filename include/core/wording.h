@@ -37,6 +37,7 @@ typedef struct Facts {
         bool takes_replies; /* by mail: no command lines either */
         Text reader_id; /* for the command lines; absent: the owner's id where the owner is the reader, else no commands
                          */
+        const Linked *linked; /* the nearest; NULL: none */
 } Facts;
 
 /* The names a template may use, in the order of the values that wording_values() gives. */
@@ -82,6 +83,9 @@ typedef struct Reader {
         const Language *language;
 } Reader;
 Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, WordingDay day);
+
+/* Who else is in touch: one sentence. */
+Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);
 
 const char *outcome_words(Outcome outcome); /* "recovered", "no call wanted": a phrase */
 

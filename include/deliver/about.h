@@ -13,6 +13,7 @@ struct About {
         const Case *c;        /* NULL: not about a case (operator, test), or about several */
         Response *response;   /* NULL: none */
         const Policy *policy; /* NULL without a case */
+        const Linked *linked; /* the nearest other case; NULL: none */
         Text owner_name;
         Text manager_name;
         Text keeper_name; /* whose the follow-up is that the message asks about */

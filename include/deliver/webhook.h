@@ -14,3 +14,5 @@ void webhook_put_case(JsonWriter *w, const Case *c, WallTime now);
 
 /* A W3C trace context that may be passed on as a header. */
 bool webhook_traceparent_is_good(Text text);
+
+void webhook_put_linked(JsonWriter *w, const Linked *linked);

@@ -221,6 +221,13 @@ int store_case_of_customer(Store *store, Text source, Text customer, Arena *aren
 /* Of the newest 64 of them: the newest open one, else the newest contacted one. -ENOENT */
 int store_case_not_closed_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret) MUST_CHECK;
 
+/* Of the newest 256 of a customer over all sources, or of an account: the live ones that wait for a call, and those in
+ * which somebody was reached after `since`. The newest first. */
+int store_customer_in_touch(Store *store, Text customer, WallTime since, size_t limit, Arena *arena,
+                            Case **ret_rows) MUST_CHECK;
+int store_account_in_touch(Store *store, int64_t account, WallTime since, size_t limit, Arena *arena,
+                           Case **ret_rows) MUST_CHECK;
+
 /* A place in a list of cases that is in the order of a time; zeros: its beginning. */
 typedef struct CasePlace {
         WallTime at;

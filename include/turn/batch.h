@@ -64,6 +64,7 @@ struct Act {
         WallTime next_at;   /* when the ladder goes on; unset: not */
         int32_t stands; /* UNDO that leaves the case settled: the event that settles it; 0: none */
         Text stands_by; /* whose that is */
+        WallTime reached_before; /* case_reached_at() without it */
         bool is_first_contact;
         Span contact_took; /* it: from the customer's answer */
 };

@@ -66,6 +66,10 @@ typedef struct CaseSight {
 } CaseSight;
 int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;
 
+/* Who else is in touch, the nearest first: the customer before the account, a contact before a call that is to come.
+ * Gives how many. Texts in the arena, or the configuration's. */
+int turn_linked(Turn *turn, const Case *c, WallTime now, Arena *arena, Linked **ret) MUST_CHECK;
+
 /* Signs the addresses to which people reply; made with the store. Absent: it could not be read. */
 Text turn_reply_key(Turn *turn, Arena *arena);
 

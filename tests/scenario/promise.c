@@ -45,6 +45,7 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_NUMBER(sequence);
         SAME_TEXT(source);
         SAME_TEXT(customer);
+        SAME_NUMBER(account);
         SAME_TEXT(territory);
         SAME_TEXT(rule);
         SAME_TEXT(policy_name);

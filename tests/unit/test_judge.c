@@ -92,9 +92,46 @@ static void a_field_that_is_not_there_is_shown_with_its_path_and_the_keys_that_a
         assert_text(said_of(root, "nps", "why"), "off its scale at nps");
 }
 
+static bool is_for_a_turn(const Source *source, int id, int nps, WallTime at)
+{
+        Answer answer;
+        const char *reason;
+        Text json = arena_textf(arena, "{\"id\":%d,\"nps\":%d}", id, nps);
+        (void)judge_record(judge, config, source, &(Place){ .topic = TEXT("t"), .record_time = at }, json, at, &answer,
+                           &reason);
+        bool is_kept = answer.memory != NULL;
+        (void)arena_free(answer.memory);
+        return is_kept;
+}
+
+static void a_satisfied_answer_is_looked_up_only_where_it_may_correct_another(void **state UNUSED)
+{
+        enum {
+                UNHAPPY = 20000
+        };
+        Growing *growing = growing_new();
+        Source source = config->sources[0];
+        int in_vain = 0;
+        judge_follow(judge, growing);
+        assert_false(is_for_a_turn(&source, 0, 9, NOW));
+        source.updates = SPAN_DAY;
+        assert_true(is_for_a_turn(&source, 0, 9, NOW)); /* what the store has is not known yet */
+        growing_set_whole(growing, true);
+        for (int id = 0; id < UNHAPPY; id++)
+                assert_true(is_for_a_turn(&source, id, 1, NOW));
+        for (int id = 0; id < UNHAPPY; id++) {
+                assert_true(is_for_a_turn(&source, id, 9, wall_add(NOW, source.updates)));
+                in_vain += is_for_a_turn(&source, UNHAPPY + id, 9, NOW);
+        }
+        assert_in_range(in_vain, 0, UNHAPPY / 100);
+        assert_false(is_for_a_turn(&source, 0, 9, wall_add(NOW, span_times(source.updates, 2))));
+        judge_follow(judge, growing_free(growing));
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
+                cmocka_unit_test(a_satisfied_answer_is_looked_up_only_where_it_may_correct_another),
                 cmocka_unit_test(it_says_what_the_service_would_make_of_an_answer),
                 cmocka_unit_test(a_field_that_is_not_there_is_shown_with_its_path_and_the_keys_that_are),
         };

@@ -290,7 +290,8 @@ static void messages_are_named_as_their_templates(void **state UNUSED)
                                              "link",
                                              "answer",
                                              "changed",
-                                             "signal" };
+                                             "signal",
+                                             "no-second-call" };
         assert_int_equal(COUNT_OF(names), MESSAGE_MAX);
         for (Message message = 0; message < MESSAGE_MAX; message++) {
                 Message found = MESSAGE_MAX;

@@ -457,7 +457,8 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(case_mode_text, CaseMode, MODE_MAX, "live", "shadow", "too-old");
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
         WORDS_ARE(event_kind_text, EventKind, EVENT_KIND_MAX, "flagged", "due", "attempt", "contact", "claim", "assign",
-                  "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note");
+                  "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note",
+                  "changed");
         WORDS_ARE(delivery_state_text, DeliveryState, DELIVERY_STATE_MAX, "pending", "accepted", "failed", "dropped");
         WORDS_ARE(dead_letter_state_text, DeadLetterState, DEAD_LETTER_STATE_MAX, "kept", "pending", "published",
                   "replayed", "left");
@@ -467,7 +468,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
-                  "answer", "changed", "signal");
+                  "answer", "changed", "signal", "no-second-call");
 }
 
 static Privacy privacy_of(const char *table, const char *column)
