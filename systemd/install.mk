@@ -8,6 +8,7 @@ SYSTEMDDIR ?= $(PREFIX)/lib/systemd
 DOCDIR ?= $(PREFIX)/share/doc/closedloop
 
 UNIT := $(DESTDIR)$(SYSTEMDDIR)/system/closedloopd.service
+WATCH := $(DESTDIR)$(SYSTEMDDIR)/system/closedloopd-reload
 SYSUSERS := $(DESTDIR)$(PREFIX)/lib/sysusers.d/closedloop.conf
 TMPFILES := $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/closedloop.conf
 CATALOG := $(DESTDIR)$(SYSTEMDDIR)/catalog/closedloopd.catalog
@@ -20,6 +21,7 @@ install: $(PROGRAMS) $(B)/closedloopd.catalog ## install programs, unit and a fi
 	install -D -m 0755 -t $(DESTDIR)$(SBINDIR) $(B)/closedloopd
 	install -D -m 0755 -t $(DESTDIR)$(BINDIR) $(B)/closedloopctl
 	$(PLACED) systemd/closedloopd.service | install -D -m 0644 /dev/stdin $(UNIT)
+	for kind in path service; do $(PLACED) systemd/closedloopd-reload.$$kind | install -m 0644 /dev/stdin $(WATCH).$$kind; done
 	$(PLACED) $(B)/closedloopd.catalog | install -D -m 0644 /dev/stdin $(CATALOG)
 	install -D -m 0644 systemd/closedloop.sysusers $(SYSUSERS)
 	install -D -m 0644 systemd/closedloop.tmpfiles $(TMPFILES)
@@ -35,8 +37,9 @@ install: $(PROGRAMS) $(B)/closedloopd.catalog ## install programs, unit and a fi
 
 uninstall: ## stop the service and remove what install put there; configuration and state stay
 	@# Without its files it would go on, and tell people, until the next boot.
+	@if $(IS_LIVE) && [ -e $(WATCH).path ]; then systemctl disable --now closedloopd-reload.path; fi
 	@if $(IS_LIVE) && [ -e $(UNIT) ]; then systemctl disable --now closedloopd; fi
-	rm -f $(DESTDIR)$(SBINDIR)/closedloopd $(DESTDIR)$(BINDIR)/closedloopctl $(UNIT) $(SYSUSERS) $(TMPFILES) $(CATALOG)
+	rm -f $(DESTDIR)$(SBINDIR)/closedloopd $(DESTDIR)$(BINDIR)/closedloopctl $(UNIT) $(WATCH).path $(WATCH).service $(SYSUSERS) $(TMPFILES) $(CATALOG)
 	rm -rf $(DOCS)
 	@if $(IS_LIVE); then systemctl daemon-reload; fi
 

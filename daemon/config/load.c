@@ -252,6 +252,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         load_channels(&l);
         load_units(&l);
         load_roster(&l);
+        load_absences(&l);
         load_api(&l);
         load_policies(&l);
         load_rules(&l);

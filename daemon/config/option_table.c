@@ -154,9 +154,18 @@ const Option OPTIONS[] = {
         { "units.hours", OPTION_TEXT, .sentence = "its working hours, as in people.csv" },
         { "units.holidays", OPTION_TEXTS, .sentence = "its calendars of holidays, in place of the company's" },
         { "units.closed", OPTION_TEXTS, .sentence = "days on which it is closed, beside the company's" },
+        { "absences", OPTION_TEXTS,
+          .sentence = "who is away when: .csv and .ics files, and addresses of calendars to subscribe to" },
+        { "absences_every", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"15 minutes\"",
+          .sentence = "how often those calendars are fetched" },
         { "templates", OPTION_TEXT, .fallback = "\"templates\"",
           .sentence = "the folder of message texts, such as alert.mustache and alert.shared.mustache" },
 
+        { "quiet.budget", OPTION_TEXT,
+          .sentence = "how many new cases one person gets, from Monday on: \"20 a week\"" },
+        { "quiet.above_budget", OPTION_TEXTS, .fallback = "( \"delegate\", \"manager\" )",
+          .sentence = "who gets more than that, the first who has room: delegate, manager, or list for the owner's "
+                      "next morning. If nobody has, the owner is told as always" },
         { "outcomes", OPTION_GROUP, .fallback = "{}", .sentence = "what can be said at a close" },
         { "outcomes.causes", OPTION_TEXTS,
           .fallback = "( \"product\", \"implementation\", \"billing\", \"delivery\", \"people\", \"expectation\" )",
@@ -268,6 +277,8 @@ const Option OPTIONS[] = {
           .sentence = "whether another unhappy answer joins the open case of the same customer" },
         { "policy.reopens", OPTION_SPAN, .min = 0, .max = 3660 * 86400.0, .fallback = "\"14 days\"",
           .sentence = "how long after a close another unhappy answer opens the case again; \"0 days\": never" },
+        { "policy.after_absence", OPTION_CHOICE, "stay|return", .fallback = "\"stay\"",
+          .sentence = "whether a case that is still open stays with who stood in, or returns to who is back" },
         { "policy.unreachable_after", OPTION_INTEGER, .min = 0, .max = 100, .fallback = "3",
           .sentence = "attempts, each after the pause of the one before, until a case may be closed as unreachable" },
 

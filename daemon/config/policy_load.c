@@ -159,6 +159,7 @@ bool policy_read(Loader *l, Setting *group, Policy *ret)
                 .least_notice = setting_delay(group, "least_notice"),
                 .joins = text_is(setting_text(group, "joins"), "customer"),
                 .reopens = setting_span(group, "reopens"),
+                .returns = text_is(setting_text(group, "after_absence"), "return"),
                 .unreachable_after = (int)setting_integer(group, "unreachable_after"),
         };
         Buffer text = buffer_in(l->arena);

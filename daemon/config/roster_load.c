@@ -68,6 +68,7 @@ enum {
         GROUP_MANAGER,
         GROUP_DIRECTOR,
         GROUP_UNIT,
+        GROUP_ASSIGN,
         GROUP_COLUMNS
 };
 
@@ -79,6 +80,8 @@ static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
         [GROUP_MANAGER] = { "manager", false, "as in people.csv" },
         [GROUP_DIRECTOR] = { "director", false, "as in people.csv" },
         [GROUP_UNIT] = { "unit", false, "as in people.csv" },
+        [GROUP_ASSIGN] = { "assign", false,
+                           "who gets a new case: round-robin, least-loaded, or, without it, the first to claim it" },
 };
 
 enum {
@@ -545,6 +548,17 @@ static void group_again(const RosterRow *row, const RosterRow *first)
                                   GROUP_CSV[i].name, quoted(row->l, row->cells[i]), first->line);
 }
 
+static Sharing cell_sharing(const RosterRow *row)
+{
+        static const char *const words[SHARING_MAX] = { "claim", "round-robin", "least-loaded" };
+        Text word = replaced(row->l->scratch, arena_lower(row->l->scratch, row->cells[GROUP_ASSIGN]), " ", "-");
+        if (text_is_one_of(word, words))
+                return (Sharing)text_index(word, words, SHARING_MAX);
+        if (word.len > 0)
+                row_error(row, "assign %s is none of claim, round-robin, least-loaded", quoted(row->l, word));
+        return SHARING_CLAIM;
+}
+
 /* Of the rows that begin with its id. */
 static Group group_read(const RosterRow *rows, size_t count)
 {
@@ -561,6 +575,7 @@ static Group group_read(const RosterRow *rows, size_t count)
                 .hours = cell_hours(rows, GROUP_HOURS, unit, zone, unit->holidays),
                 .manager = cell_line(rows, GROUP_MANAGER),
                 .director = cell_line(rows, GROUP_DIRECTOR),
+                .sharing = cell_sharing(rows),
         };
         for (size_t i = 0; i < count; i++) {
                 group_again(&rows[i], rows);

@@ -261,6 +261,8 @@ static void owner_change(CaseWork *w)
 {
         if (w->event->owner.data) {
                 w->next.owner = w->event->owner;
+                if (!text_equal(w->c->owner, w->event->owner))
+                        w->next.cover = w->event->cover;
                 w->next.owner_is_group = w->event->owner_is_group;
         }
 }
@@ -295,6 +297,7 @@ static void ladder_start(CaseWork *w)
         n->news_at = WALL_NONE;
         n->last_attempt_result = n->last_attempt_channel = n->outcome = n->cause = TEXT_NONE;
         owner_change(w);
+        n->cover = e->cover;
         must(n->owner.len > 0);
         questions_drop(w);
         if (w->c->state != CASE_NEW)
@@ -401,9 +404,9 @@ static void verb_climb(CaseWork *w)
         tells_of_event(w);
         ladder_climb(w, e->has_steps ? e->steps : w->c->steps);
         silence_follow(w);
-        w->is_silent = w->count == 0 && e->follow_ups.count == 0 && w->next.silence == w->c->silence &&
-                       w->next.is_held == w->c->is_held && w->next.due_at.us == ladder_due_at(w->c).us &&
-                       w->next.told_at.us == w->c->told_at.us;
+        w->is_silent = w->count == 0 && !text_is(e->by, "calendar") && e->follow_ups.count == 0 &&
+                       w->next.silence == w->c->silence && w->next.is_held == w->c->is_held &&
+                       w->next.due_at.us == ladder_due_at(w->c).us && w->next.told_at.us == w->c->told_at.us;
 }
 
 /* The customer was reached: no ladder, but what was promised. */
@@ -550,6 +553,7 @@ static void verb_back(CaseWork *w)
         n.policy_name = c->policy_name;
         n.policy_version = c->policy_version;
         n.opened_at = c->opened_at;
+        n.cover = c->cover;
         n.sequence = w->next.sequence;
         n.epoch = c->epoch + (n.state == CASE_OPEN); /* its messages are new ones */
         n.level = MAX_OF(n.level, c->level);
@@ -727,3 +731,6 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
 };
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)
+
+static const char *const cover_why_texts[COVER_WHY_MAX] = { "none", "away", "left", "budget", "back" };
+DEFINE_TEXT(CoverWhy, cover_why)

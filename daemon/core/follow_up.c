@@ -47,6 +47,9 @@ void follow_up_call(const LadderScene *scene, const Case *c, Text who, WallTime 
 void follow_up_outcome(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event)
 {
         Party owner = scene->owner;
+        for (size_t i = 0; i < c->follow_ups.count; i++) /* of who had it before */
+                if (c->follow_ups.items[i].kind == FOLLOW_UP_OUTCOME)
+                        follow_up_end(&c->follow_ups.items[i], arena, event);
         follow_up_add(event,
                       (FollowUp){ .number = c->sequence + 1,
                                   .kind = FOLLOW_UP_OUTCOME,

@@ -37,6 +37,40 @@ static void said_add(Outlook *o, const Delivery *d)
         }
 }
 
+static void said_divert(Outlook *o, Delivery d)
+{
+        StepList readers = { 0 };
+        LadderScene then = o->scene;
+        then.now = wall_later(d.due_at, then.now);
+        Diversion way = ladder_divert(&then, &d, o->arena, &readers);
+        if (way == DIVERT_WAIT) {
+                const Person *p = roster_person(then.roster, d.recipient, then.now);
+                d.due_at = hours_next_open(&p->hours, p->zone, absence_ends(then.absences, p->id, then.now));
+        }
+        if (way == DIVERT_NOT || way == DIVERT_WAIT)
+                said_add(o, &d);
+        for (size_t i = 0; i < readers.count; i++) {
+                d.recipient = readers.items[i].recipient;
+                d.due_at = readers.items[i].due_at;
+                said_add(o, &d);
+        }
+}
+
+WallTime forecast_hand_over(const LadderScene *scene, const Case *c)
+{
+        WallTime at = scene->owner.person ? scene->owner.person->until : WALL_NEVER;
+        if (c->state != CASE_OPEN || c->mode != MODE_LIVE)
+                return at;
+        const WallTime more[] = { absence_begins(scene->absences, c->owner, scene->now),
+                                  c->cover.why == COVER_AWAY && scene->policy->returns
+                                          ? absence_ends(scene->absences, c->cover.of, scene->now)
+                                          : WALL_NEVER };
+        for (size_t i = 0; i < COUNT_OF(more); i++)
+                if (wall_before(scene->now, more[i]))
+                        at = wall_earlier(at, more[i]);
+        return at;
+}
+
 /* Once the owner's alert has arrived, what it held goes on at once. Else when the case says. */
 static WallTime next_look(const Outlook *o)
 {
@@ -53,7 +87,7 @@ StepList forecast_make(const LadderScene *scene, const Case *c, AlertState alert
         o.scene.holds = false;
         if (alert == ALERT_PENDING)
                 o.told_at = wall_later(told_at, scene->now);
-        WallTime owner_leaves_at = scene->owner.person ? scene->owner.person->until : WALL_NEVER;
+        WallTime owner_leaves_at = forecast_hand_over(scene, c);
         for (int looks = 0; looks < LOOKS_MAX && o.said.count < max; looks++) {
                 WallTime at = next_look(&o);
                 if (at.us == WALL_NEVER.us || at.us > until.us || at.us >= owner_leaves_at.us)
@@ -65,7 +99,7 @@ StepList forecast_make(const LadderScene *scene, const Case *c, AlertState alert
                 CaseOutcome outcome;
                 silence_step(scene->silences, scene->roster, &o.c, &due, arena, &outcome);
                 for (size_t i = 0; i < outcome.tell_count; i++)
-                        said_add(&o, &outcome.tells[i]);
+                        said_divert(&o, outcome.tells[i]);
                 o.c = outcome.next;
         }
         o.said.count = MIN_OF(o.said.count, max);

@@ -1,3 +1,4 @@
+#include "core/delivery.h"
 #include "core/follow_up.h"
 
 /* Steps under construction. */
@@ -16,7 +17,7 @@ enum {
 
 /* ---- times ------------------------------------------------------------------------------------------------------ */
 
-static WallTime delay_from(const LadderScene *scene, Delay delay, WallTime from)
+WallTime ladder_delay_from(const LadderScene *scene, Delay delay, WallTime from)
 {
         const Hours *hours = party_hours(scene->owner);
         const Zone *zone = party_zone(scene->owner);
@@ -232,7 +233,7 @@ static void steps_repeat(const LadderScene *scene, StepList *list)
                 const Rung *rung = s->rung < scene->policy->rung_count ? &scene->policy->ladder[s->rung] : NULL;
                 if (!rung || !rung->repeats || s->message != rung->message || s->due_at.us > scene->now.us)
                         continue;
-                s->again_at = reader_time(scene, s, delay_from(scene, rung->repeat, scene->now));
+                s->again_at = reader_time(scene, s, ladder_delay_from(scene, rung->repeat, scene->now));
         }
 }
 
@@ -265,9 +266,9 @@ StepList ladder_plan(const LadderScene *scene, Arena *arena)
                 Step step = { .rung = (uint8_t)i, .message = rung->message };
                 /* An answer from the future, by a clock that is behind, does not keep its alert waiting. */
                 bool is_alert = rung->message == MESSAGE_ALERT;
-                step.due_at =
-                        delay_from(scene, rung->after,
-                                   is_alert ? wall_earlier(scene->submitted_at, scene->now) : scene->submitted_at);
+                step.due_at = ladder_delay_from(scene, rung->after,
+                                                is_alert ? wall_earlier(scene->submitted_at, scene->now)
+                                                         : scene->submitted_at);
                 for (size_t j = 0; j < rung->tell_count; j++)
                         plan_recipient(&p, &rung->tell[j], step);
                 if (rung->message == MESSAGE_HELP_NEEDED)
@@ -312,7 +313,7 @@ bool step_is_about_the_owner(const Step *s)
 
 static void steps_give_notice(const LadderScene *scene, StepList *list, WallTime told_at)
 {
-        WallTime notice = delay_from(scene, scene->policy->least_notice, told_at);
+        WallTime notice = ladder_delay_from(scene, scene->policy->least_notice, told_at);
         for (size_t i = 0; i < list->count; i++)
                 if (step_is_about_the_owner(&list->items[i]))
                         step_not_before(scene, &list->items[i], notice);
@@ -359,7 +360,7 @@ StepList ladder_retarget(const LadderScene *scene, const Case *c, bool with_aler
 
 WallTime ladder_pause_end(const LadderScene *scene)
 {
-        WallTime end = delay_from(scene, scene->policy->attempt_pause, scene->now);
+        WallTime end = ladder_delay_from(scene, scene->policy->attempt_pause, scene->now);
         return hours_next_open(party_hours(scene->owner), party_zone(scene->owner), end);
 }
 
@@ -367,7 +368,7 @@ bool ladder_allows_appointment(const LadderScene *scene, WallTime at)
 {
         const Zone *zone = party_zone(scene->owner);
         Civil asked = zone_local(zone, at);
-        Civil last = zone_local(zone, delay_from(scene, scene->policy->appointment_within, scene->now));
+        Civil last = zone_local(zone, ladder_delay_from(scene, scene->policy->appointment_within, scene->now));
         return civil_days(asked.year, asked.month, asked.day) <= civil_days(last.year, last.month, last.day);
 }
 
@@ -392,6 +393,34 @@ StepList ladder_pause(const LadderScene *scene, const Case *c, WallTime until, A
 StepList ladder_hold_reminders(const LadderScene *scene, const Case *c, WallTime until, Arena *arena)
 {
         return ladder_wait(scene, c, until, true, arena);
+}
+
+StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert, Arena *arena)
+{
+        StepList list = steps_copy(c->steps, 0, arena);
+        bool was_moved = wall_is_set(c->paused_until) || c->follow_ups.count > 0;
+        for (Step *s = list.items; s < list.items + list.count; s++) {
+                if (s->due_at.us <= scene->now.us)
+                        continue;
+                bool is_first = s->rung < scene->policy->rung_count && s->occurrence == 0 &&
+                                s->message != MESSAGE_ALERT && alert != ALERT_GIVEN_UP;
+                WallTime t = is_first ? ladder_delay_from(scene, scene->policy->ladder[s->rung].after, c->submitted_at)
+                                      : s->due_at;
+                s->due_at = reader_time(scene, s, wall_later(t, was_moved ? s->due_at : scene->now));
+        }
+        return list;
+}
+
+void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until)
+{
+        for (size_t i = 0; i < steps.count; i++) {
+                Step *s = &steps.items[i];
+                const Person *reader = is_owner_alert(s->message, s->why)
+                                               ? roster_person(scene->roster, s->recipient, scene->now)
+                                               : NULL;
+                if (reader)
+                        s->due_at = hours_next_open(&reader->hours, reader->zone, wall_later(s->due_at, until));
+        }
 }
 
 /* The lowest rung that tells somebody else, now. */
@@ -537,6 +566,61 @@ StepList ladder_tell_channels(const LadderScene *scene, Message message, Arena *
                                 plan_channel(&p, rung->tell[j].name, step);
         }
         return p.list;
+}
+
+static const Diversion DIVERSIONS[MESSAGE_MAX] = {
+        [MESSAGE_ALERT] = DIVERT_DROP,
+        [MESSAGE_REMINDER] = DIVERT_FORWARD,
+        [MESSAGE_HELP_NEEDED] = DIVERT_FORWARD,
+        [MESSAGE_HELP_TOLD] = DIVERT_DROP,
+        [MESSAGE_WINDOW_MISSED] = DIVERT_FORWARD,
+        [MESSAGE_WAITING_LIST] = DIVERT_FORWARD,
+        [MESSAGE_JOINED] = DIVERT_FORWARD,
+        [MESSAGE_REOPENED] = DIVERT_DROP,
+        [MESSAGE_CLAIMED] = DIVERT_DROP,
+        [MESSAGE_CONTACTED] = DIVERT_DROP,
+        [MESSAGE_CLOSED] = DIVERT_DROP,
+        [MESSAGE_TOO_OLD] = DIVERT_FORWARD,
+        [MESSAGE_DID_YOU_MEET] = DIVERT_WAIT,
+        [MESSAGE_HOW_IT_ENDED] = DIVERT_WAIT,
+        [MESSAGE_COMMITMENT] = DIVERT_FORWARD,
+        [MESSAGE_COMMITMENT_DUE] = DIVERT_FORWARD,
+        [MESSAGE_COMMITMENT_SETTLED] = DIVERT_DROP,
+        [MESSAGE_CHANGED] = DIVERT_FORWARD,
+        [MESSAGE_NO_SECOND_CALL] = DIVERT_FORWARD,
+};
+
+Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *arena, StepList *ret_readers)
+{
+        const Staff staff = ladder_staff(scene);
+        Diversion way = DIVERSIONS[d->message];
+        if (way == DIVERT_NOT || d->changes.data || !absence_at(scene->absences, d->recipient, scene->now))
+                return DIVERT_NOT;
+        const Party reader = roster_party(scene->roster, d->recipient, scene->now);
+        const Group *all = d->why == RECIPIENT_OWNER       ? scene->owner.group
+                           : d->why == RECIPIENT_CATCH_ALL ? scene->catch_all.group
+                                                           : NULL;
+        if (d->why == RECIPIENT_INFORM ||
+            (group_has(all, d->recipient) && !staff_is_away(&staff, (Party){ .group = all })))
+                return DIVERT_DROP;
+        if (!reader.person || is_owner_alert(d->message, d->why))
+                return DIVERT_NOT;
+        if (way != DIVERT_FORWARD)
+                return way;
+        /* Nobody is asked to help themselves. */
+        Text but = d->why != RECIPIENT_OWNER && !is_of_follow_up(d->message) && scene->owner.person
+                           ? scene->owner.person->id
+                           : TEXT_NONE;
+        Plan p = { .scene = scene, .arena = arena };
+        p.any_time = scene->policy && d->rung >= 0 && (size_t)d->rung < scene->policy->rung_count &&
+                     scene->policy->ladder[d->rung].any_time;
+        (void)plan_party(&p, staff_stand_in(&staff, reader, but, arena).party, (Step){ .due_at = scene->now },
+                         !but.data);
+        *ret_readers = (StepList){ p.list.items, 0 };
+        for (size_t i = 0; i < p.list.count; i++)
+                if (!absence_at(scene->absences, p.list.items[i].recipient, p.list.items[i].due_at))
+                        ret_readers->items[ret_readers->count++] = p.list.items[i];
+        return ret_readers->count > 0 ? DIVERT_FORWARD : DIVERT_NOT;
 }
 
 StepList steps_without(StepList list, Text id)

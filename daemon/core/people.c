@@ -20,13 +20,17 @@ int territory_order(const void *left, const void *right)
         return order != 0 ? order : (a->from.us > b->from.us) - (a->from.us < b->from.us);
 }
 
-const Person *roster_person(const Roster *roster, Text id, WallTime at)
+const Person *roster_person_last(const Roster *roster, Text id, WallTime at)
 {
-        /* The last row that is not after (id, at) is the one in force, if it is of this id and has not ended. */
         const Person sought = { .id = id, .from = at }, *rows = roster->persons;
         size_t after = FIRST_INDEX(roster->person_count, i, person_order(&rows[i], &sought) > 0);
-        bool is_there = after > 0 && text_equal(rows[after - 1].id, id) && wall_before(at, rows[after - 1].until);
-        return is_there ? &rows[after - 1] : NULL;
+        return after > 0 && text_equal(rows[after - 1].id, id) ? &rows[after - 1] : NULL;
+}
+
+const Person *roster_person(const Roster *roster, Text id, WallTime at)
+{
+        const Person *last = roster_person_last(roster, id, at);
+        return last && wall_before(at, last->until) ? last : NULL;
 }
 
 const Group *roster_group(const Roster *roster, Text id)

@@ -32,6 +32,7 @@ typedef struct WordingPage { /* one message while it is made to fit */
         const Mustache *template;
         Arena *arena;
         Text values[WORDING_MAX];
+        Text first; /* a line before the body */
 } WordingPage;
 
 static Wording page_render(const WordingPage *page)
@@ -39,6 +40,8 @@ static Wording page_render(const WordingPage *page)
         Text rest = mustache_render(page->template, page->values, page->arena, RENDERED_BYTES_MAX), title;
         if (!text_split(&rest, '\n', &title))
                 return (Wording){ .title = TEXT(""), .body = TEXT("") };
+        if (page->first.data && rest.len > 0)
+                rest = arena_join(page->arena, page->first, TEXT("\n"), text_trim(rest));
         return (Wording){ .title = text_trim(title), .body = rest.data ? text_trim(rest) : TEXT("") };
 }
 
@@ -169,9 +172,28 @@ static void button_put(Wording *wording, const Facts *facts, const Text *values)
                                 : TEXT_NONE;
 }
 
+Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cover cover, WallTime now)
+{
+        static const char *const words[COVER_WHY_MAX] = {
+                [COVER_AWAY] = PHRASE("You stand in for %who%, who is away."),
+                [COVER_LEFT] = PHRASE("You take over from %who%, who has left."),
+                [COVER_BUDGET] = PHRASE("You help out: %who% has had many cases this week."),
+                [COVER_BACK] = PHRASE("It is yours again: %who% stood in while you were away."),
+        };
+        if (cover.why == COVER_NONE || !reader)
+                return TEXT_NONE;
+        const Person *other = roster_person_last(roster, cover.of, now);
+        Text name = grapheme_isolate(arena, wording_cut(arena, other ? party_name((Party){ other }) : cover.of, 40));
+        return phrase_with(arena, language_find(reader->language),
+                           text_equal(cover.of, reader->id)
+                                   ? PHRASE("This has waited for the morning: you have had many cases this week.")
+                                   : words[cover.why],
+                           { "who", name });
+}
+
 Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
 {
-        WordingPage page = { .arena = arena };
+        WordingPage page = { .arena = arena, .first = facts->cover };
         Wording wording = { 0 };
         wording_values(facts, arena, page.values);
         if (template && (!facts->is_shared || wording_is_for_rooms(facts->message))) {

@@ -88,6 +88,19 @@ static const char *const MONTHS[] = { PHRASE("Jan"), PHRASE("Feb"), PHRASE("Mar"
                                       PHRASE("May"), PHRASE("Jun"), PHRASE("Jul"), PHRASE("Aug"),
                                       PHRASE("Sep"), PHRASE("Oct"), PHRASE("Nov"), PHRASE("Dec") };
 
+static Text date_text(Arena *arena, const Language *language, Civil at)
+{
+        return phrase_with(arena, language, PHRASE("%number% %month%"), { "number", arena_textf(arena, "%d", at.day) },
+                           { "month", text_from(phrase(language, MONTHS[at.month - 1])) });
+}
+
+Text wording_day(Arena *arena, const Reader *reader, WallTime t)
+{
+        Civil at = zone_local(reader->zone, t);
+        return arena_join(arena, text_from(phrase(reader->language, DAYS[(int)at.weekday])), TEXT(" "),
+                          date_text(arena, reader->language, at));
+}
+
 Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, WordingDay day)
 {
         enum {
@@ -110,9 +123,7 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
                 return time;
         if (distance <= NAME_IS_ENOUGH)
                 return phrase_with(arena, reader->language, PHRASE("%day% %time%"), { "day", name }, { "time", time });
-        Text date = phrase_with(arena, reader->language, PHRASE("%number% %month%"),
-                                { "number", arena_textf(arena, "%d", at.day) },
-                                { "month", text_from(phrase(reader->language, MONTHS[at.month - 1])) });
+        Text date = date_text(arena, reader->language, at);
         if (distance > YEAR_IS_CLEAR)
                 date = arena_textf(arena, TEXT_F " %d", TEXT_ARG(date), (int)at.year);
         return phrase_with(arena, reader->language, PHRASE("%day% %date% %time%"), { "day", name }, { "date", date },
@@ -531,7 +542,7 @@ static void message_put(Values *v)
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
 {
         must(facts->c || facts->count > 1 || facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
-             facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_LINK);
+             facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_LINK || facts->message == MESSAGE_HANDED_ON);
         Values v = { .facts = facts, .language = facts->language, .c = facts->c, .arena = arena, .texts = ret_values };
         for (size_t i = 0; i < WORDING_MAX; i++)
                 ret_values[i] = TEXT_NONE;

@@ -28,7 +28,7 @@
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
                 "{?said}{*said}{message} to {recipient}{,}{/}{;}times set anew{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
-        "{?kind=claim,assign,reopen}owner {detail.owner}{/}" \
+        "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
         "{?kind=close}outcome {detail.outcome}{/}" \
         "{?kind=plan,appointment}for {detail.due:time}{/}" \
         "{?kind=commit,refer}{detail.keeper}, by {detail.due:time}{/}" \
@@ -93,6 +93,7 @@ static const char WHEN[] =
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
         "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author} until {until:time}: {reason:log}{/}\n{/}"
+        "{?hands_over_at}  it may change hands at {hands_over_at:time}; what follows then is not shown\n{/}"
         "{?steps}  each waits for its reader's working hours, unless it says any time\n"
         "{*steps}  {at:time} {message:13} {recipient:8} {why:8} {reason}\n{/}"
         "{;}  nothing"
@@ -100,6 +101,20 @@ static const char WHEN[] =
         "{?state=open}{?mode=shadow}: a shadow case, nobody is told{/}"
                 "{?mode=too-old}: the answer came too late to alert, the catch-all has it on a list{/}{/}"
         "\n{/}{/}";
+
+static const char EXPLAIN[] =
+        "{*data}case {case}: the working time of {owner}, by the clock of {time_zone}\n"
+        "  day        time        counts    sum\n"
+        "{*lines}  {day:10} {times:11} {?what=work}{counts:>6} {sum:>6}{?clock_changes}  the clock was changed{/}{;}               "
+                "{?what=closed}{?holiday}{holiday:name=38}{;}closed{/}{/}{?what=answered}the customer answered{/}"
+                "{?what=told}the owner was told{/}{?what=rung}{after}: {message}{/}{?what=notice}least notice is over: {after}{/}"
+                "{?what=paused}the pause ends; no rung before{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
+        "{?is_cut}  and so on\n{/}"
+        "Hours and holidays are today's. closedloopctl when {case} says what is sent when.\n{/}";
+
+static const char AWAY[] =
+        "{*data}{person:8} {first_day} to {last_day}, back {back}{?origin} ({origin}){/}\n         {~}{why}{/}\n{/}"
+        "{?data}{;}no absence, now or to come\n{/}";
 
 /* ---- why -------------------------------------------------------------------------------------------------------- */
 
@@ -112,7 +127,7 @@ static const char WHEN[] =
 /* Of a case; of an answer, or of all that a customer gave. Where since_given is there, Kafka was asked, too. */
 static const char WHY[] =
         "{*data}{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
-        "owner {owner}\n{/}" LINKED_LINES
+        "owner {owner}\n{/}{?choice}  first owner: {~}{choice}{/}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
         "{?changes}  {changes:+change}{?withdrawn}, asks for no call any more{/}: fields as they are now, rules as when it came to the case\n{/}"
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"
@@ -276,6 +291,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_CASE] = CASE,
         [VERB_WHY] = WHY,
         [VERB_WHEN] = WHEN,
+        [VERB_EXPLAIN] = EXPLAIN,
+        [VERB_AWAY] = AWAY,
         [VERB_CONTACT] = ACT,
         [VERB_ATTEMPT] = ACT,
         [VERB_PLAN] = ACT,

@@ -68,6 +68,8 @@ const char *delivery_type(const Delivery *d)
                 return "case.closed";
         case MESSAGE_TOO_OLD:
                 return d->about->c ? "case.opened" : "cases.too-old";
+        case MESSAGE_HANDED_ON:
+                return "cases.handed-on";
         case MESSAGE_OPERATOR:
                 return "operator";
         case MESSAGE_SIGNAL:
@@ -192,6 +194,15 @@ static bool is_of_ladder(const Delivery *d)
         return d->message == MESSAGE_ALERT || (d->message == MESSAGE_HELP_NEEDED && d->rung >= 0);
 }
 
+Cover delivery_cover(const Delivery *d)
+{
+        if (d->instead_of.data)
+                return (Cover){ COVER_AWAY, d->instead_of };
+        bool is_theirs = d->about->c && d->why == RECIPIENT_OWNER &&
+                         (is_owner_alert(d->message, d->why) || d->about->c->cover.why == COVER_LEFT);
+        return is_theirs ? d->about->c->cover : (Cover){ 0 };
+}
+
 static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
 {
         Text link = delivery_link(d, arena);
@@ -214,6 +225,9 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                         is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence) : NULL,
                 .linked = d->about->linked,
                 .keeper_name = d->about->keeper_name,
+                .cover = d->about->config ? wording_cover(arena, &d->about->config->roster, d->about->reader,
+                                                          delivery_cover(d), now)
+                                          : TEXT_NONE,
                 .told_at = d->about->told_at,
                 .next_at = d->about->next_at,
                 .link = link,

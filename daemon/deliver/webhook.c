@@ -192,6 +192,11 @@ Text webhook_body(const Delivery *d, WallTime now, Arena *arena)
                 put_response(&w, about->response, is_shy);
         if (d->rung >= 0)
                 put_rung(&w, d, arena);
+        const Cover cover = delivery_cover(d);
+        if (cover.why != COVER_NONE) {
+                json_key(&w, "taken_over");
+                json_object(&w, J_TEXT("from", cover.of), J_WORD("why", cover_why_text(cover.why)));
+        }
         json_key(&w, "recipient");
         json_object(&w, J_TEXT("id", d->recipient), J_TEXT("name", about->reader ? about->reader->name : d->channel),
                     J_WORD("why", recipient_kind_text(d->why)));

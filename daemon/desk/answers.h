@@ -37,6 +37,10 @@ Text page_time(const PageView *p, WallTime t);
 void page_case_write(const PageView *p, const Case *c); /* a line of a list */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */
 
+/* people.c */
+int clock_write(Ask *q, Turn *turn, int64_t number, const Language *language, size_t max, WallTime now) MUST_CHECK;
+void absences_write(Ask *q, Turn *turn, Text person, const Language *language, WallTime now); /* absent: of all */
+
 /* rows.c */
 void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now); /* absent: left out */
 void event_write(JsonWriter *w, int32_t sequence, const CaseEvent *event);

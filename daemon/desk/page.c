@@ -185,7 +185,7 @@ static const char *reason_of(const PageView *p, const CaseSight *s, const EventR
         const Case *c = &s->outlook.c;
         const Territory *territory = roster_territory(&p->config->roster, c->territory, p->now);
         const EventRow *got = owner_event(newest, count);
-        if (got && got->event.kind == EVENT_ASSIGN)
+        if (got && got->event.kind == EVENT_ASSIGN && !text_is(got->event.by, "roster"))
                 *ret_who = name_of(p, got->event.by);
         if (ret_who->data)
                 return "given";
@@ -297,7 +297,13 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         for (int i = count - 1; i >= 0; i--)
                 event_line_write(p, &newest[i].event, s->role != RECIPIENT_INFORM);
         json_close(w, ']');
-        int r = linked_write(p, c);
+        if (s->role == RECIPIENT_OWNER)
+                json_field_text(w, "cover",
+                                wording_cover(p->q->arena, &p->config->roster, p->reader, c->cover, p->now));
+        json_key(w, "clock");
+        int r = clock_write(p->q, p->turn, c->number, p->eyes.language, SHOWN_MAX, p->now);
+        if (r >= 0)
+                r = linked_write(p, c);
         return r < 0 ? r : earlier_write(p, c);
 }
 
@@ -413,6 +419,9 @@ void desk_page_of_person(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_members(&q->json, J_TEXT("reader", p.reader->name), J_TEXT("own_token", token_of(&p, 0, 0)),
                      J_BOOL("has_board", desk_has_board(p.config, q->caller, now)));
+        colleagues_write(&p);
+        json_key(&q->json, "absences");
+        absences_write(q, turn, p.reader->id, p.eyes.language, now);
         int r = own_write(&p, "own", 0, SHOWN_MAX);
         json_close(&q->json, '}');
         if (r < 0)

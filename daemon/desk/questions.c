@@ -216,6 +216,9 @@ void desk_why(Ask *q, Turn *turn, WallTime now)
         if (!store_answered(q, turn, count))
                 return;
         page_write(&q->json, page, (size_t)count, c.responses);
+        CaseEvent first;
+        if (store_case_then(turn_store(turn), c.number, 1, q->arena, &first, &(Case){ 0 }) >= 0)
+                json_field_text(&q->json, "choice", first.choice);
         /* what people did: it may have handed the case over, or ended it */
         count = store_acts(turn_store(turn), c.number, (Page){ .limit = ACTS_MAX }, q->arena, &acts);
         events_write(q, "acts", acts, count);
@@ -276,7 +279,13 @@ void desk_when(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_members(&q->json, J_INTEGER("case", c.number), J_WORD("state", case_state_text(c.state)),
                      J_WORD("mode", case_mode_text(c.mode)), J_TIME("window_ends_at", c.window_ends_at),
-                     J_BOOL("held", c.is_held), J_BOOL("awaits_alert", outlook.alert == ALERT_PENDING),
+                     J_BOOL("held", c.is_held),
+                     J_TIME("hands_over_at",
+                            c.state == CASE_OPEN &&
+                                            wall_before(outlook.hands_over_at, wall_add(now, span_times(SPAN_DAY, 31)))
+                                    ? outlook.hands_over_at
+                                    : WALL_NONE),
+                     J_BOOL("awaits_alert", outlook.alert == ALERT_PENDING),
                      J_TIME("paused_until", c.state == CASE_OPEN ? c.paused_until : WALL_NONE));
         if (outlook.silence) {
                 json_key(&q->json, "silence");

@@ -9,6 +9,7 @@
 #include "mail/door.h"
 #include "service/service.h"
 #include "turn/viewer.h"
+#include "turn/subscriber.h"
 #include "web/metrics.h"
 #include "web/pages.h"
 #include "web/web.h"
@@ -56,6 +57,7 @@ struct Service {
         Overview overview, overview_found; /* the latter is the viewer's until the call is done */
         bool overview_is_asked;
         Maintenance maintenance;
+        Subscriber *subscriber;
         ClockWatch clock;
 
         sd_event_source *tick;

@@ -242,6 +242,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         bool rests = is_quiet(s);
         checkpoint_ask(s);
         maintenance_tick(&s->maintenance);
+        subscriber_tick(s->subscriber, s->config);
         reload_if_asked(s);
         feed_tick(s->feed);
         sender_tick(s->sender);
@@ -459,6 +460,7 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         s->maintenance.config = &s->config;
         s->maintenance.committer = s->committer;
         s->maintenance.viewer = s->viewer;
+        s->subscriber = subscriber_new(s->event, s->committer);
         int r = sender_new(s->event, s->channels, s->committer, s->metrics, &s->sender);
         if (r < 0)
                 return r;
@@ -546,7 +548,7 @@ Service *service_free(Service *s)
                 return NULL;
         /* First: until they have ended, they may write to a request's memory and ask Kafka where a topic begins. */
         if (!job_thread_stop(s->worker, THREAD_PATIENCE) || !viewer_stop(s->viewer, THREAD_PATIENCE) ||
-            !committer_stop(s->committer, THREAD_PATIENCE)) {
+            !committer_stop(s->committer, THREAD_PATIENCE) || !subscriber_stop(s->subscriber, THREAD_PATIENCE)) {
                 notice_log_plain(NOTICE_STOP_LATE, ABOUT_NOTHING);
                 notice_flush(true);
                 _exit(s->exit_code);

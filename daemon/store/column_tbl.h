@@ -122,6 +122,9 @@ static const Column CASES[] = {
         { OF(Case, silenced_until), MEANS = "until when a silence holds it back, or has held it" },
         { KEPT(COLUMN_STEPS, "steps", Case, steps), OURS },
         { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
+        { AS("cover", Case, cover.why), .end = COVER_WHY_MAX },
+        { AS("cover_of", Case, cover.of), OURS, .shown = "taken_over_from",
+          MEANS = "who was away, has left, was over their budget or stood in, so that it came to its owner" },
         { OF(Case, ladder_at) },
         { OF(Case, is_drill), FIXED },
         { OF(Case, account), FIXED },
@@ -245,6 +248,7 @@ static const Column DELIVERY[] = {
         { OF(Delivery, language), OURS, FIXED },
         { OF(Delivery, receipt), OURS },
         { OF(Delivery, changes), OURS, FIXED },
+        { OF(Delivery, instead_of), OURS, FIXED, MEANS = "who was to get it, and was away" },
 };
 
 static const Column DEAD_LETTER[] = {
@@ -406,6 +410,7 @@ static const Column CASE_OWNER[] = {
         { AS("window_ends_at", CaseOwner, place.at) },
         { AS("number", CaseOwner, place.number) },
         { OF(CaseOwner, owner) },
+        { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) },
 };
 
 /* ?2: now, ?3: since when it is this week */
@@ -422,6 +427,11 @@ static const Column BOARD[] = {
         { AS("sum(submitted_at < ?3 AND submitted_at >= ?4 AND " IS_KNOWN ")", BoardRow, answered_before) },
         { AS("sum(submitted_at < ?3 AND submitted_at >= ?4 AND coalesce(first_contact_at <= window_ends_at, 0))",
              BoardRow, in_time_before) },
+};
+
+static const Column ABSENCE[] = {
+        { OF(Absence, person), OURS },   { AS("from_at", Absence, from) }, { AS("until_at", Absence, until) },
+        { OF(Absence, delegate), OURS }, { OF(Absence, origin), OURS },
 };
 
 static const Column ALERT[] = {
@@ -471,6 +481,7 @@ const Table store_tables[] = {
         { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },
         { TABLE(POLICY, "policy", Policy, "policy") },
         { TABLE(DRILL, "drill", DrillRow, "drill") },
+        { TABLE(ABSENCE, "absence", Absence, "absence") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },

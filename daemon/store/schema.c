@@ -15,6 +15,7 @@ _Static_assert(DELIVERY_PENDING == 0 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILE
 _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LETTER_REPLAYED == 3 &&
                        DEAD_LETTER_LEFT == 4,
                "stored");
+_Static_assert(COVER_AWAY == 1, "stored");
 _Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
 _Static_assert(SILENCE_OVER == 3, "stored");
 _Static_assert(EVENT_UNDO == 7 && EVENT_COMMIT == 11 && EVENT_REFER == 12 && EVENT_KEPT == 13, "stored");
@@ -361,6 +362,17 @@ const char *const schema_migrations[] = {
         /* version 13 */
         "ALTER TABLE cases ADD COLUMN account INTEGER NOT NULL DEFAULT 0;"
         "CREATE INDEX case_account ON cases (account) WHERE account <> 0;",
+
+        /* version 14 */
+        /* what people have told, and what feeds said when they were last read */
+        "CREATE TABLE absence ("
+        " person TEXT NOT NULL,"
+        " from_at INTEGER NOT NULL,"
+        " until_at INTEGER NOT NULL,"
+        " delegate TEXT,"
+        " origin TEXT) STRICT;"
+        "ALTER TABLE cases ADD COLUMN cover INTEGER NOT NULL DEFAULT 0; ALTER TABLE cases ADD COLUMN cover_of TEXT;"
+        "ALTER TABLE delivery ADD COLUMN instead_of TEXT;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -207,6 +207,17 @@
         X(LIST_AFTER, TURN,                                                                                            \
           "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND recipient = ? "       \
           "AND occurrence > ? AND note <> ? ORDER BY occurrence, number LIMIT 1")                                      \
+        /* people */                                                                                                   \
+        X(ABSENCES, LIST, "SELECT {absence} FROM absence")                                                             \
+        X(ABSENCE_ADD, TURN, "INSERT INTO absence ({absence}) VALUES ({absence?})")                                    \
+        X(ABSENCES_CLEAR, LIST, "DELETE FROM absence")                                                                 \
+        X(OWNER_AFTER, TURN,                                                                                           \
+          "SELECT {text} FROM (SELECT owner AS text, state, mode FROM cases) WHERE text > ? AND state < 3 AND mode = " \
+          "0 "                                                                                                         \
+          "ORDER BY text LIMIT 1")                                                                                     \
+        X(OWNER_LOAD, LIST,                                                                                            \
+          "SELECT count(*) FROM (SELECT 1 FROM cases WHERE owner = ? AND state < 3 AND state = 1 AND mode = 0 LIMIT "  \
+          "?)")                                                                                                        \
         /* channels */                                                                                                 \
         X(CHANNEL_SAVE, TURN, "INSERT OR REPLACE INTO channel_state ({channel_state}) VALUES ({channel_state?})")      \
         X(CHANNEL_FORGET, TURN, "DELETE FROM channel_state WHERE name = ?")                                            \

@@ -68,12 +68,6 @@ enum {
         ASKED_ROWS_MAX = 512 /* newest messages of a case that are looked through */
 };
 
-static void event_owner(CaseEvent *event, Party owner)
-{
-        event->owner = party_id(owner);
-        event->owner_is_group = owner.group != NULL;
-}
-
 /* A member of the owning group who tries or reaches the customer has taken the case. */
 static bool act_takes(Work *w, Subject *s, const Act *act, CaseEvent *event)
 {
@@ -234,6 +228,12 @@ static int resolve_assign(Work *w, Subject *s, Act *act, CaseEvent *event)
                 return r;
         if (!party_is_somebody(owner))
                 return act_refuse_stranger(w, act, act->to);
+        const Staff staff = work_staff(w);
+        if (act->to.data && staff_is_away(&staff, owner))
+                return act_refuse(w->batch, act, PHRASE("they are away; choose somebody else"));
+        if (s->c.state == CASE_OPEN && !group_has(owner.group, s->c.owner) && owner.group &&
+            (r = work_share(w, &owner, event)) < 0)
+                return r;
         s->note = party_name(owner);
         StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, w->arena), act->by);
         event_owner(event, owner);

@@ -211,6 +211,13 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
         CaseMode mode = answer_mode(answer, routed);
         Party owner = owner_choose(w, s, routed);
         CaseEvent event = flagged_event(w, answer, s, mode, owner);
+        bool waits = false,
+             alerts = mode == MODE_LIVE && case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at);
+        int r = alerts ? work_share(w, &owner, &event) : 0;
+        if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill)
+                r = work_budget(w, &owner, &event, &waits);
+        if (r < 0)
+                return r;
         subject_scene(w, s, owner);
         s->scene.inform = routed->inform;
         s->scene.inform_count = routed->inform_count;
@@ -219,10 +226,13 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
                 s->scene.window_ends_at = event.window_ends_at;
         }
         event_resolve(w, s, mode, &event);
+        if (waits)
+                ladder_delay_alert(&s->scene, event.steps,
+                                   zone_day_begins(party_zone(owner), zone_day(party_zone(owner), w->now) + 1));
         if (answer->waited)
                 alerts_excuse(w, answer, event.steps);
         CaseOutcome outcome;
-        int r = quarantine_resolve(w, s, &event);
+        r = quarantine_resolve(w, s, &event);
         if (r >= 0)
                 r = work_decide(w, s, &event, &outcome);
         if (r >= 0 && event.reached_in != 0 && event.has_steps)

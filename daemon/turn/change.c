@@ -10,7 +10,6 @@ enum {
         ONE_IN = 5, /* of those there were, from two on */
         NAMES_SHOWN = 5,
         CASES_MAX = 100000, /* are looked at; of more it is many in any case */
-        CASES_A_PAGE = 1000,
 };
 
 /* ---- who and what is gone --------------------------------------------------------------------------------------- */
@@ -196,58 +195,25 @@ static bool is_much(const Change *change)
 
 /* ---- whose cases ------------------------------------------------------------------------------------------------ */
 
-typedef struct Heir {
-        Text owner;
-        int64_t cases;
-} Heir;
-
-typedef struct OrphanCount {
-        Heir *owners;
-        size_t count, capacity;
-        int64_t cases;
-} OrphanCount;
-
-static void orphan_count(OrphanCount *o, Text owner, Arena *arena)
-{
-        size_t i = 0;
-        o->cases++;
-        while (i < o->count && !text_equal(o->owners[i].owner, owner))
-                i++;
-        if (i == o->count) {
-                o->owners = arena_grow(arena, o->owners, o->count, &o->capacity, sizeof(Heir));
-                o->owners[o->count++] = (Heir){ arena_text(arena, owner), 0 };
-        }
-        o->owners[i].cases++;
-}
-
 static int cases_change(Store *store, const Config *before, const Config *next, WallTime now, Arena *arena,
                         Change *change)
 {
-        OrphanCount o = { 0 };
-        CasePlace last = { 0 };
         Buffer owners = buffer_in(arena);
-        int seen = CASES_A_PAGE;
-        if (change->counts[CHANGE_PEOPLE].gone + change->counts[CHANGE_GROUPS].gone == 0)
-                return 0;
-        for (int all = 0; seen == CASES_A_PAGE && all < CASES_MAX; all += seen) {
-                CLEANUP(arena_freep) Arena *page = arena_new(64 * 1024);
-                CaseOwner *cases;
-                seen = store_case_owners(store, last, CASES_A_PAGE, page, &cases);
-                for (int i = 0; i < seen; i++) {
-                        last = cases[i].place;
-                        if (roster_has(&before->roster, cases[i].owner, now) &&
-                            !roster_has(&next->roster, cases[i].owner, now))
-                                orphan_count(&o, cases[i].owner, arena);
-                }
+        Text owner = TEXT("");
+        size_t count = 0;
+        int r;
+        while ((r = store_owner_after(store, owner, arena, &owner)) >= 0) {
+                int64_t cases = 0;
+                if (roster_has(&before->roster, owner, now) && !roster_has(&next->roster, owner, now) &&
+                    (r = store_owner_load(store, owner, CASES_MAX, &cases)) < 0)
+                        return r;
+                change->cases += cases;
+                if (cases > 0)
+                        name_put(&owners, arena_textf(arena, "%lld of " TEXT_F, (long long)cases, TEXT_ARG(owner)),
+                                 ++count);
         }
-        for (size_t i = 0; i < MIN_OF(o.count, (size_t)NAMES_SHOWN); i++)
-                buffer_putf(&owners, "%s%lld of " TEXT_F, i > 0 ? ", " : "", (long long)o.owners[i].cases,
-                            TEXT_ARG(o.owners[i].owner));
-        if (o.count > NAMES_SHOWN)
-                buffer_put_literal(&owners, ", ...");
-        change->cases = o.cases;
         change->owners = buffer_text(&owners);
-        return MIN_OF(seen, 0);
+        return r == -ENOENT ? 0 : r;
 }
 
 /* ---- the whole -------------------------------------------------------------------------------------------------- */
@@ -282,7 +248,10 @@ static Config config_before(const Config *next, const InForce *files, WallTime n
 
 int turn_change(Turn *turn, const Config *next, WallTime now, Arena *arena, Change *ret)
 {
-        return change_find(turn->config, next, turn->store, NULL, now, arena, ret);
+        Work w = work_alone(turn, turn->scratch, now);
+        w.config = next;
+        int r = change_find(turn->config, next, turn->store, NULL, now, arena, ret);
+        return r < 0 ? r : work_roster_plan(&w, turn->config, arena, ret);
 }
 
 int change_look(const Config *next, WallTime now, Arena *arena, Change *ret)
@@ -407,11 +376,18 @@ void change_put(const Change *change, Buffer *b)
                 if (words.len > 0)
                         line_put(b, KINDS[kind].name, &words);
         }
-        if (change->cases == 0)
-                return;
         Buffer words = buffer_in(b->arena);
-        buffer_putf(&words, "%lld go to others: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
-        line_put(b, "open cases", &words);
+        const char *least = change->is_more ? "at least " : "";
+        if (change->cases > 0)
+                buffer_putf(&words, "%lld go to others: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
+        else if (change->handed > 0)
+                buffer_putf(&words, "%s%lld go to others", least, (long long)change->handed);
+        if (change->retimed > 0)
+                buffer_putf(&words, "%s%s%lld get other due times", words.len > 0 ? "; " : "", least,
+                            (long long)change->retimed);
+        if (words.len > 0)
+                line_put(b, "open cases", &words);
+        buffer_put(b, change->lines);
 }
 
 void change_write(const Change *change, JsonWriter *w)
@@ -422,6 +398,7 @@ void change_write(const Change *change, JsonWriter *w)
                 json_key(w, KINDS[kind].name);
                 json_object(w, J_INTEGER("before", c->before), J_INTEGER("gone", c->gone), J_INTEGER("new", c->fresh));
         }
-        json_members(w, J_INTEGER("cases", change->cases), J_BOOL("needs_yes", change->is_large));
+        json_members(w, J_INTEGER("cases", change->cases), J_INTEGER("retimed", change->retimed),
+                     J_BOOL("needs_yes", change->is_large));
         json_close(w, '}');
 }

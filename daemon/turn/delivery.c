@@ -50,14 +50,14 @@ static bool recipient_channel(Text recipient, Text *ret_name)
         return true;
 }
 
-static const Channel *channel_first(const Work *w, Text recipient)
+static const Channel *channel_first(const Work *w, const Delivery *row)
 {
-        Text name;
+        Text name, recipient = row->recipient;
         if (recipient_channel(recipient, &name)) {
                 const Channel *channel = config_channel(w->config, name);
                 return channel && !is_disabled(w, name, recipient) ? channel : NULL;
         }
-        const Person *reader = roster_person(&w->config->roster, recipient, w->now);
+        const Person *reader = work_reader(w, row);
         return reader ? channel_next(w, reader, TEXT_NONE) : NULL;
 }
 
@@ -127,7 +127,7 @@ void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, co
         *about = (About){
                 .config = config_ref(w->config),
                 .channel = config_channel(w->config, row->channel),
-                .reader = roster_person(&w->config->roster, row->recipient, w->now),
+                .reader = work_reader(w, row),
                 .count = list                                                                       ? list->count
                          : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
                                                                                                     : 0,
@@ -151,6 +151,7 @@ void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, co
         else /* of one case it says all that there is to say */
                 d->note = s ? TEXT_NONE : arena_textf(memory, "Cases " TEXT_F, TEXT_ARG(list->numbers));
         d->language = arena_text(memory, row->language);
+        d->instead_of = arena_text(memory, row->instead_of);
         d->changes = arena_text(memory, row->changes);
         d->detail = d->receipt = TEXT_NONE;
         *w->deliveries_end = d;
@@ -175,8 +176,8 @@ static int tell_nowhere(Work *w, Delivery *row);
 
 int work_tell_apart(Work *w, Delivery *row)
 {
-        const Channel *channel = channel_first(w, row->recipient);
-        if (row->rung == 0) {
+        const Channel *channel = channel_first(w, row);
+        if (row->rung == 0 && row->case_number == 0) {
                 row->rung = -1;
                 row->occurrence = OCCURRENCE_OWN;
         }
@@ -375,7 +376,7 @@ static Text note_of(const Work *w, const Subject *s, Text recipient)
 /* A pager is for calls that are wanted: what asks for none goes to its reader's next channel, if they have one. */
 static const Channel *channel_for(const Work *w, const Case *c, const Delivery *row)
 {
-        const Channel *first = channel_first(w, row->recipient);
+        const Channel *first = channel_first(w, row);
         if (!first || first->type != CHANNEL_PAGERDUTY || !is_postscript(row->message) || c->state == CASE_OPEN)
                 return first;
         const Channel *next = work_channel_after(w, &(Delivery){ .recipient = row->recipient, .channel = first->name });
@@ -420,8 +421,8 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
         r = store_delivery_add(w->store, &row);
         if (r <= 0)
                 return r; /* 0: promise S4, it was decided before */
-        bool is_now = row.next_at.us <= w->now.us && batch_room(w->batch) > 0 &&
-                      channels_has_room(w->turn->channels, row.channel, w->now);
+        bool is_now = row.next_at.us <= w->now.us && !absence_at(w->turn->absences, row.recipient, w->now) &&
+                      batch_room(w->batch) > 0 && channels_has_room(w->turn->channels, row.channel, w->now);
         if (!is_now) {
                 channels_expect(w->turn->channels, row.channel, row.next_at);
                 return 0;
@@ -453,12 +454,13 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
         if (row->epoch != c->epoch || (c->state != CASE_OPEN && !is_news))
                 return true;
         bool is_owners = row->why == RECIPIENT_OWNER && !is_news && row->message != MESSAGE_CLAIMED;
-        return is_owners && !c->owner_is_group && !text_equal(row->recipient, c->owner);
+        return is_owners && !c->owner_is_group &&
+               !text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner);
 }
 
 const Channel *work_channel_after(const Work *w, const Delivery *row)
 {
-        const Person *reader = roster_person(&w->config->roster, row->recipient, w->now);
+        const Person *reader = work_reader(w, row);
         return reader ? channel_next(w, reader, row->channel) : NULL;
 }
 

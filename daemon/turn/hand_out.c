@@ -5,8 +5,7 @@
 
 static bool has_left(const Work *w, const Delivery *row)
 {
-        return !text_starts(row->recipient, TEXT("channel:")) &&
-               !roster_person(&w->config->roster, row->recipient, w->now);
+        return !text_starts(row->recipient, TEXT("channel:")) && !work_reader(w, row);
 }
 
 static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
@@ -75,6 +74,41 @@ static int last_act_find(Work *w, Subject *s)
         return MIN_OF(count, 0);
 }
 
+/* 1: its reader is away, and it does not go to them now. */
+static int away_divert(Work *w, Delivery *row, Subject *s)
+{
+        StepList readers = { 0 };
+        Diversion way = ladder_divert(&s->scene, row, w->arena, &readers);
+        int r = 0;
+        if (way == DIVERT_NOT)
+                return 0;
+        for (size_t i = 0; i < readers.count && r >= 0; i++) {
+                Delivery other = *row;
+                other.row = other.attempts = other.fate.code = 0;
+                other.fell_over = false;
+                other.detail = TEXT_NONE;
+                other.instead_of = row->instead_of.data ? row->instead_of : row->recipient;
+                other.recipient = readers.items[i].recipient;
+                other.due_at = readers.items[i].due_at;
+                r = work_tell_apart(w, &other);
+        }
+        row->detail = arena_join(w->arena, row->recipient, TEXT(" is away"),
+                                 readers.count > 0 ? TEXT(": it goes to ") : TEXT(""),
+                                 readers.count > 0 ? readers.items[0].recipient : TEXT(""));
+        /* They may be back sooner. */
+        row->next_at =
+                wall_earlier(absence_ends(s->scene.absences, row->recipient, w->now), wall_add(w->now, SPAN_DAY));
+        if (way == DIVERT_WAIT)
+                channels_expect(w->turn->channels, row->channel, row->next_at);
+        else
+                delivery_end(row, DELIVERY_DROPPED, w->now);
+        if (s->c.is_held)
+                work_wake(w, s->c.number);
+        if (r >= 0)
+                r = store_delivery_save(w->store, row);
+        return r < 0 ? r : 1;
+}
+
 static int fetched_of_case(Work *w, Delivery *row, Subject *s)
 {
         WallTime there = reader_is_there_at(w, row, s);
@@ -88,7 +122,10 @@ static int fetched_of_case(Work *w, Delivery *row, Subject *s)
                 channels_expect(w->turn->channels, row->channel, there);
                 return store_delivery_save(w->store, row);
         }
-        int r = row->changes.data ? last_act_find(w, s) : work_thread(w, row, &s->thread);
+        int r = away_divert(w, row, s);
+        if (r != 0)
+                return MIN_OF(r, 0);
+        r = row->changes.data ? last_act_find(w, s) : work_thread(w, row, &s->thread);
         if (r >= 0)
                 r = subject_link(w, s, &s->c);
         if (r >= 0)

@@ -1,4 +1,6 @@
-/* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3). */
+/* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3); that of
+ * somebody who is away goes to who stands in, and comes back if the policy says so. */
+#include "core/follow_up.h"
 #include "work.h"
 
 static Party successor_by_territory(Work *w, const Case *c)
@@ -17,26 +19,85 @@ Party work_successor(Work *w, const Subject *s)
         return roster_can_tell(&w->config->roster, routed.owner, w->now) ? routed.owner : work_catch_all(w);
 }
 
+bool work_may_hand_over(Work *w, Text owner, Text away)
+{
+        if (w->turn->absences.count == 0 && !away.data)
+                return work_owner_is_gone(w, owner);
+        const Staff staff = work_staff(w);
+        return work_owner_is_gone(w, owner) || staff_is_away(&staff, roster_party(staff.roster, owner, w->now)) ||
+               staff_is_free(&staff, roster_party(staff.roster, away, w->now));
+}
+
+int work_heir(Work *w, Subject *s, CaseEvent *event, Party *ret)
+{
+        const Case *c = &s->c;
+        Text away = c->cover.why == COVER_AWAY ? c->cover.of : TEXT_NONE;
+        *ret = (Party){ 0 };
+        if (c->mode != MODE_LIVE || c->state == CASE_CLOSED ||
+            !work_may_hand_over(w, c->owner, s->policy->returns ? away : TEXT_NONE))
+                return 0;
+        const Staff staff = work_staff(w);
+        Party next = s->scene.owner, first = roster_party(staff.roster, away, w->now);
+        int r = subject_answer(w, s);
+        if (work_owner_is_gone(w, c->owner)) {
+                event->cover = (Cover){ COVER_LEFT, c->owner };
+                event->note = arena_textf(w->arena, TEXT_F " is not in people.csv any more", TEXT_ARG(c->owner));
+                next = work_cover(w, work_successor(w, s), event);
+        } else if (c->state == CASE_OPEN && staff_is_free(&staff, first)) {
+                event->cover = (Cover){ COVER_BACK, c->owner };
+                event->choice = arena_join(w->arena, away, TEXT(" is back"));
+                next = first;
+        } else if (c->state == CASE_OPEN) {
+                next = work_cover(w, next, event);
+                event->cover.of = party_is_somebody(first) ? away : c->owner;
+        }
+        if (!text_equal(party_id(next), c->owner))
+                *ret = next;
+        return r;
+}
+
+/* Once, however many cases they had, and nothing of a customer: they do not work here any more. */
+static int leaver_tell(Work *w, Text id)
+{
+        const Person *p = roster_person_last(&w->config->roster, id, w->now);
+        if (!p || p->channel_count == 0)
+                return 0;
+        Delivery row = {
+                .rung = -MESSAGE_HANDED_ON,
+                .occurrence = (int32_t)zone_day(p->zone, p->until),
+                .recipient = id,
+                .why = RECIPIENT_PERSON,
+                .message = MESSAGE_HANDED_ON,
+                .due_at = hours_next_open(&p->hours, p->zone, w->now),
+        };
+        return work_tell_apart(w, &row);
+}
+
 int work_hand_over(Work *w, Subject *s, bool *ret_is_done)
 {
-        int r = subject_answer(w, s);
+        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = w->now, .by = TEXT("roster") };
+        Party next;
         *ret_is_done = false;
+        int r = work_heir(w, s, &event, &next);
+        if (r < 0 || !party_is_somebody(next))
+                return r;
+        r = work_share(w, &next, &event);
+        if (r >= 0 && work_owner_is_gone(w, s->c.owner))
+                r = leaver_tell(w, s->c.owner);
         if (r < 0)
                 return r;
-        Party next = work_successor(w, s);
-        if (s->c.mode != MODE_LIVE || text_equal(party_id(next), s->c.owner))
-                return 0;
-        CaseEvent event = { .kind = EVENT_ASSIGN, .engine = CASE_ENGINE, .at = w->now, .by = TEXT("roster") };
-        event.note = arena_textf(w->arena, TEXT_F " is not in people.csv any more", TEXT_ARG(s->c.owner));
-        event.owner = party_id(next);
-        event.owner_is_group = next.group != NULL;
-        event.holds = work_holds(w);
+        if (event.cover.why == COVER_BACK)
+                event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, w->arena), event.owner);
         subject_scene(w, s, next);
-        StepList steps = ladder_retarget(&s->scene, &s->c, true, w->arena);
-        event_steps(&event, steps);
+        if (s->c.state == CASE_OPEN)
+                event_steps(&event, ladder_retarget(&s->scene, &s->c, true, w->arena));
+        else
+                follow_up_outcome(&s->scene, &s->c, w->arena, &event);
+        if (s->c.severity != SEVERITY_CRITICAL) /* leave begins at midnight */
+                ladder_delay_alert(&s->scene, event.steps, w->now);
         CaseOutcome outcome;
         r = work_decide(w, s, &event, &outcome);
-        *ret_is_done = r >= 0 && outcome.is_recorded;
+        *ret_is_done = r >= 0 && outcome.is_recorded && s->c.state == CASE_OPEN;
         return r;
 }
 

@@ -165,12 +165,13 @@ int work_next_owner(Work *w, Subject *s, Party *ret)
 {
         EventRow *events;
         RouteTable rest = w->config->routes;
+        const Staff staff = work_staff(w);
         int count = store_events(w->store, s->c.number, PAGE_ALL, w->arena, &events);
         *ret = work_catch_all(w);
         while (count >= 0 && s->response && rest.count > 0) {
                 Routed routed;
                 route_resolve(&rest, &w->config->roster, s->response, w->now, w->arena, &routed);
-                if (!routed.is_catch_all && roster_can_tell(&w->config->roster, routed.owner, w->now) &&
+                if (!routed.is_catch_all && staff_is_free(&staff, routed.owner) &&
                     !events_name_owner(events, count, party_id(routed.owner))) {
                         *ret = routed.owner;
                         break;

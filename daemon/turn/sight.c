@@ -8,10 +8,22 @@ enum {
         COMMENT_CHARACTERS = 4000
 };
 
-static bool keeps_something(const Case *c, Text id)
+/* It is they, or somebody who is away and for whom they stand in. */
+static bool acts_for(const Subject *s, Text id, Text other)
 {
-        for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (text_equal(c->follow_ups.items[i].who, id))
+        const Staff staff = ladder_staff(&s->scene);
+        const Party party = roster_party(staff.roster, other, staff.now);
+        if (text_equal(id, other) || !staff_is_away(&staff, party))
+                return text_equal(id, other);
+        Party found =
+                staff_stand_in(&staff, party, text_equal(other, s->c.owner) ? TEXT_NONE : s->c.owner, s->memory).party;
+        return party_is_somebody(found) && (text_equal(party_id(found), id) || group_has(found.group, id));
+}
+
+static bool keeps_something(const Subject *s, Text id)
+{
+        for (size_t i = 0; i < s->c.follow_ups.count; i++)
+                if (acts_for(s, id, s->c.follow_ups.items[i].who))
                         return true;
         return false;
 }
@@ -25,11 +37,11 @@ static RecipientKind role_of(const Subject *s, Text id)
                 RecipientKind role;
         } roles[] = {
                 { text_equal(party_id(owner), id) || group_has(owner.group, id), RECIPIENT_OWNER },
-                { text_equal(party_manager(owner), id), RECIPIENT_MANAGER },
-                { text_equal(party_director(owner), id), RECIPIENT_DIRECTOR },
+                { acts_for(s, id, party_manager(owner)), RECIPIENT_MANAGER },
+                { acts_for(s, id, party_director(owner)), RECIPIENT_DIRECTOR },
                 { owner.person && text_equal(owner.person->delegate, id), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), id) || group_has(catch_all.group, id), RECIPIENT_CATCH_ALL },
-                { keeps_something(&s->c, id), RECIPIENT_PERSON },
+                { keeps_something(s, id), RECIPIENT_PERSON },
         };
         for (size_t i = 0; i < COUNT_OF(roles); i++)
                 if (roles[i].holds)

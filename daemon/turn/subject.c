@@ -12,6 +12,17 @@ Party work_catch_all(Work *w)
         return party;
 }
 
+Staff work_staff(Work *w)
+{
+        return (Staff){ &w->config->roster, w->turn->absences, work_catch_all(w), w->now };
+}
+
+const Person *work_reader(const Work *w, const Delivery *row)
+{
+        return (row->message == MESSAGE_HANDED_ON ? roster_person_last : roster_person)(&w->config->roster,
+                                                                                        row->recipient, w->now);
+}
+
 /* By today's roster: the catch-all where the owner is no longer there. */
 static Party work_owner(Work *w, const Case *c)
 {
@@ -30,6 +41,7 @@ void subject_scene(Work *w, Subject *s, Party owner)
                 .policy = s->policy,
                 .roster = &w->config->roster,
                 .silences = w->turn->silences,
+                .absences = w->turn->absences,
                 .owner = owner,
                 .catch_all = work_catch_all(w),
                 .response = s->response,

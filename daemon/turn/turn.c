@@ -120,6 +120,8 @@ int turn_new_reader(Turn *turn, Turn **ret)
 /* What it has learnt from the store for the last question may be wrong by now. */
 int turn_look(Turn *reader, const Config *config)
 {
+        if (reader->config != config)
+                reader->absence_version = -1;
         (void)config_unref(reader->config);
         reader->config = config_ref(config);
         reader->old_policies = NULL;
@@ -127,6 +129,8 @@ int turn_look(Turn *reader, const Config *config)
         int r = store_begin(reader->store);
         if (r >= 0)
                 r = silences_load(reader);
+        if (r >= 0)
+                r = turn_absences_refresh(reader);
         return r < 0 ? r : disabled_load(reader);
 }
 
@@ -145,6 +149,8 @@ Turn *turn_free(Turn *turn)
         (void)growing_free(turn->growing);
         number_set_done(&turn->out);
         number_set_done(&turn->held);
+        number_set_done(&turn->calendars);
+        (void)arena_free(turn->absence_memory);
         (void)arena_free(turn->scratch);
         (void)arena_free(turn->silence_memory);
         (void)arena_free(turn->memory);
@@ -234,6 +240,8 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn->troubled_count = 0;
         channels_aim(turn->channels, config);
         turn->drill_at = WALL_NONE;
+        turn->absence_version = -1;
+        (void)!turn_absences_refresh(turn);      /* else with the next turn */
         growing_set_whole(turn->growing, false); /* its sources may say other times */
         turn->growing_before = INT64_MAX;
         turn->settles_at = turn->growing_since = WALL_NONE;

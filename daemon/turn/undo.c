@@ -179,23 +179,24 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
 }
 
 /* Who has the case then; somebody who has left meanwhile is followed at once. */
-static Party owner_then(Work *w, Subject *s, const Case *back)
+static Party owner_then(Work *w, Subject *s, const Case *back, CaseEvent *event)
 {
-        return work_owner_is_gone(w, back->owner) ? work_successor(w, s)
-                                                  : roster_party(&w->config->roster, back->owner, w->now);
+        event->cover = event->back ? back->cover : event->cover;
+        return work_cover(w,
+                          work_owner_is_gone(w, back->owner) ? work_successor(w, s)
+                                                             : roster_party(&w->config->roster, back->owner, w->now),
+                          event);
 }
 
 static int ladder_resume(Work *w, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
 {
         const Case *back = event->back;
-        Party owner = owner_then(w, s, back);
+        Party owner = owner_then(w, s, back, event);
         AlertState alert;
         Text had = s->c.owner;
         int r = work_alert(w, before, &alert, &event->told_at);
         if (r < 0)
                 return r;
-        event->owner = party_id(owner);
-        event->owner_is_group = owner.group != NULL;
         if (back->mode != MODE_LIVE)
                 return 0;
         Case waiting = ladder_has_moved(p, event->undoes) ? s->c : *back;
@@ -349,10 +350,8 @@ int resolve_reopen(Work *w, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse(w->batch, act, "it takes a reason: what has happened since");
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
-        Party owner = owner_then(w, s, &s->c);
+        Party owner = owner_then(w, s, &s->c, event);
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
-        event->owner = party_id(owner);
-        event->owner_is_group = owner.group != NULL;
         subject_scene(w, s, owner);
         work_event_start(w, s, event->mode, wall_is_set(s->c.contacted_at) ? w->now : s->c.submitted_at, event);
         subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));

@@ -43,6 +43,12 @@ struct Turn {
         WallTime clock_saved_at;
         WallTime roster_at;     /* nobody who owns a case leaves before */
         CasePlace roster_after; /* how far their cases have been looked through */
+        WallTime round_began_at;
+        Arena *absence_memory;
+        AbsenceList absences; /* of the configuration and of the store ... */
+        int64_t absence_version; /* ... as of this; -1: to be read */
+        NumberSet calendars;     /* marks of those by which due times were worked out ... */
+        bool has_new_calendar;   /* ... and somebody has another one now */
         Text *troubled;         /* "CHANNEL RECIPIENT" that operators have been told of */
         size_t troubled_count, troubled_capacity;
         bool is_low, told_low; /* the disk; what operators have been told of it */
@@ -113,6 +119,8 @@ int work_settled_by(Work *w, const Case *c, const CaseEvent **ret) MUST_CHECK;
 /* Fills the scene for this owner; the response's route gives the list of whom to inform. */
 void subject_scene(Work *w, Subject *s, Party owner);
 Party work_catch_all(Work *w);
+Staff work_staff(Work *w);
+const Person *work_reader(const Work *w, const Delivery *row); /* NULL: a channel, or they have left */
 bool work_owner_is_gone(const Work *w, Text owner);
 /* Lives as long as the batch's Config, or as the turn: a delivery, which holds the former, may point to it. */
 const Policy *work_policy(Work *w, Text name, int version);
@@ -172,11 +180,33 @@ int work_list_read(Work *w, const Delivery *list, TooOldList *ret) MUST_CHECK;
 int work_due(Work *w, int64_t case_number) MUST_CHECK;
 /* The case and what its ladder will say until then. */
 int work_forecast(Work *w, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret) MUST_CHECK;
-/* Since the roster was read, or the day on which somebody leaves: their cases. */
+/* roster_turn.c */
+/* When people, absences or calendars have changed, and when somebody leaves or is back: their cases. */
 int work_roster(Work *w) MUST_CHECK;
+/* What of that w->config would do, which is not in force yet. */
+struct Change;
+int work_roster_plan(Work *w, const Config *before, Arena *arena, struct Change *change) MUST_CHECK;
+
+/* absences.c */
+int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret) MUST_CHECK;
+int turn_absences_refresh(Turn *turn) MUST_CHECK; /* if they may have changed */
+
+/* assignment.c: each makes somebody the event's owner, and says there why */
+void event_owner(CaseEvent *event, Party owner);
+/* Who it is, or who stands in for them. */
+Party work_cover(Work *w, Party owner, CaseEvent *event);
+/* The same, and of a group whose turn it is. */
+int work_share(Work *w, Party *owner, CaseEvent *event) MUST_CHECK;
+/* Counts a new case, or gives it to who has room for it. *ret_waits: nobody has, it is for the morning's list. */
+int work_budget(Work *w, Party *owner, CaseEvent *event, bool *ret_waits) MUST_CHECK;
+
 /* handover.c */
 /* Whom a new answer like this one would go to. */
 Party work_successor(Work *w, const Subject *s);
+/* Has its owner left, are they away, or is `away` back, for whom they stand in? */
+bool work_may_hand_over(Work *w, Text owner, Text away);
+/* Who would get it now, and why; nobody: it stays. */
+int work_heir(Work *w, Subject *s, CaseEvent *event, Party *ret) MUST_CHECK;
 /* Not done: it stays with whom it is, there is nobody better. */
 int work_hand_over(Work *w, Subject *s, bool *ret_is_done) MUST_CHECK;
 /* A message waits for somebody who has left: it goes to whom its rung names today, and the case's events say so. */

@@ -108,9 +108,9 @@ static void see_other(Visit *v, Text where)
 
 /* ---- looking ----------------------------------------------------------------------------------------------------- */
 
-static const char *const FIELDS[] = { "result",    "spoke-note", "promise",     "due",    "when",
-                                      "help-note", "close-note", "reopen-note", "cause",  "to",
-                                      "sequence",  "amount",     "reference",   "credit", "may-quote" };
+static const char *const FIELDS[] = { "result",     "spoke-note",  "promise",   "due",  "when",     "help-note",
+                                      "close-note", "reopen-note", "cause",     "to",   "sequence", "amount",
+                                      "reference",  "credit",      "may-quote", "from", "until" };
 
 /* What they have typed stays, where something is missing; and the form stays the same one, so that what of it was done is
  * not done twice. */
@@ -490,6 +490,26 @@ static void form_take(Visit *v)
                 page_look(v, on_looked);
 }
 
+/* "I am away", on their own page. */
+static void away_take(Visit *v)
+{
+        Text back = web_field(v->request, "back"), until = web_field(v->request, "until");
+        v->act_count++;
+        word_add(v, TEXT("away"));
+        word_add(v, v->link.person);
+        option_add(v, "--from", back.data ? back : web_field(v->request, "from"));
+        option_add(v, "--until", until);
+        option_add(v, "--delegate", web_field(v->request, "to"));
+        if (back.data)
+                word_add(v, TEXT("--back"));
+        else if (until.data && until.len == 0)
+                error_add(v, "until", PHRASE("Say which day is the last"));
+        if (back.data || until.len > 0)
+                act_next(v);
+        else
+                page_show(v);
+}
+
 static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
 {
         Visit *v = visit_new(desk, r);
@@ -507,6 +527,8 @@ static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
                 link_answer(v, 404, "is_wrong");
         else if (r->is_post && kind->is_of_case)
                 form_take(v);
+        else if (r->is_post && kind->run == desk_page_of_person)
+                away_take(v);
         else
                 page_show(v);
 }

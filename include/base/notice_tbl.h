@@ -387,6 +387,17 @@
           "It takes them again, in the order in which they happened.", \
           "Nothing. None of them is missing.") \
         /* ---- replies by mail */ \
+        X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", \
+          "a calendar of absences cannot be read", \
+          "Its server does not answer, refuses, or gives something else than a whole calendar; the line says which. " \
+          "What it said last goes on, so somebody who has gone on leave since is still told.", \
+          "Try its address with curl from this machine; mend absences and closedloopctl reload. Until then " \
+          "closedloopctl away tells of an absence. It is tried again by itself.") \
+        X(CALENDAR_READ, NOTICE, "075bc3cc605f412ca962f1960e6b1c8c", \
+          "a calendar of absences was read", \
+          "It works again, or the number of its events that name nobody has changed.", \
+          "Nothing, unless somebody is missing in closedloopctl away: then put their name or mail address, as " \
+          "people.csv has it, into the title of the event.") \
         X(INBOX_UNREACHABLE, WARNING, "c30cd391c8bb4ffe9f30d6a4a047c79c", \
           "the mailbox for replies cannot be reached", \
           "The mail server of inbox.imap does not answer, its name is not known, its certificate is not trusted, or " \

@@ -8,6 +8,7 @@
 #include "config/certificate.h"
 #include "config/network.h"
 #include "config/report.h"
+#include "core/absence.h"
 #include "core/body.h"
 #include "core/doubt.h"
 #include "core/mustache.h"
@@ -147,6 +148,18 @@ typedef struct DrillPlan {
         Span within;
 } DrillPlan;
 
+/* A calendar of absences that is subscribed to. */
+typedef struct AbsenceFeed {
+        Text url;  /* a secret: whoever has it can read the calendar */
+        Text name; /* its host, and a few digits that follow from the rest */
+} AbsenceFeed;
+
+typedef struct Budget {
+        int64_t cases;     /* a person and week; 0: any number */
+        const Text *above; /* "delegate", "manager", "list" */
+        size_t above_count;
+} Budget;
+
 /* The files with people, as a CRM exports them. */
 typedef enum ListId {
         LIST_PEOPLE,
@@ -195,6 +208,11 @@ typedef struct Config {
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;
+        AbsenceList absences; /* of files, in no order; the store has more */
+        const AbsenceFeed *absence_feeds;
+        size_t absence_feed_count;
+        Span absences_every;
+        Budget budget;
         Text lists[LIST_MAX]; /* what it was read from; absent: there is none */
         Text rescued; /* why people or policies are not what the files say; absent: they are */
         bool is_rescue_news; /* operators have not heard of it */
@@ -241,6 +259,11 @@ int config_policy_restore(Config *config, Text name, Text kept) MUST_CHECK;
 
 /* Where a policy's version stands, or would have to: "policies.d/one-day.conf:3". */
 Text config_policy_place(const Config *config, Text name, Arena *arena);
+
+/* Adds the absences of a calendar, of this year to come. NULL, or what is wrong with it. *ret_strangers: events that are
+ * of nobody in people.csv. */
+const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
+                                 AbsenceList *list, size_t *ret_strangers) MUST_CHECK;
 
 /* The effective configuration in libconfig's syntax, secrets masked, for -T. */
 void config_write(const Config *config, Buffer *b);

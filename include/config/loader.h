@@ -90,6 +90,7 @@ void load_sources(Loader *l);
 void load_channels(Loader *l);
 void load_units(Loader *l);
 void load_roster(Loader *l);
+void load_absences(Loader *l); /* and the budget */
 void load_api(Loader *l);
 void load_policies(Loader *l);
 void load_rules(Loader *l);

@@ -135,6 +135,22 @@ typedef enum AlertState {
 
 #define DRILL_MARK "[DRILL] "
 
+/* Why a case is with somebody else than it would be. */
+typedef enum CoverWhy {
+        COVER_NONE,
+        COVER_AWAY,
+        COVER_LEFT,   /* the company */
+        COVER_BUDGET, /* they have had their share of this week */
+        COVER_BACK,   /* it has returned from who stood in */
+        COVER_WHY_MAX,
+} CoverWhy;
+const char *cover_why_text(CoverWhy why);
+
+typedef struct Cover {
+        CoverWhy why;
+        Text of; /* the id of whom it comes from */
+} Cover;
+
 /* All zeros: there is none yet. */
 typedef struct Case {
         int64_t number; /* for people */
@@ -177,6 +193,7 @@ typedef struct Case {
         FollowUpList follow_ups;
         WallTime ladder_at; /* where there are some: when the ladder looks again; else that is due_at */
         WallTime due_at; /* when to look again; unset: never */
+        Cover cover;
 } Case;
 
 /* Another case of the same customer or account, as far as an owner has to know it. */
@@ -231,6 +248,8 @@ typedef struct CaseEvent {
         /* FLAGGED that starts a ladder, CLAIM, ASSIGN; ATTEMPT and CONTACT by a member of the owning group */
         Text owner; /* absent: stays */
         bool owner_is_group;
+        Cover cover;
+        Text choice; /* for `why`: how the owner was chosen beyond the routes, or which step a new calendar has moved */
 
         /* the ladder's waiting steps from now on, times resolved; has_steps false: they stay as they are */
         bool has_steps;

@@ -89,6 +89,7 @@ struct Delivery {
         bool fell_over; /* the next channel has been asked as well */
         Text note;      /* rungs that it stands for as well, as JSON; operator: the text; closed: outcome; claimed, contacted: who */
         Text language;  /* its reader's; absent: the company's */
+        Text instead_of; /* id of who was to get it, and is away; absent: it is the reader's own */
         Text detail;    /* what is known of the last try */
         Text receipt;   /* what the receiver calls it, once it was accepted; absent: it cannot be changed */
         Text changes;   /* the receipt of an earlier message, which this one takes the place of; absent: it is a new one */

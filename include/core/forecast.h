@@ -10,3 +10,6 @@
  * one when it is to arrive. */
 StepList forecast_make(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, WallTime until,
                        size_t max, Arena *arena);
+
+/* When its owner's row ends, they go on leave, or it returns to who is back: the forecast ends there. Or WALL_NEVER. */
+WallTime forecast_hand_over(const LadderScene *scene, const Case *c);

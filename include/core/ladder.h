@@ -6,12 +6,14 @@
  * owner again or nobody, the next above takes it: manager, director, then the catch-all. */
 #pragma once
 
+#include "core/absence.h"
 #include "core/silence.h"
 
 typedef struct LadderScene {
         const Policy *policy;
         const Roster *roster;
         SilenceList silences;
+        AbsenceList absences;
         Party owner;
         Party catch_all;
         const Text *inform; /* the route's list */
@@ -69,6 +71,29 @@ StepList ladder_tell_above(const LadderScene *scene, Message message, Arena *are
 
 /* The rooms and systems that the policy tells of cases, told `message` now. */
 StepList ladder_tell_channels(const LadderScene *scene, Message message, Arena *arena);
+
+/* The waiting steps by today's holidays and rules of the zones. What a person's act or a failure has moved comes later
+ * where its reader is not there then, but never sooner. */
+StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert, Arena *arena);
+/* The owner's alert does not go before this, nor outside the reader's hours. */
+void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until);
+WallTime ladder_delay_from(const LadderScene *scene, Delay delay, WallTime from); /* by the owner's hours */
+
+static inline Staff ladder_staff(const LadderScene *scene)
+{
+        return (Staff){ scene->roster, scene->absences, scene->catch_all, scene->now };
+}
+
+/* What becomes of a message that is due now, if its reader is away. What only informs is dropped; what asks for something
+ * goes to who stands in, or waits if nobody else can answer it. Where nobody stands in it goes to them all the same.
+ * scene->owner: nobody, if it is about no case. */
+typedef enum Diversion {
+        DIVERT_NOT,
+        DIVERT_DROP,
+        DIVERT_WAIT,
+        DIVERT_FORWARD, /* to *ret_readers, each in their hours */
+} Diversion;
+Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *arena, StepList *ret_readers);
 
 /* They are what waits from the event on. */
 void event_steps(CaseEvent *event, StepList steps);

@@ -30,6 +30,14 @@ typedef struct Person {
         WallTime from, until; /* WALL_NONE, WALL_NEVER when open */
 } Person;
 
+/* Who of a group gets a new case. */
+typedef enum Sharing {
+        SHARING_CLAIM, /* all are told, the first who takes it has it */
+        SHARING_ROUND_ROBIN,
+        SHARING_LEAST_LOADED,
+        SHARING_MAX,
+} Sharing;
+
 typedef struct Group {
         Text id;
         const Text *members; /* ids of persons */
@@ -37,6 +45,7 @@ typedef struct Group {
         const Zone *zone;
         Hours hours;
         Text manager, director;
+        Sharing sharing;
 } Group;
 
 typedef struct Territory {
@@ -62,6 +71,7 @@ int group_order(const void *a, const void *b); /* by id */
 int territory_order(const void *a, const void *b); /* by pattern in byte order, '*' as it is, then from */
 
 const Person *roster_person(const Roster *roster, Text id, WallTime at); /* NULL: nobody of that id then */
+const Person *roster_person_last(const Roster *roster, Text id, WallTime at); /* also who has left by then */
 const Group *roster_group(const Roster *roster, Text id);
 bool group_has(const Group *group, Text person); /* NULL: nobody is in it */
 /* Exact beats wildcard, the longer wildcard beats the shorter; of rows in force at that time. NULL: not in the list,

@@ -79,6 +79,7 @@ typedef enum Message {
         MESSAGE_CHANGED, /* the customer has changed their answer */
         MESSAGE_SIGNAL, /* to who runs the programme; the first line of its note is its title */
         MESSAGE_NO_SECOND_CALL, /* unhappy, but somebody has just reached them */
+        MESSAGE_HANDED_ON, /* to who has left: others have their cases */
         MESSAGE_MAX,
 } Message;
 
@@ -139,6 +140,7 @@ typedef struct Policy {
         bool joins; /* the open case of the same customer */
         Span reopens; /* 0: never */
         int unreachable_after; /* attempts before `unreachable` closes */
+        bool returns;          /* what is still open, to who is back from an absence */
 } Policy;
 
 bool policy_counts_as_reached(const Policy *policy, Text result);

@@ -8,6 +8,7 @@
 #include "core/case.h"
 #include "core/mustache.h"
 #include "core/people.h"
+#include "core/people.h"
 #include "core/phrase.h"
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
@@ -30,6 +31,7 @@ typedef struct Facts {
                                what became of it */
         const FollowUp *follow_up; /* that the message asks about; NULL: none */
         Text keeper_name;          /* whose that is */
+        Text cover;                /* of wording_cover(): the body begins with it, whatever the template says */
         WallTime told_at;   /* when the owner's alert was accepted */
         WallTime next_at;   /* when the ladder goes on by itself; reminder: if an attempt is told now */
         Text link;          /* to the reader's page of the case; absent: none, and there are command lines in its place */
@@ -87,6 +89,9 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
 /* Who else is in touch: one sentence. */
 Text wording_linked(Arena *arena, const Reader *reader, WallTime now, const Linked *linked);
 
+Text wording_day(Arena *arena, const Reader *reader, WallTime t); /* "Fri 25 Dec" */
+/* Why this reader has what was somebody else's, in a sentence; absent: it was not. */
+Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cover cover, WallTime now);
 const char *outcome_words(Outcome outcome); /* "recovered", "no call wanted": a phrase */
 
 /* Cuts at a word so that at most `characters` grapheme clusters remain, "…" included. Control and bidi characters are

@@ -37,6 +37,7 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena);
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
 
 Severity delivery_severity(const Delivery *d); /* of its case, or of itself */
+Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */
 
 /* The reader's page of the case, for fourteen days from when the message was due, so that each try says the same. Absent in
  * a room, where somebody else would answer in their name, and without a page. */

@@ -20,6 +20,8 @@
           "why NUMBER [--limit N] [--skip N] | --response ID | --customer ID" GO_ON "[--since TIME]",                  \
           "what was read, which rules and routes were tried, which decided; or what became of an answer")              \
         X(WHEN, look, desk_when, 1, 1, "when NUMBER", "every step still to come, with its time and reason")            \
+        X(EXPLAIN, look, desk_explain, 1, 1, "explain NUMBER",                                                         \
+          "each span of the owner's working time that was counted")                                                    \
         X(CONTACT, act, EVENT_CONTACT, 1, 1,                                                                           \
           "contact NUMBER --by PERSON [--channel phone|visit|email|chat]" GO_ON                                        \
           "[--result spoke|visited|customer-replied]" GO_ON "[--note TEXT] [--at TIME] [--key KEY]",                   \
@@ -68,6 +70,8 @@
           "[--source NAME] [--territory T] [--customer ID] [--unit NAME]",                                             \
           "alerts, reminders and escalations of these cases wait until then")                                          \
         X(SILENCES, look, desk_silences, 0, 0, "silences [--all]", "those in force; --all: also those that are over")  \
+        X(AWAY, task, desk_away, 0, 1, "away [PERSON] [--until DAY] [--from DAY] [--delegate PERSON] [--back]",        \
+          "who is away, and who stands in; --until, the last day, tells of an absence; --back ends it")                \
         X(DELIVERIES, look, desk_deliveries, 0, 0, "deliveries [--failed] [--case NUMBER] [--limit N]",                \
           "messages and what became of them")                                                                          \
         X(RETRY, work, desk_retry, 1, 1, "retry DELIVERY", "try a failed message again now")                           \

@@ -17,6 +17,7 @@
  * Lists:   a function that has Arena and ret_rows gives the number of rows, which it puts into the arena. */
 #pragma once
 
+#include "core/absence.h"
 #include "core/delivery.h"
 #include "core/silence.h"
 
@@ -245,6 +246,7 @@ int store_count_due(Store *store, WallTime now, int64_t *ret) MUST_CHECK;
 typedef struct CaseOwner {
         CasePlace place;
         Text owner;
+        Text away; /* for whom they stand in; absent: nobody */
 } CaseOwner;
 int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows) MUST_CHECK;
 
@@ -383,6 +385,17 @@ typedef struct DrillRow {
 int store_drill_add(Store *store, DrillRow *row) MUST_CHECK;
 int store_drill_save(Store *store, const DrillRow *row) MUST_CHECK;
 int store_drills(Store *store, size_t limit, Arena *arena, DrillRow **ret_rows) MUST_CHECK; /* the newest first */
+
+/* ---- people ----------------------------------------------------------------------------------------------------- */
+
+/* Those that were told, or that feeds have said. They are few, and are written all at once. */
+int store_absences(Store *store, Arena *arena, Absence **ret_rows) MUST_CHECK;
+int store_absences_save(Store *store, AbsenceList all) MUST_CHECK;
+int store_absences_version(Store *store, int64_t *ret) MUST_CHECK; /* one more each time that they are saved */
+/* The next, in byte order, who has a live case that is not closed. -ENOENT */
+int store_owner_after(Store *store, Text owner, Arena *arena, Text *ret) MUST_CHECK;
+/* How many of their live cases wait for a call; counts no further than max. */
+int store_owner_load(Store *store, Text owner, int64_t max, int64_t *ret) MUST_CHECK;
 
 /* ---- channels, policies, dead letters, meta --------------------------------------------------------------------- */
 

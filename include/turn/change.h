@@ -29,6 +29,9 @@ typedef struct Change {
         ChangeCount counts[CHANGE_KIND_MAX];
         int64_t cases;   /* open ones that would go to others, because whose they are is gone */
         Text owners;     /* "5 of ana, 2 of ben" */
+        int64_t handed, retimed; /* cases that were seen to change hands, now or later, or to get other due times ... */
+        bool is_more;            /* ... of a part of all */
+        Text lines;              /* the first of them: "  #12 from ana to ben" */
         Text policies;   /* a line for each that was changed without a new version: refused; absent: none */
         bool is_large;   /* somebody has to say that it is meant */
 } Change;

@@ -52,6 +52,7 @@ typedef struct CaseOutlook {
         AlertState alert;
         StepList said;
         const Silence *silence; /* that holds it back, until the turn is used again; NULL: none */
+        WallTime hands_over_at; /* see forecast_hand_over() */
 } CaseOutlook;
 int turn_forecast(Turn *turn, int64_t case_number, WallTime now, size_t max, Arena *arena,
                   CaseOutlook *ret) MUST_CHECK;
@@ -69,6 +70,29 @@ int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena
 /* Who else is in touch, the nearest first: the customer before the account, a contact before a call that is to come.
  * Gives how many. Texts in the arena, or the configuration's. */
 int turn_linked(Turn *turn, const Case *c, WallTime now, Arena *arena, Linked **ret) MUST_CHECK;
+
+/* The owner's working time, from the answer to the last rung and to the contact, or until now: spans, and between them
+ * the moments that they add up to. By today's hours and holidays. -ENOENT. Texts in the arena. */
+typedef struct ClockLine {
+        WorkSpan span;    /* of a moment both ends are the same */
+        Span sum;         /* since the answer */
+        const char *what; /* "answered", "rung", "told", "notice", "paused", "reached", "now"; NULL: it is a span */
+        Text after;       /* rung, notice: "4 working hours" */
+        const char *message;
+} ClockLine;
+typedef struct CaseClock {
+        Party owner;
+        ClockLine *lines;
+        size_t count;
+        bool is_cut; /* there are more than `max` spans */
+} CaseClock;
+int turn_explain(Turn *turn, int64_t case_number, WallTime now, size_t max, Arena *arena, CaseClock *ret) MUST_CHECK;
+
+/* Who is there and who is away; good until the next turn or look. */
+Staff turn_staff(Turn *turn, WallTime now);
+/* These in place of all that the feed which->origin has said; without an origin, of what was told of which->person and
+ * overlaps that time. Their cases follow with the next turn. */
+int turn_absences_replace(Turn *turn, const Absence *which, AbsenceList with, WallTime now) MUST_CHECK;
 
 /* Signs the addresses to which people reply; made with the store. Absent: it could not be read. */
 Text turn_reply_key(Turn *turn, Arena *arena);

@@ -52,6 +52,8 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_NUMBER(policy_version);
         SAME_TEXT(owner);
         SAME_NUMBER(owner_is_group);
+        SAME_NUMBER(cover.why);
+        SAME_TEXT(cover.of);
         SAME_TIME(submitted_at);
         SAME_TIME(opened_at);
         SAME_TIME(window_ends_at);
@@ -120,6 +122,11 @@ static void promise_ladder(World *w, const Case *c)
         bool climbs = c->state == CASE_OPEN && c->mode == MODE_LIVE;
         if (c->owner.len == 0)
                 fail(w, "S3: case %lld has no owner", (long long)c->number);
+        const Staff staff = turn_staff(w->turn, w->now);
+        const Party owner = roster_party(staff.roster, c->owner, w->now);
+        if (climbs && !w->in_doubt && w->wake_at.us > w->now.us && staff_is_away(&staff, owner) &&
+            party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
+                fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);
         if (!climbs && ((wall_is_set(c->due_at) && c->follow_ups.count == 0) || c->steps.count > 0))
@@ -223,6 +230,7 @@ static bool is_foreseeable(World *w, WallTime until)
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
         late += store_response_waiting(turn_store(w->turn), arena, &waiting) == 0;
+        late += absences_next_change(turn_staff(w->turn, w->now).absences, w->now).us != WALL_NEVER.us;
         const Roster *roster = &w->config->roster;
         for (size_t i = 0; i < roster->person_count; i++)
                 late += roster->persons[i].until.us > w->now.us && roster->persons[i].until.us <= until.us;

@@ -471,9 +471,61 @@ static void do_drill(World *w, Line *line UNUSED)
         world_settle(w);
 }
 
+/* ---- statements: people ----------------------------------------------------------------------------------------- */
+
+static void absences_tell(World *w, Absence a, size_t count)
+{
+        check(w, turn_absences_replace(w->turn, &a, (AbsenceList){ &a, count }, w->now), "tell an absence");
+        w->wake_at = w->now;
+        world_settle(w);
+}
+
 static void do_kafka_loses(World *w, Line *line UNUSED)
 {
         w->loses_drills = true;
+}
+
+static void do_away(World *w, Line *line)
+{
+        Text from = option_of(line, "from");
+        Moment until = moment_read(w, line->rest, line->rest_count), since = from.data ? moment_of(w, from) : until;
+        absences_tell(w,
+                      (Absence){ line->stars[0], from.data ? moment_instant(w, &since) : w->now,
+                                 moment_instant(w, &until), option_of(line, "delegate") },
+                      1);
+}
+
+static void do_back(World *w, Line *line)
+{
+        absences_tell(w, (Absence){ line->stars[0], w->now, WALL_NEVER }, 0);
+}
+
+static void words_expect(World *w, Text said, Text wanted)
+{
+        if (!said.data || !memmem(said.data, said.len, wanted.data, wanted.len))
+                fail(w, "expected \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(wanted), TEXT_ARG(said));
+}
+
+static void do_plan(World *w, Line *line)
+{
+        Change change;
+        Buffer b = buffer_in(w->arena);
+        Config *config = config_make(w, line->stars[0]);
+        check(w, turn_change(w->turn, config, w->now, w->arena, &change), "find out what a reload changes");
+        change_put(&change, &b);
+        (void)config_unref(config);
+        words_expect(w, buffer_text(&b), line->stars[1]);
+}
+
+static void do_expect_why(World *w, Line *line)
+{
+        EventRow *events;
+        int64_t number = 0;
+        (void)text_integer(line->stars[0], &number);
+        int count = store_events(turn_store(w->turn), number, PAGE_ALL, w->arena, &events), i = 0;
+        while (i < count && !events[i].event.owner.data)
+                i++;
+        words_expect(w, i < count ? events[i].event.choice : TEXT_NONE, line->stars[1]);
 }
 
 /* ---- statements: receivers -------------------------------------------------------------------------------------- */
@@ -761,6 +813,10 @@ static const Statement statements[] = {
         { "reload * is refused *", do_reload_refused },
         { "reload * as it is meant", do_reload_meant },
         { "reload *", do_reload },
+        { "the plan of * says *", do_plan },
+        { "* is away until ...", do_away },
+        { "* is back", do_back },
+        { "expect why * says *", do_expect_why },
         { "answer *", do_answer },
         { "record *", do_record },
         { "kafka repeats *", do_kafka_repeats },

@@ -237,6 +237,16 @@ def test_a_reload_that_is_refused_fails_with_words_and_the_old_configuration_goe
               logged="the old one goes on", log=journal)
 
 
+def test_an_export_that_is_dropped_into_the_folder_counts_by_itself(env: Env):
+    found = started()
+    found.ask("systemctl", "start", "closedloopd-reload.path")
+    try:
+        found.ask("sh", "-c", "cd /etc/closedloop && (cat people.csv; sed -n 's/^ana,/zoe,/p' people.csv) >export && mv export people.csv")
+        eventually(lambda: found.run("closedloopctl", "away", "zoe").returncode == 0, "the new colleague is known")
+    finally:
+        found.ask("systemctl", "stop", "closedloopd-reload.path")
+
+
 def test_a_wrong_argument_a_wrong_configuration_and_a_store_that_is_damaged_or_open_to_others_are_not_started_again(env: Env):
     found = machine()
     found.drop_in(SOON, "ExecStart=", "ExecStart=/usr/sbin/closedloopd --nonsense")

@@ -1,0 +1,213 @@
+/* Who is away, from tables and calendars; and how much one person is given. */
+#include <string.h>
+
+#include "config/csv.h"
+#include "config/date.h"
+#include "config/file.h"
+#include "config/ics.h"
+#include "config/loader.h"
+#include "config/syntax.h"
+
+/* ---- calendars -------------------------------------------------------------------------------------------------- */
+
+static bool is_of_a_word(char c)
+{
+        return char_is_letter(c) || char_is_digit(c) || (unsigned char)c >= 0x80;
+}
+
+/* Where a name stands in a title, and not as a part of another; SIZE_MAX: nowhere. Both end with a NUL. */
+static size_t name_place(Text title, Text name)
+{
+        for (const char *at = title.data; at && name.len > 0 && (at = strcasestr(at, name.data)); at++)
+                if ((at == title.data || !is_of_a_word(at[-1])) && !is_of_a_word(at[name.len]))
+                        return (size_t)(at - title.data);
+        return SIZE_MAX;
+}
+
+/* "ana", "Ana: leave", "ana (ill)"; but Ana Souza, who is not in people.csv, is not she. */
+static bool begins_with_id(Text title, Text id)
+{
+        if (name_place(title, id) != 0)
+                return false;
+        Text rest = text_trim(text_from_offset(title, id.len));
+        return rest.len == 0 || rest.data[0] == ':' ||
+               (title.data[id.len] == ' ' && !(rest.data[0] >= 'A' && rest.data[0] <= 'Z'));
+}
+
+/* Whom its title names first; else who has entered it, else its only attendee. NULL: nobody, or two who are called alike. */
+static const Person *event_person(const Roster *roster, const IcsEvent *e, WallTime at)
+{
+        const Person *best = NULL;
+        size_t best_rank = SIZE_MAX;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                if (wall_before(at, p->from) || !wall_before(at, p->until))
+                        continue;
+                size_t place = begins_with_id(e->summary, p->id)
+                                       ? 0
+                                       : MIN_OF(name_place(e->summary, p->name), name_place(e->summary, p->email));
+                size_t by_address = p->email.len == 0                                  ? 2
+                                    : text_is_in_any_case(e->organizer, p->email.data) ? 0
+                                    : text_is_in_any_case(e->attendee, p->email.data)  ? 1
+                                                                                       : 2;
+                size_t rank = MIN_OF(place, e->summary.len) * 3 + by_address;
+                if ((place == SIZE_MAX && by_address == 2) || rank > best_rank)
+                        continue;
+                best = rank < best_rank ? p : NULL;
+                best_rank = rank;
+        }
+        return best;
+}
+
+const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
+                                 AbsenceList *list, size_t *ret_strangers)
+{
+        const Span least = span_times(SPAN_HOUR, 4); /* nobody's cases are handed over for a visit to the dentist */
+        IcsEvents events = { 0 };
+        const char *fault = ics_read(calendar, wall_sub(now, span_times(SPAN_DAY, 7)),
+                                     wall_add(now, span_times(SPAN_DAY, 366)), arena, &events);
+        *ret_strangers = 0;
+        for (size_t i = 0; i < events.count; i++) {
+                const IcsEvent *e = &events.items[i];
+                const Person *p = event_person(&config->roster, e, wall_later(now, (WallTime){ e->from.us }));
+                *ret_strangers += !p;
+                if (p && e->from.us > SPAN_DAY.us && e->until.us - e->from.us >= least.us)
+                        absences_add(list,
+                                     &(Absence){ p->id, ics_instant(e->from, p->zone), ics_instant(e->until, p->zone),
+                                                 TEXT_NONE, origin },
+                                     arena);
+        }
+        return fault;
+}
+
+static void calendar_read(Loader *l, Text file, Text content)
+{
+        size_t strangers;
+        const char *fault =
+                config_absences_read(l->config, file, content, l->now, l->arena, &l->config->absences, &strangers);
+        if (fault)
+                report_error(l->report, file, 0, "%s", fault);
+        else if (strangers > 0 && !l->people_are_incomplete)
+                report_warning(l->report, file, 0,
+                               "events that name nobody of people.csv, by name or mail address: %zu", strangers);
+}
+
+/* ---- tables ----------------------------------------------------------------------------------------------------- */
+
+enum {
+        AWAY_PERSON,
+        AWAY_FROM,
+        AWAY_UNTIL,
+        AWAY_DELEGATE,
+        AWAY_NOTE,
+        AWAY_COLUMNS
+};
+static const CsvColumn AWAY_CSV[AWAY_COLUMNS] = {
+        { "person", true }, { "from", true }, { "until", true }, { "delegate" }, { "note" }
+};
+
+/* A day, of which the last is included; or a day and a time. Unset after reporting. */
+static WallTime cell_time(Loader *l, Text file, const CsvRow *row, int column, const Zone *zone)
+{
+        int64_t day;
+        WallTime t;
+        bool has_zone;
+        const char *fault = date_parse(row->cells[column], l->scratch, &day);
+        if (!fault)
+                return zone_day_begins(zone, MAX_OF(day, INT64_C(2)) + (column == AWAY_UNTIL));
+        if (wall_parse(row->cells[column], &t, &has_zone))
+                return ics_instant((IcsTime){ t.us, !has_zone }, zone);
+        report_error(l->report, file, row->line, "%s %s %s", AWAY_CSV[column].name, quoted(l, row->cells[column]),
+                     fault);
+        return WALL_NONE;
+}
+
+/* No error: an export that drops somebody must not be refused for the leave that they had planned. */
+static bool cell_is_known(Loader *l, Text file, const CsvRow *row, int column)
+{
+        Text id = row->cells[column];
+        Suggestion nearest = suggestion_for(id);
+        if (roster_knows_person(l, id) || (column == AWAY_DELEGATE && roster_group(&l->config->roster, id)))
+                return true;
+        parties_offer(l, &nearest, false);
+        if (!l->people_are_incomplete)
+                report_warning(l->report, file, row->line, "%s %s is nobody in people.csv and does not count%s",
+                               AWAY_CSV[column].name, quoted(l, id), suggestion_text(&nearest, l->scratch));
+        return false;
+}
+
+static void row_read(Loader *l, Text file, const CsvRow *row)
+{
+        const Person *p = roster_person_last(&l->config->roster, row->cells[AWAY_PERSON], l->now);
+        Absence a = { .person = row->cells[AWAY_PERSON], .origin = file };
+        a.from = cell_time(l, file, row, AWAY_FROM, p ? p->zone : l->zone);
+        a.until = cell_time(l, file, row, AWAY_UNTIL, p ? p->zone : l->zone);
+        if (wall_is_set(a.until) && !wall_before(a.from, a.until))
+                report_error(l->report, file, row->line, "until is before from");
+        if (wall_before(wall_add(a.until, span_times(SPAN_DAY, 7)), l->now) ||
+            !cell_is_known(l, file, row, AWAY_PERSON))
+                return;
+        if (row->cells[AWAY_DELEGATE].len > 0 && cell_is_known(l, file, row, AWAY_DELEGATE))
+                a.delegate = row->cells[AWAY_DELEGATE];
+        absences_add(&l->config->absences, &a, l->arena);
+}
+
+static void file_take(Loader *l, const Setting *item)
+{
+        Text content;
+        CsvTable table;
+        int r = file_read(l->scratch, loader_path(l, item->text).data, ICS_BYTES_MAX, &content);
+        if (r < 0)
+                setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text), strerror(-r));
+        else if (text_ends(item->text, TEXT(".ics")))
+                calendar_read(l, item->text, content);
+        else if (csv_read(l->scratch, item->text, content, AWAY_CSV, AWAY_COLUMNS, l->report, &table) >= 0)
+                for (size_t i = 0; i < table.count; i++)
+                        row_read(l, item->text, &table.rows[i]);
+}
+
+/* ---- the settings ----------------------------------------------------------------------------------------------- */
+
+static AbsenceFeed feed_take(Loader *l, Setting *item)
+{
+        Text url = item->text;
+        if (text_starts(url, TEXT("webcal:")))
+                url = arena_join(l->arena, TEXT("https"), text_from_offset(url, strlen("webcal")));
+        const char *fault = url_fault(url, "https|http", true, l->scratch), *host = strstr(url.data, "://") + 3;
+        if (fault)
+                setting_error(l, item, "absences: the address %s", fault);
+        Text name =
+                arena_textf(l->arena, "%.*s/%04x", (int)strcspn(host, "/?"), host, (unsigned)(text_hash(url) & 0xffff));
+        item->text =
+                arena_join(l->arena, (Text){ url.data, (size_t)(host - url.data) }, name, TEXT("***")); /* for -T */
+        return (AbsenceFeed){ url, name };
+}
+
+static void budget_read(Loader *l, Budget *ret)
+{
+        static const char *const ways[] = { "delegate", "manager", "list" };
+        const Setting *quiet = setting_get(l->tree->main, "quiet"), *budget = setting_get(quiet, "budget");
+        Text rest = setting_text(quiet, "budget"), number;
+        if (budget && !(text_split(&rest, ' ', &number) && text_integer(number, &ret->cases) && ret->cases > 0 &&
+                        text_is(rest, "a week")))
+                setting_error(l, budget, "quiet.budget %s is none; write it as \"20 a week\"", quoted(l, budget->text));
+        ret->above = setting_texts(l->arena, quiet, "above_budget", &ret->above_count);
+        for (size_t i = 0; i < ret->above_count; i++)
+                if (!text_is_one_of(ret->above[i], ways))
+                        setting_error(l, setting_get(quiet, "above_budget"),
+                                      "quiet.above_budget %s is none of delegate, manager, list",
+                                      quoted(l, ret->above[i]));
+}
+
+void load_absences(Loader *l)
+{
+        const Setting *list = setting_get(l->tree->main, "absences");
+        AbsenceFeed *feeds = arena_array(l->arena, AbsenceFeed, (list ? setting_count(list) : 0) + 1);
+        l->config->absence_feeds = feeds;
+        l->config->absences_every = setting_span(l->tree->main, "absences_every");
+        for (const Setting *item = NULL; (item = setting_item(list, item));)
+                if (!item->is_bad && strstr(item->text.data, "://"))
+                        feeds[l->config->absence_feed_count++] = feed_take(l, (Setting *)(uintptr_t)item);
+                else if (!item->is_bad)
+                        file_take(l, item);
+        budget_read(l, &l->config->budget);
+}

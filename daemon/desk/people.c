@@ -1,0 +1,157 @@
+/* people.c - who is away, and how somebody's working time was counted. */
+#include <errno.h>
+#include <sysexits.h>
+
+#include "answers.h"
+#include "core/timestamp.h"
+
+/* ---- working time ----------------------------------------------------------------------------------------------- */
+
+static Text minutes_text(Arena *arena, Span span)
+{
+        return arena_textf(arena, "%d:%02d", (int)(span.us / SPAN_HOUR.us), (int)(span.us / SPAN_MINUTE.us % 60));
+}
+
+static void line_write(Ask *q, const Reader *eyes, const ClockLine *line)
+{
+        const WorkSpan *s = &line->span;
+        Civil from = zone_local(eyes->zone, s->from), until = zone_local(eyes->zone, s->until);
+        Span counted = s->closure ? SPAN_ZERO : wall_since(s->until, s->from);
+        Text times = arena_textf(q->arena, "%02d:%02d-%02d:%02d", from.hour, from.minute,
+                                 until.hour + until.minute == 0 ? 24 : until.hour, until.minute);
+        json_object(&q->json, J_TIME("from", s->from), J_TIME("until", s->until),
+                    J_INTEGER("seconds", counted.us / SPAN_SECOND.us),
+                    J_TEXT("day", wording_day(q->arena, eyes, s->from)),
+                    J_TEXT("times", line->what ? text_cut(times, 5) : times),
+                    J_TEXT("counts", minutes_text(q->arena, counted)), J_TEXT("sum", minutes_text(q->arena, line->sum)),
+                    J_WORD("what", line->what   ? line->what
+                                   : s->closure ? "closed"
+                                                : "work"),
+                    J_TEXT("holiday", s->closure ? s->closure->name : TEXT_NONE),
+                    J_BOOL("clock_changes", zone_offset(eyes->zone, s->from) != zone_offset(eyes->zone, s->until)),
+                    J_TEXT("after", line->after), J_WORD("message", line->message));
+}
+
+int clock_write(Ask *q, Turn *turn, int64_t number, const Language *language, size_t max, WallTime now)
+{
+        CaseClock clock;
+        int r = turn_explain(turn, number, now, max, q->arena, &clock);
+        if (r < 0)
+                return r;
+        const Reader eyes = { party_zone(clock.owner), language };
+        json_open(&q->json, '{');
+        json_members(&q->json, J_INTEGER("case", number), J_TEXT("owner", party_name(clock.owner)),
+                     J_TEXT("time_zone", eyes.zone->name), J_BOOL("is_cut", clock.is_cut));
+        json_field_open(&q->json, "lines", '[');
+        for (size_t i = 0; i < clock.count; i++)
+                line_write(q, &eyes, &clock.lines[i]);
+        json_close(&q->json, ']');
+        json_close(&q->json, '}');
+        return 0;
+}
+
+void desk_explain(Ask *q, Turn *turn, WallTime now)
+{
+        enum {
+                SPANS_MAX = 2500 /* a year of them */
+        };
+        int64_t number;
+        int r = ask_number(q, q->operands[0], &number) ? clock_write(q, turn, number, NULL, SPANS_MAX, now) : 0;
+        if (r < 0)
+                (void)ask_fail(q, r == -ENOENT ? EX_NOINPUT : EX_IOERR, "%s", store_error(turn_store(turn)));
+}
+
+/* ---- absences --------------------------------------------------------------------------------------------------- */
+
+/* Who stands in is said of its first moment that is still to come. */
+void absences_write(Ask *q, Turn *turn, Text person, const Language *language, WallTime now)
+{
+        Staff staff = turn_staff(turn, now);
+        json_open(&q->json, '[');
+        for (size_t i = 0; i < staff.absences.count; i++) {
+                const Absence *a = &staff.absences.items[i];
+                staff.now = wall_later(now, a->from);
+                const Person *p = !person.data || text_equal(person, a->person)
+                                          ? roster_person(staff.roster, a->person, staff.now)
+                                          : NULL;
+                if (!p || !wall_before(now, a->until))
+                        continue;
+                const Reader eyes = { p->zone, language };
+                StandIn found = staff_stand_in(&staff, (Party){ p }, TEXT_NONE, q->arena);
+                WallTime back = hours_next_open(&p->hours, p->zone, absence_ends(staff.absences, p->id, a->until));
+                bool is_found = party_is_somebody(found.party);
+                json_object(&q->json, J_TEXT("person", a->person), J_TIME("from", a->from), J_TIME("until", a->until),
+                            J_TIME("back_at", back), J_TEXT("first_day", wording_day(q->arena, &eyes, a->from)),
+                            J_TEXT("last_day", wording_day(q->arena, &eyes, wall_sub(a->until, SPAN_SECOND))),
+                            J_TEXT("back", wording_time(q->arena, &eyes, now, back, DAY_NEAR)),
+                            J_TEXT("stand_in", is_found ? party_id(found.party) : TEXT_NONE),
+                            J_TEXT("stand_in_name", is_found ? party_name(found.party) : TEXT_NONE),
+                            J_TEXT("why", found.trail), J_TEXT("origin", a->origin));
+        }
+        json_close(&q->json, ']');
+}
+
+/* "Monday", "2026-12-31", "today", "tomorrow": the first such day from `since` on, all of it. Or a time. */
+static bool day_take(Ask *q, const char *option, const Zone *zone, WallTime now, WallTime since, WallTime *ret)
+{
+        Text said = ask_option(q, option);
+        WallTime noon = text_is(said, "tomorrow") ? zone_day_begins(zone, zone_day(zone, now) + 1) : now;
+        if (!said.data || (memchr(said.data, ':', said.len) && timestamp_said(said, zone, since, true, ret)))
+                return true;
+        if (!text_is(said, "today") && !text_is(said, "tomorrow") &&
+            (said.len == 0 || !timestamp_said(arena_join(q->arena, said, TEXT(" 12:00")), zone,
+                                              zone_day_begins(zone, zone_day(zone, since)), true, &noon)))
+                return ask_fail(q, EX_USAGE,
+                                "--%s takes a day such as Monday or 2026-12-31, or a time such as \"Fri 12:00\"",
+                                option);
+        *ret = zone_day_begins(zone, zone_day(zone, noon) + (strcmp(option, "until") == 0));
+        return true;
+}
+
+static bool absence_take(Ask *q, const Roster *roster, WallTime now, Absence *a)
+{
+        const Zone *zone = roster_person(roster, a->person, now)->zone;
+        if (!day_take(q, "from", zone, now, now, &a->from) || !day_take(q, "until", zone, now, a->from, &a->until))
+                return false;
+        if (ask_option(q, "back").data)
+                return true;
+        if (!wall_before(now, a->until))
+                return ask_fail(q, EX_DATAERR, PHRASE("this time has passed"));
+        if (!wall_before(a->from, a->until))
+                return ask_fail(q, EX_DATAERR, PHRASE("the last day is before the first"));
+        if (wall_since(a->until, now).us > 366 * SPAN_DAY.us)
+                return ask_fail(q, EX_DATAERR, PHRASE("this time is more than a year ahead"));
+        if (a->delegate.data &&
+            (text_equal(a->delegate, a->person) || !roster_has(roster, a->delegate, wall_later(now, a->from))))
+                return ask_fail(q, EX_DATAERR, "--delegate takes the id of another person, or of a group");
+        return true;
+}
+
+static void away_run(Ask *q, Turn *turn, WallTime now)
+{
+        const Roster *roster = &turn_config(turn)->roster;
+        Absence a = { .person = q->operand_count > 0 ? q->operands[0] : TEXT_NONE,
+                      .from = now,
+                      .delegate = ask_option(q, "delegate") };
+        if (a.person.data && !roster_person(roster, a.person, now)) {
+                (void)ask_fail(q, EX_NOINPUT, "nobody in people.csv has this id");
+                return;
+        }
+        if (q->option_count > 0 && !absence_take(q, roster, now, &a))
+                return;
+        a.until = wall_later(a.until, wall_add(a.from, SPAN_SECOND)); /* --back: the one of that moment */
+        if (q->option_count > 0 &&
+            turn_absences_replace(turn, &a, (AbsenceList){ &a, !ask_option(q, "back").data }, now) < 0)
+                (void)ask_fail(q, EX_IOERR, "%s", store_error(turn_store(turn)));
+        else
+                absences_write(q, turn, a.person, NULL, now);
+}
+
+bool desk_away(Ask *q)
+{
+        if (q->option_count > 0 &&
+            (q->operand_count == 0 || !(ask_option(q, "until").data || ask_option(q, "back").data)))
+                return ask_misused(q, TEXT("say who is away, and with --until their last day"));
+        (q->option_count > 0 ? ask_work : ask_look)(q, away_run);
+        return true;
+}
