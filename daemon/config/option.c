@@ -186,6 +186,16 @@ static void check_delay(Loader *l, Setting *s)
                     seconds_text(l->scratch, o->max));
 }
 
+static void check_period(Loader *l, Setting *s)
+{
+        Period period;
+        if (!period_parse(s->text, &period))
+                bad(l, s,
+                    "%s is not a period; write \"for ever\", or a whole number and days, months or years, from 1 day "
+                    "to 100 years",
+                    quoted(l, s->text));
+}
+
 static const char *bytes_text(Arena *arena, double bytes)
 {
         static const char *const units[] = { "bytes", "KiB", "MiB", "GiB" };
@@ -256,6 +266,8 @@ static const struct {
         [OPTION_SPAN] = { "duration", check_delay, DELAY_FORM, SETTING_TEXT },
         [OPTION_DELAY] = { "duration (also working)", check_delay, DELAY_FORM, SETTING_TEXT },
         [OPTION_DELAY_OR_WINDOW] = { "duration (also working, or \"window\")", check_delay, DELAY_FORM, SETTING_TEXT },
+        [OPTION_PERIOD] = { "days, months, years, or \"for ever\"", check_period, "a text such as \"13 months\"",
+                            SETTING_TEXT },
         [OPTION_BYTES] = { "size", check_bytes },
         [OPTION_SECRET] = { "secret", check_secret },
         [OPTION_TEXT_OR_SECRET] = { "text or secret", check_secret, .or_text = true },

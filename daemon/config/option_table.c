@@ -166,6 +166,11 @@ const Option OPTIONS[] = {
         { "quiet.above_budget", OPTION_TEXTS, .fallback = "( \"delegate\", \"manager\" )",
           .sentence = "who gets more than that, the first who has room: delegate, manager, or list for the owner's "
                       "next morning. If nobody has, the owner is told as always" },
+
+        { "retention", OPTION_GROUP, .sentence = "how long what is known of customers is kept; for ever unless said" },
+        { "retention.comments", OPTION_PERIOD, .sentence = "what they wrote, notes about them, and dead letters" },
+        { "retention.people", OPTION_PERIOD, .sentence = "who they are, from the last answer of a case; figures stay" },
+
         { "outcomes", OPTION_GROUP, .fallback = "{}", .sentence = "what can be said at a close" },
         { "outcomes.causes", OPTION_TEXTS,
           .fallback = "( \"product\", \"implementation\", \"billing\", \"delivery\", \"people\", \"expectation\" )",
@@ -296,6 +301,9 @@ const Option OPTIONS[] = {
           .sentence = "what it is; a text unless said" },
         { "source.fields.*.scale", OPTION_NUMBERS, .sentence = "the smallest and largest number; others are unknown" },
         { "source.fields.*.unit", OPTION_TEXT, .sentence = "for people, such as EUR" },
+        { "source.fields.*.erased_with", OPTION_CHOICE, "nothing|comments|people",
+          .sentence =
+                  "which retention it follows; unless said, a text of your own goes with people and a number stays" },
         { "source.fields.*.labels", OPTION_GROUPS, "label", .sentence = "texts that stand for numbers" },
         { "source.fields.*.labels.label", OPTION_TEXT, .is_required = true, .sentence = "the text" },
         { "source.fields.*.labels.number", OPTION_NUMBER, .is_required = true, .sentence = "the number" },
@@ -315,6 +323,9 @@ const Option OPTIONS[] = {
           .sentence = "older answers do not alert; they go to the catch-all as one list" },
         { "source.anonymous", OPTION_CHOICE, "count|case", .fallback = "\"count\"",
           .sentence = "what becomes of answers without a customer" },
+        { "source.retention", OPTION_GROUP, .sentence = "where it differs from that of all sources" },
+        { "source.retention.comments", OPTION_PERIOD, .sentence = "in place of retention.comments" },
+        { "source.retention.people", OPTION_PERIOD, .sentence = "in place of retention.people" },
         { "source.expired", OPTION_CHOICE, "go-on|stop", .fallback = "\"go-on\"",
           .sentence = "when Kafka has deleted records before they were read: go on behind them, recorded and told to "
                       "operators, or stop until an operator says where to go on" },

@@ -103,6 +103,17 @@ static void join_read(Loader *l, const Setting *s, FieldType type, FieldPlace *p
                               quoted(l, s->name));
 }
 
+static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldPlace *place)
+{
+        static const char *const words[ERASURE_MAX] = { "nothing", "comments", "people" };
+        const Setting *with = setting_get(s, "erased_with");
+        place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
+                                  : field_erased_with(place->field, type == FIELD_TYPE_TEXT || type == FIELD_TYPE_LIST);
+        if (with && (place->field <= FIELD_CUSTOMER || place->field == FIELD_TERRITORY))
+                setting_error(l, with, "field %s is a part of the case; when it is erased cannot be chosen",
+                              quoted(l, s->name));
+}
+
 static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
 {
         FieldPlace place = { 0 };
@@ -123,6 +134,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         join_read(l, s, type, &place);
         scale_read(l, s, type, &place);
         labels_read(l, s, type, &place);
+        erased_with_read(l, s, type, &place);
         l->config->fields.fields[place.field].has_scale |= place.has_scale;
         *ret = place;
         return true;
@@ -285,6 +297,21 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
                               "complete, settle and updates need the field id: by it an answer is known again");
 }
 
+/* What the group does not say is as for all sources. */
+static Retention retention_read(Loader *l, const Setting *group)
+{
+        const Setting *written = setting_get(group, "retention");
+        Retention r = l->config->retention;
+        bool says_comments = period_parse(setting_text(written, "comments"), &r.comments);
+        (void)period_parse(setting_text(written, "people"), &r.people);
+        if (says_comments && period_days(r.comments) > period_days(r.people))
+                setting_error(l, written,
+                              "retention.comments is longer than retention.people; a comment may say who wrote it, "
+                              "and goes with them at the latest");
+        l->config->has_retention |= MIN_OF(period_days(r.comments), period_days(r.people)) < INT32_MAX;
+        return r;
+}
+
 static void source_read(Loader *l, const Setting *group, Source *ret)
 {
         const Setting *limits = setting_get(group, "limits"), *zone = setting_get(group, "time_zone");
@@ -295,6 +322,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 .zone = loader_zone(l, setting_text(group, "time_zone"), &fault),
                 .max_age = setting_span(group, "max_age"),
                 .anonymous = text_is(setting_text(group, "anonymous"), "case") ? ANONYMOUS_CASE : ANONYMOUS_COUNT,
+                .retention = retention_read(l, group),
                 .stops_at_gap = text_is(setting_text(group, "expired"), "stop"),
                 .ignores_tombstones = text_is(setting_text(group, "tombstones"), "ignore"),
                 .limits = {
@@ -306,6 +334,9 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
                 setting_error(l, zone, "time_zone: %s", fault);
         topic_check(l, group);
         places_read(l, group, ret);
+        const Setting *anonymous = setting_get(group, "anonymous");
+        ret->is_confidential = anonymous && !anonymous->is_default && ret->anonymous == ANONYMOUS_COUNT &&
+                               !ret->place_of[FIELD_CUSTOMER];
         timestamp_format_read(l, group, ret);
         start_read(l, group, ret);
         growth_read(l, group, ret);
@@ -330,6 +361,7 @@ void load_sources(Loader *l)
         Source *sources = arena_array(l->arena, Source, setting_count(list) + 1);
         l->config->fields = field_table_known();
         l->config->sources = sources;
+        l->config->retention = retention_read(l, l->tree->main);
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_SOURCE, group)); l->config->source_count++)
                 source_read(l, group, &sources[l->config->source_count]);
         links_read(l);

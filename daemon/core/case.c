@@ -576,6 +576,23 @@ static void verb_go_on(CaseWork *w)
         ladder_start(w);
 }
 
+/* Nobody can be called any more, and no promise be kept. */
+static void verb_forget(CaseWork *w)
+{
+        Case *n = &w->next;
+        if (w->c->state != CASE_CLOSED) {
+                n->closed_at = w->event->at;
+                n->outcome = text_from(outcome_text(OUTCOME_FORGOTTEN));
+        }
+        n->forgotten_at = w->event->at;
+        n->customer = TEXT_NONE;
+        n->account = 0;
+        n->cause = w->event->cause;
+        n->follow_ups = (FollowUpList){ 0 };
+        ladder_stop(w);
+        tells_of_event(w);
+}
+
 typedef struct CaseVerb {
         void (*act)(CaseWork *w);
         const char *text;
@@ -595,6 +612,7 @@ _Static_assert(0 CASE_CELLS(ONE_PER_CELL) == (int)CASE_STATE_MAX * (int)EVENT_KI
 
 #define CELL(state, event, verb, to, why) [CASE_##state][EVENT_##event] = { &VERB_##verb, CASE_##to, why },
 static const Cell cells[CASE_STATE_MAX][EVENT_KIND_MAX] = { CASE_CELLS(CELL) };
+static const Cell cell_forgotten = { &VERB_REFUSE, CASE_CLOSED, PHRASE("the customer's data was erased") };
 
 /* ---- follow-ups -------------------------------------------------------------------------------------------------- */
 
@@ -647,7 +665,7 @@ static void case_check(const Case *c)
 void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome *ret)
 {
         must(c->state < CASE_STATE_MAX && event->kind < EVENT_KIND_MAX);
-        const Cell *cell = &cells[c->state][event->kind];
+        const Cell *cell = case_is_forgotten(c) ? &cell_forgotten : &cells[c->state][event->kind];
         CaseWork w = { .c = c, .event = event, .arena = arena, .next = *c, .refusal = cell->reason };
         w.next.due_at = ladder_due_at(c);
         w.next.state = cell->next;
@@ -712,7 +730,7 @@ static const char *const event_kind_texts[EVENT_KIND_MAX] = {
         [EVENT_CLOSE] = "close",     [EVENT_UNDO] = "undo",       [EVENT_REOPEN] = "reopen",
         [EVENT_PLAN] = "plan",       [EVENT_COMMIT] = "commit",   [EVENT_APPOINTMENT] = "appointment",
         [EVENT_REFER] = "refer",     [EVENT_KEPT] = "kept",       [EVENT_ESCALATE] = "escalate",
-        [EVENT_NOTE] = "note",       [EVENT_CHANGED] = "changed",
+        [EVENT_NOTE] = "note",       [EVENT_CHANGED] = "changed", [EVENT_FORGET] = "forget",
 };
 DEFINE_TEXT(EventKind, event_kind)
 
@@ -728,6 +746,7 @@ static const char *const outcome_texts[OUTCOME_MAX] = {
         [OUTCOME_UNREACHABLE] = "unreachable",
         [OUTCOME_WITHDRAWN] = "withdrawn",
         [OUTCOME_REACHED_BEFORE] = "reached-before",
+        [OUTCOME_FORGOTTEN] = "forgotten",
 };
 DEFINE_TEXT(Outcome, outcome)
 DEFINE_PARSE(Outcome, outcome)

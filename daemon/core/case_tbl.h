@@ -23,6 +23,7 @@
         X(WAIT,    verb_wait,    "hold the ladder back; ask whether they met")                                 \
         X(HELP,    verb_help,    "ask the next above for help")                                                \
         X(ASK,     verb_ask,     "ask about what was promised, and how it ended")                              \
+        X(FORGET,  verb_forget,  "close for good, without its customer")                                       \
         X(REFUSE,  NULL,         "refuse")
 
 /*        state      event        verb    next state reason, where it is refused */
@@ -35,6 +36,7 @@
         X(NEW,       CLAIM,       REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       ASSIGN,      REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       CLOSE,       REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       FORGET,      REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       UNDO,        REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       REOPEN,      REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       PLAN,        REFUSE, NEW,       "there is no such case")                       \
@@ -52,6 +54,7 @@
         X(OPEN,      CLAIM,       TAKE,   OPEN,      NULL)                                          \
         X(OPEN,      ASSIGN,      GIVE,   OPEN,      NULL)                                          \
         X(OPEN,      CLOSE,       END,    CLOSED,    NULL)                                          \
+        X(OPEN,      FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(OPEN,      UNDO,        BACK,   OPEN,      NULL)                                          \
         X(OPEN,      REOPEN,      REFUSE, OPEN,      "the case is open already")                    \
         X(OPEN,      PLAN,        WAIT,   OPEN,      NULL)                                          \
@@ -69,6 +72,7 @@
         X(CONTACTED, CLAIM,       REFUSE, CONTACTED, PHRASE("the customer has been reached already"))       \
         X(CONTACTED, ASSIGN,      GIVE,   CONTACTED, NULL)                                          \
         X(CONTACTED, CLOSE,       END,    CLOSED,    NULL)                                          \
+        X(CONTACTED, FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(CONTACTED, UNDO,        BACK,   OPEN,      NULL)                                          \
         X(CONTACTED, REOPEN,      GO_ON,  OPEN,      NULL)                                          \
         X(CONTACTED, PLAN,        NOTE,   CONTACTED, NULL)                                          \
@@ -86,6 +90,7 @@
         X(CLOSED,    CLAIM,       REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    ASSIGN,      REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    CLOSE,       REFUSE, CLOSED,    "the case is closed already")                  \
+        X(CLOSED,    FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(CLOSED,    UNDO,        BACK,   OPEN,      NULL)                                          \
         X(CLOSED,    REOPEN,      GO_ON,  OPEN,      NULL)                                          \
         X(CLOSED,    PLAN,        REFUSE, CLOSED,    PHRASE("the case is closed"))                          \

@@ -91,6 +91,13 @@ FieldId field_meant(Text name)
         return FIELD_KNOWN_MAX;
 }
 
+Erasure field_erased_with(FieldId field, bool has_text)
+{
+        bool is_for_figures = field == FIELD_SUBMITTED || field == FIELD_TERRITORY || field == FIELD_DEPARTMENT ||
+                              field == FIELD_TOUCHPOINT || field == FIELD_LANGUAGE;
+        return field == FIELD_COMMENT ? ERASURE_COMMENTS : has_text && !is_for_figures ? ERASURE_PERSON : ERASURE_NONE;
+}
+
 bool field_find(const FieldTable *table, Text name, FieldId *ret)
 {
         must(table->count <= FIELDS_MAX);

@@ -357,6 +357,13 @@ const char *response_read(const Source *source, const FieldTable *fields, const 
         return NULL;
 }
 
+Text response_customer(const Source *source, const FieldTable *fields, const JsonValue *root, Arena *arena)
+{
+        Response r = { .source = source };
+        response_begin(&r, fields, root, arena);
+        return json_type(root) == JSON_OBJECT ? response_text(&r, FIELD_CUSTOMER) : TEXT_NONE;
+}
+
 static void value_keep(Value *value, Arena *arena)
 {
         if (value->type == VALUE_TEXT)
@@ -424,6 +431,23 @@ void value_put(const Value *value, JsonWriter *w)
                 json_open(w, '[');
                 for (size_t i = 0; i < value->list.count; i++)
                         json_put_text(w, value->list.items[i]);
+                json_close(w, ']');
+        }
+}
+
+void value_copy(const JsonValue *put, JsonWriter *w)
+{
+        double number;
+        if (json_number(put, &number)) {
+                json_put_number(w, number);
+        } else if (json_type(put) == JSON_BOOL) {
+                json_put_bool(w, json_is_true(put));
+        } else if (json_type(put) != JSON_ARRAY) {
+                json_put_text(w, json_text(put));
+        } else {
+                json_open(w, '[');
+                for (JsonWalk walk = json_walk(put); json_next(&walk);)
+                        json_put_text(w, json_text(walk.value));
                 json_close(w, ']');
         }
 }

@@ -420,6 +420,7 @@ const char *outcome_words(Outcome outcome)
                 [OUTCOME_UNREACHABLE] = PHRASE("could not be reached"),
                 [OUTCOME_WITHDRAWN] = PHRASE("the answer no longer asks for a call"),
                 [OUTCOME_REACHED_BEFORE] = PHRASE("reached in another case"),
+                [OUTCOME_FORGOTTEN] = PHRASE("the customer's data was erased"),
         };
         return words[outcome];
 }

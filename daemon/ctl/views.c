@@ -76,6 +76,7 @@ static const char CASE[] =
         "{?state=open}" TIME_LINE("paused until", "paused_until") "{/}"
         TIME_LINE("contacted   ", "contacted_at")
         TIME_LINE("closed      ", "closed_at")
+        TIME_LINE("forgotten   ", "forgotten_at")
         "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}\n{/}"
         "{*follow_ups}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=did-you-meet}  planned      {who}, {due_at:time}\n{/}{/}"
@@ -131,8 +132,9 @@ static const char WHY[] =
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
         "{?changes}  {changes:+change}{?withdrawn}, asks for no call any more{/}: fields as they are now, rules as when it came to the case\n{/}"
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"
+        "{?trail.erased}  erased: what they wrote{?trail.erased=person}, who they are{/}, and what was tried\n{;}"
         "  rules\n" TRAIL("trail.rules", "rule", "{?note} [{note}]{/}")
-        "  routes\n" TRAIL("trail.routes", "route", "{?note} [{note}]{/}") "{/}" PAGE
+        "  routes\n" TRAIL("trail.routes", "route", "{?note} [{note}]{/}") "{/}{/}" PAGE
         "{?acts}acts\n{*acts}" EVENT_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
@@ -187,6 +189,54 @@ static const char DRILLS[] =
         "{;}{?told_at}passed: the alert of case {case} was accepted"
         "{;}{?case}case {case} is open; its alert{;}on its way through Kafka; it{/} has until {until:time}{/}{/}{/}\n{/}"
         "{;}there was no drill yet\n{/}";
+
+/* ---- a customer ------------------------------------------------------------------------------------------------- */
+
+#define FORGOTTEN_BEFORE "{?forgotten_before_at}They were forgotten before, at {forgotten_before_at:time}.\n{/}"
+#define PLACE "{topic}/{partition} offset {offset}"
+
+static const char EXPORT[] =
+        "{*data}What is stored about customer {customer:log}, {at:time}\n" FORGOTTEN_BEFORE
+        "{?cases|beside|dead_letters}{;}Nothing.\n{/}"
+        "{*cases}\n{*case}case {number}: {state}{?outcome}, {outcome}{/}{?cause}, cause {cause}{/}, owner {owner}\n{/}"
+        "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{/}\n{%fields}    {@:20} {~}{.}{/}\n{/}{/}"
+        "events\n{*events}  {at:time} {kind:8} {by}{?detail.result}: {detail.result}{/}"
+        "{?detail.reference}, reference {detail.reference}{/}{?detail.amount}, amount {detail.amount}{/}\n"
+        "{?detail.note}    {~}{detail.note}{/}\n{/}{/}"
+        "messages\n{*deliveries}" DELIVERY_LINE "{/}{/}"
+        "{*beside}\n{what}\n{%row}    {@:20} {~}{.}{/}\n{/}{/}"
+        "{*dead_letters}\ndead letter {dead_letter} (" PLACE ")\n"
+        "    {?is_theirs}{value}{;}has their id in it, but may be somebody else's: see v_dead_letter{/}\n{/}{/}";
+
+static const char FORGET[] =
+        "{*data}{~0}{?only_planned}Nothing has changed: this is what forgetting customer {customer:log} would do."
+        "{;}Customer {customer:log} is forgotten: {at:time}, told by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE
+        "{?is_in_files}{~0}NOT FINISHED: a backup is under way, or the store cannot be written to. It is finished by itself; "
+        "keep this, and give the command again to see that it is.{/}\n{/}"
+        "\n{?cases|beside|dead_letters}Erased here\n{;}Nothing is stored under this id.\n{/}"
+        "{?cases}  cases         {~}{*cases}number {case.number}{?case.state!=closed} ({case.state} until now){/}{,}{/}: "
+        "who the customer is{/}\n"
+        "  answers       {~}{answers}: {*fields}{name}{,}{/}{/}\n{/}"
+        "{?notes}  notes         {notes}\n{/}"
+        "{?unsent}  messages      {unsent} that waited to be sent\n{/}"
+        "{?dead_letters}  dead letters  {~}{*dead_letters}number {dead_letter}{,}{/}{/}\n{/}"
+        "{?beside}  besides       {~}{*beside}{what}{,}{/}{/}\n{/}"
+        "\nKept here\n"
+        "{?cases}  for figures   scores, times, territory, owner, outcome\n{/}"
+        "  a mark        by which their earlier answers are refused if they come again\n"
+        "\nElsewhere, for others to remove\n"
+        "{*cases}{*responses}  Kafka         " PLACE ", answer {response:log}\n{/}{/}"
+        "{*beside}{?row.topic}  Kafka         {row.topic}/{row.partition} offset {row.record_offset}\n{/}{/}"
+        "{*dead_letters}  Kafka         {~}" PLACE "{?elsewhere.dead_letter_topic}, and its copy in "
+        "{elsewhere.dead_letter_topic}{/}{/}\n{/}"
+        "{*elsewhere}  Kafka         {~}{*topics}{.}{,}{/}: answers that were never stored here; closedloopctl why "
+        "--customer ID --since TIME finds them{/}\n"
+        "{?events_topic}{*cases}  Kafka         {events_topic}, key {case.id}\n{/}{/}"
+        "{?cases}{?acts_topic}  Kafka         {acts_topic}: what was told about these cases\n{/}{/}"
+        "{*messages}  messages      {count} to {name}\n{/}"
+        "{?cases}{?inbox}  mailbox       {inbox}: replies to these\n{/}{/}"
+        "  backups       {~}all made until now{?last_backup}, the last one {last_backup}{/}; after restoring one, give "
+        "this command again{/}\n{/}{/}";
 
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */
 
@@ -312,6 +362,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_SILENCE_END] = SILENCES,
         [VERB_SILENCE] = SILENCES,
         [VERB_SILENCES] = SILENCES,
+        [VERB_EXPORT] = EXPORT,
+        [VERB_FORGET] = FORGET,
         [VERB_DELIVERIES] = DELIVERIES,
         [VERB_RETRY] = "delivery {data.delivery} is tried again now\n",
         [VERB_DEAD_LETTERS] = DEAD_LETTERS,

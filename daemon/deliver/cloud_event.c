@@ -12,6 +12,8 @@ const char *cloud_event_type(const Case *before, const CaseEvent *event, const C
         bool starts_anew = event->kind == EVENT_FLAGGED && c->epoch != before->epoch;
         if (before->state == CASE_NEW)
                 return "case.opened";
+        if (event->kind == EVENT_FORGET)
+                return "case.forgotten";
         if (c->state != before->state || starts_anew)
                 return BECOMES[c->state];
         if (event->kind == EVENT_CONTACT) /* once more; or told late, and the customer was unhappy again by then */

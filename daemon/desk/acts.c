@@ -44,7 +44,8 @@ static void act_answer(void *userdata, Act *act)
         if (act->is_done)
                 done_write(w, act);
         else
-                json_field_bool(w, "can_reopen", act->after.state == CASE_CLOSED && !can_go_on);
+                json_field_bool(w, "can_reopen",
+                                act->after.state == CASE_CLOSED && !can_go_on && !case_is_forgotten(&act->after));
         json_field_text(w, "customer", act->customer);
         json_key(w, "case");
         if (is_known)

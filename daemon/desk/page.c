@@ -26,6 +26,8 @@ static Text say(const PageView *p, const char *english)
 static Text how_it_ended(const PageView *p, const Case *c)
 {
         Outcome outcome;
+        if (case_is_forgotten(c))
+                return say(p, outcome_words(OUTCOME_FORGOTTEN));
         if (c->outcome.data && outcome_parse(c->outcome, &outcome))
                 return say(p, outcome_words(outcome));
         return say(p, c->state == CASE_OPEN        ? PHRASE("waits for a call")
@@ -284,7 +286,7 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         const char *reason = reason_of(p, s, newest, count, &giver);
         json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver),
                      J_BOOL("has_postscript", has_postscript(newest, count)),
-                     J_BOOL("is_closed", c->state == CASE_CLOSED));
+                     J_BOOL("is_closed", c->state == CASE_CLOSED), J_BOOL("is_forgotten", case_is_forgotten(c)));
         promises_write(p, c);
         silence_write(p, s);
         colleagues_write(p);

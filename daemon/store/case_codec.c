@@ -193,16 +193,17 @@ typedef struct EventMember {
 #define IN(kind) (1U << EVENT_##kind)
 #define ACTED (IN(ATTEMPT) | IN(CONTACT))
 #define AHEAD (IN(PLAN) | IN(APPOINTMENT) | IN(COMMIT) | IN(REFER))
+/* A text that is not said to be OURS is erased with the customer. */
 static const EventMember MEMBERS[] = {
         { { AS("engine", CaseEvent, engine), .end = CASE_ENGINE + 1 }, 0 },
         { { AS("at", CaseEvent, at) }, 0 },
         { { AS("happened", CaseEvent, happened_at) }, 0 },
-        { { AS("by", CaseEvent, by) }, 0 },
-        { { AS("door", CaseEvent, door) }, 0 },
-        { { AS("caller", CaseEvent, caller) }, 0 },
+        { { AS("by", CaseEvent, by), OURS }, 0 },
+        { { AS("door", CaseEvent, door), OURS }, 0 },
+        { { AS("caller", CaseEvent, caller), OURS }, 0 },
         { { AS("key", CaseEvent, key) }, 0 },
         { { AS("note", CaseEvent, note) }, 0 },
-        { { AS("owner", CaseEvent, owner) }, 0 },
+        { { AS("owner", CaseEvent, owner), OURS }, 0 },
         { { AS("group", CaseEvent, owner_is_group) }, 0 },
         { { AS("cover", CaseEvent, cover.why), .end = COVER_WHY_MAX }, 0 },
         { { AS("cover_of", CaseEvent, cover.of), OURS }, 0 },
@@ -213,25 +214,25 @@ static const EventMember MEMBERS[] = {
         { { AS("id", CaseEvent, case_id) }, IN(FLAGGED) },
         { { AS("drill", CaseEvent, is_drill) }, IN(FLAGGED) },
         { { AS("response", CaseEvent, response_id) }, IN(FLAGGED) | IN(CHANGED) },
-        { { AS("source", CaseEvent, source) }, IN(FLAGGED) | IN(CHANGED) },
+        { { AS("source", CaseEvent, source), OURS }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("customer", CaseEvent, customer) }, IN(FLAGGED) },
-        { { AS("account", CaseEvent, account) }, IN(FLAGGED) },
+        { { AS("account", CaseEvent, account), PERSONAL }, IN(FLAGGED) },
         { { AS("reached_in", CaseEvent, reached_in) }, IN(FLAGGED) | IN(CHANGED) | IN(CLOSE) },
-        { { AS("territory", CaseEvent, territory) }, IN(FLAGGED) },
-        { { AS("rule", CaseEvent, rule) }, IN(FLAGGED) | IN(CHANGED) },
+        { { AS("territory", CaseEvent, territory), OURS }, IN(FLAGGED) },
+        { { AS("rule", CaseEvent, rule), OURS }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("severity", CaseEvent, severity), .end = SEVERITY_MAX }, IN(FLAGGED) | IN(CHANGED) },
-        { { AS("policy", CaseEvent, policy_name) }, IN(FLAGGED) },
+        { { AS("policy", CaseEvent, policy_name), OURS }, IN(FLAGGED) },
         { { AS("version", CaseEvent, policy_version) }, IN(FLAGGED) },
-        { { AS("channel", CaseEvent, channel) }, ACTED },
-        { { AS("result", CaseEvent, result) }, ACTED },
+        { { AS("channel", CaseEvent, channel), OURS }, ACTED },
+        { { AS("result", CaseEvent, result), OURS }, ACTED },
         { { AS("paused_until", CaseEvent, paused_until) }, ACTED | IN(APPOINTMENT) },
         { { AS("apart_until", CaseEvent, apart_until) }, ACTED },
-        { { AS("cause", CaseEvent, cause) }, IN(CLOSE) },
+        { { AS("cause", CaseEvent, cause) }, IN(CLOSE) | IN(FORGET) },
         { { AS("reference", CaseEvent, reference) }, IN(CLOSE) },
-        { { AS("credit", CaseEvent, credit) }, IN(CLOSE) },
+        { { AS("credit", CaseEvent, credit), OURS }, IN(CLOSE) },
         { { AS("attempts_needed", CaseEvent, attempts_needed) }, IN(CLOSE) },
         { { AS("due", CaseEvent, due_at) }, AHEAD },
-        { { AS("keeper", CaseEvent, keeper) }, IN(COMMIT) | IN(REFER) },
+        { { AS("keeper", CaseEvent, keeper), OURS }, IN(COMMIT) | IN(REFER) },
         { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) },
         { { AS("undoes", CaseEvent, undoes) }, IN(UNDO) },
         { { AS("holds", CaseEvent, holds) }, 0 },
@@ -321,6 +322,28 @@ static bool lists_read(Arena *arena, const JsonValue *o, CaseEvent *e)
         e->has_steps = steps != NULL;
         return (!steps || steps_read(arena, steps, &e->steps)) && (!tells || steps_read(arena, tells, &e->tells)) &&
                (!follow_ups || follow_ups_read(arena, follow_ups, &e->follow_ups));
+}
+
+static void member_erase(const Column *c, void *row)
+{
+        if (c->kind == COLUMN_TEXT && c->privacy != PRIVACY_OURS)
+                *(Text *)((char *)row + c->offset) = TEXT_NONE;
+        if (c->kind == COLUMN_INTEGER && c->privacy == PRIVACY_PERSONAL)
+                *(int64_t *)((char *)row + c->offset) = 0;
+}
+
+void case_event_erase(CaseEvent *e, Arena *arena)
+{
+        const Table *cases = &store_tables[0];
+        for (size_t i = 0; i < COUNT_OF(MEMBERS); i++)
+                member_erase(&MEMBERS[i].column, e);
+        if (!e->back)
+                return;
+        Case *back = arena_new_of(arena, Case);
+        *back = *e->back;
+        e->back = back;
+        for (size_t i = 0; i < cases->count; i++)
+                member_erase(&cases->columns[i], back);
 }
 
 bool events_name_owner(const EventRow *events, int count, Text id)

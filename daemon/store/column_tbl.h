@@ -69,7 +69,7 @@ static const Column CASES[] = {
           MEANS = "low, normal, high, critical: the highest of its answers" },
         { KEPT(COLUMN_NAME, "source", Case, source), FIXED,
           MEANS = "where its answers come from, a name of the configuration" },
-        { OF(Case, customer), PERSONAL, FIXED, MEANS = "id of the customer; null: anonymous" },
+        { OF(Case, customer), PERSONAL, FIXED, MEANS = "id of the customer; null: anonymous, or forgotten" },
         { OF(Case, territory), OURS, FIXED, MEANS = "territory of the first answer" },
         { OF(Case, rule), OURS, FIXED, MEANS = "the rule that flagged the first answer" },
         { KEPT(COLUMN_POLICY, "policy", Case, policy_name), FIXED,
@@ -113,13 +113,16 @@ static const Column CASES[] = {
         { OF(Case, outcome), OURS, .back = "outcome",
           MEANS = "of a closed case: recovered, partly, lost, declined, wrong-person, already-handled, duplicate, "
                   "not-a-complaint, unreachable; withdrawn: the customer has changed the answer; "
-                  "reached-before: in another case, within the quarantine" },
+                  "reached-before: in another case, within the quarantine; "
+                  "forgotten: it was not closed when its customer was erased" },
         { OF(Case, cause), PERSONAL, .back = "cause", MEANS = "root cause, as it was given at the close" },
         { OF(Case, due_at), .shown = "next_step_at",
           MEANS = "when the ladder looks at it next; null: it waits for nothing" },
         { OF(Case, is_held), MEANS = "1: a step is due and waits for the fate of the owner's alert" },
-        { OF(Case, silence), SELDOM, .sql = "nullif(silence, 0)", MEANS = "the silence that holds its ladder back now" },
+        { OF(Case, silence), SELDOM, .sql = "nullif(silence, 0)",
+          MEANS = "the silence that holds its ladder back now" },
         { OF(Case, silenced_until), MEANS = "until when a silence holds it back, or has held it" },
+        { OF(Case, forgotten_at), FIXED, MEANS = "when it was erased who the customer is" },
         { KEPT(COLUMN_STEPS, "steps", Case, steps), OURS },
         { KEPT(COLUMN_FOLLOW_UPS, "follow_ups", Case, follow_ups), PERSONAL },
         { AS("cover", Case, cover.why), .end = COVER_WHY_MAX },
@@ -127,7 +130,7 @@ static const Column CASES[] = {
           MEANS = "who was away, has left, was over their budget or stood in, so that it came to its owner" },
         { OF(Case, ladder_at) },
         { OF(Case, is_drill), FIXED },
-        { OF(Case, account), FIXED },
+        { OF(Case, account), PERSONAL, FIXED },
         { OF(Case, news_at), .back = "news_at" },
 };
 
@@ -161,8 +164,8 @@ static const Column RESPONSE[] = {
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
 #define JSON(column, key) VIEW(column, "json_extract(detail, '$." key "')")
 static const Column CASE_EVENT[] = {
-        { OF(EventRow, case_number), MEANS = "whose event it is" },
-        { OF(EventRow, sequence), MEANS = "1, 2, ... within its case" },
+        { OF(EventRow, case_number), FIXED, MEANS = "whose event it is" },
+        { OF(EventRow, sequence), FIXED, MEANS = "1, 2, ... within its case" },
         { AS("kind", EventRow, event.kind), .shown = "event", WORD(event_kind_text, EVENT_KIND_MAX),
           MEANS = "flagged: an unhappy answer; changed: it says something else now; "
                   "due: the ladder, or a follow-up; anything else: what a person did" },
@@ -387,7 +390,22 @@ static const Column ADDRESS_LOST[] = {
         { .name = "reason", OURS },
 };
 
+static const Column AGEING[] = {
+        { OF(AgeingRow, number) },
+        { OF(AgeingRow, kind), .end = AGEING_KIND_MAX },
+        { OF(AgeingRow, source), OURS },
+        { OF(AgeingRow, since) },
+};
+
+static const Column FORGETTING[] = {
+        { OF(ForgettingRow, last_case) },
+        { OF(ForgettingRow, last_letter) },
+        { OF(ForgettingRow, round_at) },
+        { OF(ForgettingRow, asked_at) },
+};
+
 /* No struct has their rows. */
+static const Column FORGOTTEN[] = { { .name = "mark", OURS } };
 static const Column META[] = { { .name = "key", OURS }, { .name = "value", OURS } };
 static const Column NAME[] = { { .name = "text", OURS } };
 
@@ -416,7 +434,8 @@ static const Column CASE_OWNER[] = {
 /* ?2: now, ?3: since when it is this week */
 #define IS_KNOWN /* a call that was not wanted after all is not a late one */ \
         "(first_contact_at IS NOT NULL OR ((state = 3 OR window_ends_at < ?2) AND " \
-        "coalesce(outcome, '') NOT IN ('withdrawn', 'reached-before')))"
+        "coalesce(outcome, '') NOT IN ('withdrawn', 'reached-before') AND "       \
+        "(coalesce(outcome, '') <> 'forgotten' OR closed_at > window_ends_at)))"
 static const Column BOARD[] = {
         { OF(BoardRow, owner) },
         { OF(BoardRow, territory) },
@@ -487,6 +506,9 @@ const Table store_tables[] = {
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },
         { TABLE(KAFKA_EVENT, "kafka_event", EventOut, "event") },
         { TABLE(ADDRESS_LOST, "address_lost", LostAddress, "address") },
+        { TABLE(AGEING, "ageing", AgeingRow, "row to be erased") },
+        { TABLE(FORGETTING, "forgetting", ForgettingRow, "state of retention") },
+        { TABLE(FORGOTTEN, "forgotten", Text, "mark") },
         { TABLE(META, "meta", Text, "value") },
         { TABLE(NAME, "name", Text, "name") },
         { TABLE(NUMBER, "number", int64_t, "number") },

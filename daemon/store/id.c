@@ -1,5 +1,6 @@
 #include "store/id.h"
 
+#include <inttypes.h>
 #include <openssl/evp.h>
 #include <openssl/sha.h>
 #include <pthread.h>
@@ -75,6 +76,18 @@ CaseId id_of_delivery(CaseId case_id, int32_t epoch, int32_t rung, int32_t occur
         len = put_part(bytes, len, sizeof(bytes), shortened(channel, of_channel));
         hash_make(bytes, len, hash);
         return id_finish(case_id.bytes, hash);
+}
+
+Text id_mark(Text key, Text source, Text id, Arena *arena)
+{
+        uint8_t bytes[1600], hash[SHA256_DIGEST_LENGTH];
+        uint64_t halves[2];
+        size_t len = put_part(bytes, 0, sizeof(bytes), shortened(key, hash));
+        len = put_part(bytes, len, sizeof(bytes), shortened(source, hash));
+        len = put_part(bytes, len, sizeof(bytes), shortened(id, hash));
+        hash_make(bytes, len, hash);
+        memcpy(halves, hash, sizeof(halves));
+        return arena_textf(arena, "erased-%016" PRIx64 "%016" PRIx64, halves[0], halves[1]);
 }
 
 Text id_text(CaseId id, char buffer[static ID_TEXT_BYTES])

@@ -17,10 +17,11 @@ _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LE
                "stored");
 _Static_assert(COVER_AWAY == 1, "stored");
 _Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
-_Static_assert(SILENCE_OVER == 3, "stored");
+_Static_assert(SILENCE_ENDING == 2 && SILENCE_OVER == 3, "stored");
 _Static_assert(EVENT_UNDO == 7 && EVENT_COMMIT == 11 && EVENT_REFER == 12 && EVENT_KEPT == 13, "stored");
 _Static_assert(MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "stored");
 _Static_assert(MESSAGE_ALERT == 0 && MESSAGE_TOO_OLD == 11 && EPOCH_OF_LISTS == 1 && RECIPIENT_OWNER == 0, "stored");
+_Static_assert(AGEING_ASKED == 0 && AGEING_PERSON == 1 && AGEING_COMMENTS == 2 && AGEING_LETTER == 3, "stored");
 
 /* One text a version; never changed once it was released. What a store lacks is applied in one transaction. */
 const char *const schema_migrations[] = {
@@ -373,6 +374,25 @@ const char *const schema_migrations[] = {
         " origin TEXT) STRICT;"
         "ALTER TABLE cases ADD COLUMN cover INTEGER NOT NULL DEFAULT 0; ALTER TABLE cases ADD COLUMN cover_of TEXT;"
         "ALTER TABLE delivery ADD COLUMN instead_of TEXT;",
+
+        /* version 15 */
+        "ALTER TABLE cases ADD COLUMN forgotten_at INTEGER;"
+        "CREATE TABLE forgotten (mark TEXT PRIMARY KEY, at INTEGER NOT NULL) WITHOUT ROWID, STRICT;"
+        /* filled by the rounds of retention, not when an answer comes: without any it stays empty */
+        "CREATE TABLE ageing ("
+        " number INTEGER NOT NULL," /* of a case or a dead letter */
+        " kind INTEGER NOT NULL,"
+        " source TEXT NOT NULL,"
+        " since INTEGER,"
+        " PRIMARY KEY (number, kind)) WITHOUT ROWID, STRICT;"
+        "CREATE INDEX ageing_oldest ON ageing (kind, source, since);"
+        "CREATE TABLE forgetting ("
+        " one INTEGER PRIMARY KEY CHECK (one = 1),"
+        " last_case INTEGER NOT NULL,"
+        " last_letter INTEGER NOT NULL,"
+        " round_at INTEGER,"
+        " asked_at INTEGER) STRICT;"
+        "INSERT INTO forgetting VALUES (1, 0, 0, NULL, NULL);",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

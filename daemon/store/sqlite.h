@@ -35,6 +35,12 @@ typedef struct Failure {
         char words[256];
 } Failure;
 
+/* How the database file is written to: see sqlite_wipe.c. */
+typedef struct Blanking {
+        sqlite3_io_methods methods; /* first: the file points here */
+        const sqlite3_io_methods *plain;
+} Blanking;
+
 typedef struct Table Table; /* table.h */
 
 struct Store {
@@ -54,6 +60,7 @@ struct Store {
         int log_copied;   /* frames of the write-ahead log that were there when it was last brought into the file ... */
         int log_frames;   /* ... and those behind them */
         Failure *failure; /* one for all connections */
+        Blanking blanking;
         char error[256];
 };
 
@@ -179,6 +186,10 @@ int store_folder_sync(const char *path) MUST_CHECK;
 /* statfs(2); tests put their own here. */
 struct statfs;
 extern int (*store_statfs)(const char *path, struct statfs *ret);
+
+/* ---- sqlite_wipe.c ---- */
+
+int blanking_start(Store *store) MUST_CHECK; /* gives SQLite's result code */
 
 /* ---- schema.c, schema_view.c ---- */
 

@@ -32,6 +32,9 @@ int store_case_save(Store *store, const Case *before, const Case *c)
         if (r == 0)
                 return store_refuse(store, -ESTALE, "case %lld has been changed by somebody else",
                                     (long long)c->number);
+        if (r > 0 && case_is_forgotten(c)) /* the one change of what is fixed */
+                r = statement_run(store, STATEMENT_CASE_FORGET, NULL,
+                                  VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
         if (r < 0)
                 return r;
         figures_count_case(&store->figures, -1, before);
@@ -192,6 +195,12 @@ int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret
                          : filter->only_overdue ? STATEMENT_CASES_OVERDUE
                          : filter->only_open    ? STATEMENT_CASES_OPEN
                                                 : STATEMENT_CASES_ALL;
+        const int64_t *cases = store->figures.cases;
+        int r = id == STATEMENT_CASES_OPEN && store->is_reader ? figures_load(store) : 0;
+        if (r < 0)
+                return r;
+        if (id == STATEMENT_CASES_OPEN && cases[CASE_CLOSED] > cases[CASE_OPEN] + cases[CASE_CONTACTED])
+                id = STATEMENT_CASES_OPEN_FEW;
         size_t limit = filter->limit > 0 ? MIN_OF(filter->limit, STORE_LIST_MAX) : STORE_LIST_MAX;
         bool may_skip = filter->owner.data || filter->territory.data || filter->customer.data;
         return rows_find(store, id,

@@ -41,7 +41,9 @@ static int trim_one(Store *store, DeadLetterState state)
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         store->figures.dead_letter_bytes -= oldest.bytes;
-        return statement_change(store, STATEMENT_DEAD_LETTER_TRIM, NULL, VALUES(V_INTEGER(oldest.row)));
+        dead_letter_erase(&oldest, store->scratch); /* nobody could tell later whom its reason quotes */
+        return statement_change(store, STATEMENT_DEAD_LETTER_TRIM, NULL,
+                                VALUES(V_TEXT(oldest.reason), V_INTEGER(oldest.row)));
 }
 
 /* A smaller limit after a reload is reached over several turns. */

@@ -7,7 +7,7 @@
 /* Before the first access: a page size is for ever. Nobody ever trusts what the file says about itself. EXTRA is FULL
  * (an alert may leave only after its case is on the disk) and syncs the folder when the journal of a new file is
  * removed: one that came back after a power cut would undo all that was written since. An erased answer leaves no bytes
- * behind (secure_delete). */
+ * behind (secure_delete, and sqlite_wipe.c). */
 static const char SETTINGS[] = "PRAGMA page_size = 8192;"
                                "PRAGMA cache_size = -8192;"
                                "PRAGMA synchronous = EXTRA;"
@@ -135,7 +135,10 @@ static int connect_file(const Opening *o)
         if (r >= 0)
                 r = run_sql(o, "PRAGMA journal_mode = WAL"); /* the first access: here it shows what the file is */
         (void)sqlite3_wal_hook(o->store->db, log_note, o->store);
-        return r;
+        if (r < 0)
+                return r;
+        code = blanking_start(o->store);
+        return code == SQLITE_OK ? 0 : refuse_code(o, code);
 }
 
 /* ---- the schema ------------------------------------------------------------------------------------------------- */

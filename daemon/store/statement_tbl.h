@@ -25,6 +25,15 @@
         "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
         "(SELECT min(channel) FROM delivery WHERE state = 0 AND channel > text) FROM pending WHERE text IS NOT NULL) "
 
+/* Rows of `ageing` for the cases behind ?1, up to ?2. */
+#define AGES_OF_CASES(kind, which)                                                             \
+        "SELECT number, " #kind ", (SELECT text FROM name WHERE name.number = cases.source), " \
+        "(SELECT " which "(submitted_at) FROM response WHERE case_number = cases.number) "     \
+        "FROM cases WHERE number > ?1 AND number <= ?2 AND source > 0"
+
+/* Not null: that would be a silence for every customer. */
+#define SILENCE_ERASED "customer = '" WORDS_ERASED "', reason = '" WORDS_ERASED "'"
+
 #define STORE_STATEMENTS(X)                                                                                            \
         X(BEGIN, TURN, "BEGIN IMMEDIATE")                                                                              \
         X(COMMIT, TURN, "COMMIT")                                                                                      \
@@ -113,6 +122,11 @@
         X(CASES_OPEN, LIST,                                                                                            \
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
           "(SELECT number FROM cases WHERE state < 3 AND number < ?9 ORDER BY number DESC LIMIT ?1) "                  \
+          "AND " CASE_FILTER)                                                                                          \
+        /* by their index, where a walk back from the newest would mostly pass closed ones */                          \
+        X(CASES_OPEN_FEW, LIST,                                                                                        \
+          "SELECT {cases} FROM cases WHERE number IN "                                                                 \
+          "(SELECT number FROM cases WHERE state < 3 AND +number < ?9 ORDER BY +number DESC LIMIT ?1) "                \
           "AND " CASE_FILTER)                                                                                          \
         X(CASES_OVERDUE, LIST,                                                                                         \
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
@@ -256,13 +270,67 @@
         X(DEAD_LETTER_OLDEST, TURN,                                                                                    \
           "SELECT {dead_letter_line} FROM dead_letter WHERE state = ? AND bytes > 0 ORDER BY number LIMIT 1")          \
         X(DEAD_LETTER_TRIM, TURN,                                                                                      \
-          "UPDATE dead_letter SET key = NULL, value = NULL, headers = NULL, bytes = 0, "                               \
+          "UPDATE dead_letter SET key = NULL, value = NULL, headers = NULL, bytes = 0, reason = ?, "                   \
           "state = CASE state WHEN 1 THEN 0 ELSE state END WHERE number = ?")                                          \
         X(DEAD_LETTERS_AFTER, TURN,                                                                                    \
           "SELECT {dead_letter} FROM dead_letter WHERE number > ? AND bytes > 0 AND state <> 3 ORDER BY number LIMIT " \
           "?")                                                                                                         \
         X(POISON, TURN, "SELECT count(*) FROM dead_letter WHERE reason = 'poison' AND state < 3")                      \
         X(POISON_SINCE, TURN, "SELECT min(recorded_at) FROM dead_letter WHERE reason = 'poison' AND state < 3")        \
+        /* forgetting */                                                                                               \
+        X(FORGETTING, TURN, "SELECT {forgetting} FROM forgetting WHERE one = 1")                                       \
+        X(FORGETTING_SAVE, TURN, "UPDATE forgetting SET {forgetting=} WHERE one = 1")                                  \
+        X(FORGOTTEN_AT, TURN, "SELECT at FROM forgotten WHERE mark = ?")                                               \
+        X(FORGOTTEN_ADD, TURN,                                                                                         \
+          "INSERT INTO forgotten VALUES (?, ?) "                                                                       \
+          "ON CONFLICT (mark) DO UPDATE SET at = excluded.at WHERE excluded.at > forgotten.at")                        \
+        /* the newest first: it is the one that another answer would join */                                           \
+        X(AGEING_OF_CUSTOMER, TURN,                                                                                    \
+          "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE customer = ? ON CONFLICT DO NOTHING")    \
+        X(CASE_LAST, TURN, "SELECT max(number) FROM cases")                                                            \
+        X(AGEING_OF_CASES, TURN, "INSERT INTO ageing " AGES_OF_CASES(1, "max") " UNION ALL " AGES_OF_CASES(2, "min"))  \
+        X(DEAD_LETTER_LAST, TURN, "SELECT max(number) FROM dead_letter")                                               \
+        X(AGEING_OF_LETTERS, TURN,                                                                                     \
+          "INSERT INTO ageing SELECT number, 3, topic, CASE WHEN record_at < recorded_at THEN record_at ELSE "         \
+          "recorded_at END FROM dead_letter WHERE number > ? AND number <= ?")                                         \
+        X(AGEING_ADD, TURN,                                                                                            \
+          "INSERT INTO ageing ({ageing}) VALUES ({ageing?}) "                                                          \
+          "ON CONFLICT (number, kind) DO UPDATE SET since = excluded.since WHERE excluded.since < ageing.since")       \
+        X(AGEING_TAKE, TURN, "DELETE FROM ageing WHERE number = ? AND kind = ?")                                       \
+        X(AGEING_OLDEST, TURN,                                                                                         \
+          "SELECT {ageing} FROM ageing WHERE kind = ? AND source > ? ORDER BY source, since, number LIMIT 1")          \
+        X(CASE_FORGET, TURN, "UPDATE cases SET customer = NULL, account = 0, forgotten_at = ? WHERE number = ?")       \
+        X(RESPONSE_LATEST, TURN, "SELECT max(submitted_at) FROM response WHERE case_number = ?")                       \
+        X(RESPONSES_AFTER, TURN,                                                                                       \
+          "SELECT {response} FROM response WHERE case_number = ? AND number > ? ORDER BY number LIMIT ?")              \
+        X(RESPONSE_ERASE, TURN,                                                                                        \
+          "UPDATE response SET response_id = ?, fields = ?, trail = ?, traceparent = ? WHERE number = ?")              \
+        X(EVENTS_AFTER, TURN,                                                                                          \
+          "SELECT {case_event} FROM case_event WHERE case_number = ? AND sequence > ? ORDER BY sequence LIMIT ?")      \
+        X(EVENT_ERASE, TURN, "UPDATE case_event SET {case_event=} WHERE case_number = ? AND sequence = ?")             \
+        X(DELIVERIES_DROP, TURN,                                                                                       \
+          "UPDATE delivery SET state = 3, next_at = NULL, ended_at = ? WHERE case_number = ? AND state = 0")           \
+        X(DELIVERIES_ERASE, TURN,                                                                                      \
+          "UPDATE delivery SET note = NULL, detail = NULL WHERE case_number = ? AND state <> 0")                       \
+        X(DEAD_LETTER_LINE, TURN, "SELECT {dead_letter_line} FROM dead_letter WHERE number = ?")                       \
+        X(DEAD_LETTERS_WHOLE, TURN,                                                                                    \
+          "SELECT {dead_letter} FROM dead_letter WHERE number > ? AND bytes > 0 ORDER BY number LIMIT ?")              \
+        X(SOURCES, LIST, "SELECT {text} FROM name")                                                                    \
+        /* beside cases: see Beside */                                                                                 \
+        X(THEIR_WAITING, TURN, "SELECT {response} FROM response WHERE case_number = 0 AND fields ->> 'customer' = ?")  \
+        X(FORGET_WAITING, TURN, "DELETE FROM response WHERE case_number = 0 AND fields ->> 'customer' = ?")            \
+        X(THEIR_SILENCES, LIST, "SELECT {silence} FROM silence WHERE customer = ?")                                    \
+        X(FORGET_SILENCES, LIST,                                                                                       \
+          "UPDATE silence SET " SILENCE_ERASED ", state = 3, "                                                         \
+          "ends_at = CASE WHEN state < 2 THEN (SELECT asked_at FROM forgetting) ELSE ends_at END WHERE customer = ?")  \
+        X(AGE_SILENCES, LIST,                                                                                          \
+          "UPDATE silence SET " SILENCE_ERASED " WHERE number IN (SELECT number FROM silence WHERE state = 3 AND "     \
+          "customer <> '" WORDS_ERASED "' AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3)")                   \
+        X(THEIR_PROMOTERS, TURN, "SELECT {promoter} FROM promoter WHERE customer = ?")                                 \
+        X(FORGET_PROMOTERS, TURN, "DELETE FROM promoter WHERE customer = ?")                                           \
+        X(AGE_PROMOTERS, TURN,                                                                                         \
+          "DELETE FROM promoter WHERE number IN (SELECT number FROM promoter WHERE "                                   \
+          "source = (SELECT number FROM name WHERE text = ?) AND submitted_at < ? LIMIT ?)")                           \
         /* meta and figures */                                                                                         \
         X(TABLES, LIST,                                                                                                \
           "SELECT {text} FROM (SELECT name AS text FROM sqlite_schema WHERE type = 'table') ORDER BY text")            \

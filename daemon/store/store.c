@@ -18,3 +18,12 @@ const char *dead_letter_state_text(DeadLetterState state)
         must(state < DEAD_LETTER_STATE_MAX);
         return texts[state];
 }
+
+void dead_letter_erase(DeadLetterRow *row, Arena *arena)
+{
+        const char *quote = memchr(row->reason.data, '"', row->reason.len);
+        if (quote)
+                row->reason =
+                        arena_textf(arena, "%.*s" WORDS_ERASED, (int)(quote - row->reason.data), row->reason.data);
+        row->key = row->value = row->headers = TEXT_NONE;
+}

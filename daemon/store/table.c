@@ -207,6 +207,29 @@ int row_read(Store *store, sqlite3_stmt *s, const Table *t, Arena *arena, void *
         return 0;
 }
 
+void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w)
+{
+        json_open(w, '{');
+        for (const Column *c = t->columns; c < t->columns + t->count; c++) {
+                const void *at = (const char *)row + c->offset;
+                if (c->privacy == PRIVACY_PERSONAL && !with_personal)
+                        continue;
+                if (c->kind == COLUMN_TEXT || c->kind == COLUMN_NAME)
+                        json_field_text(w, c->name, *(const Text *)at);
+                else if (c->kind == COLUMN_TIME)
+                        json_field_time(w, c->name, *(const WallTime *)at);
+                else if (c->kind == COLUMN_INTEGER || c->kind == COLUMN_NUMBER)
+                        json_field_integer(w, c->name, *(const int64_t *)at);
+                else if (c->word_of)
+                        json_field_text(w, c->name, text_from(c->word_of(*(const int32_t *)at)));
+                else if (c->kind == COLUMN_INT32)
+                        json_field_integer(w, c->name, *(const int32_t *)at);
+                else if (c->kind == COLUMN_BOOL)
+                        json_field_bool(w, c->name, *(const bool *)at);
+        }
+        json_close(w, '}');
+}
+
 Case case_copy(Arena *arena, const Case *c)
 {
         Case copy = *c;

@@ -86,6 +86,19 @@ int row_bind(Store *store, sqlite3_stmt *s, const Table *t, char how, const void
 /* The columns of "{TABLE}", into zeros. -EUCLEAN: this program cannot have written them. */
 int row_read(Store *store, sqlite3_stmt *s, const Table *t, Arena *arena, void *ret) MUST_CHECK;
 
+/* As an object; what is PERSONAL only if it is asked for. */
+void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w);
+
+/* Rows about a customer that belong to no case. A table with a PERSONAL column has a line in sqlite_forget.c, from which
+ * export, forget and retention follow; tests/unit/test_schema.c sees to it. */
+typedef struct Beside {
+        const char *what;
+        StatementId find, forget; /* ?1: the customer */
+        StatementId age;          /* ?1: a source, ?2: what is from before then is too old, ?3: at most so many */
+        Erasure erasure;          /* which period that is; none: they never grow old */
+} Beside;
+extern const Beside store_besides[]; /* the last one has no `what` */
+
 /* case_codec.c */
 void steps_write(StepList steps, JsonWriter *w);
 bool steps_read(Arena *arena, const JsonValue *array, StepList *ret);

@@ -286,6 +286,17 @@ int work_close(Work *w, Subject *s, CaseEvent *event, Message why)
         return r < 0 ? r : work_decide(w, s, event, &outcome);
 }
 
+int work_tell_over(Work *w, Subject *s, CaseEvent *event)
+{
+        Act act = { .by = event->by };
+        CaseEvent close = { .kind = EVENT_CLOSE };
+        int r = asked_find(w, s, &close);
+        if (r >= 0 && s->c.state == CASE_OPEN)
+                r = resolve_close(w, s, &act, &close);
+        event->tells = close.tells;
+        return r;
+}
+
 /* Fill the event from the circumstances, or refuse the act for a reason that the table cannot know. */
 static int (*const resolvers[EVENT_KIND_MAX])(Work *, Subject *, Act *, CaseEvent *) = {
         [EVENT_ATTEMPT] = resolve_attempt,
@@ -346,7 +357,7 @@ static bool is_same_act(const CaseEvent *a, const CaseEvent *b, Text to)
         const Text pairs[][2] = { { a->by, b->by },
                                   { a->channel, b->channel },
                                   { a->result, b->result },
-                                  { a->note, b->note },
+                                  { text_is(b->note, WORDS_ERASED) ? b->note : a->note, b->note },
                                   { a->reference, b->reference },
                                   { a->credit, b->credit },
                                   { a->cause, b->cause },
@@ -404,6 +415,8 @@ static int time_look(const Work *w, const Subject *s, Act *act, CaseEvent *event
 static int act_perform(Work *w, Subject *s, Act *act)
 {
         CaseEvent event = act_event(w, s, act);
+        if (case_is_forgotten(&s->c))
+                return act_refuse(w->batch, act, PHRASE("the customer's data was erased"));
         int r = key_look(w, &event, act);
         if (r < 0 || act->is_done || act->reason)
                 return r;

@@ -260,6 +260,13 @@ static int anonymous_count(Work *w, Answer *answer)
         return store_anonymous_add(w->store, answer->source->name, row ? row->pattern : TEXT_NONE, w->now);
 }
 
+int work_repeat(Work *w, Answer *answer)
+{
+        answer->is_repeated = true;
+        w->batch->figures.repeated++;
+        return 0;
+}
+
 int work_answer(Work *w, Answer *answer)
 {
         Response *r = answer->response;
@@ -267,6 +274,9 @@ int work_answer(Work *w, Answer *answer)
         Routed routed;
         if (answer_is_anonymous(r))
                 return anonymous_count(w, answer);
+        int forgotten = work_answer_is_forgotten(w, r);
+        if (forgotten != 0)
+                return forgotten < 0 ? forgotten : work_repeat(w, answer);
         answer->is_too_old &= !work_holds(w); /* by a clock that may be wrong nobody is left unalerted */
         route_resolve(&w->config->routes, &w->config->roster, r, w->now, w->arena, &routed);
         int error = case_find(w, answer, &s);
@@ -277,11 +287,7 @@ int work_answer(Work *w, Answer *answer)
         int is_new = error < 0 ? error : response_store(w, answer, &routed, &s);
         if (is_new > 0)
                 return answer_case(w, answer, &routed, &s);
-        if (is_new == 0) {
-                answer->is_repeated = true;
-                w->batch->figures.repeated++;
-        }
-        return is_new;
+        return is_new < 0 ? is_new : work_repeat(w, answer);
 }
 
 int work_letters_trim(Work *w)
@@ -297,8 +303,12 @@ int work_dead(Work *w, DeadLetterRow *row)
 {
         DeadLetterRow numbered = *row;
         numbered.recorded_at = w->now;
-        numbered.state = w->config->kafka.dead_letters.data ? DEAD_LETTER_PENDING : DEAD_LETTER_KEPT;
-        int r = store_dead_letter_add(w->store, &numbered);
+        int r = work_letter_is_forgotten(w, row);
+        if (r > 0)
+                dead_letter_erase(&numbered, w->arena);
+        numbered.state = r == 0 && w->config->kafka.dead_letters.data ? DEAD_LETTER_PENDING : DEAD_LETTER_KEPT;
+        if (r >= 0)
+                r = store_dead_letter_add(w->store, &numbered);
         if (r <= 0)
                 return r;
         w->batch->figures.dead++;

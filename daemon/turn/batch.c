@@ -69,7 +69,7 @@ bool batch_withdraws(const Batch *batch, const Delivery *d)
                 const Withdrawal *x = &batch->withdrawals[i];
                 if (x->case_number == d->about->c->number && d->row <= x->up_to &&
                     (x->accepted ? is_same_message(x->accepted, d)
-                                 : !is_of_commitment(d->message) && !is_postscript(d->message)))
+                                 : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
                         return true;
         }
         return false;

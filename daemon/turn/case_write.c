@@ -26,7 +26,8 @@ static int outcome_follow(Work *w, Subject *s, const CaseEvent *event, const Cas
         if (outcome->drops_queued)
                 r = pending_drop(w, outcome->next.number);
         if (r >= 0 && outcome->drops_queued)
-                r = work_withdraw(w, outcome->next.number, NULL);
+                r = work_withdraw(
+                        w, (Withdrawal){ .case_number = outcome->next.number, .is_all = event->kind == EVENT_FORGET });
         for (size_t i = 0; i < outcome->tell_count && r >= 0; i++) {
                 r = work_tell(w, s, &outcome->next, &outcome->tells[i]);
                 if (!outcome->next.is_drill)
@@ -55,6 +56,9 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
         int r = is_new ? store_case_add(w->store, &ret->next) : store_case_save(w->store, &s->c, &ret->next);
         if (r >= 0)
                 r = store_event_add(w->store, &(EventRow){ ret->next.number, ret->next.sequence, *event });
+        if (r >= 0 && event->kind != EVENT_DUE && event->kind != EVENT_FORGET)
+                r = work_words_added(w, s->c.number, s->c.source,
+                                     event->kind == EVENT_FLAGGED ? event->submitted_at : event->at);
         if (r >= 0 && w->config->kafka.events.data && !ret->next.is_drill)
                 r = event_publish(w, &s->c, event, ret);
         if (r >= 0)

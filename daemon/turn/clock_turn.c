@@ -95,6 +95,7 @@ void turn_clock(Turn *turn, Batch *batch)
 bool turn_clock_trust(Turn *turn)
 {
         turn->is_clock_trusted = turn->doubt.is_open;
+        turn->forgetting.trusts_clock = true;
         return turn->doubt.is_open;
 }
 

@@ -20,6 +20,12 @@ static bool is_disabled(const Work *w, Text channel, Text recipient)
         return false;
 }
 
+static bool is_mail(const Work *w, Text channel)
+{
+        const Channel *found = config_channel(w->config, channel);
+        return found && found->type == CHANNEL_EMAIL;
+}
+
 static size_t channel_index(const Person *reader, Text name)
 {
         size_t i = 0;
@@ -441,6 +447,8 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
  * is asked about was kept. It was with a transport then, or a crash has brought it back. */
 bool work_is_over(const Work *w, const Case *c, const Delivery *row)
 {
+        if (case_is_forgotten(c) && row->sequence < c->sequence)
+                return true;
         if (row->message == MESSAGE_ANSWER || row->changes.data)
                 return row->changes.data && work_change_is_old(w, c, row);
         if (is_of_follow_up(row->message))
@@ -484,7 +492,7 @@ static int fall_over(Work *w, Delivery *row)
         return MIN_OF(store_delivery_add(w->store, &other), 0);
 }
 
-int work_withdraw(Work *w, int64_t case_number, const Delivery *accepted)
+int work_withdraw(Work *w, Withdrawal withdrawal)
 {
         Batch *batch = w->batch;
         if (w->turn->out.count + w->sent_count == 0)
@@ -492,7 +500,7 @@ int work_withdraw(Work *w, int64_t case_number, const Delivery *accepted)
         batch->withdrawals = arena_grow(batch->arena, batch->withdrawals, batch->withdrawal_count,
                                         &batch->withdrawal_capacity, sizeof(Withdrawal));
         Withdrawal *new = &batch->withdrawals[batch->withdrawal_count++];
-        *new = (Withdrawal){ .case_number = case_number, .accepted = accepted };
+        *new = withdrawal;
         return store_delivery_last(w->store, &new->up_to);
 }
 
@@ -515,7 +523,7 @@ static int result_accepted(Work *w, Delivery *row, const Delivery *sent)
         if (r >= 0 && sent->was_kept && sent->about->reader && sent->about->reader->channel_count > 1) {
                 r = store_delivery_drop_others(w->store, row, w->now);
                 if (r >= 0)
-                        r = work_withdraw(w, row->case_number, sent);
+                        r = work_withdraw(w, (Withdrawal){ .case_number = row->case_number, .accepted = sent });
         }
         const Case *c = sent->about->c;
         bool may_be_held = number_set_has(&w->turn->held, row->case_number) || (c && c->is_held);
@@ -524,19 +532,29 @@ static int result_accepted(Work *w, Delivery *row, const Delivery *sent)
         return r;
 }
 
+/* For what is kept beside the case, and is not erased with it: a mail server's own words may quote the message. */
+static Text trouble_words(const Work *w, const Delivery *row)
+{
+        if (row->fate.detail[0])
+                return text_from(row->fate.detail);
+        bool is_quoted = row->fate.code >= 400 && is_mail(w, row->channel);
+        return is_quoted ? arena_textf(w->arena, "SMTP %d", row->fate.code) : row->detail;
+}
+
 /* For good, or given up. */
 static int result_failed(Work *w, Delivery *row, bool is_of_target, bool has_ended)
 {
         if (row->changes.data)
                 return result_withdrawn(w, row);
         delivery_end(row, DELIVERY_FAILED, w->now);
+        Text words = trouble_words(w, row);
         int r = row->fell_over || has_ended ? 0 : fall_over(w, row);
         if (r >= 0)
                 r = store_delivery_save(w->store, row);
         if (r >= 0)
                 r = trouble(w, row, is_of_target,
                             arena_textf(w->arena, "channel \"" TEXT_F "\" failed for \"" TEXT_F "\": " TEXT_F,
-                                        TEXT_ARG(row->channel), TEXT_ARG(row->recipient), TEXT_ARG(row->detail)));
+                                        TEXT_ARG(row->channel), TEXT_ARG(row->recipient), TEXT_ARG(words)));
         if (r >= 0)
                 ladder_wake(w, row);
         return r;
@@ -544,7 +562,7 @@ static int result_failed(Work *w, Delivery *row, bool is_of_target, bool has_end
 
 static int result_gone(Work *w, Delivery *row, bool has_ended)
 {
-        int r = store_address_lose(w->store, row->channel, row->recipient, w->now, row->detail);
+        int r = store_address_lose(w->store, row->channel, row->recipient, w->now, trouble_words(w, row));
         if (r < 0)
                 return r;
         Turn *turn = w->turn;
@@ -558,12 +576,12 @@ static int result_gone(Work *w, Delivery *row, bool has_ended)
 /* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
 static int patience_lost(Work *w, Delivery *row, bool is_of_target, Span tried)
 {
+        Text words = trouble_words(w, row);
         int r = fall_over(w, row);
         if (r >= 0)
                 r = trouble(w, row, is_of_target,
                             arena_textf(w->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
-                                        TEXT_ARG(row->channel), (long long)(tried.us / 60000000),
-                                        TEXT_ARG(row->detail)));
+                                        TEXT_ARG(row->channel), (long long)(tried.us / 60000000), TEXT_ARG(words)));
         if (r >= 0)
                 ladder_wake(w, row);
         return r;
@@ -666,7 +684,12 @@ static int result_row(Work *w, const Delivery *sent, Delivery *ret)
         ret->id = sent->id;
         ret->fate = sent->fate;
         ret->attempts = sent->attempts + 1;
-        ret->detail = text_from(sent->fate.said[0] ? sent->fate.said : sent->fate.detail);
+        Case c = { 0 };
+        if (r >= 0 && sent->fate.said[0] && sent->case_number > 0 && work_forgets(w))
+                r = store_case_load(w->store, sent->case_number, w->arena, &c);
+        /* the receiver's own words only where they will be erased with the customer */
+        bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
+        ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
                 ret->first_tried_at = w->now;
@@ -715,12 +738,6 @@ int work_lose_channel(Work *w, Delivery *row)
 }
 
 /* ---- mail from people --------------------------------------------------------------------------------------------- */
-
-static bool is_mail(const Work *w, Text channel)
-{
-        const Channel *found = config_channel(w->config, channel);
-        return found && found->type == CHANNEL_EMAIL;
-}
 
 /* Who writes a mail is answered by mail, who presses a button in that chat. */
 static const Channel *channel_of_type(const Work *w, const Person *reader, ChannelType type)

@@ -265,6 +265,8 @@ static int row_change(Work *w, Growth *g, Response *all, const Response *later)
         if (row->case_number == 0)
                 wait_on(w, all->source, row);
         int r = row_replace(w, row, had);
+        if (r >= 0)
+                r = work_words_added(w, row->case_number, row->source, row->submitted_at);
         if (r < 0)
                 return r;
         if (row->case_number == 0) /* a satisfied one waits on: its first page may come once more */
@@ -281,6 +283,9 @@ static int first_take(Work *w, Answer *answer)
 {
         if (answer_is_anonymous(answer->response) || !must_wait(w, answer->response))
                 return work_answer(w, answer);
+        int forgotten = work_answer_is_forgotten(w, answer->response);
+        if (forgotten != 0)
+                return forgotten < 0 ? forgotten : work_repeat(w, answer);
         ResponseRow row = work_response_row(w, answer->response);
         wait_on(w, answer->source, &row);
         int r = store_response_add(w->store, &row);

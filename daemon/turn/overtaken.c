@@ -113,6 +113,8 @@ int work_overtake(Work *w, const Subject *s, const CaseEvent *event, const Case 
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = now->number, .limit = ROWS_MAX };
+        if (event->kind == EVENT_FORGET && text_is(event->by, "clock")) /* nobody looks at such old ones */
+                return 0;
         if (!w->config->has_changing_chats || event->kind == EVENT_FLAGGED /* which has messages of its own */ ||
             !has_moved(&s->c, now))
                 return 0;

@@ -84,6 +84,8 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         if (r >= 0)
                 r = silences_load(turn);
         if (r >= 0)
+                r = turn_ageing_load(turn);
+        if (r >= 0)
                 r = channels_load_pending(turn);
         if (r >= 0)
                 r = random_word_make(turn, REPLY_KEY, 24);
@@ -113,6 +115,7 @@ int turn_new_reader(Turn *turn, Turn **ret)
         reader->silence_memory = arena_new(1024);
         reader->channels = channels_ref(turn->channels);
         reader->store = store;
+        reader->reply_key = turn->reply_key;
         *ret = reader;
         return 0;
 }
@@ -245,6 +248,7 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         growing_set_whole(turn->growing, false); /* its sources may say other times */
         turn->growing_before = INT64_MAX;
         turn->settles_at = turn->growing_since = WALL_NONE;
+        turn_ageing_ask(turn);
         turn_roster_ask(turn);
         if (!config->rescued.data) /* if it cannot be written, somebody is asked once more than needed */
                 (void)!in_force_write(turn->store, config);
@@ -458,6 +462,8 @@ static int work_all(Work *w)
                 r = work_clock(w);
         if (r >= 0)
                 r = work_moves(w);
+        if (r >= 0 && !w->batch->is_urgent)
+                r = work_ageing(w); /* first: nothing joins a case that is to be forgotten */
         if (r >= 0)
                 r = work_inputs(w);
         if (r >= 0)
@@ -549,6 +555,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->troubled_count = 0;
         turn_roster_ask(w->turn);
         (void)channels_load_kept(w->turn);
+        (void)!turn_ageing_load(w->turn);
 }
 
 /* What does not begin or end by a clock in doubt. */
@@ -568,7 +575,7 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
                 return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
                turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
-               turn->roster_at.us <= batch->now.us ||
+               turn->roster_at.us <= batch->now.us || turn_ageing_at(turn, batch->now).us <= batch->now.us ||
                channels_wake_at(turn->channels, batch_room(batch)).us <= batch->now.us;
 }
 
@@ -635,6 +642,7 @@ void turn_run(Turn *turn, Batch *batch)
                 turn_transact(turn, batch);
         if (batch->error != 0 && !batch->error_text.data)
                 batch->error_text = arena_textf(batch->arena, "%s", store_error(turn->store));
+        WallTime wipe_at = turn_wipe(turn, batch->now);
         calls_run(turn, batch);
         if (turn->doubt.is_open && batch->wants_probe && batch->error == 0)
                 batch->error = store_count_due(turn->store, batch->now, &batch->cases_held);
@@ -643,6 +651,7 @@ void turn_run(Turn *turn, Batch *batch)
         batch->wake_at = wall_earlier(batch->wake_at, turn_clock_wake_at(turn, batch));
         batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
         batch->wake_at = wall_earlier(batch->wake_at, watches_wake_at(turn));
+        batch->wake_at = wall_earlier(batch->wake_at, wall_earlier(wipe_at, turn_ageing_at(turn, batch->now)));
         batch->is_low = turn->is_low;
         batch->store_failure = store_failure(turn->store);
         if (batch->store_failure != 0 && batch->error == 0)

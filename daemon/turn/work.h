@@ -12,6 +12,27 @@ struct OldPolicy {
         Policy policy;
 };
 
+/* How far one case has been erased. */
+typedef struct Erasing {
+        int64_t case_number;
+        Erasure erasure;
+        WallTime before;      /* what is from then or later stays ... */
+        WallTime oldest_left; /* ... and this is the oldest of it; WALL_NEVER: there is none */
+        int64_t response;     /* the last row, and the last event, that were looked at */
+        int32_t sequence;
+        bool is_done;
+} Erasing;
+
+typedef struct Forgetting {
+        ForgettingRow row;
+        Erasing erasing;
+        bool is_asked; /* cases may wait whose customer has asked for it */
+        bool is_in_round;
+        bool trusts_clock; /* an operator has said so since the last round */
+        bool is_in_files;  /* what was erased may still be */
+        WallTime next_round_at, wipe_at;
+} Forgetting;
+
 struct Turn {
         Store *store;
         Arena *memory;  /* old policies, disabled channels, troubled channels; small, lives as long as the turn */
@@ -37,6 +58,7 @@ struct Turn {
         WallTime growing_since; /* none that was stored before belongs into it; unset: not known yet */
         WallTime settles_at;    /* no answer that waits is due before */
         Doubt doubt;
+        Forgetting forgetting;
         Span clock_shift;      /* by which what is pending has still to be set back */
         DoubtNews clock_says;  /* what operators have still to be told */
         bool is_clock_trusted; /* an operator has said so */
@@ -52,7 +74,7 @@ struct Turn {
         Text *troubled;         /* "CHANNEL RECIPIENT" that operators have been told of */
         size_t troubled_count, troubled_capacity;
         bool is_low, told_low; /* the disk; what operators have been told of it */
-        Text reply_key;        /* signs the addresses to which people reply */
+        Text reply_key;        /* signs the addresses to which people reply, and the marks of what was erased */
         Text installation;
 };
 
@@ -140,6 +162,7 @@ int work_decide_due(Work *w, Subject *s, Text by, Text note, StepList more) MUST
 int work_alert(Work *w, const Case *c, AlertState *ret, WallTime *ret_told_at) MUST_CHECK;
 /* answer.c */
 int work_answer(Work *w, Answer *answer) MUST_CHECK;
+int work_repeat(Work *w, Answer *answer); /* it is known already, and nothing is done: 0 */
 int work_dead(Work *w, DeadLetterRow *row) MUST_CHECK;
 /* Their bytes fit into the budget again, as far as that is allowed. */
 int work_letters_trim(Work *w) MUST_CHECK;
@@ -255,6 +278,28 @@ int work_close(Work *w, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
 int act_refuse_stranger(const Work *w, Act *act, Text given);
+/* Who hears that a case is over although nobody has closed it: whoever was asked to call. */
+int work_tell_over(Work *w, Subject *s, CaseEvent *event) MUST_CHECK;
+/* forget.c: more than 0 if it was erased or would have been, so that nothing of it may be kept */
+int work_answer_is_forgotten(const Work *w, Response *r) MUST_CHECK;
+int work_letter_is_forgotten(const Work *w, const DeadLetterRow *row) MUST_CHECK;
+/* May anything ever have been erased? */
+static inline bool work_forgets(const Work *w)
+{
+        return wall_is_set(w->turn->forgetting.row.asked_at) || wall_is_set(w->turn->forgetting.row.round_at);
+}
+/* What is added to a case grows old, too, although what was there before may have been erased. */
+int work_words_added(const Work *w, int64_t case_number, Text source, WallTime since) MUST_CHECK;
+/* erase.c */
+int work_case_forget(Work *w, int64_t case_number, Text by) MUST_CHECK;
+int work_erase(Work *w, Erasing *e) MUST_CHECK; /* the next rows; gives how many */
+/* ageing.c */
+int turn_ageing_load(Turn *turn) MUST_CHECK;
+void turn_ageing_ask(Turn *turn); /* a round begins with the next turn */
+WallTime turn_ageing_at(const Turn *turn, WallTime now);
+int work_ageing(Work *w) MUST_CHECK;
+/* After a turn. Gives when it has to be tried again. */
+WallTime turn_wipe(Turn *turn, WallTime now);
 /* plans.c */
 int resolve_plan(Work *w, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_appointment(Work *w, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
@@ -269,9 +314,8 @@ int resolve_undo(Work *w, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_reopen(Work *w, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 /* delivery.c */
 int work_result(Work *w, const Delivery *sent) MUST_CHECK;
-/* What the store has dropped of this case until now is not sent from the lanes either. accepted: only what says the
- * same over another channel. */
-int work_withdraw(Work *w, int64_t case_number, const Delivery *accepted) MUST_CHECK;
+/* What the store has dropped of this case until now is not sent from the lanes either. */
+int work_withdraw(Work *w, Withdrawal withdrawal) MUST_CHECK;
 /* What is not about one case: recipient, why, message, due_at and note are given. */
 int work_tell_apart(Work *w, Delivery *row) MUST_CHECK;
 /* Words for whoever has to mend something. */

@@ -143,6 +143,10 @@
           "the store was checked after the start", \
           "Table after table is looked through when there is nothing else to do; damage would have ended the service.", \
           "Nothing.") \
+        X(CUSTOMER_FORGOTTEN, NOTICE, "fd3c2d1e5511458fa4d448dd999257e7", \
+          "a customer is forgotten", \
+          "Somebody has said closedloopctl forget; the line says who, and not which customer it was.", \
+          "Have the copies removed that the command has named. After restoring an older backup, give it again.") \
         X(BACKUP_MADE, NOTICE, "7522a31c1a7a4086896400826ebc5a8a", \
           "a backup of the store was made", \
           "Somebody asked for it; the copy was read again as a whole and is good.", \

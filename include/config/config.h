@@ -190,6 +190,8 @@ typedef struct Config {
         const Text *causes;
         size_t cause_count;
         DoubtLimits clock;
+        Retention retention; /* of sources that are no longer there */
+        bool has_retention;  /* here or in any source */
         bool pauses_for_dead_letters;  /* when there is no room for more of them; else the oldest lose their bytes */
         int64_t dead_letter_bytes_max; /* what the dead letters may take in the store */
         int64_t ballast_bytes;         /* kept free on the store's disk */

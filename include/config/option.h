@@ -22,6 +22,7 @@ typedef enum OptionKind {
         OPTION_SPAN,    /* "24 hours"; min..max in seconds */
         OPTION_DELAY,   /* ... or in working hours or days; min..max in seconds, a working day as 24 hours */
         OPTION_DELAY_OR_WINDOW,
+        OPTION_PERIOD, /* "13 months" */
         OPTION_BYTES,  /* "256 KiB", or a whole number */
         OPTION_SECRET, /* { credential = "..." }, { file = "..." } or { env = "..." } */
         OPTION_TEXT_OR_SECRET,

@@ -11,6 +11,7 @@
  *
  *     UNDO leads from any of them to where the case would be without the act that is taken back. Whatever the state,
  *     what was promised to the customer is asked about until it is kept (FollowUp).
+ *     FORGET closes any of them for good: no event follows it.
  *
  * case_step() is the only way to change a case. It is pure and total: what it needs from outside (owner, people of
  * each rung and their working moments, whether the alert was accepted) is resolved before and stands in the event, so
@@ -68,6 +69,7 @@ typedef enum EventKind {
         EVENT_ESCALATE, /* a person asks the next above for help, now */
         EVENT_NOTE, /* a person has something to add */
         EVENT_CHANGED, /* one of its answers has come again, and says something else */
+        EVENT_FORGET, /* who the customer is was erased: they have asked for it, or it is long ago */
         EVENT_KIND_MAX,
 } EventKind;
 
@@ -186,6 +188,7 @@ typedef struct Case {
         int32_t responses; /* 1, more with joins */
         WallTime first_contact_at, contacted_at, closed_at;
         Text outcome, cause;
+        WallTime forgotten_at;
         StepList steps; /* in order of due_at */
         bool is_held; /* due, but the owner's alert is still on its way */
         int32_t silence; /* the one that holds its ladder back; 0: none */
@@ -217,6 +220,7 @@ typedef enum Outcome {
         OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
         OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
         OUTCOME_REACHED_BEFORE, /* in another case, within the quarantine */
+        OUTCOME_FORGOTTEN, /* it was not closed when it was erased who its customer is */
         OUTCOME_MAX,
 } Outcome;
 
@@ -273,7 +277,7 @@ typedef struct CaseEvent {
         WallTime paused_until; /* ATTEMPT that pauses, APPOINTMENT */
         WallTime apart_until; /* ATTEMPT: another one counts from then on; unset: it does not matter when */
 
-        /* CLOSE */
+        /* CLOSE; FORGET: the cause, if it stays */
         Outcome outcome;
         Text cause, reference, credit;
         double amount;
@@ -324,6 +328,11 @@ static inline WallTime case_reached_at(const Case *c)
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
         return c->state == CASE_OPEN && c->mode != MODE_SHADOW && !c->is_drill && c->window_ends_at.us < now.us;
+}
+
+static inline bool case_is_forgotten(const Case *c)
+{
+        return wall_is_set(c->forgotten_at);
 }
 
 /* The table, for the documentation: what the event does in that state, and which one follows. */

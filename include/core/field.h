@@ -7,6 +7,7 @@
 #include "base/instant.h"
 #include "base/json.h"
 #include "core/calendar.h"
+#include "core/retention.h"
 
 /* A field's number. Those that the program itself understands come first; the others follow in order of appearance. */
 typedef uint8_t FieldId;
@@ -63,6 +64,9 @@ typedef struct KnownField {
 const KnownField *field_known(FieldId field);
 /* The one that somebody meant who wrote "customer_id", "Customer" or "client"; FIELD_KNOWN_MAX: none. */
 FieldId field_meant(Text name);
+
+/* With what it goes unless its source says so: a text that we do not know may say who somebody is. */
+Erasure field_erased_with(FieldId field, bool has_text);
 
 FieldTable field_table_known(void);
 bool field_find(const FieldTable *table, Text name, FieldId *ret);
@@ -140,6 +144,7 @@ typedef struct FieldPlace { /* where one source keeps one field */
         Text unit; /* "EUR"; for people only */
         const Label *labels;
         size_t label_count;
+        Erasure erased_with;
 } FieldPlace;
 
 typedef enum TimestampFormat {
@@ -176,6 +181,8 @@ typedef struct Source {
         Span updates;                /* 0: what comes again once it is in a case is a repeat */
         Span max_age;
         Anonymous anonymous;
+        bool is_confidential; /* all its answers are only counted, and that is meant */
+        Retention retention;
         bool stops_at_gap; /* records have expired unread: stand still instead of going on */
         bool ignores_tombstones;
         JsonLimits limits;

@@ -52,6 +52,7 @@ typedef struct Value {
 } Value;
 
 void value_put(const Value *value, JsonWriter *w); /* unknown: null */
+void value_copy(const JsonValue *put, JsonWriter *w); /* once more, what that has written */
 
 Text number_written(double number, Arena *arena); /* as JSON has it: 6, 0.5 */
 
@@ -100,6 +101,9 @@ typedef struct Response {
  * object", "no id" where the source names one, or "id longer than 512 bytes". */
 const char *response_read(const Source *source, const FieldTable *fields, const JsonValue *root, const Place *place,
                           Arena *arena, Response *ret) MUST_CHECK;
+
+/* Only that, also of what is no answer. */
+Text response_customer(const Source *source, const FieldTable *fields, const JsonValue *root, Arena *arena);
 
 /* Reads when it was submitted: of no use for a satisfied answer. Not once it is kept. */
 void response_date(Response *r);

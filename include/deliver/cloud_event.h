@@ -9,7 +9,7 @@
 #define CLOUD_EVENT_CONTENT "application/cloudevents+json; charset=UTF-8"
 
 /* "case.opened", "case.reopened", "case.contacted", "case.closed" when the case becomes so; "case.escalated",
- * "case.reminded" when somebody was asked to see to it; else "case.updated". */
+ * "case.reminded" when somebody was asked to see to it; "case.forgotten"; else "case.updated". */
 const char *cloud_event_type(const Case *before, const CaseEvent *event, const CaseOutcome *outcome);
 
 /* c: as it stood after the event. Nothing that somebody wrote in their own words, and of the customer only the id. */

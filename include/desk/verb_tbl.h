@@ -72,6 +72,9 @@
         X(SILENCES, look, desk_silences, 0, 0, "silences [--all]", "those in force; --all: also those that are over")  \
         X(AWAY, task, desk_away, 0, 1, "away [PERSON] [--until DAY] [--from DAY] [--delegate PERSON] [--back]",        \
           "who is away, and who stands in; --until, the last day, tells of an absence; --back ends it")                \
+        X(EXPORT, task, desk_export, 0, 0, "export --customer ID", "all that is stored about a customer")              \
+        X(FORGET, task, desk_forget, 0, 0, "forget --customer ID [--plan]",                                            \
+          "erase it for good, and say what lies elsewhere; --plan only shows what would be erased")                    \
         X(DELIVERIES, look, desk_deliveries, 0, 0, "deliveries [--failed] [--case NUMBER] [--limit N]",                \
           "messages and what became of them")                                                                          \
         X(RETRY, work, desk_retry, 1, 1, "retry DELIVERY", "try a failed message again now")                           \

@@ -11,6 +11,10 @@ CaseId id_of_case(WallTime submitted, Text source, Text response_id);
 /* Of the delivery's key. rung below 0: minus the sequence of the event. */
 CaseId id_of_delivery(CaseId case_id, int32_t epoch, int32_t rung, int32_t occurrence, Text recipient, Text channel);
 
+/* Stands for the id of a customer or of an answer that was erased: who has key and id can tell that it was this one, but
+ * the id cannot be read from it. "erased-" and 32 digits. */
+Text id_mark(Text key, Text source, Text id, Arena *arena);
+
 enum {
         ID_TEXT_BYTES = 37
 };

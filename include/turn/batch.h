@@ -123,6 +123,7 @@ typedef struct Withdrawal {
         int64_t case_number;
         int64_t up_to;
         const Delivery *accepted; /* NULL: all of the case */
+        bool is_all;              /* else postscripts go on, and what is about commitments */
 } Withdrawal;
 
 typedef struct OffsetMove {

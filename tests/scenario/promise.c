@@ -71,6 +71,7 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TIME(first_contact_at);
         SAME_TIME(contacted_at);
         SAME_TIME(closed_at);
+        SAME_TIME(forgotten_at);
         SAME_TEXT(outcome);
         SAME_TEXT(cause);
         SAME_NUMBER(is_held);
@@ -102,6 +103,8 @@ static void promise_replay(World *w, Case *c, Arena *arena)
         check(w, MIN_OF(count, 0), "read events");
         for (int i = count - 1; i >= 0; i--) {
                 CaseOutcome outcome;
+                if (case_is_forgotten(c) && (c->account != 0 || events[i].event.account != 0))
+                        fail(w, "case %lld is forgotten, and still linked to its account", (long long)c->number);
                 if (events[i].sequence != count - i)
                         fail(w, "S5: expected event %d of case %lld, got %d", count - i, (long long)c->number,
                              events[i].sequence);
@@ -306,6 +309,10 @@ void promise_message(World *w, const Delivery *d)
                 fail(w, "L2: " TEXT_F " is told %s before its time", TEXT_ARG(d->recipient), message_text(d->message));
         if (!d->about->c)
                 return;
+        Response *r = d->about->response;
+        if (case_is_forgotten(d->about->c) &&
+            (d->message != MESSAGE_CLOSED || (r && response_text(r, FIELD_CUSTOMER).data)))
+                fail(w, "manners: " TEXT_F " is told of a customer who was forgotten", TEXT_ARG(d->recipient));
         bool is_beside = is_postscript(d->message) || is_of_follow_up(d->message) ||
                          (d->message == MESSAGE_HELP_NEEDED && d->rung < 0);
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)

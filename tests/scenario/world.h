@@ -158,6 +158,11 @@ Text time_text(World *w, const Zone *zone, WallTime t);
 bool time_is(World *w, WallTime t, const Text *words, size_t count);
 Span span_read(World *w, Text text);
 
+/* forget.c: statements */
+void do_forget(World *w, Line *line);
+void do_expect_stored(World *w, Line *line);
+void do_expect_erased(World *w, Line *line);
+
 /* promise.c: what must hold after each turn, and of each message */
 CaseList cases_read(World *w, Arena *arena);
 void promises_check(World *w);

@@ -32,6 +32,7 @@ static const ExpectedCell expected_cells[] = {
         { "new", "escalate", "there is no such case", "new" },
         { "new", "note", "there is no such case", "new" },
         { "new", "changed", "there is no such case", "new" },
+        { "new", "forget", "there is no such case", "new" },
         { "open", "flagged", "join", "open" },
         { "open", "due", "climb the ladder", "open" },
         { "open", "attempt", "pause the ladder", "open" },
@@ -49,6 +50,7 @@ static const ExpectedCell expected_cells[] = {
         { "open", "escalate", "ask the next above for help", "open" },
         { "open", "note", "note", "open" },
         { "open", "changed", "follow the answer", "open" },
+        { "open", "forget", "close for good, without its customer", "closed" },
         { "contacted", "flagged", "start the ladder again; join, if the answer was given before the contact", "open" },
         { "contacted", "due", "ask about what was promised, and how it ended", "contacted" },
         { "contacted", "attempt", "note", "contacted" },
@@ -66,6 +68,7 @@ static const ExpectedCell expected_cells[] = {
         { "contacted", "escalate", "ask the next above for help", "contacted" },
         { "contacted", "note", "note", "contacted" },
         { "contacted", "changed", "follow the answer", "contacted" },
+        { "contacted", "forget", "close for good, without its customer", "closed" },
         { "closed", "flagged", "start the ladder again; join, if the answer was given before the contact", "open" },
         { "closed", "due", "ask about what was promised, and how it ended", "closed" },
         { "closed", "attempt", "the case is closed", "closed" },
@@ -83,6 +86,7 @@ static const ExpectedCell expected_cells[] = {
         { "closed", "escalate", "the case is closed", "closed" },
         { "closed", "note", "note", "closed" },
         { "closed", "changed", "follow the answer", "closed" },
+        { "closed", "forget", "close for good, without its customer", "closed" },
 };
 
 static void the_table_is_the_one_that_was_agreed(void **state UNUSED)

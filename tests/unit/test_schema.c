@@ -458,7 +458,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
         WORDS_ARE(event_kind_text, EventKind, EVENT_KIND_MAX, "flagged", "due", "attempt", "contact", "claim", "assign",
                   "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note",
-                  "changed");
+                  "changed", "forget");
         WORDS_ARE(delivery_state_text, DeliveryState, DELIVERY_STATE_MAX, "pending", "accepted", "failed", "dropped");
         WORDS_ARE(dead_letter_state_text, DeadLetterState, DEAD_LETTER_STATE_MAX, "kept", "pending", "published",
                   "replayed", "left");
@@ -498,6 +498,28 @@ static void every_text_that_is_stored_says_whether_it_is_personal(void **state U
         assert_true(personal > 0);
 }
 
+/* Those of cases and dead letters have a marker each in tests/scenario/45*.scn or tests/system/test_forget.py. */
+static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
+{
+        static const char *const planted[] = {
+                "cases.customer",       "cases.account",     "cases.cause",       "cases.follow_ups",
+                "response.response_id", "response.fields",   "response.trail",    "response.traceparent",
+                "case_event.act_key",   "case_event.detail", "delivery.detail",   "delivery.note",
+                "dead_letter.reason",   "dead_letter.key",   "dead_letter.value", "dead_letter.headers",
+        };
+        for (const Table *t = store_tables; t->name; t++) {
+                const Beside *b = store_besides;
+                while (b->what && store->tables[b->find] != t)
+                        b++;
+                for (const Column *c = t->columns; c < t->columns + t->count; c++) {
+                        Text name = arena_textf(arena, "%s.%s", t->name, c->name);
+                        bool is_beside = b->what && strcmp(t->name, "response") != 0;
+                        if (c->privacy == PRIVACY_PERSONAL && !is_beside && !text_is_one_of(name, planted))
+                                fail_msg("nothing forgets %s: see store_besides, or daemon/turn/erase.c", name.data);
+                }
+        }
+}
+
 #define FOR_ANALYST(test) cmocka_unit_test_setup_teardown(test, make_analyst, take_memory)
 
 int main(void)
@@ -530,6 +552,7 @@ int main(void)
                 FOR_ANALYST(every_column_of_every_view_is_documented_in_order),
                 FOR_ANALYST(a_view_carries_the_meaning_of_its_columns),
                 FOR_ANALYST(every_text_that_is_stored_says_whether_it_is_personal),
+                FOR_ANALYST(what_is_personal_is_exported_and_forgotten),
                 cmocka_unit_test(stored_numbers_keep_their_meaning),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

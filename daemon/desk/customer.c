@@ -1,0 +1,321 @@
+/* customer.c - what a customer may ask of the company: all that is stored about them, and that it be erased. */
+#include <sysexits.h>
+
+#include "answers.h"
+#include "store/id.h"
+#include "turn/forget.h"
+
+enum {
+        ROWS_AT_ONCE = 64,
+        LOOK_US = 20 * 1000, /* between two looks at how far it is ... */
+        LOOKS_MAX = 500      /* ... and how often a reader is waited for */
+};
+
+/* Different texts, and how often each came. */
+typedef struct Census {
+        struct {
+                Text name;
+                int64_t count;
+        } * items;
+        size_t count, capacity;
+} Census;
+
+typedef struct Inquiry {
+        Ask *q;
+        Text customer;
+        bool is_export; /* else only what there is is said, and nothing of what it says */
+        Turn *turn;
+        Arena *scratch;
+        WallTime now;
+        FoundLetters letters;
+        Census fields, readers;
+        int64_t answers, notes, unsent;
+        ForgetState state;
+        int looks;
+} Inquiry;
+
+static void census_add(Census *t, Text name, Arena *arena)
+{
+        size_t i = 0;
+        while (i < t->count && !text_equal(t->items[i].name, name))
+                i++;
+        if (i == t->count) {
+                t->items = arena_grow(arena, t->items, t->count, &t->capacity, sizeof(*t->items));
+                t->items[t->count++].name = arena_text(arena, name);
+        }
+        t->items[i].count++;
+}
+
+static void census_write(JsonWriter *w, const char *key, const Census *t)
+{
+        json_field_open(w, key, '[');
+        for (size_t i = 0; i < t->count; i++)
+                json_object(w, J_TEXT("name", t->items[i].name), J_INTEGER("count", t->items[i].count));
+        json_close(w, ']');
+}
+
+/* ---- what there is ---------------------------------------------------------------------------------------------- */
+
+static void answer_find(Inquiry *n, const ResponseRow *row)
+{
+        JsonWriter *w = &n->q->json;
+        const JsonValue *fields;
+        n->answers++;
+        json_open(w, '{');
+        place_write(w, row);
+        if (n->is_export)
+                json_members(w, J_TIME("submitted_at", row->submitted_at), J_RAW("fields", row->fields),
+                             J_RAW("trail", row->trail), J_TEXT("traceparent", row->traceparent));
+        else if (json_read_in(n->scratch, row->fields, &fields) == JSON_FAULT_NONE)
+                for (JsonWalk walk = json_walk(fields); json_next(&walk);)
+                        if (field_is_erased(turn_config(n->turn), row->source, walk.key, walk.value, ERASURE_PERSON))
+                                census_add(&n->fields, walk.key, n->q->arena);
+        json_close(w, '}');
+}
+
+static int answers_find(Inquiry *n, int64_t case_number)
+{
+        int count = ROWS_AT_ONCE;
+        json_field_open(&n->q->json, "responses", '[');
+        for (int64_t after = 0; count == ROWS_AT_ONCE; arena_reset(n->scratch)) {
+                ResponseRow *rows;
+                count = store_responses_after(turn_store(n->turn), case_number, after, ROWS_AT_ONCE, n->scratch, &rows);
+                for (int i = 0; i < count; after = rows[i++].row)
+                        answer_find(n, &rows[i]);
+        }
+        json_close(&n->q->json, ']');
+        return count;
+}
+
+static int events_find(Inquiry *n, int64_t case_number)
+{
+        int count = ROWS_AT_ONCE;
+        if (n->is_export)
+                json_field_open(&n->q->json, "events", '[');
+        for (int32_t after = 0; count == ROWS_AT_ONCE; arena_reset(n->scratch)) {
+                EventRow *rows;
+                count = store_events_after(turn_store(n->turn), case_number, after, ROWS_AT_ONCE, n->scratch, &rows);
+                for (int i = 0; i < count; after = rows[i++].sequence) {
+                        n->notes += rows[i].event.note.data && !text_is(rows[i].event.note, WORDS_ERASED);
+                        if (n->is_export)
+                                event_write(&n->q->json, rows[i].sequence, &rows[i].event);
+                }
+        }
+        if (n->is_export)
+                json_close(&n->q->json, ']');
+        return count;
+}
+
+/* Also one that was not accepted may have arrived, and one that is due may be on its way. Rooms hear no names. */
+static void delivery_find(Inquiry *n, const Delivery *d)
+{
+        const Channel *channel = config_channel(turn_config(n->turn), d->channel);
+        bool is_pending = d->state == DELIVERY_PENDING;
+        bool has_left = d->state == DELIVERY_ACCEPTED || d->attempts > 0 || (is_pending && d->next_at.us <= n->now.us);
+        n->unsent += is_pending;
+        if (n->is_export)
+                delivery_write(&n->q->json, d);
+        else if (has_left && !d->changes.data && !(channel && channel->is_shared))
+                census_add(&n->readers, arena_join(n->scratch, d->recipient, TEXT(" over "), d->channel), n->q->arena);
+}
+
+static int case_find(Inquiry *n, const Case *c)
+{
+        JsonWriter *w = &n->q->json;
+        char id[ID_TEXT_BYTES];
+        Delivery *rows;
+        json_open(w, '{');
+        json_key(w, "case");
+        if (n->is_export)
+                case_write(w, c, TEXT_NONE, n->now);
+        else
+                json_object(w, J_INTEGER("number", c->number), J_TEXT("id", id_text(c->id, id)),
+                            J_WORD("state", case_state_text(c->state)));
+        int r = answers_find(n, c->number);
+        if (r >= 0)
+                r = events_find(n, c->number);
+        if (r >= 0)
+                r = store_deliveries(turn_store(n->turn), &(DeliveryFilter){ .case_number = c->number }, n->scratch,
+                                     &rows);
+        if (n->is_export)
+                json_field_open(w, "deliveries", '[');
+        for (int i = r - 1; i >= 0; i--)
+                delivery_find(n, &rows[i]);
+        if (n->is_export)
+                json_close(w, ']');
+        json_close(w, '}');
+        return r;
+}
+
+static int cases_find(Inquiry *n)
+{
+        CLEANUP(arena_freep) Arena *page = arena_new(1 << 16);
+        CaseFilter filter = { .customer = n->customer, .limit = 1000 };
+        int count, r;
+        json_field_open(&n->q->json, "cases", '[');
+        do {
+                Case *cases;
+                arena_reset(page);
+                r = count = store_cases(turn_store(n->turn), &filter, page, &cases);
+                for (int i = 0; i < count && r >= 0; filter.before = cases[i++].number)
+                        r = case_find(n, &cases[i]);
+        } while (count == (int)filter.limit && r >= 0);
+        json_close(&n->q->json, ']');
+        return r;
+}
+
+static void letters_write(const Inquiry *n)
+{
+        JsonWriter *w = &n->q->json;
+        json_field_open(w, "dead_letters", '[');
+        for (size_t i = 0; i < n->letters.count; i++) {
+                const DeadLetterRow *row = &n->letters.items[i].row;
+                json_open(w, '{');
+                json_members(w, J_INTEGER("dead_letter", row->row), J_TEXT("topic", row->place.topic),
+                             J_INTEGER("partition", row->place.partition), J_INTEGER("offset", row->place.offset),
+                             J_BOOL("is_theirs", n->letters.items[i].is_theirs));
+                if (n->is_export)
+                        json_members(w, J_TEXT("reason", row->reason), J_TEXT("key", row->key),
+                                     J_TEXT("value", row->value), J_RAW("headers", row->headers));
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}
+
+/* With the reader. The answer's object stays open. */
+static void inquiry_run(void *userdata, Turn *turn, WallTime now)
+{
+        Inquiry *n = userdata;
+        Ask *q = n->q;
+        WallTime before = WALL_NONE;
+        n->turn = turn;
+        n->now = now;
+        n->scratch = arena_new(1 << 16);
+        int r = turn_forgotten_at(turn, n->customer, q->arena, &before);
+        json_open(&q->json, '{');
+        json_members(&q->json, J_TEXT("customer", n->customer), J_TIME("at", now), J_TEXT("by", q->caller),
+                     J_TIME("forgotten_before_at", before));
+        if (r >= 0)
+                r = cases_find(n);
+        json_key(&q->json, "beside");
+        if (r >= 0)
+                r = store_beside_write(turn_store(turn), n->customer, n->is_export, n->scratch, &q->json);
+        if (r >= 0)
+                r = turn_letters_find(turn, n->customer, q->arena, &n->letters);
+        if (r < 0)
+                ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(turn_store(turn)));
+        n->scratch = arena_free(n->scratch);
+}
+
+static void proof_write(const Inquiry *n)
+{
+        JsonWriter *w = &n->q->json;
+        const Config *config = *n->q->desk->config;
+        const LastBackup *backup = &n->q->desk->maintenance->last_backup;
+        json_members(w, J_BOOL("only_planned", ask_option(n->q, "plan").data != NULL),
+                     J_BOOL("is_in_files", n->state != FORGET_DONE), J_INTEGER("answers", n->answers),
+                     J_INTEGER("notes", n->notes), J_INTEGER("unsent", n->unsent));
+        census_write(w, "fields", &n->fields);
+        json_field_open(w, "elsewhere", '{');
+        json_field_open(w, "topics", '[');
+        for (size_t i = 0; i < config->source_count; i++)
+                json_put_text(w, config->sources[i].topic);
+        json_close(w, ']');
+        census_write(w, "messages", &n->readers);
+        json_members(w, J_TEXT("events_topic", config->kafka.events),
+                     J_TEXT("acts_topic", config->acts ? config->acts->topic : TEXT_NONE),
+                     J_TEXT("dead_letter_topic", config->kafka.dead_letters), J_TEXT("inbox", config->inbox.address),
+                     J_WORD("last_backup", wall_is_set(backup->at) ? backup->file : NULL));
+        json_close(w, '}');
+}
+
+static void inquiry_end(const Inquiry *n)
+{
+        if (!n->q->reason.data) {
+                letters_write(n);
+                if (!n->is_export)
+                        proof_write(n);
+                json_close(&n->q->json, '}');
+        }
+        ask_end(n->q);
+}
+
+/* ---- erasing it ------------------------------------------------------------------------------------------------- */
+
+static void state_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        ((Inquiry *)userdata)->state = turn_forget_state(turn);
+}
+
+static void state_done(void *userdata);
+
+static int on_look(sd_event_source *source, uint64_t usec UNUSED, void *userdata)
+{
+        const Inquiry *n = userdata;
+        (void)sd_event_source_set_floating(source, false); /* which ends it */
+        committer_call(n->q->desk->committer, (Call){ .run = state_run, .done = state_done, .userdata = userdata });
+        return 0;
+}
+
+/* The proof is given when it is true. If that takes too long, it says what is not yet: nobody could ask for it again. */
+static void state_done(void *userdata)
+{
+        Inquiry *n = userdata;
+        const Desk *desk = n->q->desk;
+        n->looks += n->state == FORGET_IN_FILES || committer_is_failing(desk->committer);
+        bool waits = n->state != FORGET_DONE && n->looks < LOOKS_MAX && !desk->maintenance->is_stopping;
+        if (waits &&
+            sd_event_add_time_relative(desk->maintenance->event, NULL, CLOCK_MONOTONIC, LOOK_US, 1000, on_look, n) >= 0)
+                return;
+        if (n->state != FORGET_DONE)
+                n->q->exit = EX_TEMPFAIL;
+        inquiry_end(n);
+}
+
+static void wish_run(void *userdata, Turn *turn, WallTime now)
+{
+        Inquiry *n = userdata;
+        if (turn_forget(turn, n->customer, now, n->q->arena, &n->letters) < 0)
+                ask_fail(n->q, EX_TEMPFAIL, "nothing was erased: the store could not be written to: %s",
+                         store_error(turn_store(turn)));
+        else
+                n->state = FORGET_IN_TABLES;
+}
+
+static void wish_done(void *userdata)
+{
+        const Inquiry *n = userdata;
+        if (!n->q->reason.data)
+                notice_log(NOTICE_CUSTOMER_FORGOTTEN, ABOUT_NOTHING, "told by " TEXT_F, TEXT_ARG(n->q->caller));
+        state_done(userdata);
+}
+
+static void inquiry_done(void *userdata)
+{
+        Inquiry *n = userdata;
+        if (n->is_export || n->q->reason.data || ask_option(n->q, "plan").data)
+                inquiry_end(n);
+        else
+                committer_call(n->q->desk->committer, (Call){ .run = wish_run, .done = wish_done, .userdata = n });
+}
+
+static bool inquiry_start(Ask *q, bool is_export)
+{
+        Inquiry *n = arena_new_of(q->arena, Inquiry);
+        *n = (Inquiry){ .q = q, .customer = text_trim(ask_option(q, "customer")), .is_export = is_export };
+        if (n->customer.len == 0)
+                return ask_misused(q, TEXT("--customer says whom, by the id that their answers have"));
+        viewer_ask(q->desk->viewer, *q->desk->config,
+                   (Call){ .run = inquiry_run, .done = inquiry_done, .userdata = n });
+        return true;
+}
+
+bool desk_export(Ask *q)
+{
+        return inquiry_start(q, true);
+}
+
+bool desk_forget(Ask *q)
+{
+        return inquiry_start(q, false);
+}

@@ -1,0 +1,48 @@
+/* forget.c - a customer is forgotten, and the bytes of the store's files are searched for what is left of them. */
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "turn/forget.h"
+#include "world.h"
+
+void do_forget(World *w, Line *line)
+{
+        FoundLetters letters = { 0 };
+        check(w, turn_forget(w->turn, line->stars[0], w->now, w->arena, &letters), "forget");
+        if (w->restarts_everywhere)
+                world_restart(w);
+        w->wake_at = w->now;
+        world_settle(w);
+        if (turn_forget_state(w->turn) != FORGET_DONE)
+                fail(w, "expected the customer to be forgotten by now");
+}
+
+static bool file_has(World *w, const char *suffix, Text wanted)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Buffer b = buffer_in(arena);
+        int fd = open(arena_textf(arena, "%s/closedloop.db%s", w->folder, suffix).data, O_RDONLY | O_CLOEXEC);
+        must(fd >= 0);
+        for (ssize_t n; (n = read(fd, buffer_room(&b, 1 << 16), 1 << 16)) > 0;)
+                b.len += (size_t)n;
+        (void)close(fd);
+        return memmem(b.data, b.len, wanted.data, wanted.len) != NULL;
+}
+
+static void disk_expect(World *w, const Line *line, bool is_there)
+{
+        for (size_t i = 0; i < line->rest_count; i++)
+                if ((file_has(w, "", line->rest[i]) || file_has(w, "-wal", line->rest[i])) != is_there)
+                        fail(w, "expected \"" TEXT_F "\" %sto be on the disk", TEXT_ARG(line->rest[i]),
+                             is_there ? "" : "not ");
+}
+
+void do_expect_stored(World *w, Line *line)
+{
+        disk_expect(w, line, true);
+}
+
+void do_expect_erased(World *w, Line *line)
+{
+        disk_expect(w, line, false);
+}
