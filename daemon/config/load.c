@@ -255,6 +255,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         load_absences(&l);
         load_api(&l);
         load_policies(&l);
+        load_quiet(&l);
         load_rules(&l);
         load_routes(&l);
         load_drill(&l);

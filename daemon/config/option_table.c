@@ -51,6 +51,12 @@ const Option OPTIONS[] = {
                       "is read" },
 
         { "quiet", OPTION_GROUP, .sentence = "nobody is flooded" },
+        { "quiet.together", OPTION_SPAN, .min = 1, .max = 86400,
+          .sentence = "the first alert comes at once, those that follow within this time as one list; likewise "
+                      "reminders, escalations and news" },
+        { "quiet.at_most", OPTION_TEXT,
+          .sentence = "how many messages about cases one reader gets, such as \"6 an hour\" or \"20 a day\"; the rest "
+                      "waits and comes as a list" },
         { "quiet.quarantine", OPTION_SPAN, .min = 0, .max = 366 * 86400,
           .sentence = "for so long a customer who was reached is not called again, over all sources, unless it is more "
                       "severe" },

@@ -100,8 +100,6 @@ static void rule_read(Loader *l, const Setting *group, Rule *ret)
                 (void)severity_parse(setting_text(group, "severity"), &rule.severity);
                 rule.policy = rule_policy(l, group);
         }
-        if (rule.then == THEN_THANK)
-                setting_warning(l, group, "then = \"thank\" comes later; until then it is counted and nobody is told");
         *ret = rule;
 }
 

@@ -20,3 +20,9 @@ uint64_t delivery_chance(const Delivery *d)
         memcpy(&chance, d->id.bytes + 8, sizeof(chance));
         return chance;
 }
+
+static const char *const hold_texts[HOLD_MAX] = {
+        [HOLD_UNASKED] = "no",       [HOLD_NONE] = "no",         [HOLD_STORM] = "storm",
+        [HOLD_LIMIT] = "rate-limit", [HOLD_MORNING] = "morning",
+};
+DEFINE_TEXT(Hold, hold)

@@ -1,5 +1,6 @@
 #include "core/delivery.h"
 #include "core/follow_up.h"
+#include "core/quiet.h"
 
 /* Steps under construction. */
 typedef struct Plan {
@@ -225,6 +226,34 @@ static void steps_wait_for_readers(const LadderScene *scene, StepList *list)
                         step_wait_for_reader(scene, &list->items[i]);
 }
 
+/* Who has this step on the list of a morning. NULL: it goes by itself. */
+static const Person *morning_reader(const LadderScene *scene, const Step *s)
+{
+        bool is_listed = s->message == MESSAGE_WAITING_LIST && s->rung < scene->policy->rung_count &&
+                         !scene->policy->ladder[s->rung].any_time;
+        return is_listed ? roster_person(scene->roster, s->recipient, scene->now) : NULL;
+}
+
+static void steps_wait_for_mornings(const LadderScene *scene, StepList *list)
+{
+        for (size_t i = 0; i < list->count; i++) {
+                const Person *reader = morning_reader(scene, &list->items[i]);
+                if (reader)
+                        list->items[i].due_at = list_morning(LIST_OF_WAITING, reader, list->items[i].due_at);
+        }
+}
+
+/* By the reader's days, so that nobody who still waits is missing from a list because their owner has a day off. */
+static WallTime morning_again(const LadderScene *scene, const Person *reader, Delay repeat)
+{
+        LadderScene theirs = *scene;
+        theirs.owner = (Party){ .person = reader };
+        Civil then = zone_local(reader->zone, ladder_delay_from(&theirs, repeat, scene->now));
+        Civil day = civil_from_days(civil_days(then.year, then.month, then.day));
+        return list_morning(LIST_OF_WAITING, reader,
+                            wall_later(zone_instant(reader->zone, &day), wall_add(scene->now, SPAN_SECOND)));
+}
+
 /* What is due now and repeats knows when it comes again. */
 static void steps_repeat(const LadderScene *scene, StepList *list)
 {
@@ -233,7 +262,9 @@ static void steps_repeat(const LadderScene *scene, StepList *list)
                 const Rung *rung = s->rung < scene->policy->rung_count ? &scene->policy->ladder[s->rung] : NULL;
                 if (!rung || !rung->repeats || s->message != rung->message || s->due_at.us > scene->now.us)
                         continue;
-                s->again_at = reader_time(scene, s, ladder_delay_from(scene, rung->repeat, scene->now));
+                const Person *reader = morning_reader(scene, s);
+                s->again_at = reader ? morning_again(scene, reader, rung->repeat)
+                                     : reader_time(scene, s, ladder_delay_from(scene, rung->repeat, scene->now));
         }
 }
 
@@ -251,6 +282,7 @@ static void steps_order_help(const LadderScene *scene, StepList *list)
 /* Times have been worked out or have moved: what follows from them. */
 static void steps_settle(const LadderScene *scene, StepList *list)
 {
+        steps_wait_for_mornings(scene, list);
         steps_wait_for_readers(scene, list);
         steps_order_help(scene, list);
         steps_repeat(scene, list);
@@ -612,10 +644,14 @@ Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *aren
                            ? scene->owner.person->id
                            : TEXT_NONE;
         Plan p = { .scene = scene, .arena = arena };
-        p.any_time = scene->policy && d->rung >= 0 && (size_t)d->rung < scene->policy->rung_count &&
-                     scene->policy->ladder[d->rung].any_time;
+        p.any_time = delivery_is_any_time(d, scene->policy);
         (void)plan_party(&p, staff_stand_in(&staff, reader, but, arena).party, (Step){ .due_at = scene->now },
                          !but.data);
+        ListKind kind = list_kind(d, scene->policy);
+        for (size_t i = 0; i < p.list.count && list_is_of_morning(kind); i++) /* today's list may just have left */
+                p.list.items[i].due_at =
+                        list_morning(kind, roster_person(scene->roster, p.list.items[i].recipient, scene->now),
+                                     wall_add(scene->now, SPAN_SECOND));
         *ret_readers = (StepList){ p.list.items, 0 };
         for (size_t i = 0; i < p.list.count; i++)
                 if (!absence_at(scene->absences, p.list.items[i].recipient, p.list.items[i].due_at))

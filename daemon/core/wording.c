@@ -163,9 +163,10 @@ static void button_put(Wording *wording, const Facts *facts, const Text *values)
         if (asks == ASKS_FOR_CALL && values[WORDING_TO_GROUP].data)
                 asks = ASKS_NOTHING;
         wording->link = facts->link;
-        const char *label = facts->message == MESSAGE_LINK ? PHRASE("See your cases")
-                            : asks == ASKS_NOTHING         ? PHRASE("Open the case")
-                                                           : PHRASE("Say what happened");
+        const char *label = facts->message == MESSAGE_LINK   ? PHRASE("See your cases")
+                            : facts->message == MESSAGE_LIST ? PHRASE("Open the list")
+                            : asks == ASKS_NOTHING           ? PHRASE("Open the case")
+                                                             : PHRASE("Say what happened");
         wording->label = text_from(phrase(facts->language, label));
         wording->lead = asks == ASKS_FOR_CALL
                                 ? text_from(phrase(facts->language, PHRASE("After the call, tell us here:")))
@@ -191,6 +192,34 @@ Text wording_cover(Arena *arena, const Roster *roster, const Person *reader, Cov
                            { "who", name });
 }
 
+/* Below the words of whatever template: the entries of a list, and why it has waited. */
+static void foot_put(Wording *wording, const Facts *facts, const Text *values, Arena *arena)
+{
+        static const char *const WHY[HOLD_MAX] = {
+                [HOLD_STORM] = PHRASE("Held back for %time%, so that what comes close together is one message."),
+                [HOLD_LIMIT] = PHRASE("Held back for %time%: the limit of messages to you was reached."),
+                [HOLD_MORNING] = PHRASE("Held back for %time%, until the start of your day."),
+        };
+        if (!facts->lines.data && !values[WORDING_HELD].data)
+                return;
+        Buffer b = buffer_in(arena);
+        buffer_put(&b, wording->body);
+        if (facts->lines.data)
+                buffer_putf(&b, "\n" TEXT_F, TEXT_ARG(facts->lines));
+        if (facts->more > 0) {
+                buffer_put_char(&b, '\n');
+                buffer_put(&b, phrase_with(arena, facts->language, PHRASE("And %n% more."),
+                                           { "n", arena_textf(arena, "%lld", (long long)facts->more) }));
+        }
+        if (facts->more > 0 && !facts->link.data && !facts->is_shared)
+                buffer_putf(&b, "\nclosedloopctl deliveries --list %lld", (long long)facts->list_number);
+        if (values[WORDING_HELD].data) {
+                buffer_put_char(&b, '\n');
+                buffer_put(&b, phrase_with(arena, facts->language, WHY[facts->hold], { "time", values[WORDING_HELD] }));
+        }
+        wording->body = buffer_text(&b);
+}
+
 Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
 {
         WordingPage page = { .arena = arena, .first = facts->cover };
@@ -205,5 +234,24 @@ Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
                 wording = page_make(page, facts);
         }
         button_put(&wording, facts, page.values);
+        foot_put(&wording, facts, page.values, arena);
         return wording;
+}
+
+Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
+{
+        Text values[WORDING_MAX];
+        wording_values(facts, arena, values);
+        bool is_above = !values[WORDING_TO_OWNER].data && facts->c && facts->c->state == CASE_OPEN;
+        const Text parts[] = { values[WORDING_SCORE],
+                               values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
+                               is_above && !facts->is_shared ? values[WORDING_OWNER] : TEXT_NONE,
+                               values[WORDING_LINKED], facts->cover };
+        Buffer b = buffer_in(arena);
+        Text title = wording_make(facts, template, arena).title;
+        buffer_put(&b, title);
+        for (size_t i = 0; i < COUNT_OF(parts); i++)
+                if (parts[i].data && !memmem(title.data, title.len, parts[i].data, parts[i].len))
+                        buffer_putf(&b, " \u00b7 " TEXT_F, TEXT_ARG(parts[i]));
+        return buffer_text(&b);
 }

@@ -518,6 +518,8 @@ static const bool IS_FOR_ROOMS[WORDING_MAX] = {
         [WORDING_TERRITORY] = true, [WORDING_BY] = true,          [WORDING_ENDS] = true,
         [WORDING_OWNER] = true,     [WORDING_OWNER_FIRST] = true, [WORDING_WHO] = true,
         [WORDING_WHO_FIRST] = true, [WORDING_WIN] = true,         [WORDING_TO_GROUP] = true,
+        [WORDING_HELD] = true,      [WORDING_OF_ALERTS] = true,   [WORDING_OF_UPDATES] = true,
+        [WORDING_COUNT] = true,
 };
 
 static void message_put(Values *v)
@@ -533,7 +535,12 @@ static void message_put(Values *v)
                 v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(v, note, NOTE_CHARACTERS);
-        if (facts->count > 1)
+        _Static_assert(WORDING_OF_THANKS - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
+        if (facts->message == MESSAGE_LIST)
+                v->texts[WORDING_OF_ALERTS + (int)facts->list_kind] = TEXT("yes");
+        if (facts->hold > HOLD_NONE && facts->held.us >= SPAN_SECOND.us)
+                v->texts[WORDING_HELD] = span_rounded(v, facts->held);
+        if (facts->message == MESSAGE_LIST || (facts->count > 1 && !facts->is_shared))
                 v->texts[WORDING_COUNT] = arena_textf(v->arena, "%lld", (long long)facts->count);
         if (facts->late.us >= SPAN_MINUTE.us)
                 v->texts[WORDING_LATE] = span_rounded(v, facts->late);
@@ -542,8 +549,9 @@ static void message_put(Values *v)
 
 void wording_values(const Facts *facts, Arena *arena, Text *ret_values)
 {
-        must(facts->c || facts->count > 1 || facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
-             facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_LINK || facts->message == MESSAGE_HANDED_ON);
+        must(facts->c || facts->message == MESSAGE_HANDED_ON || facts->message == MESSAGE_SIGNAL ||
+             facts->message == MESSAGE_LIST || facts->message == MESSAGE_THANKS || facts->message == MESSAGE_OPERATOR ||
+             facts->message == MESSAGE_TEST || facts->message == MESSAGE_LINK);
         Values v = { .facts = facts, .language = facts->language, .c = facts->c, .arena = arena, .texts = ret_values };
         for (size_t i = 0; i < WORDING_MAX; i++)
                 ret_values[i] = TEXT_NONE;

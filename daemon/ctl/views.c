@@ -18,6 +18,7 @@
 
 #define DELIVERY_LINE \
         "  {delivery:>5} {due_at:time} {message:14} {recipient:10} {channel:12} {state}{?case} #{case}{/}" \
+        "{?list}, on list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
         "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail}{/}{/}{?next_at}, next {next_at:time}{/}\n"
 
 #define EVENT_LINE \

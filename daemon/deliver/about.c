@@ -37,6 +37,11 @@ static const char *rung_type(const Delivery *d)
         return d->why == RECIPIENT_OWNER ? "case.reminded" : "case.escalated";
 }
 
+static const char *const LIST_TYPES[LIST_KIND_MAX] = {
+        [LIST_OF_ALERTS] = "cases.alerts",   [LIST_OF_UPDATES] = "cases.updates", [LIST_OF_WAITING] = "cases.waiting",
+        [LIST_OF_TOO_OLD] = "cases.too-old", [LIST_OF_THANKS] = "promoters",
+};
+
 const char *delivery_type(const Delivery *d)
 {
         switch (d->message) {
@@ -67,9 +72,13 @@ const char *delivery_type(const Delivery *d)
         case MESSAGE_CLOSED:
                 return "case.closed";
         case MESSAGE_TOO_OLD:
-                return d->about->c ? "case.opened" : "cases.too-old";
+                return "case.opened";
         case MESSAGE_HANDED_ON:
                 return "cases.handed-on";
+        case MESSAGE_LIST:
+                return LIST_TYPES[list_kind(d, NULL)];
+        case MESSAGE_THANKS:
+                return "promoter";
         case MESSAGE_OPERATOR:
                 return "operator";
         case MESSAGE_SIGNAL:
@@ -96,11 +105,12 @@ const Language *delivery_language(const Delivery *d)
 Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
-        if (!(about->c || d->message == MESSAGE_LINK) || !about->reader || about->channel->is_shared || !about->config)
+        if (!(about->c || about->list || d->message == MESSAGE_LINK) || !about->reader || about->channel->is_shared ||
+            !about->config)
                 return TEXT_NONE;
         const Link link = {
                 .case_number = about->c ? about->c->number : 0,
-                .sequence = d->sequence,
+                .sequence = about->list ? d->occurrence : d->sequence,
                 .person = about->reader->id,
                 .until = wall_add(d->due_at, LINK_LASTS),
         };
@@ -203,8 +213,14 @@ Cover delivery_cover(const Delivery *d)
         return is_theirs ? d->about->c->cover : (Cover){ 0 };
 }
 
+Hold delivery_hold(const Delivery *d)
+{
+        return d->about->list ? d->about->list->shown[0]->hold : d->hold;
+}
+
 static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
 {
+        Hold hold = delivery_hold(d);
         Text link = delivery_link(d, arena);
         return (Facts){
                 .now = now,
@@ -218,7 +234,10 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .manager_name = d->about->manager_name,
                 .why = d->why,
                 .is_shared = d->about->channel->is_shared,
-                .late = d->late,
+                .late = hold > HOLD_NONE || d->late.us > d->about->delay.us ? d->late : d->about->delay,
+                .hold = hold,
+                .held = { d->about->delay.us - d->late.us },
+                .list_kind = d->about->list ? list_kind(d, NULL) : LIST_OF_ALERTS,
                 .count = d->about->count,
                 .note = is_of_ladder(d) ? TEXT_NONE : d->note, /* what it stands for as well */
                 .follow_up =
@@ -237,9 +256,33 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
         };
 }
 
+static void lines_put(const Delivery *d, Facts *facts, Arena *arena)
+{
+        const AboutList *list = d->about->list;
+        Buffer b = buffer_in(arena);
+        Facts *entries = arena_array(arena, Facts, list->shown_count);
+        bool is_one_cover = true; /* then it is said once, above them */
+        for (size_t i = 0; i < list->shown_count; i++) {
+                entries[i] = facts_of(list->shown[i], facts->now, arena);
+                is_one_cover &= text_equal(entries[i].cover, entries[0].cover);
+        }
+        facts->cover = is_one_cover ? entries[0].cover : TEXT_NONE;
+        for (size_t i = 0; i < list->shown_count; i++) {
+                if (is_one_cover)
+                        entries[i].cover = TEXT_NONE;
+                Text line = wording_line(&entries[i], template_of(list->shown[i]), arena);
+                buffer_putf(&b, "%s\u2022 " TEXT_F, i > 0 ? "\n" : "", TEXT_ARG(line));
+        }
+        facts->list_number = d->occurrence;
+        facts->lines = buffer_text(&b);
+        facts->more = list->counts.pending - (int64_t)list->shown_count;
+}
+
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 {
         Facts facts = facts_of(d, now, arena);
+        if (d->about->list)
+                lines_put(d, &facts, arena);
         return wording_make(&facts, template_of(d), arena);
 }
 
@@ -251,9 +294,11 @@ void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_va
 
 Severity delivery_severity(const Delivery *d)
 {
+        if (d->about->list)
+                d = d->about->list->shown[0];
         if (d->about->c)
                 return d->about->c->severity;
-        return d->message == MESSAGE_TEST ? SEVERITY_LOW : SEVERITY_NORMAL;
+        return d->message == MESSAGE_TEST || d->message == MESSAGE_THANKS ? SEVERITY_LOW : SEVERITY_NORMAL;
 }
 
 static const char *const ROLES[] = {

@@ -108,7 +108,10 @@ Text link_url(const WebAccess *web, const Link *link, Arena *arena)
         if (!has_page(web))
                 return TEXT_NONE;
         Text token = link_token(web->key.value, link, arena);
-        Text url = arena_textf(arena, TEXT_F "/%s/" TEXT_F, TEXT_ARG(web->url), link->case_number > 0 ? "c" : "me",
+        Text url = arena_textf(arena, TEXT_F "/%s/" TEXT_F, TEXT_ARG(web->url),
+                               link->case_number > 0 ? "c"
+                               : link->sequence > 0  ? "list"
+                                                     : "me",
                                TEXT_ARG(token));
         return url.len <= LINK_BYTES_MAX ? url : TEXT_NONE;
 }

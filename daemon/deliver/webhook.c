@@ -166,42 +166,78 @@ Text webhook_url(const Delivery *d, Arena *arena)
 
 /* ---- as it is published ----------------------------------------------------------------------------------------- */
 
-Text webhook_body(const Delivery *d, WallTime now, Arena *arena)
+/* All but the end of its data, and its own. */
+static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *arena)
 {
         const About *about = d->about;
-        if (about->channel->body.template)
-                return own_body(d, now, arena);
         bool is_shy = about->channel->is_shared;
         bool is_due = wall_is_set(d->due_at) && wall_before(d->due_at, now);
+        json_open(w, '{');
+        json_members(w, J_WORD("type", delivery_type(d)), J_TIME("timestamp", is_due ? d->due_at : now));
+        json_field_open(w, "data", '{');
+        if (about->c)
+                put_case(w, d, now, arena);
+        else if (d->note.data && !is_shy && !about->list)
+                json_field_text(w, "text", d->note);
+        if (d->message == MESSAGE_LINK)
+                json_field_text(w, "url", delivery_link(d, arena));
+        if (about->count > 1 || about->list)
+                json_field_integer(w, "count", about->count);
+        if (about->response)
+                put_response(w, about->response, is_shy);
+        if (d->rung >= 0)
+                put_rung(w, d, arena);
+        const Cover cover = delivery_cover(d);
+        if (cover.why != COVER_NONE) {
+                json_key(w, "taken_over");
+                json_object(w, J_TEXT("from", cover.of), J_WORD("why", cover_why_text(cover.why)));
+        }
+        if (delivery_hold(d) > HOLD_NONE) {
+                json_key(w, "held");
+                json_object(w, J_WORD("why", hold_text(delivery_hold(d))),
+                            J_INTEGER("seconds", about->delay.us / SPAN_SECOND.us));
+        }
+        json_key(w, "recipient");
+        json_object(w, J_TEXT("id", d->recipient), J_TEXT("name", about->reader ? about->reader->name : d->channel),
+                    J_WORD("why", recipient_kind_text(d->why)));
+}
+
+static void message_close(JsonWriter *w)
+{
+        json_close(w, '}');
+        json_close(w, '}');
+}
+
+static void put_list(JsonWriter *w, const Delivery *d, WallTime now, Arena *arena)
+{
+        const AboutList *list = d->about->list;
+        Text link = delivery_link(d, arena);
+        json_members(w, J_INTEGER("list", d->occurrence), J_TEXT("text", delivery_wording(d, now, arena).title));
+        if (link.data)
+                json_field_text(w, "url", link);
+        json_field_open(w, "cases", '[');
+        for (size_t i = 0; i < list->case_count; i++)
+                json_put_integer(w, list->cases[i]);
+        json_close(w, ']');
+        json_field_open(w, "entries", '[');
+        for (size_t i = 0; i < list->shown_count; i++) {
+                message_open(w, list->shown[i], now, arena);
+                message_close(w);
+        }
+        json_close(w, ']');
+}
+
+Text webhook_body(const Delivery *d, WallTime now, Arena *arena)
+{
+        if (d->about->channel->body.template)
+                return own_body(d, now, arena);
         Buffer b = buffer_in(arena);
         (void)buffer_room(&b, BODY_BYTES);
         JsonWriter w = json_writer(&b);
-        json_open(&w, '{');
-        json_members(&w, J_WORD("type", delivery_type(d)), J_TIME("timestamp", is_due ? d->due_at : now));
-        json_key(&w, "data");
-        json_open(&w, '{');
-        if (about->c)
-                put_case(&w, d, now, arena);
-        else if (d->note.data && !is_shy)
-                json_field_text(&w, "text", d->note);
-        if (d->message == MESSAGE_LINK)
-                json_field_text(&w, "url", delivery_link(d, arena));
-        if (about->count > 1)
-                json_field_integer(&w, "count", about->count);
-        if (about->response)
-                put_response(&w, about->response, is_shy);
-        if (d->rung >= 0)
-                put_rung(&w, d, arena);
-        const Cover cover = delivery_cover(d);
-        if (cover.why != COVER_NONE) {
-                json_key(&w, "taken_over");
-                json_object(&w, J_TEXT("from", cover.of), J_WORD("why", cover_why_text(cover.why)));
-        }
-        json_key(&w, "recipient");
-        json_object(&w, J_TEXT("id", d->recipient), J_TEXT("name", about->reader ? about->reader->name : d->channel),
-                    J_WORD("why", recipient_kind_text(d->why)));
-        json_close(&w, '}');
-        json_close(&w, '}');
+        message_open(&w, d, now, arena);
+        if (d->about->list)
+                put_list(&w, d, now, arena);
+        message_close(&w);
         return buffer_text(&b);
 }
 

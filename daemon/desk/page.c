@@ -430,6 +430,89 @@ void desk_page_of_person(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_IOERR, "the store could not be read");
 }
 
+/* ---- a list that they got ----------------------------------------------------------------------------------------- */
+
+static int promoter_write(const PageView *p, const Delivery *entry)
+{
+        CaseSight s;
+        JsonWriter *w = &p->q->json;
+        int r = turn_sight_of_promoter(p->turn, entry->occurrence, p->reader, p->now, p->q->arena, &s);
+        if (r < 0)
+                return r;
+        json_open(w, '{');
+        customer_write(w, &s);
+        json_members(w, J_INTEGER("promoter", entry->occurrence),
+                     J_BOOL("is_thanked", wall_is_set(s.outlook.c.contacted_at)));
+        json_close(w, '}');
+        return 0;
+}
+
+/* It leads as far as the link of its own message would: after a hand-over only to who has it now. */
+static int entry_write(const PageView *p, const Delivery *entry)
+{
+        CaseSight s;
+        JsonWriter *w = &p->q->json;
+        bool is_theirs = false;
+        int r = turn_sight(p->turn, entry->case_number, p->reader->id, p->now, p->q->arena, &s);
+        if (r >= 0)
+                r = theirs_find(p, &s, entry->sequence, &is_theirs);
+        if (r < 0)
+                return r;
+        const Case *c = &s.outlook.c;
+        json_open(w, '{');
+        if (is_theirs) {
+                customer_write(w, &s);
+                json_members(w, J_TEXT("token", token_of(p, c->number, entry->sequence)),
+                             J_TEXT("attempt", s.values[WORDING_ATTEMPT]));
+        }
+        json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
+                     J_TEXT("ends", page_time(p, c->window_ends_at)), J_BOOL("is_late", case_is_overdue(c, p->now)),
+                     J_TEXT("ended", how_it_ended(p, c)),
+                     J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : name_of(p, c->owner)));
+        json_close(w, '}');
+        return 0;
+}
+
+void desk_page_of_list(Ask *q, Turn *turn, WallTime now)
+{
+        PageView p;
+        Delivery *rows;
+        int64_t list = 0, skip = 0;
+        if (!page_view(q, turn, now, &p))
+                return;
+        (void)text_integer(q->operands[1], &list);
+        if (!text_integer(q->operands[0], &skip) || skip < 0)
+                skip = 0;
+        int count =
+                store_entries(turn_store(turn), list, false, (Page){ (size_t)skip, SHOWN_MAX + 1 }, q->arena, &rows);
+        int r = MIN_OF(count, 0);
+        json_open(&q->json, '{');
+        json_members(&q->json, J_TEXT("own_token", token_of(&p, 0, 0)),
+                     J_INTEGER("more", count > SHOWN_MAX ? skip + SHOWN_MAX : 0));
+        json_field_open(&q->json, "entries", '[');
+        for (int i = 0; i < MIN_OF(count, (int)SHOWN_MAX) && (r >= 0 || r == -ENOENT); i++)
+                if (text_equal(rows[i].recipient,
+                               p.reader->id)) /* after a restored backup the number is another list's */
+                        r = rows[i].message == MESSAGE_THANKS ? promoter_write(&p, &rows[i])
+                                                              : entry_write(&p, &rows[i]);
+        json_close(&q->json, ']');
+        json_close(&q->json, '}');
+        if (r < 0 && r != -ENOENT)
+                (void)ask_fail(q, EX_IOERR, "the store could not be read");
+}
+
+void desk_thanked(Ask *q, Turn *turn, WallTime now)
+{
+        int64_t number;
+        if (!text_integer(q->operands[0], &number))
+                return;
+        int r = store_begin(turn_store(turn));
+        if (r >= 0)
+                r = store_promoter_thank(turn_store(turn), number, q->caller, now);
+        if (store_end(turn_store(turn), r) < 0)
+                (void)ask_fail(q, EX_IOERR, "the store could not be written to");
+}
+
 /* ---- a new link --------------------------------------------------------------------------------------------------- */
 
 const Person *page_person(const Roster *roster, Text address, WallTime now)

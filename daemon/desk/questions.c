@@ -117,8 +117,13 @@ static int deliveries_write(Ask *q, Turn *turn, const DeliveryFilter *filter)
         Delivery *rows;
         int count = store_deliveries(turn_store(turn), filter, q->arena, &rows);
         json_open(&q->json, '[');
-        for (int i = 0; i < count; i++)
+        for (int i = 0; i < count; i++) {
+                Delivery list;
+                if (rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
+                    store_delivery_load(turn_store(turn), rows[i].list, q->arena, &list) >= 0)
+                        rows[i].next_at = list.next_at;
                 delivery_write(&q->json, &rows[i]);
+        }
         json_close(&q->json, ']');
         return count;
 }
@@ -306,8 +311,9 @@ void desk_when(Ask *q, Turn *turn, WallTime now)
 void desk_deliveries(Ask *q, Turn *turn, WallTime now UNUSED)
 {
         DeliveryFilter filter = { .only_failed = ask_option(q, "failed").data != NULL };
-        Text number = ask_option(q, "case");
-        if (!take_limit(q, &filter.limit) || (number.data && !ask_number(q, number, &filter.case_number)))
+        Text number = ask_option(q, "case"), list = ask_option(q, "list");
+        if (!take_limit(q, &filter.limit) || (list.data && !ask_number(q, list, &filter.list)) ||
+            (number.data && !ask_number(q, number, &filter.case_number)))
                 return;
         (void)!store_answered(q, turn, deliveries_write(q, turn, &filter));
 }

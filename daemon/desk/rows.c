@@ -90,7 +90,11 @@ void delivery_write(JsonWriter *w, const Delivery *row)
                     J_INTEGER("attempts", row->attempts), J_TIME("due_at", row->due_at),
                     J_TIME("next_at", row->state == DELIVERY_PENDING ? row->next_at : WALL_NONE),
                     J_TIME("ended_at", row->ended_at), J_INTEGER("code", row->fate.code), J_TEXT("detail", row->detail),
-                    J_INTEGER("late_seconds", row->late.us / 1000000));
+                    J_INTEGER("late_seconds", row->late.us / 1000000), J_WORD("held", hold_text(row->hold)),
+                    J_INTEGER("list", row->list),
+                    J_INTEGER("delay_seconds", row->state == DELIVERY_ACCEPTED
+                                                       ? wall_since(row->ended_at, row->due_at).us / SPAN_SECOND.us
+                                                       : 0));
 }
 
 void place_write(JsonWriter *w, const ResponseRow *row)

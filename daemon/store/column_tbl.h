@@ -24,6 +24,7 @@ WORDS(delivery_state_text, DeliveryState)
 WORDS(dead_letter_state_text, DeadLetterState)
 WORDS(gap_why_text, GapWhy)
 WORDS(silence_state_text, SilenceState)
+WORDS(hold_text, Hold)
 
 /* The core has sentences for these. */
 static const char *submitted_note_of(int number)
@@ -247,7 +248,14 @@ static const Column DELIVERY[] = {
           MEANS = "how late its rung was decided" },
         { OF(Delivery, fell_over), MEANS = "1: it took too long or failed, so the next channel was asked as well" },
         { OF(Delivery, note), PERSONAL, FIXED,
-          MEANS = "rungs that it stands for as well, as JSON; the text of a message to operators" },
+          MEANS = "rungs that it stands for as well, as JSON; the text of a message to operators; a list's kind" },
+        { OF(Delivery, hold), .shown = "held", WORD(hold_text, HOLD_MAX),
+          MEANS = "why it has waited for others: no, storm, rate-limit, morning" },
+        { OF(Delivery, list), .sql = "nullif(list, 0)",
+          MEANS = "the number of the list that goes in its place, and whose fate it shares; null: it goes by itself" },
+        { VIEW("delay_seconds", "CASE WHEN state = 1 THEN (ended_at - due_at) / 1000000 END"),
+          MEANS = "from when it should go until it was accepted" },
+        { OF(Delivery, rank) },
         { OF(Delivery, language), OURS, FIXED },
         { OF(Delivery, receipt), OURS },
         { OF(Delivery, changes), OURS, FIXED },
@@ -305,6 +313,15 @@ static const Column KAFKA_GAP[] = {
           MEANS = "expired: Kafka had deleted them before they were read; skipped: an operator went on behind them" },
         { OF(GapRow, found_at), MEANS = "when it was found, or skipped" },
 };
+
+static const Column GATE[] = {
+        { OF(GateRow, recipient), OURS }, { OF(GateRow, channel), OURS }, { OF(GateRow, kind), .end = LIST_KIND_MAX },
+        { OF(GateRow, passed_at) },       { OF(GateRow, list) },
+};
+
+static const Column PASSED[] = { { OF(GateRow, recipient), OURS }, { AS("at", GateRow, passed_at) } };
+
+static const Column SWEEP[] = { { OF(SweepRow, list) }, { OF(SweepRow, state) }, { AS("after_entry", SweepRow, after) } };
 
 static const Column PROMOTER[] = {
         { AS("number", PromoterRow, answer.row) },
@@ -458,6 +475,16 @@ static const Column ALERT[] = {
         { OF(Delivery, next_at) },
         { OF(Delivery, ended_at) },
         { OF(Delivery, fell_over) },
+        { OF(Delivery, list) },
+};
+
+static const Column ENTRY_CASE[] = { { .name = "case_number", .kind = COLUMN_INTEGER } };
+
+static const Column LIST_COUNTS[] = {
+        { AS("count(*)", ListCounts, entries) },
+        { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
+        { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = 0 ORDER BY number LIMIT 1)",
+             ListCounts, since) },
 };
 
 /* For a list of many: without key, value and headers. */
@@ -497,6 +524,9 @@ const Table store_tables[] = {
         { TABLE(SILENCE, "silence", Silence, "silence"), "v_silence", "one row a silence" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
+        { TABLE(GATE, "gate", GateRow, "gate") },
+        { TABLE(PASSED, "passed", GateRow, "message") },
+        { TABLE(SWEEP, "sweep", SweepRow, "sweep") },
         { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },
         { TABLE(POLICY, "policy", Policy, "policy") },
         { TABLE(DRILL, "drill", DrillRow, "drill") },
@@ -518,6 +548,8 @@ const Table store_tables[] = {
         { TABLE(CASE_DUE, "case_due", CasePlace, "case") },
         { TABLE(CASE_OWNER, "case_owner", CaseOwner, "case") },
         { TABLE(BOARD, "board", BoardRow, "board") },
+        { TABLE(ENTRY_CASE, "entry_case", int64_t, "case") },
+        { TABLE(LIST_COUNTS, "list_counts", ListCounts, "list") },
         { TABLE(ALERT, "alert", Delivery, "alert") },
         { TABLE(DEAD_LETTER_LINE, "dead_letter_line", DeadLetterRow, "dead letter") },
         { 0 },

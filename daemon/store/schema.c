@@ -23,6 +23,8 @@ _Static_assert(MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "st
 _Static_assert(MESSAGE_ALERT == 0 && MESSAGE_TOO_OLD == 11 && EPOCH_OF_LISTS == 1 && RECIPIENT_OWNER == 0, "stored");
 _Static_assert(AGEING_ASKED == 0 && AGEING_PERSON == 1 && AGEING_COMMENTS == 2 && AGEING_LETTER == 3, "stored");
 
+_Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIST_OF_THANKS == 4, "stored");
+
 /* One text a version; never changed once it was released. What a store lacks is applied in one transaction. */
 const char *const schema_migrations[] = {
         /* version 1 */
@@ -393,6 +395,43 @@ const char *const schema_migrations[] = {
         " round_at INTEGER,"
         " asked_at INTEGER) STRICT;"
         "INSERT INTO forgetting VALUES (1, 0, 0, NULL, NULL);",
+
+        /* version 16 */
+        /* a message on a list keeps its row */
+        "DROP TABLE delivery_case;"
+        "ALTER TABLE delivery ADD COLUMN hold INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE delivery ADD COLUMN list INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE delivery ADD COLUMN rank INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX delivery_entry ON delivery (list, state) WHERE list > 0;"
+        "CREATE INDEX delivery_rank ON delivery (list, rank) WHERE list > 0;"
+
+        "CREATE TABLE gate ("
+        " recipient TEXT NOT NULL,"
+        " channel TEXT NOT NULL,"
+        " kind INTEGER NOT NULL,"
+        " passed_at INTEGER,"
+        " list INTEGER NOT NULL,"
+        " PRIMARY KEY (recipient, channel, kind)) WITHOUT ROWID, STRICT;"
+
+        "CREATE TABLE passed (recipient TEXT NOT NULL, at INTEGER NOT NULL) STRICT;"
+        "CREATE INDEX passed_recipient ON passed (recipient, at);"
+
+        "CREATE TABLE sweep ("
+        " list INTEGER NOT NULL,"
+        " state INTEGER NOT NULL,"
+        " after_entry INTEGER NOT NULL,"
+        " PRIMARY KEY (list, state)) WITHOUT ROWID, STRICT;"
+
+        /* a list of what was too old named its first case, and reached to where the reader's next one began */
+        "INSERT OR IGNORE INTO delivery (case_number, epoch, rung, occurrence, sequence, recipient, channel, why, "
+        "message, state, due_at, attempts, code, late, fell_over, hold, list) "
+        "SELECT c.number, c.epoch, -1, 0, c.sequence, l.recipient, min(l.channel), l.why, 11, 0, c.opened_at, 0, 0, "
+        "0, 0, 4, l.occurrence FROM delivery l JOIN cases c ON c.number >= CAST(l.note AS INTEGER) "
+        "WHERE l.message = 11 AND l.state = 0 AND c.state = 1 AND c.mode = 2 AND NOT EXISTS (SELECT 1 FROM delivery n "
+        "WHERE n.case_number = 0 AND n.epoch = 1 AND n.rung = -1 AND n.occurrence > l.occurrence "
+        "AND n.recipient = l.recipient AND CAST(n.note AS INTEGER) <= c.number) GROUP BY l.occurrence, c.number;"
+        "UPDATE figure SET deliveries_pending = deliveries_pending + (SELECT count(*) FROM delivery WHERE list > 0);"
+        "UPDATE delivery SET message = 25, note = 'too-old' WHERE case_number = 0 AND message = 11;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -168,11 +168,6 @@ int store_cases_due(Store *store, CasePlace after, WallTime now, size_t limit, A
                          arena, ret_rows);
 }
 
-int store_cases_too_old(Store *store, int64_t from, int64_t before, Arena *arena, int64_t **ret_rows)
-{
-        return rows_find(store, STATEMENT_CASES_TOO_OLD, VALUES(V_INTEGER(from), V_INTEGER(before)), arena, ret_rows);
-}
-
 int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows)
 {
         return rows_find(store, STATEMENT_CASE_OWNERS,

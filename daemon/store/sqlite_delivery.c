@@ -39,7 +39,8 @@ static int delivery_save_from(Store *store, const Delivery *row, DeliveryState f
  * retries it. What has been accepted stays so (promise S4). */
 int store_delivery_save(Store *store, const Delivery *row)
 {
-        must(wall_is_set(row->state == DELIVERY_PENDING ? row->next_at : row->ended_at));
+        must(row->state == DELIVERY_PENDING ? wall_is_set(row->next_at) == (row->list == 0)
+                                            : wall_is_set(row->ended_at));
         int64_t state = -1;
         int r = delivery_save_from(store, row, DELIVERY_PENDING);
         if (r == 0)
@@ -107,47 +108,49 @@ int store_delivery_tried(Store *store, Text channel, Arena *arena, Delivery *ret
         return row_find(store, STATEMENT_DELIVERY_TRIED, VALUES(V_TEXT(channel)), arena, ret);
 }
 
-int store_list_last(Store *store, Text recipient, Arena *arena, Delivery *ret)
-{
-        return row_find(store, STATEMENT_LIST_LAST, VALUES(V_TEXT(recipient)), arena, ret);
-}
-
-int store_list_next(Store *store, const Delivery *list, Arena *arena, Delivery *ret)
-{
-        return row_find(store, STATEMENT_LIST_AFTER,
-                        VALUES(V_TEXT(list->recipient), V_INTEGER(list->occurrence), V_TEXT(list->note)), arena, ret);
-}
-
 /* Of a pending one: until each channel has failed or was given up on. Then the next one has been asked (fell_over),
  * though this one is still being tried. */
 static AlertState alert_of(const Delivery *d)
 {
         if (d->state == DELIVERY_ACCEPTED)
                 return ALERT_ACCEPTED;
+        if (d->state == DELIVERY_DROPPED) /* a list, whose entries are about to go by themselves */
+                return ALERT_PENDING;
         return d->state == DELIVERY_PENDING && !d->fell_over ? ALERT_PENDING : ALERT_GIVEN_UP;
 }
 
 /* Accepted if by anybody, else on its way if on any; the first of these. */
-int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
+static void alert_add(const Delivery *d, AlertState *best, WallTime *told_at)
 {
         static const int says[ALERT_STATE_MAX] = { [ALERT_GIVEN_UP] = 1, [ALERT_PENDING] = 2, [ALERT_ACCEPTED] = 3 };
+        AlertState state = alert_of(d);
+        WallTime at = state == ALERT_GIVEN_UP ? WALL_NONE : state == ALERT_PENDING ? d->next_at : d->ended_at;
+        if (says[state] < says[*best] || (state == *best && at.us >= told_at->us))
+                return;
+        *best = state;
+        *told_at = at;
+}
+
+/* One that waits on a list fares as the list does. */
+int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
+{
         Delivery *rows;
         arena_reset(store->scratch);
         int count = rows_find(store, STATEMENT_ALERT, VALUES(V_INTEGER(case_number), V_INTEGER(epoch)), store->scratch,
                               &rows);
-        if (count < 0)
-                return count;
         *ret = ALERT_NONE;
         *ret_told_at = WALL_NONE;
-        for (const Delivery *d = rows; d < rows + count; d++) {
-                AlertState state = alert_of(d);
-                WallTime at = state == ALERT_GIVEN_UP ? WALL_NONE : state == ALERT_PENDING ? d->next_at : d->ended_at;
-                if (says[state] < says[*ret] || (state == *ret && at.us >= ret_told_at->us))
-                        continue;
-                *ret = state;
-                *ret_told_at = at;
+        for (int i = 0; i < count; i++) {
+                Delivery *ways = &rows[i];
+                int way_count = ways->list > 0 && ways->state == DELIVERY_PENDING
+                                        ? store_list(store, ways->list, store->scratch, &ways)
+                                        : 1;
+                if (way_count < 0)
+                        return way_count;
+                for (int j = 0; j < way_count; j++)
+                        alert_add(&ways[j], ret, ret_told_at);
         }
-        return 0;
+        return MIN_OF(count, 0);
 }
 
 int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *ret)
@@ -176,6 +179,8 @@ int store_delivery_channels(Store *store, Arena *arena, Text **ret_rows)
 
 int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, Delivery **ret_rows)
 {
+        if (filter->list != 0)
+                return store_entries(store, filter->list, false, (Page){ .limit = filter->limit }, arena, ret_rows);
         if (filter->case_number != 0)
                 return rows_find(
                         store, STATEMENT_DELIVERIES_OF_CASE,

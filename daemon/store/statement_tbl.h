@@ -141,9 +141,6 @@
           "number IN "                                                                                                 \
           "(SELECT number FROM cases WHERE state < 3 AND state = 1 UNION "                                             \
           "SELECT number FROM (SELECT number FROM cases ORDER BY number DESC LIMIT ?1)) GROUP BY owner, territory")    \
-        X(CASES_TOO_OLD, TURN,                                                                                         \
-          "SELECT {number} FROM cases WHERE state < 3 AND state = 1 AND mode = 2 AND number >= ? AND number < ? "      \
-          "ORDER BY number")                                                                                           \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \
@@ -194,7 +191,8 @@
           "ORDER BY next_at, number LIMIT ? OFFSET ?")                                                                 \
         X(DELIVERY_TRIED, TURN,                                                                                        \
           "SELECT {delivery} FROM delivery WHERE number IN (SELECT number FROM delivery WHERE state = 0 "              \
-          "AND channel = ? ORDER BY next_at LIMIT 512) AND first_tried_at IS NOT NULL ORDER BY next_at LIMIT 1")       \
+          "AND channel = ? AND next_at IS NOT NULL ORDER BY next_at LIMIT 512) "                                       \
+          "AND first_tried_at IS NOT NULL ORDER BY next_at LIMIT 1")                                                   \
         X(DELIVERY_NEXT, TURN,                                                                                         \
           "SELECT next_at FROM delivery WHERE state = 0 AND channel = ? AND next_at > ? ORDER BY next_at LIMIT 1")     \
         X(DELIVERIES_SHIFT, LIST,                                                                                      \
@@ -214,13 +212,6 @@
         X(DELIVERIES_OF_CASE, LIST,                                                                                    \
           "SELECT {delivery} FROM delivery WHERE case_number = ?2 AND (?3 = 0 OR state = 2) "                          \
           "ORDER BY number DESC LIMIT ?1")                                                                             \
-        /* a list's own number is its occurrence, also on another channel */                                           \
-        X(LIST_LAST, TURN,                                                                                             \
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND recipient = ? "       \
-          "ORDER BY occurrence DESC, number DESC LIMIT 1")                                                             \
-        X(LIST_AFTER, TURN,                                                                                            \
-          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND recipient = ? "       \
-          "AND occurrence > ? AND note <> ? ORDER BY occurrence, number LIMIT 1")                                      \
         /* people */                                                                                                   \
         X(ABSENCES, LIST, "SELECT {absence} FROM absence")                                                             \
         X(ABSENCE_ADD, TURN, "INSERT INTO absence ({absence}) VALUES ({absence?})")                                    \
@@ -232,6 +223,42 @@
         X(OWNER_LOAD, LIST,                                                                                            \
           "SELECT count(*) FROM (SELECT 1 FROM cases WHERE owner = ? AND state < 3 AND state = 1 AND mode = 0 LIMIT "  \
           "?)")                                                                                                        \
+        /* lists: the number of one is its occurrence, also on another channel */                                      \
+        X(GATE_LOAD, TURN, "SELECT {gate} FROM gate WHERE recipient = ? AND channel = ? AND kind = ?")                 \
+        X(GATE_SAVE, TURN,                                                                                             \
+          "INSERT INTO gate ({gate}) VALUES ({gate?}) ON CONFLICT (recipient, channel, kind) "                         \
+          "DO UPDATE SET passed_at = excluded.passed_at, list = excluded.list")                                        \
+        X(PASSED_ADD, TURN, "INSERT INTO passed (recipient, at) VALUES (?, ?)")                                        \
+        X(PASSED_TRIM, TURN, "DELETE FROM passed WHERE recipient = ? AND at NOT BETWEEN ? AND ?")                      \
+        X(PASSED_AT, TURN, "SELECT at FROM passed WHERE recipient = ? AND at <= ? ORDER BY at DESC LIMIT 1 OFFSET ?")  \
+        X(LIST, TURN,                                                                                                  \
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND occurrence = ? "      \
+          "ORDER BY number")                                                                                           \
+        X(LIST_COUNTS, TURN, "SELECT {list_counts} FROM delivery WHERE list > 0 AND list = ?1")                        \
+        X(LIST_CASES, TURN,                                                                                            \
+          "SELECT {entry_case} FROM delivery WHERE list > 0 AND list = ? AND +state = 0 AND case_number <> 0 "         \
+          "ORDER BY rank, number LIMIT ?")                                                                             \
+        X(ENTRIES, TURN,                                                                                               \
+          "SELECT {delivery} FROM delivery WHERE list > 0 AND list = ? AND (state = 0 OR (? = 0 AND state <> 3)) "     \
+          "ORDER BY rank, number LIMIT ? OFFSET ?")                                                                    \
+        X(ENTRIES_OF_CASE, TURN, "SELECT {delivery} FROM delivery WHERE case_number = ? AND +state = 0 AND list <> 0") \
+        X(SWEEP_SAVE, TURN,                                                                                            \
+          "INSERT INTO sweep ({sweep}) VALUES ({sweep?}) "                                                             \
+          "ON CONFLICT (list, state) DO UPDATE SET after_entry = excluded.after_entry")                                \
+        X(SWEEP_NEXT, TURN, "SELECT {sweep} FROM sweep WHERE list > 0 ORDER BY list LIMIT 1")                          \
+        X(SWEEP_ENTRIES, TURN,                                                                                         \
+          "SELECT {delivery} FROM delivery WHERE list > 0 AND list = ? AND state = ? AND number > ? "                  \
+          "ORDER BY number LIMIT ?")                                                                                   \
+        X(SWEEP_END, TURN, "DELETE FROM sweep WHERE list = ? AND state = ?")                                           \
+        /* promoters */                                                                                                \
+        X(PROMOTER_ADD, TURN, "INSERT INTO promoter ({promoter}) VALUES ({promoter?}) ON CONFLICT DO NOTHING")         \
+        X(PROMOTER_LOAD, TURN, "SELECT {promoter} FROM promoter WHERE number = ?")                                     \
+        X(PROMOTER_THANK, TURN,                                                                                        \
+          "UPDATE promoter SET thanked_at = ?1 WHERE number = ?2 AND thanked_at IS NULL "                              \
+          "AND EXISTS (SELECT 1 FROM delivery WHERE number = ?2 AND recipient = ?3)")                                  \
+        X(PROMOTERS_TRIM, TURN,                                                                                        \
+          "DELETE FROM promoter WHERE (customer = ?2 AND submitted_at < ?1) "                                          \
+          "OR number IN (SELECT number FROM promoter WHERE submitted_at < ?1 LIMIT 64)")                               \
         /* channels */                                                                                                 \
         X(CHANNEL_SAVE, TURN, "INSERT OR REPLACE INTO channel_state ({channel_state}) VALUES ({channel_state?})")      \
         X(CHANNEL_FORGET, TURN, "DELETE FROM channel_state WHERE name = ?")                                            \

@@ -238,8 +238,6 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
         if (r >= 0 && event.reached_in != 0 && event.has_steps)
                 r = work_spare(w, s, event.reached_in);
         answer->opened = before == CASE_NEW;
-        if (r >= 0 && event.has_steps && mode == MODE_TOO_OLD)
-                r = work_tell_too_old(w, s->c.number);
         if (r >= 0 && !answer->is_drill)
                 answer_count(&w->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);
         return r;

@@ -33,6 +33,10 @@ static int outcome_follow(Work *w, Subject *s, const CaseEvent *event, const Cas
                 if (!outcome->next.is_drill)
                         figures_count(w, &outcome->tells[i]);
         }
+        if (r >= 0 && outcome->next.mode == MODE_TOO_OLD && outcome->next.epoch != s->c.epoch)
+                r = work_tell_too_old(w, s, &outcome->next);
+        if (r >= 0)
+                r = work_entries_follow(w, s, event, &outcome->next);
         return r < 0 ? r : work_overtake(w, s, event, &outcome->next);
 }
 

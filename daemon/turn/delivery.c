@@ -11,7 +11,7 @@ static const Span PUT_OFF = { INT64_C(1800) * 1000000 };
 
 /* ---- which channel ---------------------------------------------------------------------------------------------- */
 
-static bool is_disabled(const Work *w, Text channel, Text recipient)
+bool work_is_disabled(const Work *w, Text channel, Text recipient)
 {
         for (size_t i = 0; i < w->turn->disabled_count; i++)
                 if (text_equal(w->turn->disabled[i].channel, channel) &&
@@ -42,7 +42,7 @@ static const Channel *channel_next(const Work *w, const Person *reader, Text aft
         for (size_t i = from > reader->channel_count ? 0 : from; i < reader->channel_count; i++) {
                 Text name = reader->channels[i];
                 const Channel *channel = config_channel(w->config, name);
-                if (channel && !channel->is_shared && !is_disabled(w, name, reader->id))
+                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id))
                         return channel;
         }
         return NULL;
@@ -61,7 +61,7 @@ static const Channel *channel_first(const Work *w, const Delivery *row)
         Text name, recipient = row->recipient;
         if (recipient_channel(recipient, &name)) {
                 const Channel *channel = config_channel(w->config, name);
-                return channel && !is_disabled(w, name, recipient) ? channel : NULL;
+                return channel && !work_is_disabled(w, name, recipient) ? channel : NULL;
         }
         const Person *reader = work_reader(w, row);
         return reader ? channel_next(w, reader, TEXT_NONE) : NULL;
@@ -90,7 +90,6 @@ static void about_add_case(const Work *w, const Subject *s, const Case *c, About
         *copy = case_copy(arena, c);
         *policy = *s->policy; /* an old policy's texts live as long as the turn, a current one's as the Config */
         about->c = copy;
-        about->response = s->response;
         about->policy = policy;
         about->linked = s->linked;
         about->owner_name = party_name(s->scene.owner);
@@ -101,13 +100,15 @@ static void about_add_case(const Work *w, const Subject *s, const Case *c, About
 }
 
 /* A message to operators has no case, nor has a list: its id follows from what is said and when, never from a row's
- * number, which a restored backup would use again. */
-static CaseId id_of_row(const Delivery *row, const Case *c)
+ * number, which a restored backup would use again. A list that has grown since its last try is another message: a
+ * receiver that knows the first must not pass over it. */
+static CaseId id_of_row(const Delivery *row, const About *about)
 {
-        bool is_of_case = c && row->message != MESSAGE_TOO_OLD;
-        CaseId said = is_of_case ? c->id : id_of_case(row->due_at, row->note, row->recipient);
-        return id_of_delivery(said, row->epoch, row->rung, is_of_case ? row->occurrence : 0, row->recipient,
-                              row->channel);
+        CaseId said =
+                about->c ? about->c->id
+                         : id_of_case(row->due_at, about->response ? about->response->id : row->note, row->recipient);
+        int32_t occurrence = about->c ? row->occurrence : about->list ? (int32_t)about->list->counts.entries : 0;
+        return id_of_delivery(said, row->epoch, row->rung, occurrence, row->recipient, row->channel);
 }
 
 /* The case is found by it, and whose answer it is. */
@@ -125,20 +126,23 @@ static Text reply_address(const Work *w, const Delivery *row, const About *about
                            : link_address(w->turn->reply_key, w->config->inbox.address, &link, memory);
 }
 
-void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, const TooOldList *list)
+Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Delivery *row)
 {
-        Arena *memory = s ? arena_ref(s->memory) : arena_new(1024);
+        Arena *memory = s->memory;
         Delivery *d = arena_new_of(memory, Delivery);
         About *about = arena_new_of(memory, About);
         *about = (About){
-                .config = config_ref(w->config),
+                .config = w->config,
                 .channel = config_channel(w->config, row->channel),
                 .reader = work_reader(w, row),
-                .count = list                                                                       ? list->count
+                .response = s->response,
+                .list = s->list,
+                .count = s->list ? s->list->counts.pending
                          : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
                                                                                                     : 0,
+                .delay = wall_since(w->now, s->list ? s->list->counts.since : row->due_at),
         };
-        if (s) {
+        if (c) {
                 about_add_case(w, s, c, about);
                 about->keeper_name = keeper_name(s, c, row);
                 about->reply_to = reply_address(w, row, about, memory);
@@ -147,19 +151,24 @@ void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, co
                         s->last_act && text_equal(s->last_act->event.by, row->recipient) ? s->last_act->sequence : 0;
         }
         *d = *row;
-        d->id = id_of_row(row, c);
+        d->id = id_of_row(row, about);
         d->memory = memory;
         d->about = about;
         d->recipient = arena_text(memory, row->recipient);
         d->channel = about->channel->name;
-        if (!list)
-                d->note = arena_text(memory, row->note);
-        else /* of one case it says all that there is to say */
-                d->note = s ? TEXT_NONE : arena_textf(memory, "Cases " TEXT_F, TEXT_ARG(list->numbers));
+        d->note = arena_text(memory, row->note);
         d->language = arena_text(memory, row->language);
         d->instead_of = arena_text(memory, row->instead_of);
         d->changes = arena_text(memory, row->changes);
         d->detail = d->receipt = TEXT_NONE;
+        return d;
+}
+
+void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row)
+{
+        Delivery *d = work_dress(w, s, c, row);
+        Arena *memory = arena_ref(s->memory);
+        (void)config_ref(w->config); /* both are given back by delivery_free() */
         *w->deliveries_end = d;
         w->deliveries_end = &d->next;
         w->batch->delivery_count++;
@@ -322,6 +331,16 @@ static void ladder_wake(Work *w, const Delivery *row)
                 work_wake(w, row->case_number);
 }
 
+/* So do the entries of a list. And what was too old has no ladder: it is on the next list if nobody has heard of it. */
+static int fate_pass_on(Work *w, Delivery *row)
+{
+        ladder_wake(w, row);
+        if (row->message == MESSAGE_TOO_OLD && row->state == DELIVERY_FAILED && !work_channel_after(w, row) &&
+            config_channel(w->config, row->channel))
+                return work_entry_release(w, row, HOLD_UNASKED);
+        return row->message == MESSAGE_LIST ? work_sweep_ask(w, row, DELIVERY_PENDING) : 0;
+}
+
 /* Nobody can be reached this way: kept as failed, so that the ladder goes on and an operator hears of it. */
 static int tell_nowhere(Work *w, Delivery *row)
 {
@@ -427,8 +446,12 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
         r = store_delivery_add(w->store, &row);
         if (r <= 0)
                 return r; /* 0: promise S4, it was decided before */
-        bool is_now = row.next_at.us <= w->now.us && !absence_at(w->turn->absences, row.recipient, w->now) &&
-                      batch_room(w->batch) > 0 && channels_has_room(w->turn->channels, row.channel, w->now);
+        bool is_away = absence_at(w->turn->absences, row.recipient, w->now);
+        r = row.due_at.us <= w->now.us && !is_away ? work_gate(w, s, c, &row) : 0;
+        if (r < 0 || row.list > 0)
+                return r;
+        bool is_now = row.next_at.us <= w->now.us && !is_away && batch_room(w->batch) > 0 &&
+                      channels_has_room(w->turn->channels, row.channel, w->now);
         if (!is_now) {
                 channels_expect(w->turn->channels, row.channel, row.next_at);
                 return 0;
@@ -437,7 +460,7 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
         if (r >= 0)
                 r = subject_link(w, s, c);
         if (r >= 0)
-                work_send(w, s, c, &row, NULL);
+                work_send(w, s, c, &row);
         return r;
 }
 
@@ -488,6 +511,8 @@ static int fall_over(Work *w, Delivery *row)
         other.attempts = other.fate.code = 0;
         other.detail = TEXT_NONE;
         other.fell_over = false;
+        if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* that channel has a gate of its own */
+                other.hold = HOLD_UNASKED;
         channels_expect(w->turn->channels, other.channel, w->now);
         return MIN_OF(store_delivery_add(w->store, &other), 0);
 }
@@ -527,8 +552,8 @@ static int result_accepted(Work *w, Delivery *row, const Delivery *sent)
         }
         const Case *c = sent->about->c;
         bool may_be_held = number_set_has(&w->turn->held, row->case_number) || (c && c->is_held);
-        if (r >= 0 && may_be_held)
-                ladder_wake(w, row);
+        if (r >= 0 && (may_be_held || row->message == MESSAGE_LIST))
+                r = fate_pass_on(w, row);
         return r;
 }
 
@@ -541,8 +566,7 @@ static Text trouble_words(const Work *w, const Delivery *row)
         return is_quoted ? arena_textf(w->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 
-/* For good, or given up. */
-static int result_failed(Work *w, Delivery *row, bool is_of_target, bool has_ended)
+int work_fail(Work *w, Delivery *row, bool is_of_target, bool has_ended)
 {
         if (row->changes.data)
                 return result_withdrawn(w, row);
@@ -555,9 +579,7 @@ static int result_failed(Work *w, Delivery *row, bool is_of_target, bool has_end
                 r = trouble(w, row, is_of_target,
                             arena_textf(w->arena, "channel \"" TEXT_F "\" failed for \"" TEXT_F "\": " TEXT_F,
                                         TEXT_ARG(row->channel), TEXT_ARG(row->recipient), TEXT_ARG(words)));
-        if (r >= 0)
-                ladder_wake(w, row);
-        return r;
+        return r < 0 ? r : fate_pass_on(w, row);
 }
 
 static int result_gone(Work *w, Delivery *row, bool has_ended)
@@ -570,7 +592,7 @@ static int result_gone(Work *w, Delivery *row, bool has_ended)
                                     sizeof(LostAddress));
         turn->disabled[turn->disabled_count++] =
                 (LostAddress){ arena_text(turn->memory, row->channel), arena_text(turn->memory, row->recipient) };
-        return result_failed(w, row, false, has_ended);
+        return work_fail(w, row, false, has_ended);
 }
 
 /* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
@@ -582,9 +604,7 @@ static int patience_lost(Work *w, Delivery *row, bool is_of_target, Span tried)
                 r = trouble(w, row, is_of_target,
                             arena_textf(w->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
                                         TEXT_ARG(row->channel), (long long)(tried.us / 60000000), TEXT_ARG(words)));
-        if (r >= 0)
-                ladder_wake(w, row);
-        return r;
+        return r < 0 ? r : fate_pass_on(w, row);
 }
 
 /* It stays pending: until its delay is over, but not longer than until the next channel is due. */
@@ -616,7 +636,7 @@ static int result_temporary(Work *w, Delivery *row, const Channel *channel, bool
                 return store_delivery_save(w->store, row);
         }
         if (time_left(w, row, channel).us <= 0)
-                return result_failed(w, row, fate->is_of_target, false);
+                return work_fail(w, row, fate->is_of_target, false);
         Span delay = retry_delay(row->attempts, fate->retry_after, delivery_chance(row));
         return delivery_wait(w, row, channel, fate->is_of_target, delay);
 }
@@ -632,7 +652,7 @@ int work_put_off(Work *w, Delivery *row)
                 row->detail = TEXT("not tried yet: the channel does not work");
         Span left = time_left(w, row, channel);
         if (left.us <= 0)
-                return result_failed(w, row, true, false);
+                return work_fail(w, row, true, false);
         return delivery_wait(w, row, channel, true, (Span){ MIN_OF(left.us, PUT_OFF.us) });
 }
 
@@ -658,7 +678,7 @@ static int result_refused(Work *w, Delivery *row, const Channel *channel)
         if (row->fate.kind == FATE_TEMPORARY)
                 return result_temporary(w, row, channel, has_ended);
         return row->fate.kind == FATE_GONE ? result_gone(w, row, has_ended)
-                                           : result_failed(w, row, row->fate.is_of_target, has_ended);
+                                           : work_fail(w, row, row->fate.is_of_target, has_ended);
 }
 
 /* What the loop has learnt from it already: who is told, what a restart has to know, and what may go out again. */
@@ -689,7 +709,8 @@ static int result_row(Work *w, const Delivery *sent, Delivery *ret)
                 r = store_case_load(w->store, sent->case_number, w->arena, &c);
         /* the receiver's own words only where they will be erased with the customer */
         bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
-        ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
+        bool is_erasable = sent->message != MESSAGE_LIST && sent->message != MESSAGE_THANKS; /* see trouble_words() */
+        ret->detail = text_from(sent->fate.said[0] && is_erasable && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
                 ret->first_tried_at = w->now;
@@ -732,9 +753,7 @@ int work_lose_channel(Work *w, Delivery *row)
                                                   "channel \"" TEXT_F "\" is no longer in the configuration, but was "
                                                   "to reach \"" TEXT_F "\"",
                                                   TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
-        if (r >= 0)
-                ladder_wake(w, row);
-        return r;
+        return r < 0 ? r : fate_pass_on(w, row);
 }
 
 /* ---- mail from people --------------------------------------------------------------------------------------------- */
@@ -744,7 +763,7 @@ static const Channel *channel_of_type(const Work *w, const Person *reader, Chann
 {
         for (size_t i = 0; i < reader->channel_count; i++) {
                 const Channel *channel = config_channel(w->config, reader->channels[i]);
-                if (channel && channel->type == type && !is_disabled(w, channel->name, reader->id))
+                if (channel && channel->type == type && !work_is_disabled(w, channel->name, reader->id))
                         return channel;
         }
         return channel_next(w, reader, TEXT_NONE);
@@ -796,7 +815,7 @@ static int bounce_take(Work *w, int64_t case_number, Text person, Text detail)
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !work_is_out(w, row->row);
-                if (!text_equal(row->recipient, person) || !is_mail(w, row->channel) || is_here)
+                if (!text_equal(row->recipient, person) || !is_mail(w, row->channel) || is_here || row->list > 0)
                         continue;
                 if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
                         return -EAGAIN;

@@ -297,7 +297,7 @@ static int first_take(Work *w, Answer *answer)
 int work_grow(Work *w, Answer *answer)
 {
         if (source_grows_for(answer->source).us == 0)
-                return work_answer(w, answer);
+                return answer->rule ? work_answer(w, answer) : 0;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         Growth g = { 0 };
         Response all;

@@ -10,12 +10,13 @@ static bool has_left(const Work *w, const Delivery *row)
 
 static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
 {
-        row->detail =
-                arena_textf(w->arena, "not sent: " TEXT_F " is not in people.csv any more", TEXT_ARG(row->recipient));
-        delivery_end(row, DELIVERY_DROPPED, w->now);
-        int r = store_delivery_save(w->store, row);
-        if (r >= 0 && row->message == MESSAGE_TOO_OLD)
-                return work_list_hand_on(w, row);
+        int r = work_drop(
+                w, row,
+                arena_textf(w->arena, "not sent: " TEXT_F " is not in people.csv any more", TEXT_ARG(row->recipient)));
+        if (r >= 0 && row->message == MESSAGE_LIST)
+                return work_sweep_ask(w, row, DELIVERY_PENDING);
+        if (r >= 0 && s && row->message == MESSAGE_TOO_OLD)
+                return work_tell_too_old(w, s, &s->c);
         if (r >= 0 && s && is_postscript(row->message))
                 return work_postscript_hand_on(w, s, row);
         if (r < 0 || !s || row->rung < 0 || s->c.state != CASE_OPEN)
@@ -25,43 +26,22 @@ static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
         return work_redirect(w, s, row, note);
 }
 
-/* What has waited longer than it should, during an outage or for its channel, does not come at night for that. */
-static WallTime reader_is_there_at(const Work *w, const Delivery *row, const Subject *s)
+/* They may be back sooner. */
+static WallTime back_at(const Work *w, const Delivery *row)
 {
-        const Person *reader = roster_person(&w->config->roster, row->recipient, w->now);
-        bool is_rung = s && row->rung >= 0 && (size_t)row->rung < s->policy->rung_count;
-        bool is_asked_for = row->message == MESSAGE_ANSWER || row->changes.data; /* a change makes no sound */
-        if (!reader || is_asked_for || (is_rung && s->policy->ladder[row->rung].any_time))
-                return w->now;
-        return hours_next_open(&reader->hours, reader->zone, w->now);
+        return wall_earlier(absence_ends(w->turn->absences, row->recipient, w->now), wall_add(w->now, SPAN_DAY));
 }
 
-/* Of one case it says all that there is to say; of several, which they are. */
+/* Thanks wait for who is away. A mail that has come back since it was begun has shown that this one would, too,
+ * and nobody would know of which cases. */
 static int fetched_of_list(Work *w, Delivery *row)
 {
-        TooOldList list;
-        WallTime there = reader_is_there_at(w, row, NULL);
-        int r = work_list_read(w, row, &list);
-        if (r < 0)
-                return r;
-        if (list.count == 0)
-                delivery_end(row, DELIVERY_DROPPED, w->now); /* somebody has seen to all of them */
-        row->next_at = there;
-        if (list.count == 0 || there.us > w->now.us) {
-                channels_expect(w->turn->channels, row->channel, there);
-                return store_delivery_save(w->store, row);
-        }
-        if (list.count > 1) {
-                work_send(w, NULL, NULL, row, &list);
-                return 0;
-        }
-        Subject s;
-        r = subject_load(w, list.first, true, &s);
-        if (r < 0)
-                return r;
-        work_send(w, &s, &s.c, row, &list);
-        subject_done(&s);
-        return 0;
+        if (list_kind(row, NULL) == LIST_OF_THANKS && absence_at(w->turn->absences, row->recipient, w->now))
+                return work_postpone(w, row, back_at(w, row));
+        if (!work_is_disabled(w, row->channel, row->recipient))
+                return work_list_hand_out(w, row);
+        row->detail = TEXT("not tried: this address is no more");
+        return work_fail(w, row, false, false);
 }
 
 /* Who may take it back. */
@@ -86,6 +66,7 @@ static int away_divert(Work *w, Delivery *row, Subject *s)
                 Delivery other = *row;
                 other.row = other.attempts = other.fate.code = 0;
                 other.fell_over = false;
+                other.hold = HOLD_UNASKED;
                 other.detail = TEXT_NONE;
                 other.instead_of = row->instead_of.data ? row->instead_of : row->recipient;
                 other.recipient = readers.items[i].recipient;
@@ -95,9 +76,7 @@ static int away_divert(Work *w, Delivery *row, Subject *s)
         row->detail = arena_join(w->arena, row->recipient, TEXT(" is away"),
                                  readers.count > 0 ? TEXT(": it goes to ") : TEXT(""),
                                  readers.count > 0 ? readers.items[0].recipient : TEXT(""));
-        /* They may be back sooner. */
-        row->next_at =
-                wall_earlier(absence_ends(s->scene.absences, row->recipient, w->now), wall_add(w->now, SPAN_DAY));
+        row->next_at = back_at(w, row);
         if (way == DIVERT_WAIT)
                 channels_expect(w->turn->channels, row->channel, row->next_at);
         else
@@ -109,27 +88,26 @@ static int away_divert(Work *w, Delivery *row, Subject *s)
         return r < 0 ? r : 1;
 }
 
-static int fetched_of_case(Work *w, Delivery *row, Subject *s)
+static int fetched_of_subject(Work *w, Delivery *row, Subject *s)
 {
-        WallTime there = reader_is_there_at(w, row, s);
-        if (work_is_over(w, &s->c, row))
-                delivery_end(row, DELIVERY_DROPPED, w->now);
-        else if (has_left(w, row))
+        const Case *c = subject_case(s);
+        WallTime there = work_reader_is_there_at(w, row, s->policy, w->now);
+        if (c && work_is_over(w, c, row))
+                return work_drop(w, row, row->detail);
+        if (has_left(w, row))
                 return fetched_of_nobody(w, row, s);
-        else /* in the morning the channel that was asked last goes first: if it is accepted, this one is dropped */
-                row->next_at = there.us > w->now.us && row->fell_over ? wall_add(there, SPAN_MINUTE) : there;
-        if (row->state == DELIVERY_DROPPED || there.us > w->now.us) {
-                channels_expect(w->turn->channels, row->channel, there);
-                return store_delivery_save(w->store, row);
-        }
-        int r = away_divert(w, row, s);
+        if (there.us > w->now.us)
+                return work_postpone(w, row, there);
+        row->next_at = there;
+        int r = c ? away_divert(w, row, s) : 0;
         if (r != 0)
                 return MIN_OF(r, 0);
+        r = work_gate(w, s, c, row);
+        if (r < 0 || row->list > 0)
+                return r;
         r = row->changes.data ? last_act_find(w, s) : work_thread(w, row, &s->thread);
         if (r >= 0)
-                r = subject_link(w, s, &s->c);
-        if (r >= 0)
-                work_send(w, s, &s->c, row, NULL);
+                work_send(w, s, c, row);
         return r;
 }
 
@@ -140,17 +118,16 @@ int work_hand_out(Work *w, Delivery *row)
         row->was_kept = true;
         if (row->case_number == 0 && has_left(w, row))
                 return fetched_of_nobody(w, row, NULL);
-        if (row->message == MESSAGE_TOO_OLD)
+        if (row->message == MESSAGE_LIST)
                 return fetched_of_list(w, row);
-        if (row->case_number == 0) {
-                work_send(w, NULL, NULL, row, NULL);
+        CLEANUP(arena_freep) Arena *memory = arena_new(4096);
+        Subject s = { .memory = memory };
+        if (row->case_number == 0 && row->message != MESSAGE_THANKS) {
+                work_send(w, &s, NULL, row);
                 return 0;
         }
-        Subject s;
-        int r = subject_load(w, row->case_number, true, &s);
+        int r = subject_of_message(w, row, memory, &s);
         if (r < 0)
-                return r == -ENOENT ? 0 : r;
-        r = fetched_of_case(w, row, &s);
-        subject_done(&s);
-        return r;
+                return r == -ENOENT ? work_drop(w, row, TEXT_NONE) : r;
+        return fetched_of_subject(w, row, &s);
 }

@@ -44,6 +44,11 @@ static const char *record_read(Judge *judge, const Config *config, const Source 
         return response_read(source, &config->fields, root, place, judge->scratch, ret);
 }
 
+static bool is_promoter(const Verdict *verdict, Response *r)
+{
+        return verdict->kind == VERDICT_THANK && response_text(r, FIELD_CUSTOMER).data;
+}
+
 static void answer_keep(Judge *judge, const Config *config, const Verdict *verdict, Response *r, WallTime now,
                         Answer *ret)
 {
@@ -61,6 +66,7 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
                 .source = kept->source,
                 .rule = verdict->kind == VERDICT_CALL ? verdict->rule : NULL,
                 .rules_trail = buffer_text(&trail),
+                .is_promoter = is_promoter(verdict, r),
                 .is_too_old = now.us > wall_add(kept->submitted, kept->source->max_age).us,
         };
 }
@@ -136,7 +142,8 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
-        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL)
+        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL ||
+            is_promoter(&verdict, &response))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         switch (verdict.kind) {
         case VERDICT_CALL:
@@ -252,6 +259,9 @@ static Text fate_text(Judge *judge, const Source *source, Response *r, const Ver
 {
         if (verdict->kind == VERDICT_UNJUDGEABLE)
                 return TEXT("counted, no case: no score could be read by which a rule judges");
+        if (is_promoter(verdict, r) && !routed->is_shadow)
+                return arena_textf(judge->scratch, "no case: for the weekly list of " TEXT_F ", to be thanked",
+                                   TEXT_ARG(party_id(routed->owner)));
         if (verdict->kind != VERDICT_CALL)
                 return TEXT("counted, no case: nobody has to call");
         if (answer_is_anonymous(r))

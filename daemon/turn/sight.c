@@ -51,17 +51,20 @@ static RecipientKind role_of(const Subject *s, Text id)
 
 static void values_take(const Subject *s, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
 {
-        const Person *manager = roster_person(s->scene.roster, party_manager(s->scene.owner), now);
+        const Case *c = subject_case(s);
+        const Person *manager = c ? roster_person(s->scene.roster, party_manager(s->scene.owner), now) : NULL;
         bool is_asked = ret->role != RECIPIENT_INFORM;
         Facts facts = {
                 .now = now,
-                .message = is_asked ? MESSAGE_WINDOW_MISSED : MESSAGE_ALERT, /* which asks its reader to act, or not */
-                .c = &s->c,
+                .message = !c         ? MESSAGE_THANKS
+                           : is_asked ? MESSAGE_WINDOW_MISSED
+                                      : MESSAGE_ALERT, /* which asks its reader to act, or not */
+                .c = c,
                 .response = s->response,
                 .reader_name = reader->name,
                 .reader_zone = reader->zone,
                 .language = language_find(reader->language),
-                .owner_name = party_name(s->scene.owner),
+                .owner_name = c ? party_name(s->scene.owner) : TEXT_NONE,
                 .manager_name = manager ? manager->name : TEXT_NONE,
                 .why = ret->role,
                 .told_at = ret->outlook.c.told_at,
@@ -90,4 +93,16 @@ int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena
         }
         subject_done(&s);
         return r;
+}
+
+int turn_sight_of_promoter(Turn *turn, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
+{
+        Work w = work_alone(turn, arena, now);
+        Subject s;
+        int r = subject_of_promoter(&w, number, arena, &s);
+        if (r < 0)
+                return r;
+        *ret = (CaseSight){ .reader = reader, .role = RECIPIENT_OWNER, .outlook.c = s.c };
+        values_take(&s, reader, now, arena, ret);
+        return 0;
 }

@@ -135,9 +135,9 @@ void subject_done(Subject *s)
         s->memory = arena_free(s->memory);
 }
 
-int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret)
+static int subject_read(Work *w, int64_t case_number, bool with_answer, Arena *memory, Subject *ret)
 {
-        Subject s = { .memory = arena_new(4096) };
+        Subject s = { .memory = memory };
         int r = store_case_load(w->store, case_number, s.memory, &s.c);
         if (r >= 0) {
                 s.policy = work_policy(w, s.c.policy_name, s.c.policy_version);
@@ -148,12 +148,45 @@ int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret)
                 subject_scene(w, &s, work_owner(w, &s.c));
                 r = with_answer || policy_tells_field(s.policy) ? subject_answer(w, &s) : 0;
         }
-        if (r < 0) {
-                subject_done(&s);
+        if (r >= 0)
+                *ret = s;
+        return MIN_OF(r, 0);
+}
+
+int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret)
+{
+        Arena *memory = arena_new(4096);
+        int r = subject_read(w, case_number, with_answer, memory, ret);
+        if (r < 0)
+                (void)arena_free(memory);
+        return r;
+}
+
+/* Who has been unhappy since, or still waits for a call, is not thanked. */
+int subject_of_promoter(Work *w, int64_t number, Arena *memory, Subject *ret)
+{
+        PromoterRow row;
+        Case *newest;
+        int r = store_promoter_load(w->store, number, memory, &row);
+        if (r >= 0)
+                r = store_cases(w->store, &(CaseFilter){ .customer = row.customer, .limit = 1 }, w->arena, &newest);
+        if (r < 0)
                 return r;
-        }
-        *ret = s;
+        if (r > 0 && (newest->state == CASE_OPEN || newest->submitted_at.us >= row.answer.submitted_at.us))
+                return -ENOENT;
+        *ret = (Subject){ .memory = memory,
+                          .response = arena_new_of(memory, Response),
+                          .c.contacted_at = row.thanked_at };
+        response_restore(w, &row.answer, memory, ret->response);
         return 0;
+}
+
+int subject_of_message(Work *w, const Delivery *row, Arena *memory, Subject *ret)
+{
+        if (row->message == MESSAGE_THANKS)
+                return subject_of_promoter(w, row->occurrence, memory, ret);
+        int r = subject_read(w, row->case_number, true, memory, ret);
+        return r < 0 ? r : subject_link(w, ret, &ret->c);
 }
 
 /* ---- who has done it --------------------------------------------------------------------------------------------- */

@@ -78,6 +78,7 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         turn->channels = channels_new();
         turn->growing = growing_new();
         turn->store = store;
+        turn->has_sweeps = true;
         int r = channels_load_kept(turn);
         if (r >= 0)
                 r = turn_clock_load(turn);
@@ -275,8 +276,12 @@ static int retry_save(Turn *turn, int64_t delivery, WallTime now)
         row.state = DELIVERY_PENDING;
         row.next_at = now;
         row.first_tried_at = row.ended_at = WALL_NONE;
+        row.list = 0;
         row.fell_over = false;
         r = store_delivery_save(turn->store, &row);
+        Work w = work_alone(turn, turn->scratch, now);
+        if (r >= 0 && row.message == MESSAGE_LIST)
+                r = work_sweep_ask(&w, &row, DELIVERY_FAILED);
         if (r >= 0)
                 channels_expect(turn->channels, row.channel, now);
         return r;
@@ -319,6 +324,8 @@ static int work_place(Work *w, const PartitionMove *move)
 static int work_replayable(Work *w, Answer *answer)
 {
         int r = work_grow(w, answer);
+        if (r >= 0 && answer->is_promoter && !answer->is_drill)
+                r = work_promoter(w, answer);
         return r < 0 || answer->dead_letter == 0
                        ? r
                        : store_dead_letter_save(w->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
@@ -466,6 +473,8 @@ static int work_all(Work *w)
                 r = work_ageing(w); /* first: nothing joins a case that is to be forgotten */
         if (r >= 0)
                 r = work_inputs(w);
+        if (r >= 0 && !w->batch->is_urgent)
+                r = work_sweep(w);
         if (r >= 0)
                 r = work_woken(w);
         if (r >= 0)
@@ -553,6 +562,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->drill_at = WALL_NONE;
         w->turn->drill_written = 0;
         w->turn->troubled_count = 0;
+        w->turn->has_sweeps = true;
         turn_roster_ask(w->turn);
         (void)channels_load_kept(w->turn);
         (void)!turn_ageing_load(w->turn);
@@ -574,7 +584,7 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
         if (watches_wake_at(turn).us <= batch->now.us)
                 return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
-               turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
+               turn->has_sweeps || turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
                turn->roster_at.us <= batch->now.us || turn_ageing_at(turn, batch->now).us <= batch->now.us ||
                channels_wake_at(turn->channels, batch_room(batch)).us <= batch->now.us;
 }
@@ -652,6 +662,8 @@ void turn_run(Turn *turn, Batch *batch)
         batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
         batch->wake_at = wall_earlier(batch->wake_at, watches_wake_at(turn));
         batch->wake_at = wall_earlier(batch->wake_at, wall_earlier(wipe_at, turn_ageing_at(turn, batch->now)));
+        if (turn->has_sweeps)
+                batch->wake_at = batch->now;
         batch->is_low = turn->is_low;
         batch->store_failure = store_failure(turn->store);
         if (batch->store_failure != 0 && batch->error == 0)

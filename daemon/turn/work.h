@@ -73,6 +73,7 @@ struct Turn {
         bool has_new_calendar;   /* ... and somebody has another one now */
         Text *troubled;         /* "CHANNEL RECIPIENT" that operators have been told of */
         size_t troubled_count, troubled_capacity;
+        bool has_sweeps;       /* perhaps: see list.c */
         bool is_low, told_low; /* the disk; what operators have been told of it */
         Text reply_key;        /* signs the addresses to which people reply, and the marks of what was erased */
         Text installation;
@@ -119,7 +120,14 @@ typedef struct Subject {
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
         const Linked *linked;     /* see subject_link() */
+        const AboutList *list;    /* of a list, which has nothing else but its memory */
 } Subject;
+
+/* NULL: it is a promoter. */
+static inline const Case *subject_case(const Subject *s)
+{
+        return s->c.number > 0 ? &s->c : NULL;
+}
 
 /* subject.c */
 /* with_answer: what the customer said is wanted in any case; else subject_answer() reads it when it is, and most rungs
@@ -128,6 +136,10 @@ int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret) M
 int subject_answer(Work *w, Subject *s) MUST_CHECK;
 void subject_done(Subject *s);
 void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
+/* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
+int subject_of_promoter(Work *w, int64_t number, Arena *memory, Subject *ret) MUST_CHECK;
+/* The case with its answer, or the promoter, in memory that stays the caller's. -ENOENT */
+int subject_of_message(Work *w, const Delivery *row, Arena *memory, Subject *ret) MUST_CHECK;
 /* The note's words, for each reader in their language. */
 static inline void subject_say(Subject *s, const char *saying, Text by, Text what)
 {
@@ -188,17 +200,35 @@ int work_quarantine(Work *w, const Act *act) MUST_CHECK;
 int work_postscript(Work *w, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
 /* It is open again, with an alert, as for an answer that was given then. */
 int work_go_on(Work *w, Subject *s, Text by, WallTime submitted) MUST_CHECK;
-/* too_old.c */
+/* gate.c */
+/* A stored message that is due: row->list says afterwards whether it waits on one. */
+int work_gate(Work *w, Subject *s, const Case *c, Delivery *row) MUST_CHECK;
+/* A list that is about to leave is counted; or list->next_at says afterwards that it is too early. */
+int work_list_pass(Work *w, Delivery *list) MUST_CHECK;
+/* What waits of a case moves with its severity, and nobody is reminded of what they have just seen to. */
+int work_entries_follow(Work *w, Subject *s, const CaseEvent *event, const Case *now) MUST_CHECK;
+/* pending.c */
+typedef struct ListSight { /* of all its channels together */
+        Delivery *first, *best; /* NULL: there is no such list */
+        DeliveryState state;    /* of the best */
+        bool is_out, is_given_up;
+} ListSight;
+int work_drop(Work *w, Delivery *row, Text why) MUST_CHECK;
+int work_postpone(Work *w, Delivery *row, WallTime until) MUST_CHECK;
+/* The first moment from t on at which this message may come. policy: of its case; NULL: it has none. */
+WallTime work_reader_is_there_at(const Work *w, const Delivery *row, const Policy *policy, WallTime t);
+int work_list_look(Work *w, int64_t number, ListSight *ret) MUST_CHECK;
+/* It is a message by itself again, and due. */
+int work_entry_release(Work *w, Delivery *row, Hold hold) MUST_CHECK;
+/* Something became of this list: its entries in that state have to hear of it. */
+int work_sweep_ask(Work *w, const Delivery *list, DeliveryState of) MUST_CHECK;
+/* list.c */
+int work_list_hand_out(Work *w, Delivery *list) MUST_CHECK;
+int work_sweep(Work *w) MUST_CHECK;
 /* This case came too late to alert: it goes onto the next list of whoever has the catch-all. */
-int work_tell_too_old(Work *w, int64_t case_number) MUST_CHECK;
-/* Whose list it was has left: it goes to who has the catch-all now, if they have not had it. */
-int work_list_hand_on(Work *w, const Delivery *list) MUST_CHECK;
-typedef struct TooOldList {
-        int64_t count; /* cases that still wait */
-        int64_t first; /* the first of them */
-        Text numbers;  /* "12 to 16, 19" */
-} TooOldList;
-int work_list_read(Work *w, const Delivery *list, TooOldList *ret) MUST_CHECK;
+int work_tell_too_old(Work *w, Subject *s, const Case *c) MUST_CHECK;
+/* thanks.c */
+int work_promoter(Work *w, Answer *answer) MUST_CHECK;
 /* ladder_turn.c */
 int work_due(Work *w, int64_t case_number) MUST_CHECK;
 /* The case and what its ladder will say until then. */
@@ -326,8 +356,14 @@ int work_tell_signal(Work *w, const Person *reader, bool is_at_once, Text text) 
 const Channel *work_channel_after(const Work *w, const Delivery *row);
 /* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */
 int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told) MUST_CHECK;
-/* A copy goes to the loop, with all that it is about; s NULL: it is about no case. list: if it is one. */
-void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row, const TooOldList *list);
+/* A copy with all that it is about, in the subject's memory; c NULL: it is about no case. */
+Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Delivery *row);
+/* Such a copy goes to the loop. */
+void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row);
+/* The reader has no address there any more. */
+bool work_is_disabled(const Work *w, Text channel, Text recipient);
+/* For good, or given up. has_ended: no other channel is asked. */
+int work_fail(Work *w, Delivery *row, bool is_of_target, bool has_ended) MUST_CHECK;
 /* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided. */
 bool work_is_over(const Work *w, const Case *c, const Delivery *row);
 /* Not tried, because its channel does not work: its patience runs. */

@@ -210,7 +210,9 @@ static void ask_start(Visit *v, void (*answered)(Ask *q))
 static void page_look(Visit *v, void (*answered)(Ask *q))
 {
         ask_start(v, answered);
-        v->ask.operands[0] = arena_textf(v->request->arena, "%lld", (long long)v->link.case_number);
+        v->ask.operands[0] = v->kind->is_of_case
+                                     ? arena_textf(v->request->arena, "%lld", (long long)v->link.case_number)
+                                     : v->request->query;
         v->ask.operands[1] = arena_textf(v->request->arena, "%d", (int)v->link.sequence);
         v->ask.operands[2] = arena_textf(v->request->arena, "%lld", (long long)v->link.until.us);
         v->ask.operand_count = 3;
@@ -469,6 +471,23 @@ static void link_send(Visit *v)
         ask_work(&v->ask, desk_send_link);
 }
 
+/* ---- thanks ------------------------------------------------------------------------------------------------------ */
+
+static void on_thanked(Ask *q)
+{
+        if (q->exit)
+                on_page(q);
+        else
+                page_show(q->userdata); /* sent again it changes nothing */
+}
+
+static void thanks_take(Visit *v)
+{
+        ask_start(v, on_thanked);
+        v->ask.operands[0] = web_field(v->request, "thanked");
+        ask_work(&v->ask, desk_thanked);
+}
+
 /* ---- routes ------------------------------------------------------------------------------------------------------ */
 
 static Visit *visit_new(const Desk *desk, WebRequest *r)
@@ -529,6 +548,8 @@ static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
                 form_take(v);
         else if (r->is_post && kind->run == desk_page_of_person)
                 away_take(v);
+        else if (r->is_post && kind->run == desk_page_of_list)
+                thanks_take(v);
         else
                 page_show(v);
 }
@@ -575,6 +596,12 @@ static void on_own(void *userdata, WebRequest *r)
         visit_begin(userdata, r, &kind);
 }
 
+static void on_list(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { .run = desk_page_of_list, .view = PAGE(LIST) };
+        visit_begin(userdata, r, &kind);
+}
+
 static void on_board(void *userdata, WebRequest *r)
 {
         static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .as_file = board_file_put };
@@ -590,6 +617,7 @@ static void on_sheet(void *userdata UNUSED, WebRequest *r)
 const WebRoute PAGE_ROUTES[] = {
         { "/c/", true, on_case },
         { "/me/", true, on_own },
+        { "/list/", true, on_list },
         { "/board/", true, on_board },
         { "/page.css", false, on_sheet },
         { "/chat/slack", true, slack_pressed },

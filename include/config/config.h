@@ -15,6 +15,7 @@
 #include "core/people.h"
 #include "core/phrase.h"
 #include "core/policy.h"
+#include "core/quiet.h"
 #include "core/route.h"
 #include "core/rules.h"
 
@@ -192,6 +193,7 @@ typedef struct Config {
         DoubtLimits clock;
         Retention retention; /* of sources that are no longer there */
         bool has_retention;  /* here or in any source */
+        Quiet quiet;
         bool pauses_for_dead_letters;  /* when there is no room for more of them; else the oldest lose their bytes */
         int64_t dead_letter_bytes_max; /* what the dead letters may take in the store */
         int64_t ballast_bytes;         /* kept free on the store's disk */

@@ -93,6 +93,7 @@ void load_roster(Loader *l);
 void load_absences(Loader *l); /* and the budget */
 void load_api(Loader *l);
 void load_policies(Loader *l);
+void load_quiet(Loader *l);
 void load_rules(Loader *l);
 void load_routes(Loader *l);
 void load_drill(Loader *l);

@@ -16,6 +16,23 @@ typedef enum DeliveryState {
 
 const char *delivery_state_text(DeliveryState state);
 
+/* Why it waits, or has waited, on a list. Stored. */
+typedef enum Hold {
+        HOLD_UNASKED,
+        HOLD_NONE, /* it was let through, and counted */
+        HOLD_STORM,
+        HOLD_LIMIT,
+        HOLD_MORNING,
+        HOLD_MAX,
+} Hold;
+
+const char *hold_text(Hold hold); /* "no" of the first two, "storm", "rate-limit", "morning" */
+
+typedef struct ListCounts {
+        int64_t entries, pending; /* the former only grows */
+        WallTime since;           /* when the first of the latter was due */
+} ListCounts;
+
 typedef enum FateKind {
         FATE_ACCEPTED,  /* the receiver has taken it over */
         FATE_TEMPORARY, /* try again: no connection, timeout, 408, 425, 429, 5xx; SMTP 4xx */
@@ -62,7 +79,7 @@ typedef struct Fate {
 /* Of a message that belongs to no ladder, and is not told by another one before: its own number. */
 enum {
         OCCURRENCE_OWN = -1,
-        EPOCH_OF_LISTS = 1 /* of MESSAGE_TOO_OLD, so that the last one is found; other messages about no case have 0 */
+        EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0 */
 };
 
 typedef struct About About; /* what its words need: see deliver/about.h */
@@ -81,7 +98,7 @@ struct Delivery {
         Message message;
         DeliveryState state;
         WallTime due_at;  /* when it should go */
-        WallTime next_at; /* when it is tried next; pending only */
+        WallTime next_at; /* when it is tried next; pending only, and not on a list */
         WallTime first_tried_at;
         WallTime ended_at; /* accepted, failed or dropped */
         int32_t attempts;
@@ -94,6 +111,9 @@ struct Delivery {
         Text receipt;   /* what the receiver calls it, once it was accepted; absent: it cannot be changed */
         Text changes;   /* the receipt of an earlier message, which this one takes the place of; absent: it is a new one */
         Fate fate;      /* of it; in the store only its code */
+        Hold hold;
+        int64_t list; /* the number of the list that it is an entry of; 0: it goes by itself */
+        int64_t rank; /* there: see list_rank() */
 
         /* on its way */
         CaseId id; /* UUID, version 8, from its key: constant over retries and restored backups */

@@ -80,6 +80,8 @@ typedef enum Message {
         MESSAGE_SIGNAL, /* to who runs the programme; the first line of its note is its title */
         MESSAGE_NO_SECOND_CALL, /* unhappy, but somebody has just reached them */
         MESSAGE_HANDED_ON, /* to who has left: others have their cases */
+        MESSAGE_LIST, /* in the place of several others; its note says of which kind */
+        MESSAGE_THANKS, /* about no case: its occurrence is the number of a promoter */
         MESSAGE_MAX,
 } Message;
 

@@ -1,5 +1,6 @@
 /* wording.h - what a message says: the facts of a case as named texts for the templates, and the templates' defaults.
- * Limits:  title <= 60 characters, body <= 400, comment <= 140 cut at a word (characters are grapheme clusters).
+ * Limits:  title <= 60 characters, body <= 400 beside the lines of a list and why it has waited,
+ *          comment <= 140 cut at a word (characters are grapheme clusters).
  *          What customers wrote has a form of its own (see outside.h); it is never escaped here (see sink.h).
  * Pure.    Times are written in the reader's zone: "16:40" today, "Fri 16:40" within six days, else "Fri 4 Dec 16:40".
  *          No zone: in UTC, and they say so. */
@@ -10,6 +11,7 @@
 #include "core/people.h"
 #include "core/people.h"
 #include "core/phrase.h"
+#include "core/quiet.h"
 
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
 typedef struct Facts {
@@ -27,8 +29,14 @@ typedef struct Facts {
         Span late;          /* how late this message is; 0 if not */
         int64_t count;      /* of cases that a list is about, of answers that are new; 0: the one */
         Text note;          /* operator messages, tests: the text; closed: the outcome; claimed, contacted: who;
-                               reopened by a person, help needed: why; a list: which cases; a commitment that is settled:
+                               reopened by a person, help needed: why; a commitment that is settled:
                                what became of it */
+        Hold hold;          /* why it has waited on a list ... */
+        Span held;          /* ... and how long; of a list: its first entry */
+        ListKind list_kind; /* of a list, as are these: */
+        int64_t list_number;
+        Text lines;         /* its first entries, each by wording_line() */
+        int64_t more;       /* how many others it has */
         const FollowUp *follow_up; /* that the message asks about; NULL: none */
         Text keeper_name;          /* whose that is */
         Text cover;                /* of wording_cover(): the body begins with it, whatever the template says */
@@ -72,6 +80,9 @@ void wording_values(const Facts *facts, Arena *arena, Text *ret_values);
  * number stay; in the body the comment, so that the phone number and the commands stay. template NULL: the default,
  * which also replaces a template whose title or body comes out empty, and any for what is not for rooms in a room. */
 Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena);
+
+/* A message as an entry of a list: its title, and what is needed to make the call. */
+Text wording_line(const Facts *facts, const Mustache *template, Arena *arena);
 
 /* With the day, when it is not today. In a week's distance its name is enough; the year only where it could be mistaken.
  * No zone: UTC, and it says so. */

@@ -46,9 +46,15 @@
         X(DUE, "due", "when that, or a planned call, is or was to be")                                  \
         X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
         X(HEADLINE, "headline", "of a signal: what it is about") \
-        X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help; of a list, which cases") \
-        X(COUNT, "count", "how many cases a list is of, or new answers an update, if there are several") \
+        X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help") \
+        X(COUNT, "count", "how many entries a list has; how many new answers an update, if there are several") \
         X(LATE, "late", "how late this message is: \"3 h\"")                                            \
+        X(HELD, "held", "how long it has waited on a list; that is said below it in any case")          \
+        X(OF_ALERTS, "of_alerts", "set in a list of alerts")                                            \
+        X(OF_UPDATES, "of_updates", "set in a list of reminders, escalations and news")                 \
+        X(OF_WAITING, "of_waiting", "set in the daily list of who still waits")                         \
+        X(OF_TOO_OLD, "of_too_old", "set in the daily list of what came too late to alert")             \
+        X(OF_THANKS, "of_thanks", "set in the weekly list of promoters")                                \
         X(IN_FULL, "in_full", "body only: what had to be shortened in the title, in full")              \
         X(TO_OWNER, "to_owner", "set if the reader is the owner or stands in for them")                 \
         X(TO_GROUP, "to_group", "set if the case belongs to a group, so that somebody has to claim it") \

@@ -6,6 +6,14 @@
 #include "core/delivery.h"
 #include "core/wording.h"
 
+typedef struct AboutList {
+        ListCounts counts;
+        const Delivery *const *shown; /* its first entries, at least one, each as if it went by itself */
+        size_t shown_count;
+        const int64_t *cases; /* for a webhook: the numbers of all, in the same order */
+        size_t case_count;
+} AboutList;
+
 struct About {
         const Config *config; /* a reference, of a message that is on its way */
         const Channel *channel;
@@ -17,7 +25,9 @@ struct About {
         Text owner_name;
         Text manager_name;
         Text keeper_name; /* whose the follow-up is that the message asks about */
-        int64_t count;    /* too-old: cases on the list; joined: answers that are new */
+        const AboutList *list; /* NULL: it is none */
+        Span delay;       /* from when it was due, or a list's first entry, until it left the store */
+        int64_t count;    /* list: its entries; joined: answers that are new */
         WallTime told_at; /* when the owner's alert was accepted */
         WallTime next_at; /* when the ladder goes on by itself */
         Text reply_to;    /* where the reader's answer goes: an address, or what stands behind a chat's button; absent: nobody
@@ -27,7 +37,7 @@ struct About {
 };
 
 /* "case.opened", "case.reminded", "case.escalated", "case.updated", "case.contacted", "case.closed", "case.reopened",
- * "test", "cases.too-old" of several; operator messages are "operator". */
+ * "test", "promoter"; of a list "cases.alerts" and so on, or "promoters"; operator messages are "operator". */
 const char *delivery_type(const Delivery *d);
 
 /* Title and body in the reader's zone, by the configuration's template or the built-in one; shy for a shared channel.
@@ -36,6 +46,7 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena);
 /* What its template may name: see wording_values(). */
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values);
 
+Hold delivery_hold(const Delivery *d);         /* of a list: why its entries have waited */
 Severity delivery_severity(const Delivery *d); /* of its case, or of itself */
 Cover delivery_cover(const Delivery *d);       /* for whom its reader gets it */
 

@@ -1,5 +1,6 @@
 /* link.h - the signed links in messages: who has one may answer for the person it was made for, about that case.
- * Format:  URL/c/TOKEN for a case, URL/me/TOKEN for a list of the person's cases. The token holds all of this, so nothing is
+ * Format:  URL/c/TOKEN for a case, URL/me/TOKEN for the person's cases, URL/list/TOKEN for a list that they got.
+ *          The token holds all of this, so nothing is
  *          stored; it is one of A-Z a-z 0-9 - _ and has one spelling only.
  * Errors:  whatever is not exactly what we have made is LINK_BAD, with no word of why, and after the same work. */
 #pragma once
@@ -8,7 +9,8 @@
 
 typedef struct Link {
         int64_t case_number; /* 0: not about one case (a list of the person's cases) */
-        int32_t sequence;    /* of the case's last event when it was made: an owner who came later ends it */
+        int32_t sequence;    /* of the case's last event when it was made: an owner who came later ends it;
+                              * without a case: the number of a list, or 0 */
         Text person;         /* id */
         WallTime until;      /* whole minutes; what is beyond them is cut off */
 } Link;

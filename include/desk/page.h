@@ -19,3 +19,7 @@ void desk_send_link(Ask *q, Turn *turn, WallTime now);
 void desk_mail(Ask *q, Turn *turn, WallTime now);
 /* {"reader", "cases": [...]}: theirs, the most urgent first. */
 void desk_page_of_person(Ask *q, Turn *turn, WallTime now);
+/* {"entries": [...], "more"}: of the list operands[1] that they got, as they stand now; operands[0]: how many are passed over. */
+void desk_page_of_list(Ask *q, Turn *turn, WallTime now);
+/* q->caller has thanked the promoter operands[0]. To be asked for by ask_work(). */
+void desk_thanked(Ask *q, Turn *turn, WallTime now);

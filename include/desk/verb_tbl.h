@@ -75,8 +75,8 @@
         X(EXPORT, task, desk_export, 0, 0, "export --customer ID", "all that is stored about a customer")              \
         X(FORGET, task, desk_forget, 0, 0, "forget --customer ID [--plan]",                                            \
           "erase it for good, and say what lies elsewhere; --plan only shows what would be erased")                    \
-        X(DELIVERIES, look, desk_deliveries, 0, 0, "deliveries [--failed] [--case NUMBER] [--limit N]",                \
-          "messages and what became of them")                                                                          \
+        X(DELIVERIES, look, desk_deliveries, 0, 0,                                                                     \
+          "deliveries [--failed] [--case NUMBER] [--list NUMBER] [--limit N]", "messages and what became of them")     \
         X(RETRY, work, desk_retry, 1, 1, "retry DELIVERY", "try a failed message again now")                           \
         X(DEAD_LETTERS, task, desk_dead_letters, 0, 0, "dead-letters [--limit N | --leave NUMBER]",                    \
           "records that were set aside, with the reason; one that shall stay as it is")                                \

@@ -18,7 +18,7 @@
 #pragma once
 
 #include "core/absence.h"
-#include "core/delivery.h"
+#include "core/quiet.h"
 #include "core/silence.h"
 
 typedef struct Store Store;
@@ -205,6 +205,12 @@ typedef struct PromoterRow {
         WallTime thanked_at;
 } PromoterRow;
 
+/* The key: the customer. Some of those who answered before kept_from go, this customer first. */
+int store_promoter_add(Store *store, const PromoterRow *row, WallTime kept_from) MUST_CHECK;
+int store_promoter_load(Store *store, int64_t number, Arena *arena, PromoterRow *ret) MUST_CHECK; /* -ENOENT */
+/* Once, and only by who was asked to; anything else changes nothing. */
+int store_promoter_thank(Store *store, int64_t number, Text by, WallTime now) MUST_CHECK;
+
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
 /* With its texts and steps in the arena. */
@@ -264,9 +270,6 @@ typedef struct CaseFilter {
 /* Newest first. Also outside a transaction. By owner or territory alone, only the newest 100,000 (of the open ones, if
  * only those are asked for) are looked through. */
 int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret_rows) MUST_CHECK;
-
-/* Of those that came too late to alert and still wait: the numbers in [from, before), in order. */
-int store_cases_too_old(Store *store, int64_t from, int64_t before, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 
 /* The stored form of an event. Its JSON is complete: reading it back gives the same event (S5). */
 void case_event_write(const CaseEvent *event, JsonWriter *w);
@@ -351,16 +354,50 @@ int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, 
 int store_delivery_channels(Store *store, Arena *arena, Text **ret_rows) MUST_CHECK;
 typedef struct DeliveryFilter {
         int64_t case_number; /* 0: any */
+        int64_t list;        /* given: its entries in their order, whatever else is asked for */
         bool only_failed;
         size_t limit;
 } DeliveryFilter;
 /* The newest first. */
 int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 
-/* The last list of cases that came too late (MESSAGE_TOO_OLD) that this recipient got or will get. -ENOENT */
-int store_list_last(Store *store, Text recipient, Arena *arena, Delivery *ret) MUST_CHECK;
-/* The one after `list` for the same recipient, which begins with another case. -ENOENT */
-int store_list_next(Store *store, const Delivery *list, Arena *arena, Delivery *ret) MUST_CHECK;
+/* ---- lists: see daemon/turn/gate.c and list.c ------------------------------------------------------------------- */
+
+typedef struct GateRow {
+        Text recipient, channel;
+        ListKind kind;
+        WallTime passed_at; /* when the last message or list left */
+        int64_t list;       /* the last one that was begun; 0: none */
+} GateRow;
+/* By its first three members; one that was never saved stays as it is. */
+int store_gate_load(Store *store, Arena *arena, GateRow *gate) MUST_CHECK;
+int store_gate_save(Store *store, const GateRow *gate) MUST_CHECK;
+
+/* One more message counts towards their limit; those before kept_from and after now no longer do. */
+int store_passed_add(Store *store, Text recipient, WallTime now, WallTime kept_from) MUST_CHECK;
+/* When the one so far back left; 1: the last. Unset: there are fewer. */
+int store_passed_at(Store *store, Text recipient, WallTime now, int back, WallTime *ret) MUST_CHECK;
+
+/* The list itself, on each channel that was asked, in that order. */
+int store_list(Store *store, int64_t list, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+int store_list_counts(Store *store, int64_t list, ListCounts *ret) MUST_CHECK;
+/* The cases of its pending entries, by rank. */
+int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows) MUST_CHECK;
+/* By rank; never those that were dropped. */
+int store_entries(Store *store, int64_t list, bool only_pending, Page page, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+/* The pending ones, on whatever list. */
+int store_entries_of_case(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+
+/* The entries of a list that are in this state have to hear what became of it. */
+typedef struct SweepRow {
+        int64_t list;
+        DeliveryState state;
+        int64_t after; /* up to this one they have */
+} SweepRow;
+int store_sweep_save(Store *store, const SweepRow *sweep) MUST_CHECK;
+int store_sweep_next(Store *store, SweepRow *ret) MUST_CHECK; /* -ENOENT */
+int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+int store_sweep_end(Store *store, const SweepRow *sweep) MUST_CHECK;
 
 /* ---- silences --------------------------------------------------------------------------------------------------- */
 

@@ -16,6 +16,7 @@ typedef struct Answer {
         Text rules_trail; /* JSON array */
         bool is_too_old;
         bool is_drill;
+        bool is_promoter; /* who is to be thanked */
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 
         int64_t dead_letter; /* judged again from there; 0: not */

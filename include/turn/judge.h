@@ -30,7 +30,7 @@ void judge_watch(Judge *judge, Fit *fits, int looks);
 void judge_follow(Judge *judge, Growing *growing);
 
 /* value absent: a tombstone. Where ret_answer->memory is not NULL the answer is for a turn, and needs neither the bytes
- * nor the judge any more: it is flagged, or may change one that was. */
+ * nor the judge any more: it is flagged, may change one that was, or is a promoter's. */
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason);
 

@@ -66,6 +66,9 @@ typedef struct CaseSight {
         Text comment;             /* all of it */
 } CaseSight;
 int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;
+/* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
+int turn_sight_of_promoter(Turn *turn, int64_t number, const Person *reader, WallTime now, Arena *arena,
+                           CaseSight *ret) MUST_CHECK;
 
 /* Who else is in touch, the nearest first: the customer before the account, a contact before a call that is to come.
  * Gives how many. Texts in the arena, or the configuration's. */

@@ -216,9 +216,33 @@ void promises_check(World *w)
         check(w, store_commit(store), "commit");
 }
 
+/* Nothing waits on a list that will never go, and no ladder waits for an alert that is not on its way. */
+void promise_lists(World *w)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Store *store = turn_store(w->turn);
+        Delivery *rows, *ways;
+        int count = store_deliveries(store, &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
+        check(w, MIN_OF(count, 0), "list messages");
+        for (int i = 0; i < count; i++) {
+                const Delivery *row = &rows[i];
+                Case c;
+                if (row->list == 0)
+                        continue;
+                bool goes = row->state != DELIVERY_PENDING;
+                for (int j = store_list(store, row->list, arena, &ways); j-- > 0;)
+                        goes |= ways[j].state == DELIVERY_PENDING;
+                if (!goes)
+                        fail(w, "L3: message %lld waits on a list that is over", (long long)row->row);
+                if (row->state == DELIVERY_ACCEPTED && is_owner_alert(row->message, row->why) &&
+                    store_case_load(store, row->case_number, arena, &c) >= 0 && c.is_held && c.epoch == row->epoch)
+                        fail(w, "L1: case %lld waits for a list that has arrived", (long long)c.number);
+        }
+}
+
 /* ---- what `when` says ------------------------------------------------------------------------------------------- */
 
-/* Receivers that fail, clocks that somebody sets and people who leave cannot be foreseen. */
+/* Receivers that fail, clocks that somebody sets, people who leave and what other cases hold up cannot be foreseen. */
 static bool is_foreseeable(World *w, WallTime until)
 {
         size_t late = 0;
@@ -242,7 +266,7 @@ static bool is_foreseeable(World *w, WallTime until)
                         return false;
         for (size_t i = 0; i < w->slow_count; i++)
                 late += w->slow[i].answer_at.us > w->now.us;
-        return late == 0 && !w->in_doubt && !w->clock_waits && !w->flights;
+        return late == 0 && !quiet_is_on(&w->config->quiet) && !w->in_doubt && !w->clock_waits && !w->flights;
 }
 
 void forecast_take(World *w, WallTime until)
@@ -296,9 +320,34 @@ void forecast_check(World *w)
         w->has_forecast = false;
 }
 
+/* It comes at night only with something that may. */
+static void promise_list(World *w, const Delivery *d)
+{
+        const AboutList *list = d->about->list;
+        const Person *reader = d->about->reader;
+        bool may_come = !reader || hours_is_open(&reader->hours, reader->zone, w->now);
+        for (size_t i = 0; i < list->shown_count; i++) {
+                promise_message(w, list->shown[i]);
+                may_come |= delivery_is_any_time(list->shown[i], list->shown[i]->about->policy);
+        }
+        if (!may_come)
+                fail(w, "manners: " TEXT_F " gets a list outside their hours", TEXT_ARG(d->recipient));
+        Delivery *rest; /* that only its page shows */
+        int count = store_entries(turn_store(w->turn), d->occurrence, true, (Page){ .skip = list->shown_count },
+                                  w->arena, &rest);
+        for (int i = 0; i < count; i++) {
+                const About about = { .c = &(Case){ .number = rest[i].case_number } };
+                Delivery entry = rest[i];
+                entry.about = &about;
+                forecast_met(w, &entry);
+        }
+}
+
 /* S3, L2: never early, never at night, and none about a case that is over. */
 void promise_message(World *w, const Delivery *d)
 {
+        if (d->about->list)
+                promise_list(w, d);
         forecast_met(w, d);
         bool is_news = d->message == MESSAGE_CONTACTED || d->message == MESSAGE_CLOSED;
         if (d->about->c && d->about->c->state == CASE_CONTACTED &&
@@ -320,6 +369,7 @@ void promise_message(World *w, const Delivery *d)
                      message_text(d->message), (long long)d->about->c->number, case_state_text(d->about->c->state));
         bool any_time = d->rung >= 0 && d->rung < (int32_t)d->about->policy->rung_count &&
                         d->about->policy->ladder[d->rung].any_time;
+        any_time |= d->list > 0; /* see promise_list() */
         if (d->about->reader && !any_time && !hours_is_open(&d->about->reader->hours, d->about->reader->zone, w->now))
                 fail(w, "manners: " TEXT_F " is told %s outside their hours", TEXT_ARG(d->recipient),
                      message_text(d->message));

@@ -6,6 +6,7 @@
  *     run [--restart-everywhere] FILE...        closes with "N passed, N failed" */
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "world.h"
 
@@ -558,6 +559,16 @@ static void do_deliveries(World *w, Line *line)
         b->takes = span_read(w, text_from_offset(words, 5));
 }
 
+static void do_retry(World *w, Line *line UNUSED)
+{
+        Delivery *failed;
+        if (store_deliveries(turn_store(w->turn), &(DeliveryFilter){ .only_failed = true }, w->arena, &failed) < 1)
+                fail(w, "no message has failed");
+        check(w, turn_retry(w->turn, failed->list > 0 ? failed->list : failed->row, w->now), "try it again");
+        w->wake_at = w->now;
+        world_settle(w);
+}
+
 /* For stories that a machine makes up. */
 static void do_anything(World *w, Line *line UNUSED)
 {
@@ -569,6 +580,8 @@ static void do_anything(World *w, Line *line UNUSED)
 static Text told_text(World *w, const Told *t)
 {
         Text count = t->count > 0 ? arena_textf(w->arena, " with %lld", (long long)t->count) : TEXT("");
+        if (t->cases.len > 0)
+                count = arena_textf(w->arena, TEXT_F " cases=\"" TEXT_F "\"", TEXT_ARG(count), TEXT_ARG(t->cases));
         return arena_textf(w->arena, TEXT_F " gets %s" TEXT_F " on " TEXT_F " at " TEXT_F, TEXT_ARG(t->recipient),
                            message_text(t->message), TEXT_ARG(count), TEXT_ARG(t->channel),
                            TEXT_ARG(time_text(w, w->zone, t->at)));
@@ -592,6 +605,7 @@ static Text told_left(World *w)
 /* RECIPIENT, MESSAGE, [of case N] [with COUNT] [on CHANNEL] [at TIME] */
 typedef struct Wanted {
         Text recipient, message, channel;
+        Text cases;                 /* absent: any */
         int64_t case_number, count; /* -1: any */
         const Text *time;           /* NULL: any */
         size_t time_count;
@@ -600,6 +614,7 @@ typedef struct Wanted {
 static Wanted wanted_read(World *w, const Line *line)
 {
         Wanted wanted = { .recipient = line->stars[0], .message = line->stars[1], .case_number = -1, .count = -1 };
+        wanted.cases = option_of(line, "cases");
         const Text *at = line->rest, *end = line->rest + line->rest_count;
         if (end - at >= 3 && text_is(at[0], "of") && text_is(at[1], "case") && text_integer(at[2], &wanted.case_number))
                 at += 3;
@@ -623,6 +638,7 @@ static bool told_is(World *w, const Told *t, const Wanted *wanted)
         return !t->is_expected && text_equal(t->recipient, wanted->recipient) &&
                text_is(wanted->message, message_text(t->message)) &&
                (wanted->case_number < 0 || t->case_number == wanted->case_number) &&
+               (!wanted->cases.data || text_equal(t->cases, wanted->cases)) &&
                (wanted->count < 0 || t->count == wanted->count) &&
                (!wanted->channel.data || text_equal(t->channel, wanted->channel)) &&
                (!wanted->time || time_is(w, t->at, wanted->time, wanted->time_count));
@@ -658,6 +674,13 @@ static void do_expect_says(World *w, Line *line)
         Text wanted = line->stars[0];
         if (!w->words.data || !memmem(w->words.data, w->words.len, wanted.data, wanted.len) == (line->count == 4))
                 fail(w, "it says: " TEXT_F, TEXT_ARG(w->words));
+}
+
+/* For the documentation. */
+static void do_show(World *w, Line *line UNUSED)
+{
+        if (getenv("SHOW"))
+                printf(TEXT_F "\n\n", TEXT_ARG(w->words));
 }
 
 static void do_expect_nothing(World *w, Line *line UNUSED)
@@ -822,6 +845,7 @@ static const Statement statements[] = {
         { "kafka repeats *", do_kafka_repeats },
         { "kafka delivers everything twice", do_kafka_twice },
         { "deliveries to * ...", do_deliveries },
+        { "what failed last is retried", do_retry },
         { "expect it says *", do_expect_says },
         { "expect it does not say *", do_expect_says },
         { "* silences", do_silence },
@@ -829,6 +853,7 @@ static const Statement statements[] = {
         { "* ends silence *", do_silence },
         { "drill", do_drill },
         { "kafka loses drills", do_kafka_loses },
+        { "show it", do_show },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
         { "customer * is forgotten", do_forget },

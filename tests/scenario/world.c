@@ -61,6 +61,14 @@ static void flight_start(World *w, Delivery *d)
         *end = f;
 }
 
+static Text cases_text(World *w, const AboutList *list)
+{
+        Buffer b = buffer_in(w->arena);
+        for (size_t i = 0; list && i < list->shown_count; i++)
+                buffer_putf(&b, "%s%lld", i > 0 ? " " : "", (long long)list->shown[i]->case_number);
+        return buffer_text(&b);
+}
+
 /* S4: what is known to be accepted is not sent again. */
 static void told_add(World *w, const Delivery *d)
 {
@@ -79,6 +87,7 @@ static void told_add(World *w, const Delivery *d)
                                            .message = d->message,
                                            .case_number = d->about->c ? d->about->c->number : 0,
                                            .count = d->about->count,
+                                           .cases = cases_text(w, d->about->list),
                                            .words = arena_join(w->arena, wording.title, TEXT("\n"), wording.body),
                                            .key = key };
 }
@@ -194,6 +203,8 @@ void world_advance(World *w, WallTime until, bool also_then)
                 results_add(w, batch);
                 world_turn(w, batch);
         }
+        if (also_then)
+                promise_lists(w);
         w->now = until;
 }
 

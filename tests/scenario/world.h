@@ -22,6 +22,7 @@ typedef struct Told {
         Message message;
         int64_t case_number;
         int64_t count; /* that the message speaks of */
+        Text cases;    /* that a list shows, in its order: "4 2 3" */
         Text key;
         Text words; /* title and body */
         bool is_expected;
@@ -166,6 +167,7 @@ void do_expect_erased(World *w, Line *line);
 /* promise.c: what must hold after each turn, and of each message */
 CaseList cases_read(World *w, Arena *arena);
 void promises_check(World *w);
+void promise_lists(World *w); /* once the turns have come to rest */
 void promise_message(World *w, const Delivery *p);
 /* Nobody does anything until then: what `when` says now is what happens, no more and no less. */
 void forecast_take(World *w, WallTime until);

@@ -121,15 +121,11 @@ static void put_good(void)
         folder_lay(GOOD, folder);
 }
 
-TEST(example, is_accepted_and_says_what_comes_later)
+TEST(example, is_accepted_without_a_word)
 {
         put_example();
         config_unref(load_good());
-        assert_string_equal(
-                said(),
-                "rules.d/50-everybody.conf:8: warning: in rule \"promoter\": then = \"thank\" comes later; until then "
-                "it is "
-                "counted and nobody is told\n");
+        assert_string_equal(said(), "");
 }
 
 TEST(example, is_read_as_it_is_written)
@@ -631,7 +627,7 @@ TEST(table_of_options, is_complete)
 int main(void)
 {
         const struct CMUnitTest tests[] = {
-                CASE(example_is_accepted_and_says_what_comes_later),
+                CASE(example_is_accepted_without_a_word),
                 CASE(example_is_read_as_it_is_written),
                 CASE(example_has_its_policy_and_routes),
                 CASE(example_has_its_fields),

@@ -47,7 +47,7 @@ static void an_answer_on_tuesday_morning_is_a_matter_of_one_day(void **state UNU
         expect_step(list, 2, "ana", MESSAGE_HELP_TOLD, "2026-11-18T08:00-03:00"); /* not before joe */
         expect_step(list, 3, "ana", MESSAGE_WINDOW_MISSED, "2026-11-18T09:00-03:00");
         expect_step(list, 3, "joe", MESSAGE_WINDOW_MISSED, "2026-11-18T12:00Z");
-        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-19T13:00+01:00");
+        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-20T08:00+01:00");
 }
 
 static void an_answer_on_friday_afternoon_goes_over_the_weekend(void **state UNUSED)
@@ -156,7 +156,7 @@ static void nobody_hears_of_it_before_the_owner_had_it_for_four_working_hours(vo
         expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-18T15:00Z");   /* 08:00 + 4 = 12:00 */
         expect_step(list, 3, "joe", MESSAGE_WINDOW_MISSED, "2026-11-18T15:00Z");
         expect_step(list, 3, "ana", MESSAGE_WINDOW_MISSED, "2026-11-18T09:00-03:00");
-        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-19T13:00+01:00"); /* later anyway */
+        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-20T08:00+01:00"); /* later anyway */
 }
 
 static void help_is_announced_to_the_owner_only_once_it_was_asked_for(void **state UNUSED)
@@ -193,7 +193,7 @@ static void the_directors_list_comes_every_working_day(void **state UNUSED)
         StepList list = ladder_refit(&scene, &c, ALERT_ACCEPTED, at("2026-11-17T09:00-03:00"), arena);
         const Step *s = step_find(list, 4, "ines", MESSAGE_WAITING_LIST);
         char is[ISO8601_BYTES];
-        assert_string_equal(wall_format(s->again_at, is).data, "2026-11-23T12:00:00.000Z"); /* Monday 09:00 at ana's */
+        assert_string_equal(wall_format(s->again_at, is).data, "2026-11-23T07:00:00.000Z"); /* her Monday morning */
         assert_false(wall_is_set(step_find(list, 3, "joe", MESSAGE_WINDOW_MISSED)->again_at));
 }
 
@@ -221,7 +221,7 @@ static void an_attempt_pauses_for_a_working_day_of_the_owner(void **state UNUSED
         expect_step(list, 1, "ana", MESSAGE_REMINDER, "2026-11-23T16:30-03:00");
         expect_step(list, 2, "joe", MESSAGE_HELP_NEEDED, "2026-11-24T08:30Z");        /* 19:30 at joe's */
         expect_step(list, 2, "ana", MESSAGE_HELP_TOLD, "2026-11-24T08:00-03:00");     /* not before joe */
-        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-24T13:00+01:00"); /* later anyway */
+        expect_step(list, 4, "ines", MESSAGE_WAITING_LIST, "2026-11-25T08:00+01:00"); /* later anyway */
 }
 
 /* ---- another owner ---- */

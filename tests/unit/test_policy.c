@@ -291,7 +291,10 @@ static void messages_are_named_as_their_templates(void **state UNUSED)
                                              "answer",
                                              "changed",
                                              "signal",
-                                             "no-second-call" };
+                                             "no-second-call",
+                                             "handed-on",
+                                             "list",
+                                             "thanks" };
         assert_int_equal(COUNT_OF(names), MESSAGE_MAX);
         for (Message message = 0; message < MESSAGE_MAX; message++) {
                 Message found = MESSAGE_MAX;

@@ -468,7 +468,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
-                  "answer", "changed", "signal", "no-second-call");
+                  "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks");
 }
 
 static Privacy privacy_of(const char *table, const char *column)

@@ -141,6 +141,26 @@ static void what_is_known_of_channels_survives_an_upgrade(void **state UNUSED)
                          1);
 }
 
+/* Such a list named its first case and no other. This one has fallen over, and the next one begins with case 5. */
+static void a_list_that_waits_keeps_its_cases_through_an_upgrade(void **state UNUSED)
+{
+        write_directly(path, file_text(RELEASED[1].file));
+        write_directly(path,
+                       "DELETE FROM delivery; UPDATE cases SET state = 1, mode = 2;"
+                       "UPDATE cases SET state = 3 WHERE number = 3; UPDATE figure SET deliveries_pending = 2;"
+                       "INSERT INTO delivery SELECT column1, 0, 0, -1, column2, 0, 'joe', column3, 9, 11, column4, "
+                       "1, 1, NULL, 1, 0, 0, NULL, 0, 0, column5 FROM (VALUES "
+                       "(1, 1, 'chat', 0, '2'), (2, 1, 'mail', 0, '2'), (3, 3, 'mail', 1, '5'))");
+        assert_int_equal(open_at(path), 0);
+        int64_t *cases;
+        Delivery *ways;
+        assert_int_equal(store_list_cases(store, 1, arena, &cases), 2);
+        assert_true(cases[0] == 2 && cases[1] == 4);
+        assert_int_equal(store_list(store, 1, arena, &ways), 2);
+        assert_true(ways->message == MESSAGE_LIST && list_kind(ways, NULL) == LIST_OF_TOO_OLD);
+        assert_int_equal(counts_at(NOON).deliveries_pending, 4);
+}
+
 /* A table where a view should be: the last step of an upgrade cannot be done. */
 static void an_upgrade_that_fails_leaves_the_store_as_it_was(void **state UNUSED)
 {
@@ -164,6 +184,7 @@ int main(void)
                 ON_DISK(an_upgraded_store_has_the_schema_of_a_new_one),
                 ON_DISK(every_case_of_an_older_store_is_there_with_its_events),
                 ON_DISK(what_is_known_of_channels_survives_an_upgrade),
+                ON_DISK(a_list_that_waits_keeps_its_cases_through_an_upgrade),
                 ON_DISK(an_upgrade_that_fails_leaves_the_store_as_it_was),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);

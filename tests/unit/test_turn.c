@@ -172,11 +172,71 @@ static void what_was_said_in_a_turn_that_failed_is_said_again(void **state)
         turn_run(s->turn, batch);
         assert_int_equal(batch->error, 0);
         assert_null(batch->deliveries);
-        CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, SPAN_MINUTE), 16);
+        CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, SPAN_DAY), 16);
         turn_run(s->turn, later);
         assert_int_equal(count_of(later, MESSAGE_TOO_OLD), 2); /* joe and ben of the desk */
         assert_int_equal(later->deliveries->about->c->number, 1);
         assert_int_equal(later->deliveries->row, 1);
+}
+
+static Batch *too_old_come(Scene *s, WallTime now, int count)
+{
+        Batch *batch = batch_at(s, now, 16);
+        for (int i = 0; i < count; i++)
+                batch_answer(s, batch, wall_sub(TUESDAY, span_times(SPAN_DAY, 5)));
+        turn_run(s->turn, batch);
+        assert_int_equal(batch->error, 0);
+        return batch;
+}
+
+static int64_t messages_pending(Scene *s)
+{
+        StoreCounts counts;
+        assert_int_equal(store_counts(turn_store(s->turn), TUESDAY, &counts), 0);
+        return counts.deliveries_pending;
+}
+
+/* For each of the two at the desk. What comes while the list is on its way is not taken for told. */
+static void the_entries_of_a_long_list_hear_of_its_fate_over_several_turns(void **state)
+{
+        Scene *s = *state;
+        const WallTime then = wall_add(TUESDAY, SPAN_DAY);
+        (void)batch_free(too_old_come(s, TUESDAY, 1000));
+        CLEANUP(batch_freep) Batch *lists = too_old_come(s, then, 0);
+        assert_int_equal(lists->delivery_count, 2);
+        assert_int_equal(lists->deliveries->about->count, 1000);
+        (void)batch_free(too_old_come(s, then, 1));
+        Batch *batch = answer_all(s, lists, FATE_ACCEPTED, then, 16);
+        assert_in_range(messages_pending(s), 1000, 1999);
+        while (batch->wake_at.us <= then.us) {
+                (void)batch_free(batch);
+                batch = too_old_come(s, then, 0);
+        }
+        (void)batch_free(batch);
+        assert_int_equal(messages_pending(s), 4); /* tomorrow's lists, with one entry each */
+}
+
+static bool has_id(const Batch *batch, CaseId id)
+{
+        bool is_there = false;
+        assert_int_equal(batch->delivery_count, 2);
+        for (const Delivery *d = batch->deliveries; d; d = d->next)
+                is_there |= memcmp(&d->id, &id, sizeof(id)) == 0;
+        return is_there;
+}
+
+static void a_list_is_tried_again_with_its_id_unless_it_has_grown(void **state)
+{
+        Scene *s = *state;
+        (void)batch_free(too_old_come(s, TUESDAY, 2));
+        CLEANUP(batch_freep) Batch *first = too_old_come(s, wall_add(TUESDAY, SPAN_DAY), 0);
+        (void)batch_free(answer_all(s, first, FATE_TEMPORARY, first->now, 16));
+        CLEANUP(batch_freep) Batch *same = too_old_come(s, wall_add(first->now, SPAN_MINUTE), 0);
+        assert_true(has_id(same, first->deliveries->id));
+        (void)batch_free(answer_all(s, same, FATE_TEMPORARY, same->now, 16));
+        CLEANUP(batch_freep) Batch *grown = too_old_come(s, wall_add(same->now, span_times(SPAN_MINUTE, 5)), 1);
+        assert_false(has_id(grown, first->deliveries->id));
+        assert_int_equal(grown->deliveries->about->count, 3);
 }
 
 static void the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_failed_first(void **state)
@@ -836,6 +896,8 @@ int main(void)
                 CLAIM(a_turn_that_failed_can_be_run_again),
                 CLAIM(a_turn_that_fails_for_days_takes_no_more_memory),
                 CLAIM(what_was_said_in_a_turn_that_failed_is_said_again),
+                CLAIM(a_list_is_tried_again_with_its_id_unless_it_has_grown),
+                CLAIM(the_entries_of_a_long_list_hear_of_its_fate_over_several_turns),
                 CLAIM(the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_failed_first),
                 CLAIM(what_waits_for_its_channel_is_withdrawn_when_the_customer_is_reached),
                 CLAIM(what_waits_for_the_other_channel_is_withdrawn_when_one_was_faster),

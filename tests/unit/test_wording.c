@@ -453,16 +453,22 @@ static void several_answers_too_old_for_a_promise_are_one_list(void **state)
 {
         Scene *s = *state;
         s->facts.message = MESSAGE_TOO_OLD;
+        s->facts.why = RECIPIENT_CATCH_ALL;
+        s->facts.reader_id = TEXT("joe");
+        s->facts.lines = wording_line(&s->facts, NULL, s->arena);
+        s->facts.message = MESSAGE_LIST;
+        s->facts.list_kind = LIST_OF_TOO_OLD;
         s->facts.c = NULL;
         s->facts.response = NULL;
-        s->facts.why = RECIPIENT_CATCH_ALL;
         s->facts.count = 5;
-        s->facts.note = TEXT("Cases 12 to 15, 19");
-        assert_wording(s, "5 unhappy customers: too late for an alert",
-                       "Cases 12 to 15, 19.\n"
-                       "Their answers came to us too late for a promise, so no reminders follow. "
-                       "Please decide whom a call still helps.\n"
-                       "More:\nclosedloopctl cases --overdue");
+        s->facts.more = 4;
+        s->facts.list_number = 31;
+        assert_wording(
+                s, "Unhappy customers, too late for an alert: 5",
+                "Their answers came to us too late for a promise, so no reminders follow. "
+                "Please decide whom a call still helps.\n"
+                "Maria Silva, Hotel Sol: answered 16:40 (#12) \u00b7 2 of 10 \u00b7 +55 51 5550 0199 \u00b7 Ana Lima\n"
+                "And 4 more.\nclosedloopctl deliveries --list 31");
 }
 
 static void operators_and_tests_need_no_case(void **state)

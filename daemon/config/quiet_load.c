@@ -1,0 +1,46 @@
+/* quiet_load.c - how much one reader gets. */
+#include "config/loader.h"
+
+enum {
+        MESSAGES_MAX = 1000
+};
+
+static void limit_read(Loader *l, const Setting *limit, Quiet *quiet)
+{
+        Text rest = limit->text, number;
+        int64_t count = 0;
+        bool is_read = text_split(&rest, ' ', &number) && text_integer(number, &count);
+        quiet->within = text_is(rest, "an hour") ? SPAN_HOUR : text_is(rest, "a day") ? SPAN_DAY : SPAN_ZERO;
+        if (is_read && count >= 1 && count <= MESSAGES_MAX && quiet->within.us > 0)
+                quiet->at_most = (int)count;
+        else
+                setting_error(l, limit,
+                              "quiet.at_most %s is not like \"6 an hour\" or \"20 a day\", with a number in 1..%d",
+                              quoted(l, limit->text), MESSAGES_MAX);
+}
+
+/* The customer's window runs while an alert waits. */
+static void wait_check(Loader *l, const Setting *setting, Span wait)
+{
+        for (size_t i = 0; i < l->config->policy_count; i++) {
+                const Policy *p = &l->config->policies[i];
+                if (p->window.us > 0 && wait.us >= p->window.us)
+                        setting_warning(l, setting,
+                                        "quiet." TEXT_F " can keep an alert waiting for the whole window of policy %s",
+                                        TEXT_ARG(setting->name), quoted(l, p->name));
+        }
+}
+
+void load_quiet(Loader *l)
+{
+        const Setting *group = setting_get(l->tree->main, "quiet"), *together = setting_get(group, "together"),
+                      *limit = setting_get(group, "at_most");
+        Quiet *quiet = &l->config->quiet;
+        quiet->together = setting_span(group, "together");
+        if (together)
+                wait_check(l, together, quiet->together);
+        if (limit)
+                limit_read(l, limit, quiet);
+        if (limit && quiet->at_most > 0)
+                wait_check(l, limit, quiet->within);
+}
