@@ -243,10 +243,14 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
         Text values[WORDING_MAX];
         wording_values(facts, arena, values);
         bool is_above = !values[WORDING_TO_OWNER].data && facts->c && facts->c->state == CASE_OPEN;
+        bool is_changed = facts->message == MESSAGE_CHANGED; /* its title does not say whether to call */
         const Text parts[] = { values[WORDING_SCORE],
                                values[WORDING_PHONE].data ? values[WORDING_PHONE] : values[WORDING_EMAIL],
                                is_above && !facts->is_shared ? values[WORDING_OWNER] : TEXT_NONE,
-                               values[WORDING_LINKED], facts->cover };
+                               is_changed ? values[WORDING_NOTE] : TEXT_NONE,
+                               is_changed ? values[WORDING_OUTCOME] : TEXT_NONE,
+                               values[WORDING_LINKED],
+                               facts->cover };
         Buffer b = buffer_in(arena);
         Text title = wording_make(facts, template, arena).title;
         buffer_put(&b, title);

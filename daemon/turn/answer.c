@@ -176,16 +176,14 @@ static void alerts_excuse(const Work *w, const Answer *answer, StepList steps)
  * closed at once, which tells them, too. */
 static int quarantine_resolve(Work *w, const Subject *s, CaseEvent *event)
 {
-        bool calls = event->has_steps && event->mode == MODE_LIVE;
-        int r = calls ? work_reached_in(w, event->customer, event->severity, &event->reached_in) : 0;
-        if (r < 0 || event->reached_in == 0)
-                return r;
+        if (event->reached_in == 0)
+                return 0;
         event->steps = (StepList){ 0 };
         if (s->c.state == CASE_NEW || s->c.state == CASE_OPEN)
                 return 0;
         event->has_steps = false;
         event->owner = TEXT_NONE;
-        r = work_postscript(w, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
+        int r = work_postscript(w, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
         for (size_t i = 0; i < event->tells.count; i++)
                 event->tells.items[i].occurrence = 1;
         return r;
@@ -213,7 +211,10 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
         CaseEvent event = flagged_event(w, answer, s, mode, owner);
         bool waits = false,
              alerts = mode == MODE_LIVE && case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at);
-        int r = alerts ? work_share(w, &owner, &event) : 0;
+        int r = alerts ? work_reached_in(w, event.customer, event.severity, &event.reached_in) : 0;
+        alerts &= event.reached_in == 0;
+        if (r >= 0 && alerts)
+                r = work_share(w, &owner, &event);
         if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill)
                 r = work_budget(w, &owner, &event, &waits);
         if (r < 0)

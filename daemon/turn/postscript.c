@@ -55,11 +55,9 @@ int work_go_on(Work *w, Subject *s, Text by, WallTime submitted)
                 .at = w->now,
                 .by = by,
                 .mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode,
-                .owner = party_id(owner),
-                .owner_is_group = owner.group != NULL,
                 .holds = work_holds(w),
         };
-        subject_scene(w, s, owner);
+        subject_scene(w, s, work_cover(w, owner, &event));
         work_event_start(w, s, event.mode, submitted, &event);
         return work_decide(w, s, &event, &outcome);
 }

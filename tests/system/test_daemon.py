@@ -480,6 +480,7 @@ def test_a_channel_that_fails_for_good_falls_over_to_the_next_and_an_operator_is
     kafka.produce(topic, [made])
     eventually(lambda: any(r["path"] == "/hook/ben" for r in receivers.records()), "the next channel of ana")
     eventually(lambda: any(r["path"] == "/hook/ines" and '"operator"' in r["body"] for r in receivers.records()), "the operator")
+    eventually(lambda: all(d["state"] != "pending" for d in daemon.ctl("case", 1)["deliveries"]), "its fate is stored")
     states = {(d["channel"], d["state"]) for d in daemon.ctl("case", 1)["deliveries"]}
     assert states == {("hook-ana", "failed"), ("hook-ben", "accepted")}, states
     channels = {c["channel"]: c for c in daemon.ctl("status")["channels"]}
