@@ -26,6 +26,7 @@ int turn_ageing_load(Turn *turn)
 void turn_ageing_ask(Turn *turn)
 {
         turn->forgetting.next_round_at = WALL_NONE;
+        turn->forgetting.is_in_files |= turn->forgetting.is_in_round; /* it may have been the last */
         turn->forgetting.is_in_round = false;
 }
 

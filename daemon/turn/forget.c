@@ -126,6 +126,8 @@ int turn_forget(Turn *turn, Text customer, WallTime now, Arena *arena, FoundLett
         Forgetting *f = &turn->forgetting;
         ForgettingRow row = f->row;
         must(customer.len > 0);
+        const Work w = work_alone(turn, arena, now);
+        now = work_now_at_least(&w); /* or what they say until a wrong clock's time would never be heard */
         row.asked_at = wall_later(row.asked_at, now);
         int r = store_begin(turn->store);
         if (r >= 0)
