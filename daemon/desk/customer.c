@@ -107,16 +107,34 @@ static int events_find(Inquiry *n, int64_t case_number)
 }
 
 /* Also one that was not accepted may have arrived, and one that is due may be on its way. Rooms hear no names. */
-static void delivery_find(Inquiry *n, const Delivery *d)
+static void reader_add(Inquiry *n, const Delivery *d)
 {
         const Channel *channel = config_channel(turn_config(n->turn), d->channel);
-        bool is_pending = d->state == DELIVERY_PENDING;
-        bool has_left = d->state == DELIVERY_ACCEPTED || d->attempts > 0 || (is_pending && d->next_at.us <= n->now.us);
-        n->unsent += is_pending;
-        if (n->is_export)
-                delivery_write(&n->q->json, d);
-        else if (has_left && !d->changes.data && !(channel && channel->is_shared))
+        bool is_due = d->state == DELIVERY_PENDING && d->next_at.us <= n->now.us;
+        if ((d->state == DELIVERY_ACCEPTED || d->attempts > 0 || is_due) && !d->changes.data &&
+            !(channel && channel->is_shared))
                 census_add(&n->readers, arena_join(n->scratch, d->recipient, TEXT(" over "), d->channel), n->q->arena);
+}
+
+/* One on a list has gone the ways of that. */
+static int deliveries_find(Inquiry *n, const char *key, Delivery *newest, int count)
+{
+        int r = count;
+        if (n->is_export) {
+                json_field_open(&n->q->json, key, '[');
+                while (count-- > 0)
+                        delivery_write(&n->q->json, &newest[count]);
+                json_close(&n->q->json, ']');
+                return r;
+        }
+        while (count-- > 0 && r >= 0) {
+                Delivery *ways = &newest[count];
+                n->unsent += ways->state == DELIVERY_PENDING;
+                r = ways->list > 0 ? store_list(turn_store(n->turn), ways->list, n->scratch, &ways) : 1;
+                for (int i = 0; i < r; i++)
+                        reader_add(n, &ways[i]);
+        }
+        return r;
 }
 
 static int case_find(Inquiry *n, const Case *c)
@@ -137,12 +155,8 @@ static int case_find(Inquiry *n, const Case *c)
         if (r >= 0)
                 r = store_deliveries(turn_store(n->turn), &(DeliveryFilter){ .case_number = c->number }, n->scratch,
                                      &rows);
-        if (n->is_export)
-                json_field_open(w, "deliveries", '[');
-        for (int i = r - 1; i >= 0; i--)
-                delivery_find(n, &rows[i]);
-        if (n->is_export)
-                json_close(w, ']');
+        if (r >= 0)
+                r = deliveries_find(n, "deliveries", rows, r);
         json_close(w, '}');
         return r;
 }
@@ -187,6 +201,7 @@ static void inquiry_run(void *userdata, Turn *turn, WallTime now)
 {
         Inquiry *n = userdata;
         Ask *q = n->q;
+        Delivery *thanks;
         WallTime before = WALL_NONE;
         n->turn = turn;
         n->now = now;
@@ -200,6 +215,10 @@ static void inquiry_run(void *userdata, Turn *turn, WallTime now)
         json_key(&q->json, "beside");
         if (r >= 0)
                 r = store_beside_write(turn_store(turn), n->customer, n->is_export, n->scratch, &q->json);
+        if (r >= 0)
+                r = store_thanks_of_customer(turn_store(turn), n->customer, n->scratch, &thanks);
+        if (r >= 0)
+                r = deliveries_find(n, "thanks", thanks, r);
         if (r >= 0)
                 r = turn_letters_find(turn, n->customer, q->arena, &n->letters);
         if (r < 0)

@@ -96,6 +96,11 @@ static bool is_withdrawn(const void *userdata, const Delivery *delivery)
         return batch_withdraws(userdata, delivery);
 }
 
+static bool names_without_case(const void *userdata UNUSED, const Delivery *delivery)
+{
+        return delivery->message == MESSAGE_LIST || delivery->message == MESSAGE_THANKS;
+}
+
 /* ---- a test ----------------------------------------------------------------------------------------------------- */
 
 /* A message marked [TEST], past the store: for the moment a channel is set up. */
@@ -197,12 +202,14 @@ void sender_room(const Sender *s, Batch *batch)
 
 void sender_take(Sender *s, Batch *batch)
 {
+        Delivery *outdated = batch->has_forgotten ? channels_withdraw(s->channels, names_without_case, NULL) : NULL;
         channels_add(s->channels, steal(batch->deliveries));
         if (batch->withdrawal_count > 0) /* before a place becomes free for one of them */
                 deliveries_settle(s, channels_withdraw(s->channels, is_withdrawn, batch), FATE_WITHDRAWN);
         for (size_t i = 0; i < batch->input_count; i++)
                 if (batch->inputs[i].kind == INPUT_RESULT)
                         channels_settle(s->channels, batch->inputs[i].sent);
+        deliveries_settle(s, outdated, FATE_UNTRIED);
         sender_send(s);
         deliveries_return(s);
 }

@@ -55,6 +55,11 @@ int store_beside_write(Store *store, Text customer, bool with_personal, Arena *a
         return MIN_OF(count, 0);
 }
 
+int store_thanks_of_customer(Store *store, Text customer, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store, STATEMENT_THEIR_THANKS, VALUES(V_TEXT(customer)), arena, ret_rows);
+}
+
 int store_beside_age(Store *store, Text source, const Retention *retention, WallTime now, int limit)
 {
         int count = 0;

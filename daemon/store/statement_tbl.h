@@ -354,6 +354,9 @@
           "UPDATE silence SET " SILENCE_ERASED " WHERE number IN (SELECT number FROM silence WHERE state = 3 AND "     \
           "customer <> '" WORDS_ERASED "' AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3)")                   \
         X(THEIR_PROMOTERS, TURN, "SELECT {promoter} FROM promoter WHERE customer = ?")                                 \
+        X(THEIR_THANKS, TURN,                                                                                          \
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 0 AND rung = -1 "                         \
+          "AND occurrence = (SELECT number FROM promoter WHERE customer = ?)")                                         \
         X(FORGET_PROMOTERS, TURN, "DELETE FROM promoter WHERE customer = ?")                                           \
         X(AGE_PROMOTERS, TURN,                                                                                         \
           "DELETE FROM promoter WHERE number IN (SELECT number FROM promoter WHERE "                                   \

@@ -194,6 +194,7 @@ int work_ageing(Work *w)
         int left = ROWS_A_TURN, r = 0;
         if (f->is_asked) {
                 r = kind_age(w, AGEING_ASKED, &left);
+                w->batch->has_forgotten = true;
                 f->is_asked = left <= 0;
                 f->is_in_files |= !f->is_asked;
         } else if (turn_ageing_at(w->turn, w->now).us <= w->now.us && w->config == w->turn->config) {

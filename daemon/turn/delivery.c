@@ -709,8 +709,7 @@ static int result_row(Work *w, const Delivery *sent, Delivery *ret)
                 r = store_case_load(w->store, sent->case_number, w->arena, &c);
         /* the receiver's own words only where they will be erased with the customer */
         bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
-        bool is_erasable = sent->message != MESSAGE_LIST && sent->message != MESSAGE_THANKS; /* see trouble_words() */
-        ret->detail = text_from(sent->fate.said[0] && is_erasable && may_quote ? sent->fate.said : sent->fate.detail);
+        ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
                 ret->first_tried_at = w->now;

@@ -182,6 +182,7 @@ struct Batch {
         int64_t delivery_bytes;
         Withdrawal *withdrawals; /* before anything else is sent */
         size_t withdrawal_count, withdrawal_capacity;
+        bool has_forgotten;     /* a customer: lists and thanks that wait in a lane may name them, and have to be made anew */
         DeadLetterRow *letters; /* to be written to the topic */
         size_t letter_count;
         DoubtNews clock_news;

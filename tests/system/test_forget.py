@@ -106,3 +106,29 @@ def test_the_page_of_a_forgotten_customer_says_so_and_asks_nothing(env: Env):
     eventually(lambda: len(list(receivers.records("http"))) == 2, "Ana hears that she need not call")
     last = list(receivers.records("http"))[-1]["body"]
     assert json.loads(last)["type"] == "case.closed" and not re.search("leaks|Hotel Sol", last), last
+
+
+def test_a_list_that_waits_for_its_channel_is_put_into_words_again(env: Env):
+    kafka, receivers = env.kafka(), env.receivers()
+    topic = env.topic(kafka)
+    receivers.http("/slow", {"delay": 4, "times": 1, "body": "ok"}, {"body": "ok"})
+    slow = {"name": "slow", "type": "slack", "url": receivers.url("/slow"), "private_network": True, "plain_http": True,
+            "in_flight": 1}
+    daemon = env.daemon(env.config(kafka, topic, receivers, {
+        "closedloopd.conf": {"quiet": {"together": "1 second"}}, "channels.d/slow.conf": {"channel": slow},
+        "rules.d/60-promoters.conf": {"rules": ({"name": "promoter", "when": "nps >= 9", "then": "thank"},)},
+        "people.csv": [p | {"channels": "slow"} if p["id"] == "ana" else p for p in PEOPLE]})).start()
+    made = unhappy_of(1, 2, 3, 4, 5)
+    made[4]["answers"]["nps"] = 10
+    for answer, name in zip(made, ("Ida", "Marta", "Otto", "Paul")):
+        answer["customer"]["name"] = name
+    kafka.produce(topic, made)
+    eventually(lambda: any(d["message"] == "list" and d["due_at"] < instant_text(datetime.now(timezone.utc))
+                           for d in daemon.ctl("deliveries")), "the list waits behind the first alert")
+    daemon.ctl("forget", "--customer", "c-2")
+    was_in_time = daemon.ctl("deliveries", "--case", 1)[0]["state"] == "pending"
+    listed = eventually(lambda: [r["body"] for r in receivers.records("http") if "Otto" in r["body"]], "the list comes")
+    assert "Marta" not in listed[0] or not was_in_time
+    assert daemon.ctl("forget", "--customer", "c-3")["elsewhere"]["messages"] == [{"name": "ana over slow", "count": 1}]
+    promoter = daemon.ctl("export", "--customer", "c-5")
+    assert promoter["beside"][0]["row"]["response_id"] == "r-5" and promoter["thanks"][0]["recipient"] == "ana"
