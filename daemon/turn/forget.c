@@ -213,9 +213,10 @@ int work_letter_is_forgotten(const Work *w, const DeadLetterRow *row)
                                    : bytes_are_forgotten(w, letter_bytes(row, w->arena), since);
 }
 
+/* A case without a source is about no customer. */
 int work_words_added(const Work *w, int64_t case_number, Text source, WallTime since)
 {
-        if (case_number == 0 || case_number > w->turn->forgetting.row.last_case)
+        if (!source.data || case_number == 0 || case_number > w->turn->forgetting.row.last_case)
                 return 0;
         return store_ageing_add(w->store, &(AgeingRow){ case_number, AGEING_COMMENTS, source, since });
 }
