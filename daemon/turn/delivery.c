@@ -562,7 +562,8 @@ static Text trouble_words(const Work *w, const Delivery *row)
 {
         if (row->fate.detail[0])
                 return text_from(row->fate.detail);
-        bool is_quoted = row->fate.code >= 400 && is_mail(w, row->channel);
+        bool is_of_login = row->fate.code / 10 == 53; /* it has not seen the message then */
+        bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(w, row->channel);
         return is_quoted ? arena_textf(w->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 
