@@ -158,6 +158,7 @@ static Unit unit_read(Loader *l, const Setting *group, Unit unit)
         const char *fault = NULL;
         size_t offset;
         unit.name = setting_text(group, "name");
+        unit.leader = setting_text(group, "leader");
         const Zone *zone = loader_zone(l, setting_text(group, "time_zone"), &fault);
         if (fault)
                 setting_error(l, setting_get(group, "time_zone"), "time_zone: %s", fault);

@@ -98,24 +98,41 @@ static void collect_routes(CrossCheck *c)
         }
 }
 
-static void collect_operators(CrossCheck *c)
+/* The persons of a list of people and groups, each once. */
+static const Text *readers_collect(CrossCheck *c, const Setting *group, const char *name, const char *reason,
+                                   size_t *ret_count)
 {
         Loader *l = c->l;
-        const Setting *setting = setting_get(l->tree->main, "operators");
         size_t count, person_count;
-        const Text *names = setting_texts(l->scratch, l->tree->main, "operators", &count);
-        Text *operators = arena_array(l->arena, Text, l->config->roster.person_count + 1);
-        l->config->operators = operators;
+        const Text *names = setting_texts(l->scratch, group, name, &count);
+        Text *readers = count > 0 ? arena_array(l->arena, Text, l->config->roster.person_count + 1) : NULL;
+        *ret_count = 0;
         for (size_t i = 0; i < count; i++) {
                 Recipient recipient = { RECIPIENT_PERSON, names[i] };
-                if (!loader_recipient(l, setting, &recipient))
+                if (!loader_recipient(l, setting_get(group, name), &recipient))
                         continue;
-                party_must_be_reached(c, names[i], "they are an operator");
+                party_must_be_reached(c, names[i], reason);
                 const Text *persons = persons_of(l, &names[i], &person_count);
                 for (size_t j = 0; j < person_count; j++)
-                        if (roster_knows_person(l, persons[j]) &&
-                            !text_is_among(persons[j], operators, l->config->operator_count))
-                                operators[l->config->operator_count++] = persons[j];
+                        if (roster_knows_person(l, persons[j]) && !text_is_among(persons[j], readers, *ret_count))
+                                readers[(*ret_count)++] = persons[j];
+        }
+        return readers;
+}
+
+static void collect_signals(CrossCheck *c)
+{
+        Loader *l = c->l;
+        SignalPlan *plan = &l->config->signals;
+        const Setting *signals = setting_get(l->tree->main, "signals"),
+                      *accounts = setting_get(signals, "key_accounts");
+        plan->readers = readers_collect(c, signals, "tell", "they are told of signals", &plan->reader_count);
+        if (accounts && loader_fields_are_mapped(l, accounts, UINT64_C(1) << FIELD_ACCOUNT))
+                plan->key_accounts = loader_expression(l, accounts);
+        for (const Setting *unit = NULL; (unit = setting_item(setting_get(l->tree->main, "units"), unit));) {
+                const Setting *leader = setting_get(unit, "leader");
+                if (leader && loader_recipient(l, leader, &(Recipient){ RECIPIENT_PERSON, leader->text }))
+                        party_must_be_reached(c, leader->text, "they lead a unit");
         }
 }
 
@@ -248,7 +265,9 @@ void check_people(Loader *l)
         collect_territories(&c);
         collect_groups(&c);
         collect_routes(&c);
-        collect_operators(&c);
+        l->config->operators =
+                readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
+        collect_signals(&c);
         collect_ladders(&c);
         for (size_t i = 0; i < persons; i++)
                 person_check(&c, i);

@@ -66,6 +66,12 @@ const Option OPTIONS[] = {
         { "operators", OPTION_TEXTS,
           .sentence = "who is told what needs an operator; the journal says it in any case" },
 
+        { "signals", OPTION_GROUP,
+          .sentence = "answers are counted by the day; what falls silent, or shifts, is told" },
+        { "signals.tell", OPTION_TEXTS, .is_required = true, .sentence = "who runs the programme: people or groups" },
+        { "signals.key_accounts", OPTION_EXPRESSION,
+          .sentence = "which answers are of key accounts; each is known by the field account" },
+
         { "drill", OPTION_GROUP,
           .sentence = "a made-up unhappy answer that tries the whole way, from Kafka to a person" },
         { "drill.source", OPTION_TEXT, .is_required = true, .sentence = "the source to whose topic it is written" },
@@ -156,6 +162,8 @@ const Option OPTIONS[] = {
         { "closed", OPTION_TEXTS, .sentence = "days on which nobody works: 2026-12-24, or 2026-12-28..2026-12-31" },
         { "units", OPTION_GROUPS, "unit", .sentence = "parts of the company, for those whose rows say nothing else" },
         { "units.name", OPTION_TEXT, .is_required = true, .sentence = "what the column unit of people.csv calls it" },
+        { "units.leader", OPTION_TEXT,
+          .sentence = "who gets the case when its share of unhappy answers shifts; else its people's manager" },
         { "units.time_zone", OPTION_TEXT, .sentence = "its time zone" },
         { "units.hours", OPTION_TEXT, .sentence = "its working hours, as in people.csv" },
         { "units.holidays", OPTION_TEXTS, .sentence = "its calendars of holidays, in place of the company's" },

@@ -275,6 +275,7 @@ static void start_first(Case *n, const CaseEvent *e)
         n->customer = e->customer;
         n->account = e->account;
         n->territory = e->territory;
+        n->unit = e->unit;
         n->rule = e->rule;
         n->policy_name = e->policy_name;
         n->policy_version = e->policy_version;
@@ -288,7 +289,7 @@ static void ladder_start(CaseWork *w)
         const CaseEvent *e = w->event;
         Case *n = &w->next;
         n->submitted_at = e->submitted_at;
-        n->window_ends_at = e->window_ends_at;
+        n->window_ends_at = n->mode == MODE_UNIT ? WALL_NONE : e->window_ends_at;
         n->epoch++;
         n->attempts = 0;
         n->level = 0;
@@ -314,7 +315,7 @@ static void verb_start(CaseWork *w)
                 start_first(n, e);
         n->severity = w->c->state == CASE_NEW ? e->severity : MAX_OF(e->severity, n->severity);
         n->mode = e->mode;
-        n->responses++;
+        n->responses += e->mode != MODE_UNIT;
         ladder_start(w);
 }
 
@@ -549,6 +550,7 @@ static void verb_back(CaseWork *w)
         n.customer = c->customer;
         n.account = c->account;
         n.territory = c->territory;
+        n.unit = c->unit;
         n.rule = c->rule;
         n.policy_name = c->policy_name;
         n.policy_version = c->policy_version;
@@ -720,7 +722,7 @@ static const char *const case_state_texts[CASE_STATE_MAX] = {
 DEFINE_TEXT(CaseState, case_state)
 
 static const char *const case_mode_texts[MODE_MAX] = {
-        [MODE_LIVE] = "live", [MODE_SHADOW] = "shadow", [MODE_TOO_OLD] = "too-old"
+        [MODE_LIVE] = "live", [MODE_SHADOW] = "shadow", [MODE_TOO_OLD] = "too-old", [MODE_UNIT] = "unit"
 };
 DEFINE_TEXT(CaseMode, case_mode)
 

@@ -68,7 +68,7 @@ static bool is_wrong(Fit *fit, uint8_t what)
 
 /* ---- what is never as it should be ------------------------------------------------------------------------------ */
 
-static void tally_add(Tally *t, bool is_there)
+static void tally_add(FitTally *t, bool is_there)
 {
         t->looked++;
         t->there += is_there;
@@ -81,7 +81,7 @@ static void tally_add(Tally *t, bool is_there)
 
 static bool is_missing(const Fit *fit, uint8_t what)
 {
-        const Tally *t = &fit->tallies[what];
+        const FitTally *t = &fit->tallies[what];
         if (t->there == 0)
                 return t->looked >= (is_needed(what) ? FIT_SOON : FIT_LATE);
         if (t->missed >= RUN_MIN && t->there * 2 >= t->looked - MIN_OF(t->missed, t->looked))
@@ -92,7 +92,7 @@ static bool is_missing(const Fit *fit, uint8_t what)
 /* True: from now on it does not fit, and wants words. */
 static bool fit_count(Fit *fit, uint8_t what, bool is_good, WallTime at)
 {
-        Tally *t = &fit->tallies[what];
+        FitTally *t = &fit->tallies[what];
         tally_add(t, is_good);
         t->since = t->missed > 1 ? wall_earlier(t->since, at) : at;
         bool was_wrong = is_wrong(fit, what), is_now = is_missing(fit, what);

@@ -58,24 +58,25 @@ static const char *const OUR_WORDS[] = {
         /* English */
         "again", "answered", "by", "call", "called", "calls", "changed", "closed", "did", "done", "has", "help", "how",
         "ignore", "left", "may", "needed", "no", "not", "open", "promised", "reached", "recorded", "resolved", "since",
-        "solved", "soon", "thank", "told", "until", "waiting", "wanted", "what", "who",
+        "solved", "soon", "thank", "told", "until", "unhappy", "waiting", "wanted", "what", "who",
         /* German */
         "anruf", "anrufen", "antwort", "antworten", "ausgegangen", "bis", "danke", "erledigt", "geklappt", "helfen",
         "hilfe", "kontakt", "noch", "notiert", "weiterhin", "kritik", "kritische", "offen", "ruft", "seit", "wartet",
-        "zugesagt", "zusage", "übernimmt", "abgeschlossen",
+        "zugesagt", "zusage", "übernimmt", "unzufriedene", "abgeschlossen",
         /* Spanish and Portuguese */
-        "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "encarga", "encerrado", "espera",
-        "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar", "hecho", "feito", "liga", "ligar",
-        "ligue", "llama", "llamará", "llame", "pode", "prometido", "prometimos", "prometemos", "puede", "queixa",
-        "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto", "respondeu", "resposta", "llamada",
-        "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou", "gracias", "agradeça",
+        "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "descontentos", "insatisfeitos",
+        "encarga", "encerrado", "espera", "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar",
+        "hecho", "feito", "liga", "ligar", "ligue", "llama", "llamará", "llame", "pode", "prometido", "prometimos",
+        "prometemos", "puede", "queixa", "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto",
+        "respondeu", "resposta", "llamada", "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou",
+        "gracias", "agradeça",
         /* French */
-        "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos", "critique",
-        "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert", "attente",
-        "souhaité", "merci",
+        "mécontents", "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos",
+        "critique", "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert",
+        "attente", "souhaité", "merci",
         /* Arabic */
-        "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار", "رد",
-        "ردود", "مساعدة", "شكر"
+        "استياء", "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار",
+        "رد", "ردود", "مساعدة", "شكر"
 };
 
 static bool is_of_word(char c)

@@ -157,6 +157,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_THANKS] = "thanks",
         [MESSAGE_OPERATOR] = "operator",
         [MESSAGE_SIGNAL] = "signal",
+        [MESSAGE_SHIFT] = "shift",
         [MESSAGE_TEST] = "test",
         [MESSAGE_DID_YOU_MEET] = "did-you-meet",
         [MESSAGE_HOW_IT_ENDED] = "how-it-ended",

@@ -59,6 +59,7 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_TEST:
         case MESSAGE_HANDED_ON:
         case MESSAGE_SIGNAL:
+        case MESSAGE_SHIFT:
         case MESSAGE_DID_YOU_MEET:
         case MESSAGE_COMMITMENT:
         case MESSAGE_COMMITMENT_DUE:

@@ -256,3 +256,17 @@ void route_resolve(const RouteTable *table, const Roster *roster, Response *r, W
         json_close(&router.trail, ']');
         ret->trail = buffer_text(&buffer);
 }
+
+Party route_party(const RouteTable *table, const Roster *roster, Response *r, WallTime at, Arena *arena)
+{
+        const Route *route = table->routes, *last = &table->routes[table->count - 1];
+        while (route < last && route->when && expr_eval(route->when, r, arena) != TRUTH_TRUE)
+                route++;
+        Text id = route->owner_kind == ROUTE_OWNER_FIELD ? response_text(r, route->owner_field) : route->owner;
+        if (route->owner_kind == ROUTE_OWNER_TERRITORY) {
+                const Territory *row = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
+                id = row ? row->owner : TEXT_NONE;
+        }
+        Party party = roster_party(roster, id, at);
+        return party_is_somebody(party) ? party : roster_party(roster, last->owner, at);
+}

@@ -300,6 +300,8 @@ static void customer_put(Values *v)
                 name = id = TEXT_NONE;
         if (!id_is_plain(id))
                 id = outside_name(v->arena, id, SHORT_CHARACTERS);
+        if (v->c && v->c->unit.data)
+                name = inside_text(v, v->c->unit, NAME_CHARACTERS);
         if (name.data)
                 subject_put(v, WORDING_CUSTOMER, NULL, name);
         else
@@ -528,7 +530,7 @@ static void message_put(Values *v)
         bool is_ours = facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
                        facts->message == MESSAGE_REOPENED || facts->message == MESSAGE_HELP_NEEDED ||
                        facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER ||
-                       facts->message == MESSAGE_CHANGED || !facts->c;
+                       facts->message == MESSAGE_SHIFT || facts->message == MESSAGE_CHANGED || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
         Text note = facts->note, headline;
         if (facts->message == MESSAGE_SIGNAL && is_ours && text_split(&note, '\n', &headline))

@@ -11,7 +11,7 @@
 
 #define CASE_LINE \
         "{number:>6} {?overdue}OVERDUE  {;}{state:9}{/} {severity:8} {owner:10} {window_ends_at:time} " \
-        "{customer_name|customer:name=20}" MODE "\n"
+        "{unit|customer_name|customer:name=20}" MODE "\n"
 
 #define LINKED_LINES \
         "{*linked}  linked       case {number}, same {same}: {owner}, {?reached_at}reached {reached_at:time}{;}still to call{/}\n{/}"
@@ -23,7 +23,7 @@
 
 #define EVENT_LINE \
         "  {sequence:>3} {at:time} {kind:8} {by:13} " \
-        "{?kind=flagged}answer {detail.response:log}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
+        "{?kind=flagged}{?detail.unit}a shift{;}answer {detail.response:log}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
         "{?kind=changed}answer {detail.response:log}, {?detail.rule}rule {detail.rule}{;}asks for no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
@@ -65,9 +65,9 @@ static const char CASE[] =
         "{*data.case}case {number}: {state}, {severity}{?overdue}, OVERDUE{/}" MODE "\n"
         "  id           {id}\n"
         "  owner        {owner}{?owner_is_group} (a group: nobody has claimed it){/}\n"
-        "  customer     {customer:log} (source {source})\n"
+        "{?unit}  unit         {unit}{;}  customer     {customer:log} (source {source}){/}\n"
         "{?territory}  territory    {territory:log}\n{/}"
-        "  rule         {rule}, policy {policy.name} version {policy.version}\n"
+        "  rule         {rule}{?unit}{;}, policy {policy.name} version {policy.version}{/}\n"
         TIME_LINE("submitted   ", "submitted_at")
         TIME_LINE("opened      ", "opened_at")
         TIME_LINE("window ends ", "window_ends_at")
@@ -100,7 +100,7 @@ static const char WHEN[] =
         "{*steps}  {at:time} {message:13} {recipient:8} {why:8} {reason}\n{/}"
         "{;}  nothing"
         "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
-        "{?state=open}{?mode=shadow}: a shadow case, nobody is told{/}"
+        "{?state=open}{?mode=shadow}: a shadow case, nobody is told{/}{?mode=unit}: a unit's case has no ladder{/}"
                 "{?mode=too-old}: the answer came too late to alert, the catch-all has it on a list{/}{/}"
         "\n{/}{/}";
 
@@ -174,7 +174,7 @@ static const char ACT[] =
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
         "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}\n{/}";
 
-/* ---- silences, drills ------------------------------------------------------------------------------------------- */
+/* ---- silences, drills, signals ---------------------------------------------------------------------------------- */
 
 static const char SILENCES[] =
         "{?data}{*data}silence {silence}: {scope}{?customer} ({customer:log}){/}\n"
@@ -190,6 +190,15 @@ static const char DRILLS[] =
         "{;}{?told_at}passed: the alert of case {case} was accepted"
         "{;}{?case}case {case} is open; its alert{;}on its way through Kafka; it{/} has until {until:time}{/}{/}{/}\n{/}"
         "{;}there was no drill yet\n{/}";
+
+static const char SIGNALS[] =
+        "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}nothing is silent, and no unit has shifted\n{/}";
+
+static const char CHART[] =
+        "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
+        "{;}usually {usual} % are unhappy; sigma z is {sigma_z}{/}\n"
+        "from       to         answers unhappy      %  limit\n"
+        "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}{/}";
 
 /* ---- a customer ------------------------------------------------------------------------------------------------- */
 
@@ -365,6 +374,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_SILENCES] = SILENCES,
         [VERB_EXPORT] = EXPORT,
         [VERB_FORGET] = FORGET,
+        [VERB_SIGNALS] = SIGNALS,
+        [VERB_CHART] = CHART,
         [VERB_DELIVERIES] = DELIVERIES,
         [VERB_RETRY] = "delivery {data.delivery} is tried again now\n",
         [VERB_DEAD_LETTERS] = DEAD_LETTERS,

@@ -83,6 +83,8 @@ const char *delivery_type(const Delivery *d)
                 return "operator";
         case MESSAGE_SIGNAL:
                 return "signal";
+        case MESSAGE_SHIFT:
+                return "unit.shifted";
         case MESSAGE_TEST:
                 return "test";
         case MESSAGE_LINK:
@@ -145,6 +147,8 @@ static const ReplyKind *buttons_of(const Delivery *d)
                         d->why == RECIPIENT_DELEGATE;
         if (is_of_commitment(d->message))
                 return d->message == MESSAGE_COMMITMENT_SETTLED ? DONE[false] : PROMISED;
+        if (c->mode == MODE_UNIT)
+                return DONE[false];
         if (c->state == CASE_OPEN && d->message != MESSAGE_CLAIMED)
                 return is_owner ? OPEN[c->owner_is_group] : HELPS;
         return c->state == CASE_CONTACTED && is_owner ? REACHED[about->undoes > 0] : DONE[about->undoes > 0];

@@ -96,7 +96,7 @@ Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, 
         json_field_open(&w, "data", '{');
         put_event(&w, event, c->sequence);
         put_case(&w, c, event->at);
-        if (event->kind == EVENT_FLAGGED || event->kind == EVENT_CHANGED)
+        if ((c->mode != MODE_UNIT && event->kind == EVENT_FLAGGED) || event->kind == EVENT_CHANGED)
                 put_response(&w, event);
         json_close(&w, '}');
         json_close(&w, '}');

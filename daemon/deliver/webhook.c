@@ -13,7 +13,7 @@ static bool is_late(const Case *c, WallTime now)
         WallTime until = now;
         if (c->state != CASE_OPEN)
                 until = wall_is_set(c->contacted_at) ? c->contacted_at : c->closed_at;
-        return wall_is_set(until) && wall_before(c->window_ends_at, until);
+        return wall_is_set(until) && c->mode != MODE_UNIT && wall_before(c->window_ends_at, until);
 }
 
 void webhook_put_case(JsonWriter *w, const Case *c, WallTime now)
@@ -28,6 +28,8 @@ void webhook_put_case(JsonWriter *w, const Case *c, WallTime now)
         json_members(w, J_TIME("opened_at", c->opened_at), J_TIME("window_ends_at", c->window_ends_at),
                      J_BOOL("late", is_late(c, now)), J_INTEGER("level", c->level),
                      J_INTEGER("our_delay_seconds", delay_us / SPAN_SECOND.us));
+        if (c->unit.data)
+                json_field_text(w, "unit", c->unit);
         if (c->is_drill)
                 json_field_bool(w, "drill", true);
         if (c->outcome.data)
@@ -177,7 +179,7 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
         json_field_open(w, "data", '{');
         if (about->c)
                 put_case(w, d, now, arena);
-        else if (d->note.data && !is_shy && !about->list)
+        if ((!about->c || d->message == MESSAGE_SHIFT) && d->note.data && !is_shy && !about->list)
                 json_field_text(w, "text", d->note);
         if (d->message == MESSAGE_LINK)
                 json_field_text(w, "url", delivery_link(d, arena));

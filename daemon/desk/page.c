@@ -56,7 +56,8 @@ static void customer_write(JsonWriter *w, const CaseSight *s)
         json_members(w, J_TEXT("customer", v[WORDING_CUSTOMER_FIRST]), J_TEXT("account", v[WORDING_ACCOUNT]),
                      J_TEXT("territory", v[WORDING_TERRITORY]), J_TEXT("phone", v[WORDING_PHONE]),
                      J_TEXT("email", v[WORDING_EMAIL]), J_TEXT("answer", v[WORDING_ANSWER]),
-                     J_TEXT("comment", s->comment), J_TEXT("left", v[WORDING_LEFT]), J_TEXT("owner", v[WORDING_OWNER]));
+                     J_TEXT("unit", s->outlook.c.unit), J_TEXT("comment", s->comment), J_TEXT("left", v[WORDING_LEFT]),
+                     J_TEXT("owner", v[WORDING_OWNER]));
 }
 
 void page_case_write(const PageView *p, const Case *c)
@@ -86,13 +87,18 @@ static int by_window(const void *a, const void *b)
 /* The `max` most urgent of the count that are there and of this owner's; there is room for twice as many. */
 static int cases_add(const PageView *p, Text owner, Case *cases, int count, int max)
 {
-        Case *more;
-        int found = store_cases_of_owner(turn_store(p->turn), owner, (size_t)max, p->q->arena, &more);
-        if (found <= 0)
-                return found < 0 ? found : count;
-        memcpy(cases + count, more, (size_t)found * sizeof(*cases));
-        qsort(cases, (size_t)count + (size_t)found, sizeof(*cases), by_window);
-        return MIN_OF(count + found, max);
+        for (int of_units = 0; of_units < 2; of_units++) {
+                Case *more;
+                int found = (of_units ? store_cases_of_units : store_cases_of_owner)(turn_store(p->turn), owner,
+                                                                                     (size_t)max, p->q->arena, &more);
+                if (found < 0)
+                        return found;
+                for (int i = 0; i < found; i++)
+                        cases[count++] = more[i];
+                qsort(cases, (size_t)count, sizeof(*cases), by_window);
+                count = MIN_OF(count, max);
+        }
+        return count;
 }
 
 /* The most urgent first, without this one; also those of their groups. */

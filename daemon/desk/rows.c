@@ -43,6 +43,8 @@ void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now)
                      J_TIME("contacted_at", c->contacted_at), J_TIME("closed_at", c->closed_at),
                      J_TEXT("outcome", c->outcome), J_TEXT("cause", c->cause), J_TIME("due_at", c->due_at),
                      J_TIME("forgotten_at", c->forgotten_at));
+        if (c->unit.data)
+                json_field_text(w, "unit", c->unit);
         if (c->is_drill)
                 json_field_bool(w, "drill", true);
         if (c->silence != 0)

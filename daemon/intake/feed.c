@@ -77,6 +77,8 @@ void feed_offsets_add(Feed *f, Batch *batch)
                 move->to.topic = arena_text(batch->arena, b->at.topic);
                 b->stored_offset = b->at.next_offset;
         }
+        judge_tallies_move(f->judge, batch);
+        batch->is_behind = !f->has_caught_up;
         if (f->events.arrived > f->events.told)
                 batch->published = f->events.told = f->events.arrived;
 }
@@ -103,6 +105,7 @@ void feed_forget(Feed *f)
         if (!f->is_continued)
                 return; /* the store is being asked already, after all that is committed */
         committer_forget_records(f->committer);
+        judge_tallies_move(f->judge, NULL);
         bookmarks_forget(f);
         f->is_continued = false; /* has_room() says no until the offsets are back */
         committer_call(f->committer,
@@ -375,7 +378,10 @@ static bool has_room(void *userdata, bool is_act)
         Feed *f = userdata;
         if (f->is_stopping || !f->is_continued || f->letters.is_full || !committer_can_write(f->committer))
                 return false;
-        bool has = gather_has_room(f) && f->ops->has_room(f->userdata) && (!is_act || f->acts_gathered < ACTS_MAX);
+        if (judge_is_full(f->judge))
+                committer_wake(f->committer);
+        bool has = gather_has_room(f) && !judge_is_full(f->judge) && f->ops->has_room(f->userdata) &&
+                   (!is_act || f->acts_gathered < ACTS_MAX);
         if (!has) {
                 f->now = WALL_NONE;
                 committer_submit(f->committer);
@@ -408,6 +414,7 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         f->config = config_ref(config);
         f->bookmark_memory = arena_new(4096);
         f->judge = judge_new();
+        judge_count(f->judge);
         f->growing = turn_growing(turn);
         judge_follow(f->judge, f->growing);
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
@@ -457,12 +464,29 @@ void feed_continue(Feed *f)
         reread_continue(f);
 }
 
+/* Each partition is read to its end, or into today. */
+static bool has_caught_up(Feed *f)
+{
+        Text words;
+        const WallTime today = zone_day_begins(f->config->zone, zone_day(f->config->zone, clock_wall()));
+        if (!f->is_continued || intake_health(f->intake, &words) != KAFKA_OK)
+                return false;
+        for (PartitionView view = { 0 }; intake_partition_next(f->intake, &view);) {
+                const Bookmark *b = bookmark_find(f, view.topic, view.partition);
+                bool is_at_end = view.end_offset >= 0 && view.next_offset >= view.end_offset;
+                if (!b || (!is_at_end && wall_before(b->at.anchor_time, today)))
+                        return false;
+        }
+        return true;
+}
+
 void feed_tick(Feed *f)
 {
         fits_tick(f);
         letters_tick(f);
         events_tick(f);
         deaths_tick(f);
+        f->has_caught_up = f->config->signals.reader_count > 0 && has_caught_up(f);
 }
 
 Feed *feed_free(Feed *f, bool is_good_end)

@@ -111,6 +111,7 @@ struct Feed {
 
         bool is_stopping;
         bool is_continued; /* the bookmarks are those of the store */
+        bool has_caught_up; /* as of the last tick; only where signals ask for it */
         WallTime now;      /* sampled once for each run of records */
         int64_t answers;
         size_t acts_gathered; /* in the batch that has not left yet */

@@ -213,6 +213,7 @@ static const EventMember MEMBERS[] = {
         { { AS("window_ends", CaseEvent, window_ends_at) }, 0 },
         { { AS("id", CaseEvent, case_id) }, IN(FLAGGED) },
         { { AS("drill", CaseEvent, is_drill) }, IN(FLAGGED) },
+        { { AS("unit", CaseEvent, unit), OURS }, IN(FLAGGED) },
         { { AS("response", CaseEvent, response_id) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("source", CaseEvent, source), OURS }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("customer", CaseEvent, customer) }, IN(FLAGGED) },

@@ -23,6 +23,7 @@ WORDS(message_text, Message)
 WORDS(delivery_state_text, DeliveryState)
 WORDS(dead_letter_state_text, DeadLetterState)
 WORDS(gap_why_text, GapWhy)
+WORDS(tally_kind_text, TallyKind)
 WORDS(silence_state_text, SilenceState)
 WORDS(hold_text, Hold)
 
@@ -65,13 +66,15 @@ static const Column CASES[] = {
         { OF(Case, state), SELDOM, WORD(case_state_text, CASE_STATE_MAX), .least = CASE_OPEN, .back = "state",
           MEANS = "open: nobody has reached the customer; contacted: reached; closed: with an outcome" },
         { OF(Case, mode), SELDOM, WORD(case_mode_text, MODE_MAX), .back = "mode",
-          MEANS = "live; shadow: kept and measured, nobody is told; too-old: the answer was too old to alert" },
+          MEANS = "live; shadow: kept and measured, nobody is told; too-old: the answer was too old to alert; "
+                  "unit: about no customer, but a unit whose share of unhappy answers has shifted" },
         { OF(Case, severity), WORD(severity_text, SEVERITY_MAX), .back = "severity",
           MEANS = "low, normal, high, critical: the highest of its answers" },
         { KEPT(COLUMN_NAME, "source", Case, source), FIXED,
           MEANS = "where its answers come from, a name of the configuration" },
         { OF(Case, customer), PERSONAL, FIXED, MEANS = "id of the customer; null: anonymous, or forgotten" },
         { OF(Case, territory), OURS, FIXED, MEANS = "territory of the first answer" },
+        { OF(Case, unit), OURS, FIXED, MEANS = "in the mode unit: which" },
         { OF(Case, rule), OURS, FIXED, MEANS = "the rule that flagged the first answer" },
         { KEPT(COLUMN_POLICY, "policy", Case, policy_name), FIXED,
           .sql = "(SELECT name FROM policy WHERE policy.number = cases.policy)",
@@ -371,6 +374,23 @@ static const Column DRILL[] = {
         { OF(DrillRow, is_over) },
 };
 
+static const Column TALLY[] = {
+        { OF(Tally, kind), WORD(tally_kind_text, TALLY_KIND_MAX), MEANS = "source, territory, account, rule, unit, owner" },
+        { OF(Tally, name), OURS, MEANS = "which; a territory as territories.csv has it, a key account as the company is called" },
+        { OF(Tally, day), .sql = "date(day * 86400, 'unixepoch')", MEANS = "in time_zone; of an answer, when it came into Kafka" },
+        { OF(Tally, answers), MEANS = "how many; of a rule those that it matched, of a unit those that could be judged" },
+        { OF(Tally, unhappy), MEANS = "how many of them asked for a call" },
+        { OF(Tally, messages), MEANS = "of an owner: alerts and reminders for them" },
+        { OF(Tally, acts), MEANS = "of an owner: what they did with their cases" },
+};
+
+static const Column SIGNAL[] = {
+        { OF(SignalRow, kind), .end = TALLY_KIND_MAX },
+        { OF(SignalRow, name), OURS },
+        { OF(SignalRow, day) },
+        { OF(SignalRow, words), OURS },
+};
+
 static const Column CHANNEL_STATE[] = {
         { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
         { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
@@ -522,6 +542,7 @@ const Table store_tables[] = {
         { TABLE(ANONYMOUS, "anonymous", AnonymousRow, "count"), "v_anonymous",
           "unhappy answers without a customer, which are only counted" },
         { TABLE(SILENCE, "silence", Silence, "silence"), "v_silence", "one row a silence" },
+        { TABLE(TALLY, "tally", Tally, "count"), "v_day", "one row a day for each thing that signals watch" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
         { TABLE(GATE, "gate", GateRow, "gate") },
@@ -531,6 +552,7 @@ const Table store_tables[] = {
         { TABLE(POLICY, "policy", Policy, "policy") },
         { TABLE(DRILL, "drill", DrillRow, "drill") },
         { TABLE(ABSENCE, "absence", Absence, "absence") },
+        { TABLE(SIGNAL, "signal", SignalRow, "signal") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },

@@ -9,7 +9,7 @@
 #include "sqlite.h"
 
 _Static_assert(CASE_OPEN == 1 && CASE_CONTACTED == 2 && CASE_CLOSED == 3 && CASE_STATE_MAX == 4, "stored");
-_Static_assert(MODE_LIVE == 0 && MODE_SHADOW == 1 && MODE_TOO_OLD == 2 && MODE_MAX == 3, "stored");
+_Static_assert(MODE_LIVE == 0 && MODE_SHADOW == 1 && MODE_TOO_OLD == 2 && MODE_UNIT == 3 && MODE_MAX == 4, "stored");
 _Static_assert(DELIVERY_PENDING == 0 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILED == 2 && DELIVERY_DROPPED == 3,
                "stored");
 _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LETTER_REPLAYED == 3 &&
@@ -432,6 +432,25 @@ const char *const schema_migrations[] = {
         "AND n.recipient = l.recipient AND CAST(n.note AS INTEGER) <= c.number) GROUP BY l.occurrence, c.number;"
         "UPDATE figure SET deliveries_pending = deliveries_pending + (SELECT count(*) FROM delivery WHERE list > 0);"
         "UPDATE delivery SET message = 25, note = 'too-old' WHERE case_number = 0 AND message = 11;",
+
+        /* version 17 */
+        "CREATE TABLE tally ("
+        " kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " day INTEGER NOT NULL," /* since 1970 */
+        " answers INTEGER NOT NULL,"
+        " unhappy INTEGER NOT NULL,"
+        " messages INTEGER NOT NULL,"
+        " acts INTEGER NOT NULL,"
+        " PRIMARY KEY (kind, name, day)) WITHOUT ROWID, STRICT;"
+        "CREATE TABLE signal ("
+        " kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " day INTEGER NOT NULL,"
+        " words TEXT NOT NULL,"
+        " is_told INTEGER NOT NULL DEFAULT 0,"
+        " PRIMARY KEY (kind, name)) WITHOUT ROWID, STRICT;"
+        "ALTER TABLE cases ADD COLUMN unit TEXT;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

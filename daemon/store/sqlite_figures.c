@@ -27,8 +27,7 @@ void figures_count_case(StoreCounts *f, int64_t by, const Case *c)
 {
         if (c->is_drill)
                 return;
-        bool is_overdue = c->state == CASE_OPEN && c->mode != MODE_SHADOW && wall_is_set(c->window_ends_at) &&
-                          wall_before(c->window_ends_at, f->overdue_at);
+        bool is_overdue = wall_is_set(c->window_ends_at) && case_is_overdue(c, f->overdue_at);
         f->cases[c->state] += by;
         f->overdue += is_overdue ? by : 0;
 }

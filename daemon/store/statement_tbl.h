@@ -280,6 +280,22 @@
         X(DRILL_ADD, TURN, "INSERT INTO drill ({drill}) VALUES ({drill?})")                                            \
         X(DRILL_SAVE, TURN, "UPDATE drill SET {drill=} WHERE number = ?")                                              \
         X(DRILLS, LIST, "SELECT {drill} FROM drill ORDER BY number DESC LIMIT ?")                                      \
+        /* the counts of each day, signals */                                                                          \
+        X(TALLY_ADD, TURN,                                                                                             \
+          "INSERT INTO tally ({tally}) VALUES ({tally?}) ON CONFLICT (kind, name, day) DO UPDATE SET "                 \
+          "answers = tally.answers + excluded.answers, unhappy = tally.unhappy + excluded.unhappy, "                   \
+          "messages = tally.messages + excluded.messages, acts = tally.acts + excluded.acts")                          \
+        X(TALLIES, TURN, "SELECT {tally} FROM tally WHERE kind = ? AND name = ? ORDER BY day DESC LIMIT ?")            \
+        X(TALLY_AFTER, TURN, "SELECT name AS {text} FROM tally WHERE kind = ? AND name > ? ORDER BY name LIMIT 1")     \
+        X(SIGNAL_ADD, TURN, "INSERT INTO signal ({signal}) VALUES ({signal?})")                                        \
+        X(SIGNAL_REMOVE, TURN, "DELETE FROM signal WHERE kind = ? AND name = ?")                                       \
+        X(SIGNAL_LOAD, TURN, "SELECT {signal} FROM signal WHERE kind = ? AND name = ?")                                \
+        X(SIGNALS, LIST, "SELECT {signal} FROM signal ORDER BY day DESC, kind, name LIMIT ?")                          \
+        X(SIGNALS_UNTOLD, TURN, "SELECT {signal} FROM signal WHERE kind = ? AND is_told = 0 ORDER BY name LIMIT ?")    \
+        X(SIGNALS_TOLD, TURN, "UPDATE signal SET is_told = 1 WHERE kind = ? AND is_told = 0")                          \
+        X(CASES_OF_UNITS, TURN,                                                                                        \
+          "SELECT {cases} FROM cases WHERE state < 3 AND state = 1 AND mode = 3 AND (?1 IS NULL OR owner = ?1) "       \
+          "LIMIT ?2")                                                                                                  \
         /* policies and names */                                                                                       \
         X(POLICIES, LIST, "SELECT {numbered} FROM (SELECT number, name AS text, version FROM policy)")                 \
         X(NAMES, LIST, "SELECT {numbered} FROM (SELECT number, text, 0 AS version FROM name)")                         \

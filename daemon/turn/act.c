@@ -241,6 +241,9 @@ static int resolve_assign(Work *w, Subject *s, Act *act, CaseEvent *event)
         if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
                 event_steps(event, ladder_retarget(&s->scene, &s->c, true, w->arena));
                 event->tells = steps_without(tells, party_id(owner));
+        } else if (s->c.mode == MODE_UNIT) {
+                s->note = act->note;
+                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, w->arena), act->by);
         }
         return 0;
 }
@@ -412,6 +415,12 @@ static int time_look(const Work *w, const Subject *s, Act *act, CaseEvent *event
         return 0;
 }
 
+static bool is_about_a_call(EventKind kind)
+{
+        return kind == EVENT_ATTEMPT || kind == EVENT_CONTACT || kind == EVENT_PLAN || kind == EVENT_APPOINTMENT ||
+               kind == EVENT_ESCALATE;
+}
+
 static int act_perform(Work *w, Subject *s, Act *act)
 {
         CaseEvent event = act_event(w, s, act);
@@ -427,6 +436,10 @@ static int act_perform(Work *w, Subject *s, Act *act)
                 return refuse_unknown(w, act, act->by, "nobody in people.csv has this id");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
                 return act_refuse(w->batch, act, PHRASE("the case is closed"));
+        if (s->c.mode == MODE_UNIT && is_about_a_call(act->kind))
+                return act_refuse(w->batch, act,
+                                  "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
+                                  "close it as already-handled or not-a-complaint");
         r = time_look(w, s, act, &event);
         return r < 0 || act->reason ? r : act_decide(w, s, event, act);
 }
@@ -438,6 +451,8 @@ static Text customer_words(const Work *w, const Subject *s)
                 NAME_CHARACTERS = 40
         };
         Arena *arena = w->batch->arena;
+        if (s->c.unit.data)
+                return arena_join(arena, TEXT("unit "), s->c.unit);
         Text name =
                 s->response ? outside_name(arena, response_text(s->response, FIELD_NAME), NAME_CHARACTERS) : TEXT_NONE;
         Text account = s->response ? outside_name(arena, response_text(s->response, FIELD_ACCOUNT), NAME_CHARACTERS)

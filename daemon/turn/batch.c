@@ -42,7 +42,7 @@ Input *batch_add(Batch *batch, InputKind kind)
 
 bool batch_has_moved(const Batch *batch)
 {
-        return batch->move_count > 0 || batch->published > 0;
+        return batch->move_count > 0 || batch->tallies.count > 0 || batch->published > 0;
 }
 
 bool batch_is_empty(const Batch *batch)

@@ -51,6 +51,22 @@ static int event_publish(Work *w, const Case *before, const CaseEvent *event, co
         return store_event_out_add(w->store, &out);
 }
 
+/* Whether those who are asked to call ever do anything. A system that tells for them does so as the administrator. */
+static int owner_tally(Work *w, const Case *before, const CaseEvent *event, const CaseOutcome *outcome)
+{
+        if (w->config->signals.reader_count == 0 || outcome->next.is_drill)
+                return 0;
+        const int64_t day = zone_day(w->config->zone, w->now);
+        Tally told = { TALLY_OWNER, outcome->next.owner, day };
+        for (size_t i = 0; i < outcome->tell_count; i++)
+                told.messages += outcome->tells[i].why == RECIPIENT_OWNER && outcome->tells[i].rung >= 0;
+        bool has_acted = text_equal(event->by, before->owner) || text_is(event->by, "administrator") ||
+                         group_has(roster_group(&w->config->roster, before->owner), event->by);
+        int r = told.messages > 0 ? store_tally_add(w->store, &told) : 0;
+        return r < 0 || !has_acted ? r
+                                   : store_tally_add(w->store, &(Tally){ TALLY_OWNER, before->owner, day, .acts = 1 });
+}
+
 int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
         silence_step(w->turn->silences, &w->config->roster, &s->c, event, w->arena, ret);
@@ -65,6 +81,8 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
                                      event->kind == EVENT_FLAGGED ? event->submitted_at : event->at);
         if (r >= 0 && w->config->kafka.events.data && !ret->next.is_drill)
                 r = event_publish(w, &s->c, event, ret);
+        if (r >= 0)
+                r = owner_tally(w, &s->c, event, ret);
         if (r >= 0)
                 r = outcome_follow(w, s, event, ret);
         if (r < 0)

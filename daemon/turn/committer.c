@@ -242,6 +242,7 @@ static void records_forget(Batch *batch)
         }
         batch_cut(batch, kept);
         batch->move_count = 0;
+        batch->tallies = (TallySet){ 0 };
 }
 
 void committer_forget_records(Committer *c)

@@ -244,13 +244,13 @@ int work_tell_operators(Work *w, Text text)
         return r;
 }
 
-int work_tell_signal(Work *w, const Person *reader, bool is_at_once, Text text)
+int work_tell_signal(Work *w, const Person *reader, WallTime at, Text text)
 {
         Delivery row = {
                 .recipient = reader->id,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_SIGNAL,
-                .due_at = is_at_once ? w->now : hours_next_open(&reader->hours, reader->zone, w->now),
+                .due_at = at,
                 .note = text,
         };
         return work_tell_apart(w, &row);

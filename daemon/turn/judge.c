@@ -7,9 +7,12 @@ struct Judge {
         Fit *fits;        /* of each source; the caller's */
         Growing *growing; /* the turn's */
         int looks;        /* left */
+        TallySet tallies;
+        Arena *tally_memory; /* NULL: it does not count */
 };
 
 enum {
+        TALLIES_MAX = 4096,
         SCRATCH_BYTES = 64 * 1024,
         ANSWER_BYTES = 6 * 1024
 };
@@ -26,6 +29,7 @@ Judge *judge_free(Judge *judge)
 {
         if (judge) {
                 (void)arena_free(judge->scratch);
+                (void)arena_free(judge->tally_memory);
                 free(judge);
         }
         return NULL;
@@ -125,6 +129,72 @@ static void fit_watch(Judge *judge, const Config *config, const Source *source, 
                 fit_look(fit, r, kind, judge->scratch);
 }
 
+void judge_count(Judge *judge)
+{
+        judge->tally_memory = arena_new(4096);
+}
+
+void judge_tallies_move(Judge *judge, Batch *batch)
+{
+        for (size_t i = 0; batch && i < judge->tallies.capacity; i++)
+                if (judge->tallies.slots[i].name.data)
+                        tally_set_add(&batch->tallies, &judge->tallies.slots[i], batch->arena);
+        judge->tallies = (TallySet){ 0 };
+        arena_reset(judge->tally_memory);
+}
+
+bool judge_is_full(const Judge *judge)
+{
+        return judge->tallies.count >= TALLIES_MAX;
+}
+
+/* By the day on which it came: where a survey is exported once a week, the days on which it was given would look silent. */
+static TallyList tallies_of(const Config *config, const Verdict *verdict, Response *r, WallTime at, Arena *arena)
+{
+        const Roster *roster = &config->roster;
+        const Territory *territory = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
+        const Expr *key = config->signals.key_accounts;
+        bool is_key = key && !answer_is_anonymous(r) && expr_eval(key, r, arena) == TRUTH_TRUE;
+        const Text names[] = {
+                [TALLY_SOURCE] = r->source->name,
+                [TALLY_TERRITORY] = territory ? territory->pattern : TEXT_NONE,
+                [TALLY_ACCOUNT] = is_key ? text_cut(response_text(r, FIELD_ACCOUNT), TALLY_NAME_BYTES_MAX) : TEXT_NONE,
+                [TALLY_UNIT] = verdict->kind == VERDICT_UNJUDGEABLE
+                                       ? TEXT_NONE
+                                       : party_unit(roster, route_party(&config->routes, roster, r, at, arena), at),
+        };
+        const int64_t day = zone_day(config->zone, at), unhappy = verdict->kind == VERDICT_CALL;
+        size_t count = 0, fired = 0;
+        for (size_t i = 0; i < config->rules.count; i++)
+                fired += verdict->truths[i] == TRUTH_TRUE;
+        Tally *items = arena_array(arena, Tally, COUNT_OF(names) + fired);
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                if (names[i].data)
+                        items[count++] = (Tally){ (TallyKind)i, names[i], day, 1, unhappy };
+        for (size_t i = 0; i < config->rules.count; i++)
+                if (verdict->truths[i] == TRUTH_TRUE)
+                        items[count++] = (Tally){ TALLY_RULE, config->rules.rules[i].name, day, 1, unhappy };
+        return (TallyList){ items, count };
+}
+
+/* Not once a page: of an answer that is stored the turn knows the first record, of others the last one counts. */
+static void answer_tally(Judge *judge, const Config *config, const Verdict *verdict, Response *r, WallTime now,
+                         Answer *answer)
+{
+        const WallTime at = wall_earlier(r->place.record_time, now);
+        bool is_stored = verdict->kind == VERDICT_CALL && !answer_is_anonymous(r);
+        if (!is_stored && answer_is_complete(r, judge->scratch) == TRUTH_FALSE)
+                return;
+        if (answer->memory) {
+                answer->tallies = tallies_of(config, verdict, answer->response, at, answer->memory);
+                answer->end = arena_mark(answer->memory);
+                return;
+        }
+        const TallyList list = tallies_of(config, verdict, r, at, judge->scratch);
+        for (size_t i = 0; i < list.count; i++)
+                tally_set_add(&judge->tallies, &list.items[i], judge->tally_memory);
+}
+
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason)
 {
@@ -145,6 +215,8 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
         if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL ||
             is_promoter(&verdict, &response))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
+        if (config->signals.reader_count > 0 && judge->tally_memory)
+                answer_tally(judge, config, &verdict, &response, now, ret_answer);
         switch (verdict.kind) {
         case VERDICT_CALL:
                 return JUDGED_FLAGGED;

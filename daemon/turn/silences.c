@@ -36,13 +36,13 @@ WallTime silences_wake_at(const Turn *turn)
 
 /* ---- as time passes --------------------------------------------------------------------------------------------- */
 
-static Text news_words(const Work *w, const Silence *s, const Zone *zone, int64_t held)
+static Text news_words(const Work *w, const Silence *s, const Zone *zone, WallTime read_at, int64_t held)
 {
         Buffer b = buffer_in(w->arena);
         bool has_ended = s->state == SILENCE_ENDING;
         buffer_putf(&b, "Silence %lld %s " TEXT_F "\nFor " TEXT_F ": " TEXT_F ". ", (long long)s->number,
                     has_ended ? "ended" : "ends",
-                    TEXT_ARG(wording_time(w->arena, &(Reader){ zone, NULL }, w->now, s->until, DAY_NAMED)),
+                    TEXT_ARG(wording_time(w->arena, &(Reader){ zone, NULL }, read_at, s->until, DAY_NAMED)),
                     TEXT_ARG(silence_scope(s, w->arena)),
                     TEXT_ARG(s->customer.data ? TEXT("see closedloopctl silences --all")
                                               : wording_cut(w->arena, s->reason, REASON_CHARACTERS)));
@@ -68,8 +68,10 @@ static int silence_move(Work *w, Silence *s, SilenceState state)
                 r = store_count_silenced(w->store, s->number, &held);
         if (r < 0)
                 return r;
-        Text words = news_words(w, s, author ? author->zone : NULL, held);
-        return author ? work_tell_signal(w, author, state == SILENCE_REMINDED, words) : work_tell_operators(w, words);
+        WallTime at =
+                author && state == SILENCE_ENDING ? hours_next_open(&author->hours, author->zone, w->now) : w->now;
+        Text words = news_words(w, s, author ? author->zone : NULL, at, held);
+        return author ? work_tell_signal(w, author, at, words) : work_tell_operators(w, words);
 }
 
 /* One that was ended early has cases that are not due yet. *room: how many more this turn takes. */

@@ -245,7 +245,8 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         channels_aim(turn->channels, config);
         turn->drill_at = WALL_NONE;
         turn->absence_version = -1;
-        (void)!turn_absences_refresh(turn);      /* else with the next turn */
+        (void)!turn_absences_refresh(turn); /* else with the next turn */
+        turn->signals = (Round){ 0 };
         growing_set_whole(turn->growing, false); /* its sources may say other times */
         turn->growing_before = INT64_MAX;
         turn->settles_at = turn->growing_since = WALL_NONE;
@@ -303,7 +304,7 @@ static int work_moves(Work *w)
         int r = published > 0 ? store_events_out_trim(w->store, published) : 0;
         for (size_t i = 0; i < w->batch->move_count && r >= 0; i++)
                 r = store_offset_move(w->store, &w->batch->moves[i].to, w->batch->moves[i].from);
-        return r;
+        return r < 0 ? r : work_tallies(w, (TallyList){ w->batch->tallies.slots, w->batch->tallies.capacity });
 }
 
 static int work_place(Work *w, const PartitionMove *move)
@@ -326,6 +327,8 @@ static int work_replayable(Work *w, Answer *answer)
         int r = work_grow(w, answer);
         if (r >= 0 && answer->is_promoter && !answer->is_drill)
                 r = work_promoter(w, answer);
+        if (r >= 0 && !answer->is_repeated && !answer->is_change)
+                r = work_tallies(w, answer->tallies);
         return r < 0 || answer->dead_letter == 0
                        ? r
                        : store_dead_letter_save(w->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
@@ -488,6 +491,8 @@ static int work_all(Work *w)
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_drill(w);
         if (r >= 0 && !w->batch->is_urgent)
+                r = work_signals(w);
+        if (r >= 0 && !w->batch->is_urgent)
                 r = work_due_cases(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_fetch(w);
@@ -561,6 +566,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->knows_silences = false;
         w->turn->drill_at = WALL_NONE;
         w->turn->drill_written = 0;
+        w->turn->signals = (Round){ 0 };
         w->turn->troubled_count = 0;
         w->turn->has_sweeps = true;
         turn_roster_ask(w->turn);
@@ -571,7 +577,8 @@ static void work_undo(Work *w, int error, ArenaMark start)
 /* What does not begin or end by a clock in doubt. */
 static WallTime watches_wake_at(const Turn *turn)
 {
-        return wall_earlier(silences_wake_at(turn), turn->doubt.is_open ? WALL_NEVER : turn->drill_at);
+        return wall_earlier(silences_wake_at(turn),
+                            turn->doubt.is_open ? WALL_NEVER : wall_earlier(turn->drill_at, turn->signals.at));
 }
 
 static bool batch_writes(const Batch *batch, const Turn *turn)

@@ -33,6 +33,19 @@ typedef struct Forgetting {
         WallTime next_round_at, wipe_at;
 } Forgetting;
 
+/* Through all that is counted, once a day: see signals.c. All zeros: find out whether one is due. */
+typedef struct Round {
+        WallTime at;          /* nothing is done before */
+        WallTime waits_since; /* for Kafka to be read */
+        int64_t day;          /* 0: none is under way */
+        int64_t first_day;    /* that no round has judged */
+        TallyKind kind;       /* how far it is: the kind, */
+        size_t named;         /* of what the configuration names, */
+        char after[TALLY_NAME_BYTES_MAX]; /* and of what was counted */
+        size_t after_len;
+        int64_t source_silent_day; /* the last on which a source was heard that is silent now */
+} Round;
+
 struct Turn {
         Store *store;
         Arena *memory;  /* old policies, disabled channels, troubled channels; small, lives as long as the turn */
@@ -50,6 +63,7 @@ struct Turn {
         WallTime drill_at;     /* none begins or ends before */
         bool awaits_drill;     /* each turn looks whether it has arrived */
         int64_t drill_written; /* the last one that the loop was asked to write */
+        Round signals;
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */
@@ -288,6 +302,14 @@ int work_silences(Work *w) MUST_CHECK;
 /* drill.c */
 int work_drill(Work *w) MUST_CHECK;
 int work_drill_read(Work *w, const DeadLetterRow *record) MUST_CHECK;
+/* signals.c */
+int work_tallies(Work *w, TallyList list) MUST_CHECK; /* stored; but for those without a name */
+int work_signals(Work *w) MUST_CHECK;
+/* shift.c */
+/* known: the shift that the unit is in; NULL: none. */
+int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known) MUST_CHECK;
+Party work_unit_leader(Work *w, Text unit); /* or who stands in; always somebody */
+int work_unit_cases_hand_over(Work *w) MUST_CHECK; /* of those who have left */
 /* clock_turn.c */
 int turn_clock_load(Turn *turn) MUST_CHECK;
 void turn_clock(Turn *turn, Batch *batch); /* first of all in a turn: may its time be believed? */
@@ -350,8 +372,8 @@ int work_withdraw(Work *w, Withdrawal withdrawal) MUST_CHECK;
 int work_tell_apart(Work *w, Delivery *row) MUST_CHECK;
 /* Words for whoever has to mend something. */
 int work_tell_operators(Work *w, Text text) MUST_CHECK;
-/* A title, a line feed, and words, for somebody who runs the programme; in their working hours, or at once. */
-int work_tell_signal(Work *w, const Person *reader, bool is_at_once, Text text) MUST_CHECK;
+/* A title, a line feed, and words, for somebody who runs the programme. */
+int work_tell_signal(Work *w, const Person *reader, WallTime at, Text text) MUST_CHECK;
 /* The reader's next channel; NULL: none. */
 const Channel *work_channel_after(const Work *w, const Delivery *row);
 /* Decides one message: a row on the reader's first channel that works, and a delivery if it is due. */

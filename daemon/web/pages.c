@@ -393,10 +393,20 @@ static const struct {
         const char *result;
         void (*take)(Visit *v);
 } CHOICES[] = {
-        { "spoke", take_spoke },       { "voicemail", take_attempt }, { "no-answer", take_attempt },
-        { "later", take_later },       { "help", take_help },         { "mine", take_mine },
-        { "not-mine", take_not_mine }, { "recovered", take_outcome }, { "partly", take_outcome },
-        { "lost", take_outcome },      { "undo", take_undo },         { "reopen", take_reopen },
+        { "spoke", take_spoke },
+        { "voicemail", take_attempt },
+        { "no-answer", take_attempt },
+        { "later", take_later },
+        { "help", take_help },
+        { "mine", take_mine },
+        { "not-mine", take_not_mine },
+        { "recovered", take_outcome },
+        { "partly", take_outcome },
+        { "lost", take_outcome },
+        { "already-handled", take_outcome },
+        { "not-a-complaint", take_outcome },
+        { "undo", take_undo },
+        { "reopen", take_reopen },
 };
 
 static void choice_take(Visit *v)

@@ -379,7 +379,7 @@
           "a drill has failed", \
           "Its made-up unhappy answer has not reached its owner, so a real one may not either.", \
           "closedloopctl drills says how far it came. Its topic has to allow WRITE; closedloopctl map test tries its " \
-          "answer. When that is mended: closedloopctl drill") \
+          "answer. When that is mended, closedloopctl drill sends another.") \
         X(EVENTS_WAIT, WARNING, "f68798bec22d45cfad0af14aee5e7b2b", \
           "events of cases cannot be written to their topic", \
           "The topic of kafka.events does not exist, may not be written to or does not take records of this size, or " \

@@ -160,6 +160,12 @@ typedef struct Budget {
         const Text *above; /* "delegate", "manager", "list" */
         size_t above_count;
 } Budget;
+/* See turn/signals.c. */
+typedef struct SignalPlan {
+        const Text *readers; /* ids of persons; none: nothing is counted or watched */
+        size_t reader_count;
+        const Expr *key_accounts; /* NULL: there are none */
+} SignalPlan;
 
 /* The files with people, as a CRM exports them. */
 typedef enum ListId {
@@ -209,6 +215,7 @@ typedef struct Config {
         size_t policy_count;
         RouteTable routes;
         DrillPlan drill;
+        SignalPlan signals;
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;

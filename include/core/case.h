@@ -46,6 +46,7 @@ typedef enum CaseMode {
         MODE_LIVE,
         MODE_SHADOW, /* kept and measured, nobody is told */
         MODE_TOO_OLD, /* kept, no ladder, the catch-all has it on its list */
+        MODE_UNIT, /* about a unit's answers as a whole: nobody to call, no window, no ladder */
         MODE_MAX,
 } CaseMode;
 
@@ -167,6 +168,7 @@ typedef struct Case {
         Text customer; /* absent: anonymous, never joins */
         int64_t account; /* a hash of its name, by which cases are linked; 0: none */
         Text territory;
+        Text unit; /* MODE_UNIT: whose it is */
         Text rule;
         Text policy_name;
         int32_t policy_version;
@@ -239,7 +241,7 @@ typedef struct CaseEvent {
 
         /* FLAGGED; of CHANGED the answer, its rule (absent: it asks for no call) and the case's severity from now on */
         Text response_id;
-        Text source, customer, territory, rule;
+        Text source, customer, territory, rule, unit;
         int64_t account;
         CaseId case_id; /* for a case that has to be opened */
         bool is_drill;  /* likewise */
@@ -327,7 +329,8 @@ static inline WallTime case_reached_at(const Case *c)
 /* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
-        return c->state == CASE_OPEN && c->mode != MODE_SHADOW && !c->is_drill && c->window_ends_at.us < now.us;
+        return c->state == CASE_OPEN && c->mode != MODE_SHADOW && c->mode != MODE_UNIT && !c->is_drill &&
+               c->window_ends_at.us < now.us;
 }
 
 static inline bool case_is_forgotten(const Case *c)

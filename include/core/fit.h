@@ -34,11 +34,11 @@ typedef struct Misfit {
                                    */
 } Misfit;
 
-typedef struct Tally {          /* how often something is there */
+typedef struct FitTally {          /* how often something is there */
         uint32_t looked, there; /* the older, the less they count */
         uint32_t missed;        /* the last ones in a row ... */
         WallTime since;         /* ... and when the first of them was made */
-} Tally;
+} FitTally;
 
 typedef struct Share {
         uint32_t answers, unhappy;
@@ -46,7 +46,7 @@ typedef struct Share {
 } Share;
 
 typedef struct Fit {
-        Tally tallies[MISFIT_JUDGED + 1]; /* of fields, and of what could be judged */
+        FitTally tallies[MISFIT_JUDGED + 1]; /* of fields, and of what could be judged */
         uint64_t ids[IDS_KNOWN];          /* hashed */
         uint32_t id_next;
         Share before, now;

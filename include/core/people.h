@@ -13,6 +13,7 @@ typedef struct Unit {
         Hours hours;   /* without closures: those depend on each person's zone */
         Text holidays; /* names of files, each behind a line feed */
         Text closed;   /* likewise days, "2026-12-24", and runs of days, "2026-12-28..2026-12-31" */
+        Text leader;   /* id of who gets the unit's own cases; absent: its people's manager */
 } Unit;
 
 typedef struct Person {

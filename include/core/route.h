@@ -47,3 +47,6 @@ typedef struct Routed {
 /* Where the route that matched can name nobody, the catch-all owns, and that route still says who is informed and
  * whether it is a shadow. at: when the roster is asked. */
 void route_resolve(const RouteTable *table, const Roster *roster, Response *r, WallTime at, Arena *arena, Routed *ret);
+
+/* Only whom the routes name, for an answer that gets no case: without a word of why. May be nobody. */
+Party route_party(const RouteTable *table, const Roster *roster, Response *r, WallTime at, Arena *arena);

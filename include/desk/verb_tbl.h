@@ -70,6 +70,9 @@
           "[--source NAME] [--territory T] [--customer ID] [--unit NAME]",                                             \
           "alerts, reminders and escalations of these cases wait until then")                                          \
         X(SILENCES, look, desk_silences, 0, 0, "silences [--all]", "those in force; --all: also those that are over")  \
+        X(SIGNALS, look, desk_signals, 0, 0, "signals", "what has fallen silent or has shifted, and by which rule")    \
+        X(CHART, look, desk_chart, 1, 1, "chart UNIT [--limit N]",                                                     \
+          "its share of unhappy answers, with the control limit")                                                      \
         X(AWAY, task, desk_away, 0, 1, "away [PERSON] [--until DAY] [--from DAY] [--delegate PERSON] [--back]",        \
           "who is away, and who stands in; --until, the last day, tells of an absence; --back ends it")                \
         X(EXPORT, task, desk_export, 0, 0, "export --customer ID", "all that is stored about a customer")              \

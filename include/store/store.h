@@ -20,6 +20,7 @@
 #include "core/absence.h"
 #include "core/quiet.h"
 #include "core/silence.h"
+#include "core/tally.h"
 
 typedef struct Store Store;
 
@@ -433,6 +434,28 @@ int store_absences_version(Store *store, int64_t *ret) MUST_CHECK; /* one more e
 int store_owner_after(Store *store, Text owner, Arena *arena, Text *ret) MUST_CHECK;
 /* How many of their live cases wait for a call; counts no further than max. */
 int store_owner_load(Store *store, Text owner, int64_t max, int64_t *ret) MUST_CHECK;
+/* ---- the counts of each day, signals ---------------------------------------------------------------------------- */
+
+int store_tally_add(Store *store, const Tally *more) MUST_CHECK; /* to what that day has */
+int store_tallies(Store *store, TallyKind kind, Text name, size_t limit, Arena *arena, TallyList *ret) MUST_CHECK;
+/* The next name of which something was counted. -ENOENT */
+int store_tally_after(Store *store, TallyKind kind, Text name, Arena *arena, Text *ret) MUST_CHECK;
+
+/* There as long as it holds. */
+typedef struct SignalRow {
+        TallyKind kind;
+        Text name;
+        int64_t day; /* on which it was found */
+        Text words;
+} SignalRow;
+int store_signal_add(Store *store, const SignalRow *row) MUST_CHECK;
+int store_signal_remove(Store *store, TallyKind kind, Text name) MUST_CHECK;
+int store_signal_load(Store *store, TallyKind kind, Text name, Arena *arena, SignalRow *ret) MUST_CHECK; /* -ENOENT */
+int store_signals(Store *store, Arena *arena, SignalRow **ret_rows) MUST_CHECK; /* the newest first */
+/* Those that were not told yet; from now on they were. */
+int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **ret_rows) MUST_CHECK;
+/* The open ones in MODE_UNIT; owner absent: anybody's. */
+int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* ---- channels, policies, dead letters, meta --------------------------------------------------------------------- */
 

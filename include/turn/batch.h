@@ -17,6 +17,7 @@ typedef struct Answer {
         bool is_too_old;
         bool is_drill;
         bool is_promoter; /* who is to be thanked */
+        TallyList tallies; /* what it counts for, if it is a new one */
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 
         int64_t dead_letter; /* judged again from there; 0: not */
@@ -160,6 +161,8 @@ struct Batch {
         bool is_synchronised; /* likewise */
         OffsetMove *moves;
         size_t move_count, move_capacity;
+        TallySet tallies; /* of the records that these cover and that are no inputs */
+        bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
         int64_t published; /* events up to this one are in Kafka by now; 0: no more than before */
         Input *inputs;
         size_t input_count, input_capacity;

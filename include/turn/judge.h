@@ -29,6 +29,12 @@ void judge_watch(Judge *judge, Fit *fits, int looks);
 /* Which answers may still change; it adds those that it flags. Without, any may. */
 void judge_follow(Judge *judge, Growing *growing);
 
+/* From now on it counts by the day, where signals are configured. An answer for a turn takes its counts along; the others are
+ * added up, until they are moved to the batch that has their offsets. NULL: they are forgotten. */
+void judge_count(Judge *judge);
+void judge_tallies_move(Judge *judge, Batch *batch);
+bool judge_is_full(const Judge *judge); /* of as many as one turn should store */
+
 /* value absent: a tombstone. Where ret_answer->memory is not NULL the answer is for a turn, and needs neither the bytes
  * nor the judge any more: it is flagged, may change one that was, or is a promoter's. */
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,

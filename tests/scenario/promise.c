@@ -47,6 +47,7 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TEXT(customer);
         SAME_NUMBER(account);
         SAME_TEXT(territory);
+        SAME_TEXT(unit);
         SAME_TEXT(rule);
         SAME_TEXT(policy_name);
         SAME_NUMBER(policy_version);

@@ -278,10 +278,9 @@ static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, con
                         (DeadLetterRow){ .place = *place, .reason = text_from(reason), .value = record->value };
 }
 
-/* One record at the next offset, in a turn with whatever is due. */
-static void record_deliver(World *w, const Record *record)
+/* At the next offset. */
+static void record_judge(World *w, Batch *batch, const Record *record)
 {
-        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
         Topic *topic = topic_of(w, record->topic);
         Place place = { .topic = topic->name, .offset = topic->next_offset, .record_time = record->record_time };
         Answer answer = { 0 };
@@ -291,6 +290,13 @@ static void record_deliver(World *w, const Record *record)
         judged_add(w, batch, judged, answer, reason, record, &place);
         move_add(batch, topic, record->record_time);
         topic->next_offset++;
+}
+
+/* In a turn with whatever is due. */
+static void record_deliver(World *w, const Record *record)
+{
+        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
+        record_judge(w, batch, record);
         results_add(w, batch);
         world_turn(w, batch);
         world_settle(w);
@@ -344,6 +350,57 @@ static void do_kafka_repeats(World *w, Line *line)
                         return;
                 }
         fail(w, "there was no answer \"" TEXT_F "\"", TEXT_ARG(line->stars[0]));
+}
+
+/* "every day 30 answers unhappy=3 territory=UKI", in the place of what was said of that territory before. */
+static void do_habit(World *w, Line *line)
+{
+        size_t i = 0;
+        while (i < w->habit_count && !text_equal(option_of(&w->habits[i], "territory"), option_of(line, "territory")))
+                i++;
+        w->habits = arena_grow(w->arena, w->habits, w->habit_count, &w->habit_capacity, sizeof(Line));
+        w->habits[i] = *line;
+        w->habit_count += i == w->habit_count;
+}
+
+/* In one turn. */
+static void habit_follow(World *w, const Line *habit)
+{
+        static const char *const DAYS[] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
+        int weekday = zone_local(w->zone, w->now).weekday;
+        int64_t count = 0, unhappy = 0;
+        Text when = habit->stars[0];
+        if (!text_is(when, "day") && !text_is(when, DAYS[weekday]) && !(text_is(when, "weekday") && weekday < 5))
+                return;
+        (void)text_integer(habit->stars[1], &count);
+        (void)text_integer(option_of(habit, "unhappy"), &unhappy);
+        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
+        const Source *source = source_of(w, option_of(habit, "source"));
+        Line line = *habit;
+        line.options[line.option_count].is_quoted = false;
+        line.options[line.option_count++].name = TEXT("nps");
+        for (int64_t i = 0; i < count; i++) {
+                Text id = arena_textf(w->arena, "h-%lld", (long long)topic_of(w, source->topic)->next_offset);
+                line.options[habit->option_count].value = i < unhappy ? TEXT("2") : TEXT("9");
+                record_judge(w, batch,
+                             &(Record){ id, source->topic, answer_json(w, &line, id, w->now), source, w->now });
+        }
+        results_add(w, batch);
+        world_turn(w, batch);
+}
+
+static void do_days_pass(World *w, Line *line)
+{
+        for (int64_t days = span_read(w, words_join(w, line->words, 2)).us / SPAN_DAY.us; days > 0; days--) {
+                for (size_t i = 0; i < w->habit_count; i++)
+                        habit_follow(w, &w->habits[i]);
+                world_advance(w, wall_add(w->now, SPAN_DAY), true);
+        }
+}
+
+static void do_kafka_behind(World *w, Line *line)
+{
+        w->is_behind = text_is(line->words[2], "behind");
 }
 
 static void do_kafka_twice(World *w, Line *line UNUSED)
@@ -854,6 +911,11 @@ static const Statement statements[] = {
         { "drill", do_drill },
         { "kafka loses drills", do_kafka_loses },
         { "show it", do_show },
+        { "every * * answers", do_habit },
+        { "* days pass", do_days_pass },
+        { "* day passes", do_days_pass },
+        { "reading is behind", do_kafka_behind },
+        { "reading has caught up", do_kafka_behind },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
         { "customer * is forgotten", do_forget },

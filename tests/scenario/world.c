@@ -163,6 +163,8 @@ void world_turn(World *w, Batch *batch)
         batch->deliveries_wanted = OUTBOX_ROOM;
         batch->bytes_wanted = INT64_MAX;
         drill_deliver(w, batch);
+        judge_tallies_move(w->judge, batch);
+        batch->is_behind = w->is_behind;
         turn_run(w->turn, batch);
         if (batch->error != 0)
                 fail(w, "a turn failed: %s: " TEXT_F, strerror(-batch->error), TEXT_ARG(batch->error_text));
@@ -294,6 +296,7 @@ void world_start(World *w)
         folder_make(w);
         w->config = config_make(w, w->config_name);
         w->judge = judge_new();
+        judge_count(w->judge);
         turn_make(w);
         topics_make(w);
         w->boot_id = 1;

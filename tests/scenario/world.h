@@ -104,6 +104,9 @@ typedef struct World {
         bool delivers_twice;
         Text drill_key; /* of a record that was written and is not read yet */
         bool loses_drills;
+        bool is_behind; /* in reading Kafka */
+        struct Line *habits; /* `every day ...` */
+        size_t habit_count, habit_capacity;
 
         Text words;          /* of the message that was expected last */
         const char *verdict; /* of the last answer */

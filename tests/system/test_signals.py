@@ -6,9 +6,10 @@ import json
 import re
 import shlex
 import subprocess
+import time
 
 from chats import page
-from harness import CTL, ROOT, SOURCE, Daemon, Env, eventually
+from harness import CTL, PEOPLE, ROOT, SOURCE, Daemon, Env, eventually, raw_line
 from receivers import Receivers
 from test_clock import unhappy_answers
 from test_page import Phone
@@ -77,3 +78,35 @@ def test_a_drill_goes_through_kafka_and_is_counted_nowhere(env: Env):
     store = daemon.store_copy(env.folder / "copy.db")
     assert not any(store.execute(f"SELECT 1 FROM {view}").fetchall() for view in ("v_case", "v_response", "v_case_event"))
     assert [row[0] for row in store.execute("SELECT message FROM v_delivery")] == ["operator"]
+
+
+def test_what_the_topic_holds_is_counted_once_and_shows_a_shift_and_a_silence(env: Env):
+    topic = env.topic(env.kafka(), **{"retention.ms": -1})
+    records = []
+    for ago in range(40, 0, -1):
+        scores = {"UKI": [1 if i < (36 if ago == 1 else 8 + ago * 5 % 9) else 9 for i in range(100 + ago % 4 * 10)],
+                  "EMEA-N": [9] * (ago > 5)} | {f"T{number}": [9] for number in range(150)}     # more counts than one turn takes
+        records += [raw_line(json.dumps({"response_id": "r", "account": {"territory": territory}, "answers": {"nps": nps}}).encode(),
+                             at_ms=int(time.time() - ago * 86400) * 1000) for territory, each in scores.items() for nps in each]
+    env.kafka().produce_raw(topic, records)
+    noon = f"Etc/GMT{time.gmtime().tm_hour - 12:+d}"     # no day ends during the test
+    daemon, receivers = started(env, {"signals": {"tell": ["ines"]}, "time_zone": noon}, {
+        "people.csv": [row | {"unit": "North" if row["id"] == "ana" else ""} for row in PEOPLE],
+        "territories.csv": "territory,owner\nUKI,ana\nEMEA-*,ben\n" + "".join(f"T{number},ben\n" for number in range(150))}, topic)
+    eventually(lambda: daemon.ctl("status")["answers_read"], "it reads")
+    daemon.kill()
+    daemon.start()
+    shift = eventually(lambda: got(receivers, "joe", "unit.shifted"), "the unit's manager hears")[0]
+    eventually(lambda: len({data["text"] for data in got(receivers, "ines", "signal")}) == 2, "and who runs the programme")
+    shown(daemon, "signals.md", "signals")
+    shown(daemon, "signals.md", "chart North --limit 3")
+    phone = Phone(shift["case"]["url"])
+    text = phone.ask().text
+    assert "36 of 110 answers" in text and "Call" not in text and daemon.ctl("status")["cases"]["overdue"] == 0
+    own = re.findall(r'href="\.\.(/me/[^"]*)', text)[0]
+    assert "more unhappy answers" in Phone(phone.url.split("/c/")[0] + own).ask().text
+    phone.send(result="already-handled")
+    assert [(case["unit"], case["state"]) for case in daemon.ctl("cases")] == [("North", "closed")]
+    assert daemon.stop() == 0
+    counted = daemon.store_copy(env.folder / "copy.db").execute("SELECT sum(answers) FROM v_day WHERE kind = 'source'")
+    assert counted.fetchone()[0] == len(records)

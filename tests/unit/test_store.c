@@ -393,9 +393,9 @@ static void the_list_of_what_is_overdue_is_as_long_as_its_figure(void **state UN
 {
         add_five_cases();
         begin();
-        for (int64_t i = 6; i < 12; i++) {
+        for (int64_t i = 6; i <= 12; i++) {
                 Case c = sample_case(i);
-                c.mode = (CaseMode)(i % MODE_MAX);
+                c.mode = i == 12 ? MODE_UNIT : (CaseMode)(i % MODE_UNIT);
                 c.customer = TEXT("c-7");
                 c.window_ends_at = noon_plus(-1);
                 add(&c);

@@ -1,0 +1,53 @@
+/* The counts of each day, and the signals that were found in them. */
+#include "sqlite.h"
+
+int store_tally_add(Store *store, const Tally *more)
+{
+        return more->name.len > TALLY_NAME_BYTES_MAX ? 0 : statement_run(store, STATEMENT_TALLY_ADD, more, NULL);
+}
+
+int store_tallies(Store *store, TallyKind kind, Text name, size_t limit, Arena *arena, TallyList *ret)
+{
+        int count = rows_find(store, STATEMENT_TALLIES, VALUES(V_INTEGER(kind), V_TEXT(name), V_INTEGER(limit)), arena,
+                              &ret->items);
+        ret->count = (size_t)MAX_OF(count, 0);
+        return MIN_OF(count, 0);
+}
+
+int store_tally_after(Store *store, TallyKind kind, Text name, Arena *arena, Text *ret)
+{
+        return row_find(store, STATEMENT_TALLY_AFTER, VALUES(V_INTEGER(kind), V_TEXT(name.data ? name : TEXT(""))),
+                        arena, ret);
+}
+
+int store_signal_add(Store *store, const SignalRow *row)
+{
+        return statement_run(store, STATEMENT_SIGNAL_ADD, row, NULL);
+}
+
+int store_signal_remove(Store *store, TallyKind kind, Text name)
+{
+        return statement_run(store, STATEMENT_SIGNAL_REMOVE, NULL, VALUES(V_INTEGER(kind), V_TEXT(name)));
+}
+
+int store_signal_load(Store *store, TallyKind kind, Text name, Arena *arena, SignalRow *ret)
+{
+        return row_find(store, STATEMENT_SIGNAL_LOAD, VALUES(V_INTEGER(kind), V_TEXT(name)), arena, ret);
+}
+
+int store_signals(Store *store, Arena *arena, SignalRow **ret_rows)
+{
+        return rows_find(store, STATEMENT_SIGNALS, VALUES(V_LIMIT(0)), arena, ret_rows);
+}
+
+int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **ret_rows)
+{
+        int count = rows_find(store, STATEMENT_SIGNALS_UNTOLD, VALUES(V_INTEGER(kind), V_LIMIT(0)), arena, ret_rows);
+        int r = count > 0 ? statement_run(store, STATEMENT_SIGNALS_TOLD, NULL, VALUES(V_INTEGER(kind))) : 0;
+        return r < 0 ? r : count;
+}
+
+int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store, STATEMENT_CASES_OF_UNITS, VALUES(V_TEXT(owner), V_LIMIT(limit)), arena, ret_rows);
+}
