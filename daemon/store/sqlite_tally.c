@@ -47,6 +47,15 @@ int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **r
         return r < 0 ? r : count;
 }
 
+int store_account_erase(Store *store, Text name, Text shown)
+{
+        int r = statement_run(store, STATEMENT_TALLIES_REMOVE, NULL, VALUES(V_INTEGER(TALLY_ACCOUNT), V_TEXT(name)));
+        if (r >= 0)
+                r = statement_run(store, STATEMENT_SIGNAL_NOTES_ERASE, NULL,
+                                  VALUES(V_TEXT(shown), V_INTEGER(MESSAGE_SIGNAL)));
+        return r < 0 ? r : store_signal_remove(store, TALLY_ACCOUNT, name);
+}
+
 int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
 {
         return rows_find(store, STATEMENT_CASES_OF_UNITS, VALUES(V_TEXT(owner), V_LIMIT(limit)), arena, ret_rows);

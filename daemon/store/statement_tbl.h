@@ -287,6 +287,10 @@
           "messages = tally.messages + excluded.messages, acts = tally.acts + excluded.acts")                          \
         X(TALLIES, TURN, "SELECT {tally} FROM tally WHERE kind = ? AND name = ? ORDER BY day DESC LIMIT ?")            \
         X(TALLY_AFTER, TURN, "SELECT name AS {text} FROM tally WHERE kind = ? AND name > ? ORDER BY name LIMIT 1")     \
+        X(TALLIES_REMOVE, TURN, "DELETE FROM tally WHERE kind = ? AND name = ?")                                       \
+        X(SIGNAL_NOTES_ERASE, TURN,                                                                                    \
+          "UPDATE delivery SET note = replace(note, ?1, '" WORDS_ERASED "') WHERE case_number = 0 AND epoch = 0 "      \
+          "AND rung = -1 AND message = ?2 AND replace(note, ?1, '') <> note")                                          \
         X(SIGNAL_ADD, TURN, "INSERT INTO signal ({signal}) VALUES ({signal?})")                                        \
         X(SIGNAL_REMOVE, TURN, "DELETE FROM signal WHERE kind = ? AND name = ?")                                       \
         X(SIGNAL_LOAD, TURN, "SELECT {signal} FROM signal WHERE kind = ? AND name = ?")                                \

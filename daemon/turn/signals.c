@@ -110,18 +110,37 @@ static int quiet_look(Work *w, Round *round, TallyList history, const SignalRow 
         return known ? 0 : store_signal_add(w->store, &(SignalRow){ t->kind, t->name, round->day, words });
 }
 
+static Text name_shown(Arena *arena, TallyKind kind, Text name)
+{
+        return (kind == TALLY_ACCOUNT ? outside_name : wording_cut)(arena, name, NAME_CHARACTERS);
+}
+
+/* Its counts do not say of which source they are: the shortest period counts, by the time that retention believes. */
+static bool account_is_too_old(const Work *w, int64_t last_day)
+{
+        const Config *config = w->turn->config;
+        const WallTime now = w->turn->forgetting.row.round_at, last = zone_day_begins(config->zone, last_day);
+        for (const Source *s = config->sources; s < config->sources + config->source_count && wall_is_set(now); s++)
+                if (s->place_of[FIELD_ACCOUNT] &&
+                    wall_before(last, retention_start(&s->retention, ERASURE_PERSON, now)))
+                        return true;
+        return false;
+}
+
 static int thing_look(Work *w, Round *round, Text name)
 {
         SignalRow row;
         TallyList history;
-        if (!is_watched(w, round->kind, name))
-                return store_signal_remove(w->store, round->kind, name);
         int r = store_signal_load(w->store, round->kind, name, w->arena, &row);
         const SignalRow *known = r < 0 ? NULL : &row;
         if (r >= 0 || r == -ENOENT)
                 r = store_tallies(w->store, round->kind, name, RHYTHM_DAYS, w->arena, &history);
         if (r < 0)
                 return r;
+        if (round->kind == TALLY_ACCOUNT && account_is_too_old(w, history.items[0].day))
+                return store_account_erase(w->store, name, name_shown(w->arena, TALLY_ACCOUNT, name));
+        if (!is_watched(w, round->kind, name))
+                return store_signal_remove(w->store, round->kind, name);
         return (round->kind == TALLY_UNIT ? work_shift_look : quiet_look)(w, round, history, known);
 }
 
@@ -140,7 +159,7 @@ static Text news_words(Arena *arena, const SignalRow *rows, int count)
                 [TALLY_OWNER] = { "Messages to", "are not acted on", "owners do not act on their messages" },
         };
         const TallyKind kind = rows[0].kind;
-        Text name = (kind == TALLY_ACCOUNT ? outside_name : wording_cut)(arena, rows[0].name, NAME_CHARACTERS);
+        Text name = name_shown(arena, kind, rows[0].name);
         if (count == 1)
                 return arena_textf(arena, "%s " TEXT_F " %s\n" TEXT_F, WORDS[kind].one, TEXT_ARG(name), WORDS[kind].is,
                                    TEXT_ARG(rows[0].words));

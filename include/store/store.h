@@ -454,6 +454,8 @@ int store_signal_load(Store *store, TallyKind kind, Text name, Arena *arena, Sig
 int store_signals(Store *store, Arena *arena, SignalRow **ret_rows) MUST_CHECK; /* the newest first */
 /* Those that were not told yet; from now on they were. */
 int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **ret_rows) MUST_CHECK;
+/* A key account's counts and its signal go, and its name, as it was shown, from the messages of signals. */
+int store_account_erase(Store *store, Text name, Text shown) MUST_CHECK;
 /* The open ones in MODE_UNIT; owner absent: anybody's. */
 int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows) MUST_CHECK;
 
