@@ -73,6 +73,8 @@ static bool act_takes(Work *w, Subject *s, const Act *act, CaseEvent *event)
 {
         if (s->c.state != CASE_OPEN || !s->c.owner_is_group || !group_has(s->scene.owner.group, act->by))
                 return false;
+        if (event->kind == EVENT_ATTEMPT && absence_at(w->turn->absences, act->by, w->now))
+                return false; /* they will not try again */
         Party owner = roster_party(&w->config->roster, act->by, w->now);
         event_owner(event, owner);
         s->scene.owner = owner;
@@ -193,6 +195,8 @@ static int resolve_claim(Work *w, Subject *s, Act *act, CaseEvent *event)
         Party owner = roster_party(&w->config->roster, act->by, w->now);
         if (!owner.person)
                 return act_refuse(w->batch, act, "only a person can claim a case");
+        if (absence_at(w->turn->absences, act->by, w->now))
+                return act_refuse(w->batch, act, PHRASE("you are away; say first that you are back"));
         if (!s->c.owner_is_group || s->c.state != CASE_OPEN)
                 return 0; /* the table knows what to say */
         StepList tells = news(w, s, act, MESSAGE_CLAIMED);
