@@ -30,7 +30,7 @@ install: $(PROGRAMS) $(B)/closedloopd.catalog ## install programs, unit and a fi
 	install -d -m 0700 $(CONF)/credentials
 	@# What an administrator has changed or taken away is theirs: a configuration that is there is left alone.
 	@set -e; if [ -e $(CONF)/closedloopd.conf ]; then echo "kept $(CONF) as it is"; else \
-	        cd conf; for file in $$(find . -type f -not -path "./receivers/*"); do install -D -m 0644 $$file $(CONF)/$$file; done; fi
+	        cd conf; for file in $$(find . -type f -not -path "./receivers/*" -not -path "./examples/*"); do install -D -m 0644 $$file $(CONF)/$$file; done; fi
 	@[ -d $(CONF)/holidays ] || install -D -m 0644 -t $(CONF)/holidays conf/holidays/*
 	@[ -n "$(DESTDIR)" ] || printf '%s\n' "next: systemd-sysusers && systemd-tmpfiles --create closedloop.conf && \
 	systemctl daemon-reload && journalctl --update-catalog" "then: edit $(CONF), closedloopd -t, systemctl enable --now closedloopd"

@@ -8,7 +8,7 @@
 
 enum {
         CASES_AT_ONCE = 512, /* a turn */
-        PLANNED_MAX = 2000,  /* cases that a reload looks at beforehand, while alerts wait ... */
+        PLANNED_MAX = 1000,  /* cases that a reload looks at beforehand, while alerts wait ... */
         SHOWN_MAX = 20,      /* ... and names */
 };
 static const char CALENDARS[] = "calendars"; /* in the store's meta: the marks, with a space behind each */

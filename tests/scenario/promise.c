@@ -190,7 +190,7 @@ static void promise_events(World *w, const CaseList *list)
         check(w, MIN_OF(count, 0), "read what is to be published");
         for (size_t i = 0; i < list->count; i++)
                 expected += list->cases[i].is_drill ? 0 : list->cases[i].sequence;
-        if (count != expected)
+        if (count != (w->config->kafka.events.data ? expected : 0))
                 fail(w, "expected %lld events to be published, got %d", (long long)expected, count);
         for (int i = 0; i < count; i++) {
                 bool is_first = i == 0 || rows[i].case_number != rows[i - 1].case_number;
