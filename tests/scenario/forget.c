@@ -8,6 +8,7 @@
 void do_forget(World *w, Line *line)
 {
         FoundLetters letters = { 0 };
+        world_settle(w); /* as in the service, a turn has looked at the clock before */
         check(w, turn_forget(w->turn, line->stars[0], w->now, w->arena, &letters), "forget");
         if (w->restarts_everywhere)
                 world_restart(w);
