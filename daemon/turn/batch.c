@@ -63,16 +63,24 @@ static bool is_same_message(const Delivery *a, const Delivery *b)
                text_equal(a->recipient, b->recipient);
 }
 
-bool batch_withdraws(const Batch *batch, const Delivery *d)
+static bool is_withdrawn(const Batch *batch, const Delivery *d)
 {
-        for (size_t i = 0; i < batch->withdrawal_count && d->about->c; i++) {
+        for (size_t i = 0; i < batch->withdrawal_count && (d->about->c || d->about->list); i++) {
                 const Withdrawal *x = &batch->withdrawals[i];
-                if (x->case_number == d->about->c->number && d->row <= x->up_to &&
+                if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
                     (x->accepted ? is_same_message(x->accepted, d)
                                  : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
                         return true;
         }
         return false;
+}
+
+bool batch_withdraws(const Batch *batch, const Delivery *d)
+{
+        for (size_t i = 0; d->about->list && i < d->about->list->shown_count; i++)
+                if (is_withdrawn(batch, d->about->list->shown[i]))
+                        return true;
+        return is_withdrawn(batch, d);
 }
 
 bool input_is_of_log(const Input *input)

@@ -722,7 +722,7 @@ int work_result(Work *w, const Delivery *sent)
         Delivery row;
         work_note(w, returned, sent->row);
         int r = result_news(w, sent);
-        if (r < 0 || sent->fate.kind == FATE_UNTRIED)
+        if (r < 0 || delivery_is_untried(sent))
                 return r;
         if (sent->fate.kind == FATE_WITHDRAWN) {
                 r = store_delivery_load(w->store, sent->row, w->arena, &row);

@@ -508,8 +508,7 @@ static void work_committed(Work *w)
         Turn *turn = w->turn;
         for (size_t i = 0; i < w->batch->input_count; i++) {
                 const Input *input = &w->batch->inputs[i];
-                if (input->kind == INPUT_RESULT &&
-                    input->sent->fate.kind == FATE_UNTRIED) /* no longer out, still due */
+                if (input->kind == INPUT_RESULT && delivery_is_untried(input->sent)) /* no longer out, still due */
                         channels_expect(turn->channels, input->sent->channel, w->now);
         }
         turn->told_low = turn->is_low;

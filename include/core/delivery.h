@@ -133,5 +133,11 @@ static inline void delivery_end(Delivery *d, DeliveryState state, WallTime now)
         d->ended_at = now;
 }
 
+/* It is back, and still due. A list is withdrawn for one of its entries, and goes with the others. */
+static inline bool delivery_is_untried(const Delivery *d)
+{
+        return d->fate.kind == FATE_UNTRIED || (d->fate.kind == FATE_WITHDRAWN && d->message == MESSAGE_LIST);
+}
+
 /* Any number, the same on each try: spreads what would be tried again at one moment. */
 uint64_t delivery_chance(const Delivery *d);

@@ -216,6 +216,26 @@ static void the_entries_of_a_long_list_hear_of_its_fate_over_several_turns(void 
         assert_int_equal(messages_pending(s), 4); /* tomorrow's lists, with one entry each */
 }
 
+static void a_list_that_waits_for_its_lane_is_put_into_words_again_after_a_contact(void **state)
+{
+        Scene *s = *state;
+        (void)batch_free(too_old_come(s, TUESDAY, 3));
+        CLEANUP(batch_freep) Batch *lists = too_old_come(s, wall_add(TUESDAY, SPAN_DAY), 0);
+        CLEANUP(batch_freep) Batch *told = batch_at(s, lists->now, 16);
+        Act act = { .kind = EVENT_CONTACT,
+                    .case_number = 2,
+                    .by = TEXT("ana"),
+                    .channel = TEXT("phone"),
+                    .result = TEXT("spoke") };
+        batch_add(told, INPUT_ACT)->act = &act;
+        turn_run(s->turn, told);
+        assert_true(act.is_done && batch_withdraws(told, lists->deliveries));
+        (void)batch_free(answer_all(s, lists, FATE_WITHDRAWN, lists->now, 16));
+        CLEANUP(batch_freep) Batch *again = too_old_come(s, lists->now, 0);
+        assert_int_equal(again->delivery_count, 2);
+        assert_int_equal(again->deliveries->about->count, 2);
+}
+
 static bool has_id(const Batch *batch, CaseId id)
 {
         bool is_there = false;
@@ -896,6 +916,7 @@ int main(void)
                 CLAIM(a_turn_that_failed_can_be_run_again),
                 CLAIM(a_turn_that_fails_for_days_takes_no_more_memory),
                 CLAIM(what_was_said_in_a_turn_that_failed_is_said_again),
+                CLAIM(a_list_that_waits_for_its_lane_is_put_into_words_again_after_a_contact),
                 CLAIM(a_list_is_tried_again_with_its_id_unless_it_has_grown),
                 CLAIM(the_entries_of_a_long_list_hear_of_its_fate_over_several_turns),
                 CLAIM(the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_failed_first),
