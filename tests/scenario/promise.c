@@ -254,6 +254,8 @@ static bool is_foreseeable(World *w, WallTime until)
         w->last_queued = 0;
         for (int i = 0; i < count; i++) {
                 late += rows[i].state == DELIVERY_PENDING && wall_is_set(rows[i].first_tried_at);
+                late += rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
+                        !roster_person(&w->config->roster, rows[i].recipient, w->now);
                 w->last_queued = MAX_OF(w->last_queued, rows[i].row);
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
