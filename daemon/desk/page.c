@@ -88,7 +88,7 @@ static int by_window(const void *a, const void *b)
 static int cases_add(const PageView *p, Text owner, Case *cases, int count, int max)
 {
         for (int of_units = 0; of_units < 2; of_units++) {
-                Case *more;
+                Case *more = NULL;
                 int found = (of_units ? store_cases_of_units : store_cases_of_owner)(turn_store(p->turn), owner,
                                                                                      (size_t)max, p->q->arena, &more);
                 if (found < 0)

@@ -61,7 +61,7 @@ int turn_linked(Turn *turn, const Case *c, WallTime now, Arena *arena, Linked **
 
 int subject_link(Work *w, Subject *s, const Case *c)
 {
-        Linked *found;
+        Linked *found = NULL;
         ArenaMark start = arena_mark(w->arena);
         int count = linked_find(w, c, &found);
         if (count > 0) {

@@ -121,7 +121,7 @@ static int reached_hand_over(Work *w)
         Text owner = TEXT("");
         int r;
         while ((r = store_owner_after(w->store, owner, w->arena, &owner)) >= 0) {
-                Case *cases, after;
+                Case *cases, after = { 0 };
                 int count = work_owner_is_gone(w, owner)
                                     ? store_cases_of_owner(w->store, owner, CASES_AT_ONCE, w->arena, &cases)
                                     : 0;

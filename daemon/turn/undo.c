@@ -181,7 +181,6 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
 /* Who has the case then; somebody who has left meanwhile is followed at once. */
 static Party owner_then(Work *w, Subject *s, const Case *back, CaseEvent *event)
 {
-        event->cover = event->back ? back->cover : event->cover;
         return work_cover(w,
                           work_owner_is_gone(w, back->owner) ? work_successor(w, s)
                                                              : roster_party(&w->config->roster, back->owner, w->now),
@@ -191,6 +190,7 @@ static Party owner_then(Work *w, Subject *s, const Case *back, CaseEvent *event)
 static int ladder_resume(Work *w, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
 {
         const Case *back = event->back;
+        event->cover = back->cover;
         Party owner = owner_then(w, s, back, event);
         AlertState alert;
         Text had = s->c.owner;

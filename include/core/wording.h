@@ -9,7 +9,6 @@
 #include "core/case.h"
 #include "core/mustache.h"
 #include "core/people.h"
-#include "core/people.h"
 #include "core/phrase.h"
 #include "core/quiet.h"
 
