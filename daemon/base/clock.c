@@ -28,6 +28,11 @@ MonoTime clock_boot(void)
         return (MonoTime){ clock_us(CLOCK_BOOTTIME) };
 }
 
+Span clock_worked(void)
+{
+        return (Span){ clock_us(CLOCK_THREAD_CPUTIME_ID) };
+}
+
 int64_t clock_boot_id(void)
 {
         const char *said = getenv("CLOSEDLOOP_BOOT_ID");

@@ -1,5 +1,7 @@
 /* Who is away, from tables and calendars; and how much one person is given. */
 #include <string.h>
+#include <unictype.h>
+#include <unistr.h>
 
 #include "config/csv.h"
 #include "config/date.h"
@@ -10,16 +12,22 @@
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
 
-static bool is_of_a_word(char c)
+/* The one that this byte of a title is a part of. */
+static ucs4_t character_at(const char *at)
 {
-        return char_is_letter(c) || char_is_digit(c) || (unsigned char)c >= 0x80;
+        ucs4_t c = 0;
+        while ((*at & 0xC0) == 0x80)
+                at--;
+        (void)u8_next(&c, (const uint8_t *)at);
+        return c;
 }
 
 /* Where a name stands in a title, and not as a part of another; SIZE_MAX: nowhere. Both end with a NUL. */
 static size_t name_place(Text title, Text name)
 {
         for (const char *at = title.data; at && name.len > 0 && (at = strcasestr(at, name.data)); at++)
-                if ((at == title.data || !is_of_a_word(at[-1])) && !is_of_a_word(at[name.len]))
+                if ((at == title.data || !uc_is_alnum(character_at(at - 1))) &&
+                    !uc_is_alnum(character_at(at + name.len)))
                         return (size_t)(at - title.data);
         return SIZE_MAX;
 }
@@ -31,10 +39,11 @@ static bool begins_with_id(Text title, Text id)
                 return false;
         Text rest = text_trim(text_from_offset(title, id.len));
         return rest.len == 0 || rest.data[0] == ':' ||
-               (title.data[id.len] == ' ' && !(rest.data[0] >= 'A' && rest.data[0] <= 'Z'));
+               (title.data[id.len] == ' ' && !uc_is_upper(character_at(rest.data)));
 }
 
-/* Whom its title names first; else who has entered it, else its only attendee. NULL: nobody, or two who are called alike. */
+/* Whom its title names first, and most fully; else who has entered it, else its only attendee.
+ * NULL: nobody, or two who are called alike. */
 static const Person *event_person(const Roster *roster, const IcsEvent *e, WallTime at)
 {
         const Person *best = NULL;
@@ -42,14 +51,14 @@ static const Person *event_person(const Roster *roster, const IcsEvent *e, WallT
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
                 if (wall_before(at, p->from) || !wall_before(at, p->until))
                         continue;
-                size_t place = begins_with_id(e->summary, p->id)
-                                       ? 0
-                                       : MIN_OF(name_place(e->summary, p->name), name_place(e->summary, p->email));
+                size_t named = name_place(e->summary, p->name);
+                size_t place = begins_with_id(e->summary, p->id) ? 0 : MIN_OF(named, name_place(e->summary, p->email));
+                size_t unsaid = e->summary.len - (named == place && named != SIZE_MAX ? p->name.len : 0);
                 size_t by_address = p->email.len == 0                                  ? 2
                                     : text_is_in_any_case(e->organizer, p->email.data) ? 0
                                     : text_is_in_any_case(e->attendee, p->email.data)  ? 1
                                                                                        : 2;
-                size_t rank = MIN_OF(place, e->summary.len) * 3 + by_address;
+                size_t rank = (MIN_OF(place, e->summary.len) * (e->summary.len + 1) + unsaid) * 3 + by_address;
                 if ((place == SIZE_MAX && by_address == 2) || rank > best_rank)
                         continue;
                 best = rank < best_rank ? p : NULL;

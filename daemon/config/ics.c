@@ -4,12 +4,24 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "base/buffer.h"
+#include "base/clock.h"
 #include "config/zones.h"
 
+/* The library has no bounds of its own, and cannot be interrupted: it is given nothing on which one call takes long. */
 enum {
-        STEPS_OF_RULES_MAX = 200000, /* of one calendar */
-        DEPTH_MAX = 8,               /* the library would follow any number of BEGINs down the stack */
+        SECONDS_MAX = 5, /* of the processor, for all calls */
+        DATES_MAX = 20000,
+        DEPTH_MAX = 8,
+        PIECES_MAX = 500000, /* lines, values and parameters */
+        VALUES_OF_EVENT_MAX = 2000,
+        VALUES_OF_LINE_MAX = 500, /* it drops the others without a word */
+        LINE_BYTES_MAX = 10000,
+        TITLE_BYTES_MAX = 256,
+        ZONES_MAX = 500,
+        RULES_OF_ZONE_MAX = 16,
 };
+static const char NOT_WHOLE[] = "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR";
 
 /* A date that is taken out of the series with this UID. */
 typedef struct IcsException {
@@ -25,7 +37,7 @@ typedef struct IcsReader {
         IcsEvents events;
         IcsException *exceptions;
         size_t exception_count, exception_capacity;
-        int steps;
+        Span worked_before;
         const char *fault;
 } IcsReader;
 
@@ -56,6 +68,44 @@ static Civil civil_of(IcsReader *r, icaltimetype t)
         return civil_from_us(0);
 }
 
+static bool goes_on(IcsReader *r)
+{
+        if (r->events.count > DATES_MAX || clock_worked().us - r->worked_before.us > SECONDS_MAX * SPAN_SECOND.us)
+                r->fault = "this calendar gives too many dates";
+        return !r->fault;
+}
+
+static bool has_at_most(const short *by, int count)
+{
+        while (count >= 0 && *by++ != ICAL_RECURRENCE_ARRAY_MAX)
+                count--;
+        return count >= 0;
+}
+
+static bool is_of_days(const struct icalrecurrencetype *rule)
+{
+        return rule->freq >= ICAL_DAILY_RECURRENCE && has_at_most(rule->by_hour, 1) &&
+               has_at_most(rule->by_minute, 1) && has_at_most(rule->by_second, 1) &&
+               (!rule->rscale || strcasecmp(rule->rscale, "GREGORIAN") == 0);
+}
+
+/* Its clocks change as those of some country might. */
+static bool is_plain_zone(icalcomponent *zone)
+{
+        int count = 0;
+        for (icalcomponent *part = icalcomponent_get_first_component(zone, ICAL_ANY_COMPONENT); part;
+             part = icalcomponent_get_next_component(zone, ICAL_ANY_COMPONENT))
+                EACH_PROPERTY (p, part, ICAL_RRULE_PROPERTY) {
+                        const struct icalrecurrencetype rule = icalproperty_get_rrule(p);
+                        if (++count > RULES_OF_ZONE_MAX || rule.freq != ICAL_YEARLY_RECURRENCE || !is_of_days(&rule) ||
+                            !has_at_most(rule.by_day, 1) || !has_at_most(rule.by_month, 1) ||
+                            !has_at_most(rule.by_week_no, 0) || !has_at_most(rule.by_month_day, 7) ||
+                            !has_at_most(rule.by_year_day, 7))
+                                return false;
+                }
+        return true;
+}
+
 /* In the zone that the property names: the system's of that name, else the calendar's own, as Outlook writes them. */
 static IcsTime time_of(IcsReader *r, icalproperty *p, icaltimetype t)
 {
@@ -63,13 +113,15 @@ static IcsTime time_of(IcsReader *r, icalproperty *p, icaltimetype t)
         const char *name = tzid ? icalparameter_get_tzid(tzid) : NULL;
         Civil local = civil_of(r, t);
         const Zone *zone;
-        if (t.is_date || icaltime_is_utc(t) || !name)
+        if (!goes_on(r) || t.is_date || icaltime_is_utc(t) || !name)
                 return (IcsTime){ civil_to_us(&local), t.is_date || !icaltime_is_utc(t) };
         if (zone_load(r->zones, text_from(name), &zone) >= 0)
                 return (IcsTime){ zone_instant(zone, &local).us, false };
         icaltimezone *own = icalcomponent_get_timezone(r->calendar, name);
-        if (!own)
+        if (!own || !is_plain_zone(icaltimezone_get_component(own))) {
                 r->fault = "its time zone is not known";
+                return (IcsTime){ 0 };
+        }
         return (IcsTime){ civil_to_us(&local) - icaltimezone_get_utc_offset(own, &t, NULL) * SPAN_SECOND.us, false };
 }
 
@@ -144,15 +196,13 @@ static void rule_follow(IcsReader *r, const IcsSeries *s, struct icalrecurrencet
         rule.until = icaltime_from_timet_with_zone(end_us / SPAN_SECOND.us + 86400, first.is_date, NULL);
         int left = rule.count > 0 ? rule.count : INT32_MAX;
         rule.count = 0;
-        icalrecur_iterator *walk = rule.freq >= ICAL_DAILY_RECURRENCE ? icalrecur_iterator_new(rule, first) : NULL;
+        icalrecur_iterator *walk = is_of_days(&rule) ? icalrecur_iterator_new(rule, first) : NULL;
         if (!walk) {
                 r->fault = "its rule gives no day, or is one of hours";
                 return;
         }
         for (icaltimetype t; left-- > 0 && !r->fault && !icaltime_is_null_time(t = icalrecur_iterator_next(walk));) {
                 IcsTime from = time_of(r, s->start, t);
-                if (++r->steps > STEPS_OF_RULES_MAX)
-                        r->fault = "the rules of this calendar give too many dates";
                 if (from.us <= end_us && icaltime_compare(t, first) != 0)
                         occurrence_add(r, s, from, s->lasts_us);
         }
@@ -217,14 +267,14 @@ static void event_read(IcsReader *r, icalcomponent *event)
                 r->fault = "a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225";
                 return;
         }
-        s.event.summary = arena_text(r->arena, text_from(icalcomponent_get_summary(event)));
+        s.event.summary = arena_text(r->arena, text_cut(text_from(icalcomponent_get_summary(event)), TITLE_BYTES_MAX));
         s.event.organizer = address_of(r, event, ICAL_ORGANIZER_PROPERTY);
         s.event.attendee = address_of(r, event, ICAL_ATTENDEE_PROPERTY);
         s.uid = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY) ? TEXT_NONE : uid_of(r, event);
         s.lasts_us = length_of(r, event, s.start);
         occurrence_add(r, &s, value_of(r, s.start), s.lasts_us);
         EACH_PROPERTY (p, event, ICAL_RRULE_PROPERTY)
-                if (!r->fault)
+                if (goes_on(r))
                         rule_follow(r, &s, icalproperty_get_rrule(p));
         EACH_PROPERTY (p, event, ICAL_RDATE_PROPERTY)
                 date_follow(r, &s, p);
@@ -241,24 +291,71 @@ static void events_walk(IcsReader *r, void (*read)(IcsReader *r, icalcomponent *
         }
 }
 
-static bool is_whole(Text content)
+/* Some programs fold in the middle of a character. */
+static Text lines_unfold(Text content, Arena *arena)
 {
-        int depth = 0;
-        for (Text line; depth >= 0 && depth <= DEPTH_MAX && text_split(&content, '\n', &line);)
-                depth += (strncasecmp(line.data, "BEGIN", 5) == 0) - (strncasecmp(line.data, "END:", 4) == 0);
-        return depth == 0;
+        Buffer b = buffer_in(arena);
+        for (Text line; text_split(&content, '\n', &line);) {
+                line.len -= text_ends(line, TEXT("\r"));
+                if (!text_scan(&line, " ") && !text_scan(&line, "\t"))
+                        buffer_put_char(&b, '\n');
+                buffer_put(&b, line);
+        }
+        return buffer_text(&b);
+}
+
+static bool is_needed(Text line)
+{
+        static const char *const names[] = { "UID",     "SUMMARY",       "STATUS",   "ORGANIZER",    "ATTENDEE",
+                                             "DTSTART", "DTEND",         "DURATION", "RRULE",        "RDATE",
+                                             "EXDATE",  "RECURRENCE-ID", "TZID",     "TZOFFSETFROM", "TZOFFSETTO" };
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                if (strncasecmp(line.data, names[i], strlen(names[i])) == 0)
+                        return true;
+        return false;
+}
+
+/* Leaves only what is read here. NULL, or what is wrong. */
+static const char *lines_sift(Text lines, Buffer *kept)
+{
+        int depth = 0, pieces = 0, of_event = 0, zones = 0;
+        for (Text line; depth >= 0 && depth <= DEPTH_MAX && text_split(&lines, '\n', &line);) {
+                int values = 1,
+                    step = (strncasecmp(line.data, "BEGIN:", 6) == 0) - (strncasecmp(line.data, "END:", 4) == 0);
+                if (step == 0 && (depth < 2 || !is_needed(line)))
+                        continue;
+                for (size_t i = 0; i < line.len; i++) {
+                        values += line.data[i] == ',';
+                        pieces += line.data[i] == ';';
+                        if (line.data[i] != '\\' || (uint8_t)line.data[i + 1] < 0x80) /* it would cut the character */
+                                buffer_put_char(kept, line.data[i]);
+                }
+                pieces += values;
+                of_event = depth < 2 ? 0 : of_event + values;
+                zones += strncasecmp(line.data, "BEGIN:VTIMEZONE", 15) == 0;
+                if (line.len > LINE_BYTES_MAX || values > VALUES_OF_LINE_MAX || of_event > VALUES_OF_EVENT_MAX ||
+                    pieces > PIECES_MAX || zones > ZONES_MAX)
+                        return "it is too large, or one of its events is";
+                depth += step;
+                buffer_put_char(kept, '\n');
+        }
+        return depth != 0 || kept->len == 0 ? NOT_WHOLE : NULL;
 }
 
 const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret)
 {
         IcsReader r = { .arena = arena, .zones = zone_cache_new(arena, NULL), .from = from, .until = until };
-        content = arena_join(arena, text_starts(content, TEXT("\xEF\xBB\xBF")) ? text_from_offset(content, 3) : content,
-                             TEXT("\n"));
-        if (!text_is_utf8(content))
-                return "it is not UTF-8";
-        r.calendar = is_whole(content) ? icalparser_parse_string(content.data) : NULL;
+        Buffer kept = buffer_in(arena);
+        r.worked_before = clock_worked();
+        if (text_starts(content, TEXT("\xEF\xBB\xBF")))
+                content = text_from_offset(content, 3);
+        content = lines_unfold(content, arena);
+        r.fault = text_is_utf8(content) ? lines_sift(content, &kept) : "it is not UTF-8";
+        if (r.fault)
+                return r.fault;
+        r.calendar = icalparser_parse_string(buffer_text(&kept).data);
         if (!r.calendar || icalcomponent_isa(r.calendar) != ICAL_VCALENDAR_COMPONENT)
-                r.fault = "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR";
+                r.fault = NOT_WHOLE;
         if (!r.calendar)
                 return r.fault;
         events_walk(&r, exceptions_read);

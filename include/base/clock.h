@@ -7,6 +7,7 @@ WallTime clock_wall(void);
 MonoTime clock_mono(void);
 /* Since boot, also while the machine was suspended; nobody can set it. */
 MonoTime clock_boot(void);
+Span clock_worked(void); /* what this thread has had of the processor */
 /* Another number in each boot of the machine; 0: nobody says. From CLOSEDLOOP_BOOT_ID, which the unit sets because its
  * sandbox hides the kernel's own word; else from the kernel. Source: random(4), systemd.unit(5) %b. */
 int64_t clock_boot_id(void);

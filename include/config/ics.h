@@ -1,7 +1,8 @@
 /* ics.h - the events of a calendar, each time that one takes place; the only header that speaks for libical.
  * Owns:    nothing; events live in the arena.
  * Errors:  words for whoever keeps the calendar. One that was cut off, or has a date or rule that cannot be read, is
- *          refused as a whole: a holiday that is left out without a word is a reminder on Christmas Day.
+ *          refused as a whole: a holiday that is left out without a word is a reminder on Christmas Day. So is one
+ *          that is made to keep us busy.
  * Called:  by any thread; reads the files of the zones that are named.
  * Source:  RFC 5545: VEVENT with DTSTART, DTEND or DURATION, RRULE, RDATE, EXDATE, RECURRENCE-ID and STATUS. */
 #pragma once

@@ -1,6 +1,7 @@
 #include <glob.h>
 
 #include "base/buffer.h"
+#include "config/config.h"
 #include "config/file.h"
 #include "config/ics.h"
 #include "survey.h"
@@ -59,6 +60,13 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                 { EVENT(DAY("20261225") "RRULE:FREQ=SECONDLY"), "event 1: its rule gives no day, or is one of hours" },
                 { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"),
                   "event 1: a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225" },
+                { EVENT(DAY("20261225") "SUMMARY:F\xC3\r\n \xA9rias"), "26-12-25 00+24" },
+                { EVENT("DTSTART:19000101T000000\nRRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;BYSECOND=1,2"),
+                  "event 1: its rule gives no day, or is one of hours" },
+                { "BEGIN:VTIMEZONE\nTZID:X\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+"
+                  "0300\n"
+                  "RRULE:FREQ=SECONDLY\nEND:STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=X:20260301T080000"),
+                  "event 1: its time zone is not known" },
                 { "BEGIN:VEVENT\n", "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR" },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++)
@@ -68,6 +76,53 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                                                   rows[i][0])),
                             rows[i][1]);
         assert_true(text_starts(events_of(TEXT("<html>Please log in</html>")), TEXT("it is not one whole")));
+}
+
+static Text event_with(const char *first, const char *more, int times)
+{
+        Buffer b = buffer_in(arena);
+        while (times-- > 0)
+                buffer_put(&b, text_from(more));
+        return arena_textf(arena, "BEGIN:VCALENDAR\n" EVENT(DAY("20261225") "%s" TEXT_F) "END:VCALENDAR", first,
+                           TEXT_ARG(buffer_text(&b)));
+}
+
+static void what_would_take_hours_or_gigabytes_is_passed_over_or_refused(void **state UNUSED)
+{
+        assert_text(events_of(event_with("", "x\n", 3000000)), "26-12-25 00+24");
+        assert_text(events_of(event_with("", "DTEND:x\n", 500000)), "it is too large, or one of its events is");
+        assert_text(events_of(event_with("RDATE:20261201", ",20261202", 500)),
+                    "it is too large, or one of its events is");
+        assert_text(events_of(event_with("", "RRULE:FREQ=DAILY\n", 100)),
+                    "event 1: this calendar gives too many dates");
+}
+
+static void a_title_is_of_whom_it_names_in_full(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "Ana Lima Souza: leave", "als" },
+                { "Ana de Melo", "adm" },
+                { "Ana Lima’s leave", "ana" },
+                { "🌴Ana Lima", "ana" },
+                { "ana – ill", "ana" },
+                { "Ana Álvarez", "nobody" },
+        };
+        Person people[] = { { .id = TEXT("adm"), .name = TEXT("Ana de Melo") },
+                            { .id = TEXT("als"), .name = TEXT("Ana Lima Souza") },
+                            { .id = TEXT("ana"), .name = TEXT("Ana Lima") } };
+        const Config config = { .roster = { .persons = people, .person_count = COUNT_OF(people) } };
+        for (size_t i = 0; i < COUNT_OF(people); i++) {
+                people[i].zone = &ZONE_UTC;
+                people[i].until = WALL_NEVER;
+        }
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                AbsenceList away = { 0 };
+                size_t strangers;
+                assert_null(config_absences_read(&config, TEXT("feed"), event_with("SUMMARY:", rows[i][0], 1),
+                                                 (WallTime){ civil_days(2026, 12, 1) * SPAN_DAY.us }, arena, &away,
+                                                 &strangers));
+                assert_text(away.count > 0 ? away.items[0].person : TEXT("nobody"), rows[i][1]);
+        }
 }
 
 static void each_country_that_is_shipped_has_holidays(void **state UNUSED)
@@ -87,6 +142,8 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(calendars_are_read_as_programs_write_them),
+                cmocka_unit_test(a_title_is_of_whom_it_names_in_full),
+                cmocka_unit_test(what_would_take_hours_or_gigabytes_is_passed_over_or_refused),
                 cmocka_unit_test(each_country_that_is_shipped_has_holidays),
         };
         return cmocka_run_group_tests(tests, make_arena, free_arena);
