@@ -36,6 +36,11 @@ void absences_sort(AbsenceList *list, const Roster *roster)
                 if (!p || wall_before(a->until, b->until))
                         longest = i;
         }
+        for (size_t i = 0; i < list->count; i++) {
+                Absence *a = &list->items[i];
+                const Person *p = roster_person(roster, a->person, a->until);
+                a->back_at = p ? hours_next_open(&p->hours, p->zone, a->until) : a->until;
+        }
 }
 
 static AbsenceList absences_of(AbsenceList list, Text person)
@@ -63,6 +68,14 @@ WallTime absence_ends(AbsenceList list, Text person, WallTime t)
         return t;
 }
 
+WallTime absence_back_at(AbsenceList list, Text person, WallTime t)
+{
+        list = absences_of(list, person);
+        for (size_t i = 0; i < list.count && !wall_before(t, list.items[i].from); i++)
+                t = wall_later(t, list.items[i].back_at);
+        return t;
+}
+
 WallTime absence_begins(AbsenceList list, Text person, WallTime t)
 {
         list = absences_of(list, person);
@@ -79,6 +92,8 @@ WallTime absences_next_change(AbsenceList list, WallTime t)
                 if (wall_before(t, list.items[i].until))
                         next = wall_earlier(next, wall_before(t, list.items[i].from) ? list.items[i].from
                                                                                      : list.items[i].until);
+                else if (wall_before(t, list.items[i].back_at))
+                        next = wall_earlier(next, list.items[i].back_at);
         return next;
 }
 
@@ -93,29 +108,34 @@ static const Absence *absence_ahead(const Staff *staff, const Person *p)
                        : absence_at(staff->absences, p->id, hours_next_open(&p->hours, p->zone, staff->now));
 }
 
-static bool has_anybody(const Staff *staff, Party p, bool looks_ahead)
+static bool has_anybody(const Staff *staff, Party p, Text but, bool looks_ahead)
 {
         for (size_t i = 0; p.group && i < p.group->member_count; i++)
-                if (has_anybody(staff, (Party){ roster_person(staff->roster, p.group->members[i], staff->now) },
+                if (has_anybody(staff, (Party){ roster_person(staff->roster, p.group->members[i], staff->now) }, but,
                                 looks_ahead))
                         return true;
-        return p.person &&
+        return p.person && !text_equal(p.person->id, but) &&
                !(looks_ahead ? absence_ahead(staff, p.person) : absence_at(staff->absences, p.person->id, staff->now));
 }
 
 bool staff_is_away(const Staff *staff, Party p)
 {
-        return staff->absences.count > 0 && party_is_somebody(p) && !has_anybody(staff, p, false);
+        return staff->absences.count > 0 && party_is_somebody(p) && !has_anybody(staff, p, TEXT_NONE, false);
 }
 
 bool staff_is_free(const Staff *staff, Party p)
 {
-        return has_anybody(staff, p, true);
+        return has_anybody(staff, p, TEXT_NONE, true);
+}
+
+bool staff_is_back(const Staff *staff, Party p)
+{
+        return staff_is_free(staff, p) && absence_back_at(staff->absences, party_id(p), staff->now).us == staff->now.us;
 }
 
 /* Those who were asked already. */
 typedef struct Asked {
-        Text ids[64];
+        Text ids[64]; /* the first: who it must not be */
         size_t count;
         Buffer trail;
 } Asked;
@@ -126,7 +146,7 @@ static Party chain_follow(const Staff *staff, Text id, Asked *asked)
         size_t before = asked->count;
         while (asked->count < COUNT_OF(asked->ids) && !text_is_among(id, asked->ids, asked->count)) {
                 Party p = roster_party(staff->roster, id, staff->now);
-                if (!party_is_somebody(p) || staff_is_free(staff, p))
+                if (!party_is_somebody(p) || has_anybody(staff, p, asked->ids[0], true))
                         return p.person && p.person->channel_count == 0 ? (Party){ 0 } : p;
                 buffer_putf(&asked->trail, "%s" TEXT_F " is away", asked->trail.len > 0 ? ", " : "", TEXT_ARG(id));
                 asked->ids[asked->count++] = id;

@@ -63,7 +63,7 @@ WallTime forecast_hand_over(const LadderScene *scene, const Case *c)
                 return at;
         const WallTime more[] = { absence_begins(scene->absences, c->owner, scene->now),
                                   c->cover.why == COVER_AWAY && scene->policy->returns
-                                          ? absence_ends(scene->absences, c->cover.of, scene->now)
+                                          ? absence_back_at(scene->absences, c->cover.of, scene->now)
                                           : WALL_NEVER };
         for (size_t i = 0; i < COUNT_OF(more); i++)
                 if (wall_before(scene->now, more[i]))

@@ -517,9 +517,23 @@ static void steps_release(const LadderScene *scene, StepList *list, WallTime end
         }
 }
 
+/* An alert that was put off by ladder_delay_alert(), and whose case has turned critical since. */
+static void steps_hurry_alert(const LadderScene *scene, StepList *list)
+{
+        for (size_t i = 0; i < list->count; i++) {
+                Step *s = &list->items[i];
+                if (!is_owner_alert(s->message, s->why) || s->rung >= scene->policy->rung_count || s->occurrence > 0)
+                        continue;
+                WallTime due = ladder_delay_from(scene, scene->policy->ladder[s->rung].after, scene->submitted_at);
+                s->due_at = wall_earlier(s->due_at, reader_time(scene, s, wall_later(due, scene->now)));
+        }
+}
+
 StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert, WallTime told_at, Arena *arena)
 {
         StepList list = steps_today(scene, c, arena);
+        if (c->severity == SEVERITY_CRITICAL && c->cover.why != COVER_NONE && !wall_is_set(c->silenced_until))
+                steps_hurry_alert(scene, &list);
         if (c->silence != 0 && !scene->holds && !silence_find(scene->silences, scene->roster, c, scene->now))
                 steps_release(scene, &list, wall_earlier(c->silenced_until, scene->now));
         if (scene->holds)

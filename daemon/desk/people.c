@@ -78,7 +78,7 @@ void absences_write(Ask *q, Turn *turn, Text person, const Language *language, W
                         continue;
                 const Reader eyes = { p->zone, language };
                 StandIn found = staff_stand_in(&staff, (Party){ p }, TEXT_NONE, q->arena);
-                WallTime back = hours_next_open(&p->hours, p->zone, absence_ends(staff.absences, p->id, a->until));
+                WallTime back = absence_back_at(staff.absences, p->id, a->from);
                 bool is_found = party_is_somebody(found.party);
                 json_object(&q->json, J_TEXT("person", a->person), J_TIME("from", a->from), J_TIME("until", a->until),
                             J_TIME("back_at", back), J_TEXT("first_day", wording_day(q->arena, &eyes, a->from)),

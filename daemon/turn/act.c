@@ -235,7 +235,7 @@ static int resolve_assign(Work *w, Subject *s, Act *act, CaseEvent *event)
         const Staff staff = work_staff(w);
         if (act->to.data && staff_is_away(&staff, owner))
                 return act_refuse(w->batch, act, PHRASE("they are away; choose somebody else"));
-        if (s->c.state == CASE_OPEN && !group_has(owner.group, s->c.owner) && owner.group &&
+        if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
             (r = work_share(w, &owner, event)) < 0)
                 return r;
         s->note = party_name(owner);

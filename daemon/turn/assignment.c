@@ -34,6 +34,13 @@ Party work_cover(Work *w, Party owner, CaseEvent *event)
         return found.party;
 }
 
+const Person *work_person_for(Work *w, Text id)
+{
+        const Person *p = roster_person(&w->config->roster, id, w->now);
+        const Party other = p ? work_cover(w, (Party){ p }, &(CaseEvent){ 0 }) : (Party){ 0 };
+        return other.person ? other.person : p;
+}
+
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
 /* In their order, from behind who had the last one. Who is at work goes before who is not. */

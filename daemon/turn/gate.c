@@ -164,6 +164,8 @@ int work_entries_follow(Work *w, Subject *s, const CaseEvent *event, const Case 
         Delivery *rows;
         bool is_at_it = event->kind == EVENT_ATTEMPT || event->kind == EVENT_PLAN || event->kind == EVENT_APPOINTMENT;
         bool has_moved = s->c.state != CASE_NEW && s->c.severity != now->severity;
+        if (has_moved && now->severity == SEVERITY_CRITICAL && now->cover.why != COVER_NONE)
+                work_wake(w, now->number); /* its alert may wait for a morning */
         if (!has_moved && !(is_at_it && quiet_is_on(&w->config->quiet)))
                 return 0;
         int count = store_entries_of_case(w->store, now->number, w->arena, &rows);

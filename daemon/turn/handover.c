@@ -25,7 +25,7 @@ bool work_may_hand_over(Work *w, Text owner, Text away)
                 return work_owner_is_gone(w, owner);
         const Staff staff = work_staff(w);
         return work_owner_is_gone(w, owner) || staff_is_away(&staff, roster_party(staff.roster, owner, w->now)) ||
-               staff_is_free(&staff, roster_party(staff.roster, away, w->now));
+               staff_is_back(&staff, roster_party(staff.roster, away, w->now));
 }
 
 int work_heir(Work *w, Subject *s, CaseEvent *event, Party *ret)

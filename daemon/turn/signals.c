@@ -175,7 +175,10 @@ static int kind_tell(Work *w, TallyKind kind)
         int count = store_signals_take(w->store, kind, w->arena, &rows), r = MIN_OF(count, 0);
         Party leader = count == 1 && kind == TALLY_UNIT ? work_unit_leader(w, rows[0].name) : (Party){ 0 };
         for (size_t i = 0; i < config->signals.reader_count && count > 0 && r >= 0; i++) {
-                const Person *reader = roster_person(&config->roster, config->signals.readers[i], w->now);
+                const Person *reader = work_person_for(w, config->signals.readers[i]);
+                for (size_t j = 0; j < i; j++)
+                        if (reader == work_person_for(w, config->signals.readers[j]))
+                                reader = NULL;
                 if (reader && reader != leader.person)
                         r = work_tell_signal(w, reader, hours_next_open(&reader->hours, reader->zone, w->now),
                                              news_words(w->arena, rows, count));

@@ -60,7 +60,7 @@ static Text news_words(const Work *w, const Silence *s, const Zone *zone, WallTi
 /* The reminder has its time already. Of an author who has left, operators hear. */
 static int silence_move(Work *w, Silence *s, SilenceState state)
 {
-        const Person *author = roster_person(&w->config->roster, s->author, w->now);
+        const Person *author = work_person_for(w, s->author);
         int64_t held;
         s->state = state;
         int r = store_silence_save(w->store, s);
@@ -68,8 +68,9 @@ static int silence_move(Work *w, Silence *s, SilenceState state)
                 r = store_count_silenced(w->store, s->number, &held);
         if (r < 0)
                 return r;
-        WallTime at =
-                author && state == SILENCE_ENDING ? hours_next_open(&author->hours, author->zone, w->now) : w->now;
+        WallTime at = author && (state == SILENCE_ENDING || !text_equal(author->id, s->author))
+                              ? hours_next_open(&author->hours, author->zone, w->now)
+                              : w->now;
         Text words = news_words(w, s, author ? author->zone : NULL, at, held);
         return author ? work_tell_signal(w, author, at, words) : work_tell_operators(w, words);
 }

@@ -262,6 +262,7 @@ int turn_absences_refresh(Turn *turn) MUST_CHECK; /* if they may have changed */
 void event_owner(CaseEvent *event, Party owner);
 /* Who it is, or who stands in for them. */
 Party work_cover(Work *w, Party owner, CaseEvent *event);
+const Person *work_person_for(Work *w, Text id); /* they, or the one person who stands in; NULL: they have left */
 /* The same, and of a group whose turn it is. */
 int work_share(Work *w, Party *owner, CaseEvent *event) MUST_CHECK;
 /* Counts a new case, or gives it to who has room for it. *ret_waits: nobody has, it is for the morning's list. */

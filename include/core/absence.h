@@ -14,6 +14,7 @@ typedef struct Absence {
         WallTime from, until; /* half-open */
         Text delegate;        /* absent: that of people.csv */
         Text origin;          /* the file or feed that says so; absent: somebody has told it */
+        WallTime back_at;     /* their first working moment afterwards; by absences_sort() */
 } Absence;
 
 typedef struct AbsenceList {
@@ -27,6 +28,7 @@ void absences_sort(AbsenceList *list, const Roster *roster);
 
 const Absence *absence_at(AbsenceList list, Text person, WallTime t); /* NULL: they are there */
 WallTime absence_ends(AbsenceList list, Text person, WallTime t);     /* with all that follow without a gap; t: none */
+WallTime absence_back_at(AbsenceList list, Text person, WallTime t);  /* likewise, and at work again */
 WallTime absence_begins(AbsenceList list, Text person, WallTime t);   /* from t on; WALL_NEVER */
 WallTime absences_next_change(AbsenceList list, WallTime t);          /* after t, of anybody; WALL_NEVER */
 
@@ -41,6 +43,7 @@ typedef struct Staff {
 bool staff_is_away(const Staff *staff, Party p); /* of a group: all members */
 /* Can they take something new? Not after work on the eve of their leave. */
 bool staff_is_free(const Staff *staff, Party p);
+bool staff_is_back(const Staff *staff, Party p); /* free, and their work has begun again */
 
 typedef struct StandIn {
         Party party; /* nobody: all are away */

@@ -370,6 +370,16 @@ void promise_message(World *w, const Delivery *d)
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),
                      message_text(d->message), (long long)d->about->c->number, case_state_text(d->about->c->state));
+        const Staff staff = turn_staff(w->turn, w->now);
+        const Party reader = { d->about->reader };
+        if (!w->in_doubt && staff_is_away(&staff, reader) &&
+            party_is_somebody(
+                    staff_stand_in(&staff, reader,
+                                   text_equal(d->recipient, d->about->c->owner) ? TEXT_NONE : d->about->c->owner,
+                                   d->memory)
+                            .party))
+                fail(w, "manners: " TEXT_F " is told %s on leave, although somebody can stand in",
+                     TEXT_ARG(d->recipient), message_text(d->message));
         bool any_time = d->rung >= 0 && d->rung < (int32_t)d->about->policy->rung_count &&
                         d->about->policy->ladder[d->rung].any_time;
         any_time |= d->list > 0; /* see promise_list() */
