@@ -1,0 +1,55 @@
+/* stage.h - a service in virtual time: the real judge and the real turn, without threads, network or clock. Time moves
+ * only when it is told to, and whatever becomes due on the way is done then. Nothing is sent: whoever plays on it says
+ * what becomes of each message. Rehearsals and stories both do.
+ * Owns:    a reference to the configuration, a judge, a turn with its store, the messages that are on their way.
+ * Errors:  negative errno, with words in `fault`; the stage is good for stage_end() only. So it is when a hook does not
+ *          come back.
+ * Called:  from one thread. */
+#pragma once
+
+#include "turn/judge.h"
+
+/* Each may be NULL. */
+typedef struct StageHooks {
+        void (*prepare)(void *userdata, Batch *batch);       /* before a turn: more inputs, what the machine knows */
+        WallTime (*send)(void *userdata, const Delivery *d); /* when its receiver will have answered; without: at once */
+        void (*answer)(void *userdata, Delivery *d);         /* now it does: it has accepted, unless d->fate is changed */
+        void (*review)(void *userdata, const Batch *batch);  /* after a turn; may set wake_at sooner */
+} StageHooks;
+
+typedef struct StageFlight {
+        Delivery *delivery;
+        WallTime answer_at;
+} StageFlight;
+
+typedef struct Stage {
+        /* to be set before stage_start() */
+        Arena *arena;
+        Config *config; /* taken over */
+        StageHooks hooks;
+        void *userdata;
+        WallTime now;
+        size_t outbox_room; /* messages that one turn may hand out */
+
+        Turn *turn;
+        Judge *judge;
+        WallTime wake_at;
+        Batch *batch; /* see stage_batch() */
+        Batch *last;  /* of the last turn: what came of its inputs is good until the next one */
+        StageFlight *flights;
+        size_t flight_count, flight_capacity;
+        Text fault;
+} Stage;
+
+/* path: of the store; NULL: one that is thrown away. Once more it is a start after kill -9: what was on its way is
+ * forgotten. */
+int stage_start(Stage *s, const char *path) MUST_CHECK;
+void stage_end(Stage *s); /* also one that has not started */
+
+Batch *stage_batch(Stage *s); /* the inputs of the next turn */
+/* Judged now, and what comes of it is among them. */
+Judged stage_record(Stage *s, const Source *source, const Place *place, Text value);
+/* Now, with these inputs, the answers of receivers and whatever is due. */
+int stage_turn(Stage *s) MUST_CHECK;
+/* Everything that becomes due before `until`, or also then, each at its own time; afterwards it is that late. */
+int stage_advance(Stage *s, WallTime until, bool also_then) MUST_CHECK;
