@@ -366,7 +366,8 @@ const Option OPTIONS[] = {
         { "route.owner", OPTION_TEXT, .is_required = true,
           .sentence = "a person, a group, \"territory\", or \"field:NAME\" for a field that holds an id" },
         { "route.inform", OPTION_TEXTS, .sentence = "who else is told by rungs that say \"inform\"" },
-        { "route.mode", OPTION_CHOICE, "live|shadow", .fallback = "\"live\"",
-          .sentence = "in shadow, cases are kept and measured, and nobody is told" },
+        { "route.mode", OPTION_CHOICE, "live|shadow|control", .fallback = "\"live\"",
+          .sentence = "in shadow, cases are kept and measured, and nobody is told; control is a shadow that a pilot is "
+                      "compared with" },
 };
 const size_t OPTION_COUNT = COUNT_OF(OPTIONS);

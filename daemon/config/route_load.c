@@ -142,7 +142,8 @@ void load_routes(Loader *l)
         l->config->routes.routes = routes;
         for (const Setting *group = NULL; (group = loader_next(l, SECTION_ROUTE, group));) {
                 Route *route = &routes[l->config->routes.count++];
-                route->is_shadow = text_is(setting_text(group, "mode"), "shadow");
+                route->is_control = text_is(setting_text(group, "mode"), "control");
+                route->is_shadow = route->is_control || text_is(setting_text(group, "mode"), "shadow");
                 route->when_text = setting_text(group, "when");
                 route->when = loader_condition(l, group);
                 route_owner(l, group, route);

@@ -721,9 +721,11 @@ static const char *const case_state_texts[CASE_STATE_MAX] = {
 };
 DEFINE_TEXT(CaseState, case_state)
 
-static const char *const case_mode_texts[MODE_MAX] = {
-        [MODE_LIVE] = "live", [MODE_SHADOW] = "shadow", [MODE_TOO_OLD] = "too-old", [MODE_UNIT] = "unit"
-};
+static const char *const case_mode_texts[MODE_MAX] = { [MODE_LIVE] = "live",
+                                                       [MODE_SHADOW] = "shadow",
+                                                       [MODE_TOO_OLD] = "too-old",
+                                                       [MODE_UNIT] = "unit",
+                                                       [MODE_CONTROL] = "control" };
 DEFINE_TEXT(CaseMode, case_mode)
 
 static const char *const event_kind_texts[EVENT_KIND_MAX] = {

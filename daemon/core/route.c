@@ -247,6 +247,7 @@ void route_resolve(const RouteTable *table, const Roster *roster, Response *r, W
         route_close(&router, ret->owner, why);
         ret->route = matched;
         ret->is_shadow = route->is_shadow;
+        ret->is_control = route->is_control;
         if (!party_is_somebody(ret->owner)) {
                 ret->owner = fall_to_catch_all(&router, ret);
                 ret->route = table->count - 1;

@@ -101,6 +101,7 @@ static const char WHEN[] =
         "{;}  nothing"
         "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
         "{?state=open}{?mode=shadow}: a shadow case, nobody is told{/}{?mode=unit}: a unit's case has no ladder{/}"
+                "{?mode=control}: a control case, nobody is told{/}"
                 "{?mode=too-old}: the answer came too late to alert, the catch-all has it on a list{/}{/}"
         "\n{/}{/}";
 

@@ -66,7 +66,8 @@ static const Column CASES[] = {
         { OF(Case, state), SELDOM, WORD(case_state_text, CASE_STATE_MAX), .least = CASE_OPEN, .back = "state",
           MEANS = "open: nobody has reached the customer; contacted: reached; closed: with an outcome" },
         { OF(Case, mode), SELDOM, WORD(case_mode_text, MODE_MAX), .back = "mode",
-          MEANS = "live; shadow: kept and measured, nobody is told; too-old: the answer was too old to alert; "
+          MEANS = "live; shadow: kept and measured, nobody is told; control: likewise, to compare a pilot with; "
+                  "too-old: the answer was too old to alert; "
                   "unit: about no customer, but a unit whose share of unhappy answers has shifted" },
         { OF(Case, severity), WORD(severity_text, SEVERITY_MAX), .back = "severity",
           MEANS = "low, normal, high, critical: the highest of its answers" },

@@ -185,7 +185,7 @@ static int resolve_contact(Work *w, Subject *s, Act *act, CaseEvent *event)
                 work_event_start(w, s, s->c.mode, again, event);
         else if (s->c.mode == MODE_LIVE)
                 event->tells = tells;
-        if (!event->has_steps && s->c.mode != MODE_SHADOW)
+        if (!event->has_steps && !case_mode_tells_nobody(s->c.mode))
                 follow_up_outcome(&s->scene, &s->c, w->arena, event);
         return r;
 }

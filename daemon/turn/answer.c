@@ -106,7 +106,9 @@ static int response_store(Work *w, const Answer *answer, const Routed *routed, S
 
 static CaseMode answer_mode(const Answer *answer, const Routed *routed)
 {
-        return routed->is_shadow ? MODE_SHADOW : answer->is_too_old ? MODE_TOO_OLD : MODE_LIVE;
+        if (routed->is_shadow)
+                return routed->is_control ? MODE_CONTROL : MODE_SHADOW;
+        return answer->is_too_old ? MODE_TOO_OLD : MODE_LIVE;
 }
 
 /* Who has the case keeps it when it opens again, as long as they are there. */
@@ -143,7 +145,7 @@ static CaseEvent flagged_event(Work *w, const Answer *answer, const Subject *s, 
 /* What was given before the contact is told once an hour at most, or not at all: after it nothing waits. */
 static StepList news_resolve(Work *w, const Subject *s, CaseMode mode, Severity severity)
 {
-        if (s->c.mode != MODE_LIVE || mode == MODE_SHADOW || s->c.state == CASE_CLOSED)
+        if (s->c.mode != MODE_LIVE || case_mode_tells_nobody(mode) || s->c.state == CASE_CLOSED)
                 return (StepList){ 0 };
         StepList news = ladder_tell_news(&s->scene, &s->c, severity, w->arena);
         bool is_too_late = s->c.state != CASE_OPEN && news.count > 0 && news.items[0].due_at.us > w->now.us;

@@ -108,7 +108,7 @@ static int drill_open(Work *w, DrillRow *d, Answer *answer, Text key)
                 r = store_case_load(w->store, d->case_number, w->arena, &c);
         if (r < 0)
                 return r;
-        if (c.mode == MODE_SHADOW)
+        if (case_mode_tells_nobody(c.mode))
                 return drill_fail(w, d, TEXT("its route is a shadow, so nobody is told"));
         d->until = wall_add(d->until, wall_since(alert_due_at(w, &c), w->now));
         return store_drill_save(w->store, d);

@@ -6,7 +6,7 @@ static const Span AHEAD_MAX = { 366 * INT64_C(86400) * 1000000 };
 /* Nobody is asked about a case that nobody is told of. */
 static bool is_told_of(const Subject *s)
 {
-        return s->c.mode != MODE_SHADOW;
+        return !case_mode_tells_nobody(s->c.mode);
 }
 
 static Party actor_or_owner(const Work *w, const Subject *s, const Act *act)
@@ -147,7 +147,7 @@ int resolve_escalate(Work *w, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
                 return act_refuse(w->batch, act, "it takes a reason: what they can help with");
-        if (s->c.mode == MODE_SHADOW)
+        if (case_mode_tells_nobody(s->c.mode))
                 return act_refuse(w->batch, act, "it is a shadow case: nobody is told of it");
         event->tells = ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, w->arena);
         if (event->tells.count > 0 && text_equal(event->tells.items[0].recipient, act->by)) {

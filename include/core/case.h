@@ -47,10 +47,16 @@ typedef enum CaseMode {
         MODE_SHADOW, /* kept and measured, nobody is told */
         MODE_TOO_OLD, /* kept, no ladder, the catch-all has it on its list */
         MODE_UNIT, /* about a unit's answers as a whole: nobody to call, no window, no ladder */
+        MODE_CONTROL, /* like a shadow, and meant to stay so: what a pilot is compared with */
         MODE_MAX,
 } CaseMode;
 
 const char *case_mode_text(CaseMode mode);
+
+static inline bool case_mode_tells_nobody(CaseMode mode)
+{
+        return mode == MODE_SHADOW || mode == MODE_CONTROL;
+}
 
 typedef enum EventKind {
         EVENT_FLAGGED, /* a response that asks for a call */
@@ -329,7 +335,7 @@ static inline WallTime case_reached_at(const Case *c)
 /* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
-        return c->state == CASE_OPEN && c->mode != MODE_SHADOW && c->mode != MODE_UNIT && !c->is_drill &&
+        return c->state == CASE_OPEN && !case_mode_tells_nobody(c->mode) && c->mode != MODE_UNIT && !c->is_drill &&
                c->window_ends_at.us < now.us;
 }
 

@@ -20,7 +20,8 @@ typedef struct Route {
         FieldId owner_field;
         const Recipient *inform; /* persons, groups, fields */
         size_t inform_count;
-        bool is_shadow;
+        bool is_shadow;  /* nobody is told */
+        bool is_control; /* a shadow that a pilot is compared with */
 } Route;
 
 typedef struct RouteTable {
@@ -37,7 +38,7 @@ typedef struct Routed {
         Party owner;  /* always somebody */
         /* The route that matched could name nobody: a territory not in the list, an id not in the roster. */
         bool is_catch_all;
-        bool is_shadow;
+        bool is_shadow, is_control;
         /* Ids of persons and groups that exist, without the owner and without repeats; at most INFORM_MAX. */
         Text *inform;
         size_t inform_count;

@@ -454,7 +454,7 @@ static void a_view_carries_the_meaning_of_its_columns(void **state UNUSED)
 static void stored_numbers_keep_their_meaning(void **state UNUSED)
 {
         WORDS_ARE(case_state_text, CaseState, CASE_STATE_MAX, "new", "open", "contacted", "closed");
-        WORDS_ARE(case_mode_text, CaseMode, MODE_MAX, "live", "shadow", "too-old", "unit");
+        WORDS_ARE(case_mode_text, CaseMode, MODE_MAX, "live", "shadow", "too-old", "unit", "control");
         WORDS_ARE(tally_kind_text, TallyKind, TALLY_KIND_MAX, "source", "territory", "account", "rule", "unit",
                   "owner");
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
