@@ -2,15 +2,15 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "stage.h"
 #include "turn/forget.h"
-#include "world.h"
 
-void do_forget(World *w, Line *line)
+void do_forget(World *w, StoryLine *line)
 {
         FoundLetters letters = { 0 };
         world_settle(w); /* as in the service, a turn has looked at the clock before */
         check(w, turn_forget(w->turn, line->stars[0], w->now, w->arena, &letters), "forget");
-        if (w->restarts_everywhere)
+        if (w->stage->restarts_everywhere)
                 world_restart(w);
         w->wake_at = w->now;
         world_settle(w);
@@ -30,7 +30,7 @@ static bool file_has(World *w, const char *suffix, Text wanted)
         return memmem(b.data, b.len, wanted.data, wanted.len) != NULL;
 }
 
-static void disk_expect(World *w, const Line *line, bool is_there)
+static void disk_expect(World *w, const StoryLine *line, bool is_there)
 {
         for (size_t i = 0; i < line->rest_count; i++)
                 if ((file_has(w, "", line->rest[i]) || file_has(w, "-wal", line->rest[i])) != is_there)
@@ -38,12 +38,12 @@ static void disk_expect(World *w, const Line *line, bool is_there)
                              is_there ? "" : "not ");
 }
 
-void do_expect_stored(World *w, Line *line)
+void do_expect_stored(World *w, StoryLine *line)
 {
         disk_expect(w, line, true);
 }
 
-void do_expect_erased(World *w, Line *line)
+void do_expect_erased(World *w, StoryLine *line)
 {
         disk_expect(w, line, false);
 }

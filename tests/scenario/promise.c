@@ -1,5 +1,5 @@
 /* promise.c - the promises S1 to S5, L1, L2 and the manners, checked after each turn. */
-#include "world.h"
+#include "stage.h"
 
 /* ---- promises --------------------------------------------------------------------------------------------------- */
 
@@ -157,15 +157,6 @@ static void promise_answers(World *w, const CaseList *list)
                      (long long)taken, (long long)stored, (long long)said);
 }
 
-CaseList cases_read(World *w, Arena *arena)
-{
-        CaseList list = { .arena = arena };
-        int count = store_cases(turn_store(w->turn), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
-        check(w, MIN_OF(count, 0), "list cases");
-        list.count = (size_t)count;
-        return list;
-}
-
 /* S2: the stored offset is that of the next record. */
 static void promise_offsets(World *w, Arena *arena)
 {
@@ -243,6 +234,21 @@ void promise_lists(World *w)
 
 /* ---- what `when` says ------------------------------------------------------------------------------------------- */
 
+/* What `when` says of a case. */
+typedef struct Said {
+        int64_t case_number;
+        Step step;
+        bool came_true;
+} Said;
+
+/* For the time that passes now. */
+static struct {
+        Said *said;
+        size_t said_count, said_capacity;
+        bool has_forecast;
+        int64_t last_queued; /* when it was made */
+} foreseen;
+
 /* Receivers that fail, clocks that somebody sets, people who leave and what other cases hold up cannot be foreseen. */
 static bool is_foreseeable(World *w, WallTime until)
 {
@@ -251,12 +257,12 @@ static bool is_foreseeable(World *w, WallTime until)
         Delivery *rows;
         int count = store_deliveries(turn_store(w->turn), &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
         check(w, MIN_OF(count, 0), "list messages");
-        w->last_queued = 0;
+        foreseen.last_queued = 0;
         for (int i = 0; i < count; i++) {
                 late += rows[i].state == DELIVERY_PENDING && wall_is_set(rows[i].first_tried_at);
                 late += rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
                         !roster_person(&w->config->roster, rows[i].recipient, w->now);
-                w->last_queued = MAX_OF(w->last_queued, rows[i].row);
+                foreseen.last_queued = MAX_OF(foreseen.last_queued, rows[i].row);
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
         late += store_response_waiting(turn_store(w->turn), arena, &waiting) == 0;
@@ -275,9 +281,10 @@ static bool is_foreseeable(World *w, WallTime until)
 void forecast_take(World *w, WallTime until)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        w->said_count = 0;
-        w->has_forecast = is_foreseeable(w, until) && until.us > w->now.us;
-        if (!w->has_forecast)
+        foreseen.said = NULL;
+        foreseen.said_count = foreseen.said_capacity = 0;
+        foreseen.has_forecast = is_foreseeable(w, until) && until.us > w->now.us;
+        if (!foreseen.has_forecast)
                 return;
         CaseList list = cases_read(w, arena);
         for (size_t i = 0; i < list.count; i++) {
@@ -286,8 +293,10 @@ void forecast_take(World *w, WallTime until)
                 CaseOutlook outlook;
                 check(w, turn_forecast(w->turn, list.cases[i].number, w->now, 200, w->arena, &outlook), "foresee");
                 for (size_t j = 0; j < outlook.said.count && outlook.said.items[j].due_at.us <= until.us; j++) {
-                        w->said = arena_grow(w->arena, w->said, w->said_count, &w->said_capacity, sizeof(Said));
-                        w->said[w->said_count++] = (Said){ list.cases[i].number, outlook.said.items[j], false };
+                        foreseen.said = arena_grow(w->arena, foreseen.said, foreseen.said_count,
+                                                   &foreseen.said_capacity, sizeof(Said));
+                        foreseen.said[foreseen.said_count++] =
+                                (Said){ list.cases[i].number, outlook.said.items[j], false };
                 }
         }
 }
@@ -298,10 +307,11 @@ static void forecast_met(World *w, const Delivery *d)
          * already for its reader's hours is no longer foreseen. */
         bool is_of_act = d->rung < 0 && d->message != MESSAGE_JOINED &&
                          !(is_of_follow_up(d->message) && d->rung != -d->occurrence);
-        if (!w->has_forecast || !d->about->c || d->about->c->is_drill || is_of_act || d->row <= w->last_queued)
+        if (!foreseen.has_forecast || !d->about->c || d->about->c->is_drill || is_of_act ||
+            d->row <= foreseen.last_queued)
                 return;
-        for (size_t i = 0; i < w->said_count; i++) {
-                Said *s = &w->said[i];
+        for (size_t i = 0; i < foreseen.said_count; i++) {
+                Said *s = &foreseen.said[i];
                 if (!s->came_true && s->case_number == d->about->c->number && s->step.due_at.us == w->now.us &&
                     s->step.message == d->message && text_equal(s->step.recipient, d->recipient)) {
                         s->came_true = true;
@@ -312,15 +322,20 @@ static void forecast_met(World *w, const Delivery *d)
              message_text(d->message), (long long)d->about->c->number, TEXT_ARG(time_text(w, w->zone, w->now)));
 }
 
+void forecast_forget(void)
+{
+        foreseen.has_forecast = false;
+}
+
 void forecast_check(World *w)
 {
-        for (size_t i = 0; w->has_forecast && i < w->said_count; i++)
-                if (!w->said[i].came_true)
+        for (size_t i = 0; foreseen.has_forecast && i < foreseen.said_count; i++)
+                if (!foreseen.said[i].came_true)
                         fail(w, "when: " TEXT_F " was to get %s of case %lld at " TEXT_F,
-                             TEXT_ARG(w->said[i].step.recipient), message_text(w->said[i].step.message),
-                             (long long)w->said[i].case_number,
-                             TEXT_ARG(time_text(w, w->zone, w->said[i].step.due_at)));
-        w->has_forecast = false;
+                             TEXT_ARG(foreseen.said[i].step.recipient), message_text(foreseen.said[i].step.message),
+                             (long long)foreseen.said[i].case_number,
+                             TEXT_ARG(time_text(w, w->zone, foreseen.said[i].step.due_at)));
+        foreseen.has_forecast = false;
 }
 
 /* It comes at night only with something that may. */

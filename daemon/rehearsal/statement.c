@@ -1,23 +1,29 @@
-/* run.c - plays stories (.scn files) over virtual time against the real bands: configuration, rules, cases, store.
- * No threads, no network, no real clock. Time moves only by `at` and `after`; on the way everything that becomes due is
- * done at its exact time, and each message is answered at once as the story says. After each turn the promises S1 to S5
- * are checked. README in this folder has the language.
- *
- *     run [--restart-everywhere] FILE...        closes with "N passed, N failed" */
+/* statement.c - the language of stories (.scn files), played over virtual time against the real bands: configuration,
+ * rules, cases, store. No threads, no network, no real clock. Time moves only by `at` and `after`; on the way everything
+ * that becomes due is done at its exact time, and each message is answered at once as the story says. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "world.h"
+#include "rehearsal/world.h"
 
 /* ---- statements: time and configuration ------------------------------------------------------------------------- */
 
-static void do_config(World *w, Line *line)
+static void do_config(World *w, StoryLine *line)
 {
         w->config_name = arena_text(w->arena, line->stars[0]);
 }
 
-static void do_at(World *w, Line *line)
+static void time_pass(World *w, WallTime until, bool also_then)
+{
+        if (w->stage->waits)
+                w->stage->waits(w, also_then ? until : wall_sub(until, (Span){ 1 }));
+        world_advance(w, until, also_then);
+        if (w->stage->waited)
+                w->stage->waited(w);
+}
+
+static void do_at(World *w, StoryLine *line)
 {
         size_t count = line->rest_count;
         bool waits = count > 3 && text_is(words_join(w, &line->rest[count - 3], 3), "before the clock");
@@ -30,21 +36,17 @@ static void do_at(World *w, Line *line)
         }
         if (t.us < w->now.us)
                 fail(w, "expected a time that is not over, it is " TEXT_F, TEXT_ARG(time_text(w, w->zone, w->now)));
-        forecast_take(w, waits ? wall_sub(t, (Span){ 1 }) : t);
-        world_advance(w, t, !waits);
-        forecast_check(w);
+        time_pass(w, t, !waits);
         w->clock_waits = waits;
 }
 
-static void do_after(World *w, Line *line)
+static void do_after(World *w, StoryLine *line)
 {
         WallTime t = wall_add(w->now, span_read(w, words_join(w, line->rest, line->rest_count)));
-        forecast_take(w, t);
-        world_advance(w, t, true);
-        forecast_check(w);
+        time_pass(w, t, true);
 }
 
-static Span jump_read(World *w, Text way, const Line *line)
+static Span jump_read(World *w, Text way, const StoryLine *line)
 {
         Span by = span_read(w, words_join(w, line->rest, line->rest_count));
         if (text_is(way, "back"))
@@ -55,7 +57,7 @@ static Span jump_read(World *w, Text way, const Line *line)
 }
 
 /* Somebody sets it: no time has passed. */
-static void do_clock_jumps(World *w, Line *line)
+static void do_clock_jumps(World *w, StoryLine *line)
 {
         Span by = jump_read(w, line->stars[0], line);
         w->wake_at = w->now; /* the service has run before, also if it was just started again */
@@ -66,14 +68,14 @@ static void do_clock_jumps(World *w, Line *line)
         world_settle(w);
 }
 
-static void do_clock_synchronised(World *w, Line *line UNUSED)
+static void do_clock_synchronised(World *w, StoryLine *line UNUSED)
 {
         w->is_synchronised = true;
         w->wake_at = w->now;
         world_settle(w);
 }
 
-static void do_clock_trusted(World *w, Line *line UNUSED)
+static void do_clock_trusted(World *w, StoryLine *line UNUSED)
 {
         w->wake_at = w->now;
         world_settle(w);
@@ -83,14 +85,14 @@ static void do_clock_trusted(World *w, Line *line UNUSED)
         world_settle(w);
 }
 
-static void do_restart(World *w, Line *line UNUSED)
+static void do_restart(World *w, StoryLine *line UNUSED)
 {
         world_restart(w);
         world_settle(w);
 }
 
 /* Killed now, started again then: nothing happens in between. */
-static void do_down(World *w, Line *line)
+static void do_down(World *w, StoryLine *line)
 {
         Moment m = moment_read(w, line->rest, line->rest_count);
         w->now = moment_instant(w, &m);
@@ -104,7 +106,7 @@ static void boot(World *w)
         w->booted_at = wall_sub(w->now, (Span){ w->jumped.us + SPAN_MINUTE.us });
 }
 
-static void do_machine_off(World *w, Line *line)
+static void do_machine_off(World *w, StoryLine *line)
 {
         Moment m = moment_read(w, line->rest, line->rest_count);
         w->wake_at = w->now; /* until now it has run: it keeps the time each minute */
@@ -114,7 +116,7 @@ static void do_machine_off(World *w, Line *line)
         do_restart(w, line);
 }
 
-static void off_jump(World *w, Line *line, bool is_machine)
+static void off_jump(World *w, StoryLine *line, bool is_machine)
 {
         Span by = jump_read(w, line->stars[0], line);
         w->wake_at = w->now;
@@ -128,12 +130,12 @@ static void off_jump(World *w, Line *line, bool is_machine)
         do_restart(w, line);
 }
 
-static void do_service_down_jump(World *w, Line *line)
+static void do_service_down_jump(World *w, StoryLine *line)
 {
         off_jump(w, line, false);
 }
 
-static void do_machine_off_jump(World *w, Line *line)
+static void do_machine_off_jump(World *w, StoryLine *line)
 {
         off_jump(w, line, true);
 }
@@ -142,7 +144,7 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
 {
         Change change;
         Text message = TEXT_NONE;
-        Config *config = config_make(w, name);
+        Config *config = w->stage->config(w, name);
         check(w, turn_change(w->turn, config, w->now, w->arena, &change), "find out what a reload changes");
         int r = change_check(&change, is_meant, w->arena, &message);
         if (r >= 0)
@@ -160,24 +162,24 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
         world_settle(w);
 }
 
-static void do_reload(World *w, Line *line)
+static void do_reload(World *w, StoryLine *line)
 {
         reload_expect(w, line->stars[0], TEXT_NONE, false);
 }
 
-static void do_reload_refused(World *w, Line *line)
+static void do_reload_refused(World *w, StoryLine *line)
 {
         reload_expect(w, line->stars[0], line->stars[1], false);
 }
 
-static void do_reload_meant(World *w, Line *line)
+static void do_reload_meant(World *w, StoryLine *line)
 {
         reload_expect(w, line->stars[0], TEXT_NONE, true);
 }
 
-static void do_restart_with(World *w, Line *line)
+static void do_restart_with(World *w, StoryLine *line)
 {
-        config_swap(w, config_make(w, line->stars[0]));
+        config_swap(w, w->stage->config(w, line->stars[0]));
         do_restart(w, line);
 }
 
@@ -216,7 +218,7 @@ static Moment moment_of(World *w, Text text)
         return moment_read(w, words, count);
 }
 
-static WallTime submitted_of(World *w, const Line *line)
+static WallTime submitted_of(World *w, const StoryLine *line)
 {
         Text text = option_of(line, "submitted");
         if (!text.data)
@@ -227,7 +229,7 @@ static WallTime submitted_of(World *w, const Line *line)
         return moment_instant(w, &m);
 }
 
-static Text answer_json(World *w, const Line *line, Text id, WallTime submitted)
+static Text answer_json(World *w, const StoryLine *line, Text id, WallTime submitted)
 {
         Buffer b = buffer_in(w->arena);
         JsonWriter json = json_writer(&b);
@@ -244,7 +246,7 @@ static Text answer_json(World *w, const Line *line, Text id, WallTime submitted)
         return buffer_text(&b);
 }
 
-static Topic *topic_of(World *w, Text name)
+static StoryTopic *topic_of(World *w, Text name)
 {
         for (size_t i = 0; i < w->topic_count; i++)
                 if (text_equal(w->topics[i].name, name))
@@ -252,7 +254,7 @@ static Topic *topic_of(World *w, Text name)
         fail(w, "there is no topic \"" TEXT_F "\"", TEXT_ARG(name));
 }
 
-static void move_add(Batch *batch, const Topic *topic, WallTime time)
+static void move_add(Batch *batch, const StoryTopic *topic, WallTime time)
 {
         batch->moves =
                 arena_grow(batch->arena, batch->moves, batch->move_count, &batch->move_capacity, sizeof(OffsetMove));
@@ -263,8 +265,8 @@ static void move_add(Batch *batch, const Topic *topic, WallTime time)
                                                                   .anchor_time = time } };
 }
 
-static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, const char *reason, const Record *record,
-                       const Place *place)
+static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, const char *reason,
+                       const StoryRecord *record, const Place *place)
 {
         static const char *const verdicts[JUDGED_MAX] = { [JUDGED_SATISFIED] = "satisfied",
                                                           [JUDGED_FLAGGED] = "flagged",
@@ -279,9 +281,9 @@ static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, con
 }
 
 /* At the next offset. */
-static void record_judge(World *w, Batch *batch, const Record *record)
+static void record_judge(World *w, Batch *batch, const StoryRecord *record)
 {
-        Topic *topic = topic_of(w, record->topic);
+        StoryTopic *topic = topic_of(w, record->topic);
         Place place = { .topic = topic->name, .offset = topic->next_offset, .record_time = record->record_time };
         Answer answer = { 0 };
         const char *reason = NULL;
@@ -293,7 +295,7 @@ static void record_judge(World *w, Batch *batch, const Record *record)
 }
 
 /* In a turn with whatever is due. */
-static void record_deliver(World *w, const Record *record)
+static void record_deliver(World *w, const StoryRecord *record)
 {
         CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
         record_judge(w, batch, record);
@@ -302,9 +304,9 @@ static void record_deliver(World *w, const Record *record)
         world_settle(w);
 }
 
-static void record_add(World *w, Record record)
+static void record_add(World *w, StoryRecord record)
 {
-        w->records = arena_grow(w->arena, w->records, w->record_count, &w->record_capacity, sizeof(Record));
+        w->records = arena_grow(w->arena, w->records, w->record_count, &w->record_capacity, sizeof(StoryRecord));
         w->records[w->record_count++] = record;
         record_deliver(w, &record);
         if (w->delivers_twice)
@@ -320,29 +322,29 @@ static const Source *source_of(World *w, Text name)
         return source;
 }
 
-static void do_answer(World *w, Line *line)
+static void do_answer(World *w, StoryLine *line)
 {
         const Source *source = source_of(w, option_of(line, "source"));
         WallTime submitted = submitted_of(w, line);
         Text id = arena_text(w->arena, line->stars[0]);
-        record_add(w, (Record){ .id = id,
-                                .topic = arena_text(w->arena, source->topic),
-                                .value = answer_json(w, line, id, submitted),
-                                .source = source,
-                                .record_time = wall_earlier(submitted, w->now) });
+        record_add(w, (StoryRecord){ .id = id,
+                                     .topic = arena_text(w->arena, source->topic),
+                                     .value = answer_json(w, line, id, submitted),
+                                     .source = source,
+                                     .record_time = wall_earlier(submitted, w->now) });
 }
 
-static void do_record(World *w, Line *line)
+static void do_record(World *w, StoryLine *line)
 {
         const Source *source = source_of(w, TEXT_NONE);
-        record_add(w, (Record){ .id = TEXT(""),
-                                .topic = arena_text(w->arena, source->topic),
-                                .value = arena_text(w->arena, line->stars[0]),
-                                .source = source,
-                                .record_time = w->now });
+        record_add(w, (StoryRecord){ .id = TEXT(""),
+                                     .topic = arena_text(w->arena, source->topic),
+                                     .value = arena_text(w->arena, line->stars[0]),
+                                     .source = source,
+                                     .record_time = w->now });
 }
 
-static void do_kafka_repeats(World *w, Line *line)
+static void do_kafka_repeats(World *w, StoryLine *line)
 {
         for (size_t i = 0; i < w->record_count; i++)
                 if (text_equal(w->records[i].id, line->stars[0])) {
@@ -353,18 +355,18 @@ static void do_kafka_repeats(World *w, Line *line)
 }
 
 /* "every day 30 answers unhappy=3 territory=UKI", in the place of what was said of that territory before. */
-static void do_habit(World *w, Line *line)
+static void do_habit(World *w, StoryLine *line)
 {
         size_t i = 0;
         while (i < w->habit_count && !text_equal(option_of(&w->habits[i], "territory"), option_of(line, "territory")))
                 i++;
-        w->habits = arena_grow(w->arena, w->habits, w->habit_count, &w->habit_capacity, sizeof(Line));
+        w->habits = arena_grow(w->arena, w->habits, w->habit_count, &w->habit_capacity, sizeof(StoryLine));
         w->habits[i] = *line;
         w->habit_count += i == w->habit_count;
 }
 
 /* In one turn. */
-static void habit_follow(World *w, const Line *habit)
+static void habit_follow(World *w, const StoryLine *habit)
 {
         static const char *const DAYS[] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
         int weekday = zone_local(w->zone, w->now).weekday;
@@ -376,20 +378,20 @@ static void habit_follow(World *w, const Line *habit)
         (void)text_integer(option_of(habit, "unhappy"), &unhappy);
         CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
         const Source *source = source_of(w, option_of(habit, "source"));
-        Line line = *habit;
+        StoryLine line = *habit;
         line.options[line.option_count].is_quoted = false;
         line.options[line.option_count++].name = TEXT("nps");
         for (int64_t i = 0; i < count; i++) {
                 Text id = arena_textf(w->arena, "h-%lld", (long long)topic_of(w, source->topic)->next_offset);
                 line.options[habit->option_count].value = i < unhappy ? TEXT("2") : TEXT("9");
                 record_judge(w, batch,
-                             &(Record){ id, source->topic, answer_json(w, &line, id, w->now), source, w->now });
+                             &(StoryRecord){ id, source->topic, answer_json(w, &line, id, w->now), source, w->now });
         }
         results_add(w, batch);
         world_turn(w, batch);
 }
 
-static void do_days_pass(World *w, Line *line)
+static void do_days_pass(World *w, StoryLine *line)
 {
         for (int64_t days = span_read(w, words_join(w, line->words, 2)).us / SPAN_DAY.us; days > 0; days--) {
                 for (size_t i = 0; i < w->habit_count; i++)
@@ -398,12 +400,12 @@ static void do_days_pass(World *w, Line *line)
         }
 }
 
-static void do_kafka_behind(World *w, Line *line)
+static void do_kafka_behind(World *w, StoryLine *line)
 {
         w->is_behind = text_is(line->words[2], "behind");
 }
 
-static void do_kafka_twice(World *w, Line *line UNUSED)
+static void do_kafka_twice(World *w, StoryLine *line UNUSED)
 {
         w->delivers_twice = true;
 }
@@ -411,7 +413,7 @@ static void do_kafka_twice(World *w, Line *line UNUSED)
 /* ---- statements: acts ------------------------------------------------------------------------------------------- */
 
 /* "ana contacts 2 by phone: spoke" and "ana contacts by phone: spoke" (case 1). */
-static int64_t case_number_take(Line *line)
+static int64_t case_number_take(StoryLine *line)
 {
         int64_t number = 1;
         if (line->count < 3 || !text_integer(line->words[2], &number))
@@ -422,7 +424,7 @@ static int64_t case_number_take(Line *line)
         return number;
 }
 
-static void act_read(World *w, const Line *line, Act *act)
+static void act_read(World *w, const StoryLine *line, Act *act)
 {
         Text at = option_of(line, "told_at"), due = option_of(line, "due"), written = option_of(line, "written_at");
         act->by = line->words[0];
@@ -445,7 +447,7 @@ static void act_read(World *w, const Line *line, Act *act)
         }
 }
 
-static bool act_match(Line *line, Act *act)
+static bool act_match(StoryLine *line, Act *act)
 {
         if (line_matches(line, "* attempts by * *") || line_matches(line, "* contacts by * *")) {
                 act->kind = text_is(line->words[1], "attempts") ? EVENT_ATTEMPT : EVENT_CONTACT;
@@ -474,9 +476,9 @@ static bool act_match(Line *line, Act *act)
         return line_matches(line, "* closes as *") && outcome_parse(line->stars[1], &act->outcome);
 }
 
-static bool act_try(World *w, Line *line)
+static bool act_try(World *w, StoryLine *line)
 {
-        Line copy = *line;
+        StoryLine copy = *line;
         Act act = { .case_number = case_number_take(&copy) };
         if (!act_match(&copy, &act))
                 return false;
@@ -496,7 +498,7 @@ static bool act_try(World *w, Line *line)
 
 /* ---- statements: silences, drills ------------------------------------------------------------------------------- */
 
-static void do_silence(World *w, Line *line)
+static void do_silence(World *w, StoryLine *line)
 {
         Text until = option_of(line, "until");
         Silence s = {
@@ -521,7 +523,7 @@ static void do_silence(World *w, Line *line)
         world_settle(w);
 }
 
-static void do_drill(World *w, Line *line UNUSED)
+static void do_drill(World *w, StoryLine *line UNUSED)
 {
         DrillRow row;
         check(w, turn_drill(w->turn, w->now, w->arena, &row), "begin a drill");
@@ -538,12 +540,12 @@ static void absences_tell(World *w, Absence a, size_t count)
         world_settle(w);
 }
 
-static void do_kafka_loses(World *w, Line *line UNUSED)
+static void do_kafka_loses(World *w, StoryLine *line UNUSED)
 {
         w->loses_drills = true;
 }
 
-static void do_away(World *w, Line *line)
+static void do_away(World *w, StoryLine *line)
 {
         Text from = option_of(line, "from");
         Moment until = moment_read(w, line->rest, line->rest_count), since = from.data ? moment_of(w, from) : until;
@@ -553,7 +555,7 @@ static void do_away(World *w, Line *line)
                       1);
 }
 
-static void do_back(World *w, Line *line)
+static void do_back(World *w, StoryLine *line)
 {
         absences_tell(w, (Absence){ line->stars[0], w->now, WALL_NEVER }, 0);
 }
@@ -564,18 +566,18 @@ static void words_expect(World *w, Text said, Text wanted)
                 fail(w, "expected \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(wanted), TEXT_ARG(said));
 }
 
-static void do_plan(World *w, Line *line)
+static void do_plan(World *w, StoryLine *line)
 {
         Change change;
         Buffer b = buffer_in(w->arena);
-        Config *config = config_make(w, line->stars[0]);
+        Config *config = w->stage->config(w, line->stars[0]);
         check(w, turn_change(w->turn, config, w->now, w->arena, &change), "find out what a reload changes");
         change_put(&change, &b);
         (void)config_unref(config);
         words_expect(w, buffer_text(&b), line->stars[1]);
 }
 
-static void do_expect_why(World *w, Line *line)
+static void do_expect_why(World *w, StoryLine *line)
 {
         EventRow *events;
         int64_t number = 0;
@@ -588,7 +590,7 @@ static void do_expect_why(World *w, Line *line)
 
 /* ---- statements: receivers -------------------------------------------------------------------------------------- */
 
-static void do_deliveries(World *w, Line *line)
+static void do_deliveries(World *w, StoryLine *line)
 {
         static const struct {
                 const char *words;
@@ -616,7 +618,7 @@ static void do_deliveries(World *w, Line *line)
         b->takes = span_read(w, text_from_offset(words, 5));
 }
 
-static void do_retry(World *w, Line *line UNUSED)
+static void do_retry(World *w, StoryLine *line UNUSED)
 {
         Delivery *failed;
         if (store_deliveries(turn_store(w->turn), &(DeliveryFilter){ .only_failed = true }, w->arena, &failed) < 1)
@@ -627,7 +629,7 @@ static void do_retry(World *w, Line *line UNUSED)
 }
 
 /* For stories that a machine makes up. */
-static void do_anything(World *w, Line *line UNUSED)
+static void do_anything(World *w, StoryLine *line UNUSED)
 {
         w->anything_goes = true;
 }
@@ -668,7 +670,7 @@ typedef struct Wanted {
         size_t time_count;
 } Wanted;
 
-static Wanted wanted_read(World *w, const Line *line)
+static Wanted wanted_read(World *w, const StoryLine *line)
 {
         Wanted wanted = { .recipient = line->stars[0], .message = line->stars[1], .case_number = -1, .count = -1 };
         wanted.cases = option_of(line, "cases");
@@ -701,7 +703,7 @@ static bool told_is(World *w, const Told *t, const Wanted *wanted)
                (!wanted->time || time_is(w, t->at, wanted->time, wanted->time_count));
 }
 
-static bool told_take(World *w, const Line *line)
+static bool told_take(World *w, const StoryLine *line)
 {
         Wanted wanted = wanted_read(w, line);
         for (size_t i = 0; i < w->told_count; i++)
@@ -712,7 +714,7 @@ static bool told_take(World *w, const Line *line)
         return false;
 }
 
-static void do_expect_gets(World *w, Line *line)
+static void do_expect_gets(World *w, StoryLine *line)
 {
         if (!told_take(w, line))
                 fail(w, "expected " TEXT_F ", got " TEXT_F, TEXT_ARG(words_join(w, line->words + 1, line->count - 1)),
@@ -720,13 +722,13 @@ static void do_expect_gets(World *w, Line *line)
 }
 
 /* What a crash in between may prevent. */
-static void do_may_get(World *w, Line *line)
+static void do_may_get(World *w, StoryLine *line)
 {
         (void)told_take(w, line);
 }
 
 /* Of the message that was expected last. */
-static void do_expect_says(World *w, Line *line)
+static void do_expect_says(World *w, StoryLine *line)
 {
         Text wanted = line->stars[0];
         if (!w->words.data || !memmem(w->words.data, w->words.len, wanted.data, wanted.len) == (line->count == 4))
@@ -734,13 +736,13 @@ static void do_expect_says(World *w, Line *line)
 }
 
 /* For the documentation. */
-static void do_show(World *w, Line *line UNUSED)
+static void do_show(World *w, StoryLine *line UNUSED)
 {
         if (getenv("SHOW"))
                 printf(TEXT_F "\n\n", TEXT_ARG(w->words));
 }
 
-static void do_expect_nothing(World *w, Line *line UNUSED)
+static void do_expect_nothing(World *w, StoryLine *line UNUSED)
 {
         Text left = told_left(w);
         if (!text_is(left, "nothing"))
@@ -803,17 +805,17 @@ static void case_expect(World *w, Text number, Text field, Text wanted)
                      TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
 }
 
-static void do_expect_state(World *w, Line *line)
+static void do_expect_state(World *w, StoryLine *line)
 {
         case_expect(w, line->stars[0], TEXT("state"), line->stars[1]);
 }
 
-static void do_expect_field(World *w, Line *line)
+static void do_expect_field(World *w, StoryLine *line)
 {
         case_expect(w, line->stars[0], line->stars[1], words_join(w, line->rest, line->rest_count));
 }
 
-static void do_expect_cases(World *w, Line *line)
+static void do_expect_cases(World *w, StoryLine *line)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 14);
         size_t count = cases_read(w, arena).count;
@@ -821,14 +823,14 @@ static void do_expect_cases(World *w, Line *line)
                 fail(w, "expected " TEXT_F " cases, got %zu", TEXT_ARG(line->stars[0]), count);
 }
 
-static void do_expect_verdict(World *w, Line *line)
+static void do_expect_verdict(World *w, StoryLine *line)
 {
         if (!w->verdict || !text_is(line->stars[0], w->verdict))
                 fail(w, "expected the answer to be " TEXT_F ", got %s", TEXT_ARG(line->stars[0]),
                      w->verdict ? w->verdict : "none");
 }
 
-static void do_expect_count(World *w, Line *line)
+static void do_expect_count(World *w, StoryLine *line)
 {
         const struct {
                 const char *name;
@@ -848,20 +850,20 @@ static void do_expect_count(World *w, Line *line)
         fail(w, "there is no count \"" TEXT_F "\"", TEXT_ARG(line->stars[0]));
 }
 
-static void do_expect_refused(World *w, Line *line)
+static void do_expect_refused(World *w, StoryLine *line)
 {
         if (!w->reason || !memmem(w->reason, strlen(w->reason), line->stars[0].data, line->stars[0].len))
                 fail(w, "expected to be refused with \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]),
                      w->reason ? w->reason : "it was done");
 }
 
-static void do_expect_repeated(World *w, Line *line UNUSED)
+static void do_expect_repeated(World *w, StoryLine *line UNUSED)
 {
         if (!w->is_repeated)
                 fail(w, "expected the act to be known already");
 }
 
-static void do_expect_tries(World *w, Line *line)
+static void do_expect_tries(World *w, StoryLine *line)
 {
         int tries = behaviour_of(w, line->stars[0])->tries;
         if (!text_equal(number_text(w, tries), line->stars[1]))
@@ -871,12 +873,7 @@ static void do_expect_tries(World *w, Line *line)
 
 /* ---- stories ---------------------------------------------------------------------------------------------------- */
 
-typedef struct Statement {
-        const char *pattern;
-        void (*run)(World *w, Line *line);
-} Statement;
-
-static const Statement statements[] = {
+static const StoryStatement statements[] = {
         { "config *", do_config },
         { "at ...", do_at },
         { "after ...", do_after },
@@ -918,9 +915,6 @@ static const Statement statements[] = {
         { "reading has caught up", do_kafka_behind },
         { "expect nothing else", do_expect_nothing },
         { "expect nothing", do_expect_nothing },
-        { "customer * is forgotten", do_forget },
-        { "expect the disk has ...", do_expect_stored },
-        { "expect no trace of ...", do_expect_erased },
         { "expect refused *", do_expect_refused },
         { "expect repeated", do_expect_repeated },
         { "expect * cases", do_expect_cases },
@@ -931,78 +925,63 @@ static const Statement statements[] = {
         { "expect case * * is ...", do_expect_field },
         { "expect * gets * ...", do_expect_gets },
         { "* may get * ...", do_may_get },
+        { NULL },
 };
 
-static void refusal_check(World *w, Line *line)
+static void refusal_check(World *w, StoryLine *line)
 {
         if (w->refusal_is_open && !w->anything_goes && !(line && line_matches(line, "expect refused *")))
                 fail(w, "the act before this was refused: %s", w->reason);
         w->refusal_is_open = false;
 }
 
-static void statement_run(World *w, Line *line)
+static bool statement_try(World *w, StoryLine *line, const StoryStatement *s)
+{
+        while (s && s->pattern && !line_matches(line, s->pattern))
+                s++;
+        if (!s || !s->pattern)
+                return false;
+        s->run(w, line);
+        return true;
+}
+
+static void statement_run(World *w, StoryLine *line)
 {
         refusal_check(w, line);
-        for (size_t i = 0; i < COUNT_OF(statements); i++)
-                if (line_matches(line, statements[i].pattern)) {
-                        statements[i].run(w, line);
-                        return;
-                }
-        if (!act_try(w, line))
+        if (!statement_try(w, line, w->stage->statements) && !statement_try(w, line, statements) && !act_try(w, line))
                 fail(w, "this is no statement");
 }
 
-static void story_play(World *w, FILE *in)
+static void lines_play(World *w, Text story)
 {
-        char text[4096];
-        for (w->line = 1; fgets(text, sizeof(text), in); w->line++) {
-                Line line;
-                line_read(w, text, &line);
+        for (Text text; story.len > 0 && text_split(&story, '\n', &text);) {
+                StoryLine line;
+                w->line++;
+                line_read(w, arena_text(w->arena, text).data, &line);
                 if (line.count == 0)
                         continue;
                 if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "at ..."))
                         fail(w, "expected config and at before anything else");
                 statement_run(w, &line);
-                if (w->restarts_everywhere)
+                if (w->stage->restarts_everywhere)
                         world_restart(w);
         }
-        w->line--;
         refusal_check(w, NULL);
         if (!w->anything_goes)
                 do_expect_nothing(w, NULL);
 }
 
-static bool story_run(const char *file, bool restarts_everywhere)
+bool story_play(const Stage *stage, const char *file, Text story, Buffer *words)
 {
-        static World world;
-        world = (World){ .file = file, .restarts_everywhere = restarts_everywhere, .wake_at = WALL_NEVER };
-        FILE *in = fopen(file, "re");
-        if (!in) {
-                printf("%s: could not be read: %s\n", file, strerror(errno));
-                return false;
-        }
+        static World world; /* not on the stack: it is used after longjmp() */
+        world = (World){ .stage = stage, .failure = words, .file = file, .wake_at = WALL_NEVER };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
         volatile bool passed = false;
         if (setjmp(world.failed) == 0) {
-                story_play(&world, in);
+                lines_play(&world, story);
                 passed = true;
         }
         world_end(&world);
-        (void)fclose(in);
         return passed;
-}
-
-int main(int argc, char **argv)
-{
-        int passed = 0, failed = 0, first = 1;
-        bool restarts = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0;
-        (void)setvbuf(stdout, NULL, _IOLBF, 0);
-        for (int i = first + (restarts ? 1 : 0); i < argc; i++) {
-                bool is_good = story_run(argv[i], restarts);
-                passed += is_good;
-                failed += !is_good;
-        }
-        printf("%d passed, %d failed\n", passed, failed);
-        return failed > 0 || passed == 0;
 }

@@ -28,13 +28,6 @@ typedef struct Told {
         bool is_expected;
 } Told;
 
-/* What `when` says of a case. */
-typedef struct Said {
-        int64_t case_number;
-        Step step;
-        bool came_true;
-} Said;
-
 /* With a transport: answered when its time has come. */
 typedef struct Flight {
         struct Flight *next;
@@ -56,22 +49,23 @@ typedef struct Behaviour {
         int tries;
 } Behaviour;
 
-typedef struct Record {
+typedef struct StoryRecord {
         Text id, topic, value;
         const Source *source;
         WallTime record_time;
-} Record;
+} StoryRecord;
 
-typedef struct Topic {
+typedef struct StoryTopic {
         Text name;
         int64_t next_offset;
-} Topic;
+} StoryTopic;
 
 typedef struct World {
+        const struct Stage *stage;
+        Buffer *failure;
         const char *file;
         int line;
         jmp_buf failed;
-        bool restarts_everywhere;
         Arena *arena;
         ZoneCache *zones;
         char *folder; /* of the configuration in force, and of the store */
@@ -97,15 +91,15 @@ typedef struct World {
         size_t slow_count, slow_capacity;
         Behaviour *behaviours;
         size_t behaviour_count, behaviour_capacity;
-        Record *records;
+        StoryRecord *records;
         size_t record_count, record_capacity;
-        Topic topics[TOPICS_MAX];
+        StoryTopic topics[TOPICS_MAX];
         size_t topic_count;
         bool delivers_twice;
         Text drill_key; /* of a record that was written and is not read yet */
         bool loses_drills;
         bool is_behind; /* in reading Kafka */
-        struct Line *habits; /* `every day ...` */
+        struct StoryLine *habits; /* `every day ...` */
         size_t habit_count, habit_capacity;
 
         Text words;          /* of the message that was expected last */
@@ -113,15 +107,11 @@ typedef struct World {
         const char *reason;  /* why the last act was refused; NULL: it was not */
         bool is_repeated, refusal_is_open;
         bool anything_goes; /* only the promises are checked */
-        Said *said;         /* what was forecast for the time that passes now */
-        size_t said_count, said_capacity;
-        bool has_forecast;
-        int64_t last_queued; /* when it was made */
         TurnFigures figures;
 } World;
 
 /* One line of a story. */
-typedef struct Line {
+typedef struct StoryLine {
         Text words[WORDS_MAX];
         size_t count;
         struct {
@@ -132,7 +122,25 @@ typedef struct Line {
         Text stars[8]; /* what the pattern's * stood for */
         Text *rest;    /* what its ... stood for */
         size_t rest_count;
-} Line;
+} StoryLine;
+
+typedef struct StoryStatement {
+        const char *pattern; /* see line_matches() */
+        void (*run)(World *w, StoryLine *line);
+} StoryStatement;
+
+/* Where stories are played: beside a company's rules, or in our tests, which watch each step. */
+typedef struct Stage {
+        Config *(*config)(World *w, Text name); /* as of w->now */
+        const StoryStatement *statements;       /* that only this stage knows, up to one without a pattern */
+        bool restarts_everywhere;
+        /* Each may be NULL. */
+        void (*turned)(World *w);
+        void (*rests)(World *w);
+        void (*sends)(World *w, const Delivery *d);
+        void (*waits)(World *w, WallTime until); /* nobody does anything until then */
+        void (*waited)(World *w);
+} Stage;
 
 typedef struct CaseList {
         Arena *arena;
@@ -152,9 +160,9 @@ typedef struct Moment {
 /* line.c: words, options and times of a statement */
 _Noreturn void fail(World *w, const char *format, ...) PRINTF_LIKE(2, 3);
 void check(World *w, int error, const char *what);
-void line_read(World *w, const char *text, Line *ret);
-Text option_of(const Line *line, const char *name);
-bool line_matches(Line *line, const char *pattern);
+void line_read(World *w, const char *text, StoryLine *ret);
+Text option_of(const StoryLine *line, const char *name);
+bool line_matches(StoryLine *line, const char *pattern);
 Text words_join(World *w, const Text *words, size_t count);
 Moment moment_read(World *w, const Text *words, size_t count);
 WallTime moment_instant(World *w, const Moment *m);
@@ -162,19 +170,8 @@ Text time_text(World *w, const Zone *zone, WallTime t);
 bool time_is(World *w, WallTime t, const Text *words, size_t count);
 Span span_read(World *w, Text text);
 
-/* forget.c: statements */
-void do_forget(World *w, Line *line);
-void do_expect_stored(World *w, Line *line);
-void do_expect_erased(World *w, Line *line);
-
-/* promise.c: what must hold after each turn, and of each message */
-CaseList cases_read(World *w, Arena *arena);
-void promises_check(World *w);
-void promise_lists(World *w); /* once the turns have come to rest */
-void promise_message(World *w, const Delivery *p);
-/* Nobody does anything until then: what `when` says now is what happens, no more and no less. */
-void forecast_take(World *w, WallTime until);
-void forecast_check(World *w);
+/* statement.c: the language. What is wrong is said in `words`, in one line or more. */
+bool story_play(const Stage *stage, const char *file, Text story, Buffer *words);
 
 /* world.c: receivers, turns, beginning and ending */
 Behaviour *behaviour_of(World *w, Text channel);
@@ -182,7 +179,7 @@ void results_add(World *w, Batch *batch);
 void world_turn(World *w, Batch *batch);
 void world_advance(World *w, WallTime until, bool also_then);
 void world_settle(World *w);
-Config *config_make(World *w, Text name);
+CaseList cases_read(World *w, Arena *arena);
 void config_swap(World *w, Config *config);
 void world_start(World *w);
 void world_restart(World *w);

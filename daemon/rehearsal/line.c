@@ -1,5 +1,5 @@
 /* line.c - one line of a story: its words, its options, its times. */
-#include "world.h"
+#include "rehearsal/world.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -10,9 +10,9 @@ _Noreturn void fail(World *w, const char *format, ...)
 {
         va_list args;
         va_start(args, format);
-        printf("%s:%d: ", w->file, w->line);
-        (void)vprintf(format, args);
-        printf("%s\n", w->restarts_everywhere ? " (with a restart after each line)" : "");
+        Text words = arena_textv(w->arena, format, args);
+        buffer_putf(w->failure, "%s:%d: " TEXT_F "%s\n", w->file, w->line, TEXT_ARG(words),
+                    w->stage->restarts_everywhere ? " (with a restart after each line)" : "");
         va_end(args);
         longjmp(w->failed, 1);
 }
@@ -58,7 +58,7 @@ static bool is_name(Text text)
         return text.len > 0;
 }
 
-static bool option_split(Line *line, Text word, bool is_quoted)
+static bool option_split(StoryLine *line, Text word, bool is_quoted)
 {
         Text name, rest = word;
         if (!memchr(word.data, '=', word.len) || !text_split(&rest, '=', &name) || !is_name(name))
@@ -70,7 +70,7 @@ static bool option_split(Line *line, Text word, bool is_quoted)
 }
 
 /* "joe:" and "10:00," lose their point; comments go. */
-void line_read(World *w, const char *text, Line *ret)
+void line_read(World *w, const char *text, StoryLine *ret)
 {
         const char *at = text;
         bool is_quoted;
@@ -91,7 +91,7 @@ void line_read(World *w, const char *text, Line *ret)
         }
 }
 
-Text option_of(const Line *line, const char *name)
+Text option_of(const StoryLine *line, const char *name)
 {
         for (size_t i = 0; i < line->option_count; i++)
                 if (text_is(line->options[i].name, name))
@@ -100,7 +100,7 @@ Text option_of(const Line *line, const char *name)
 }
 
 /* "expect * gets * ...": * is one word, ... is what is left. */
-bool line_matches(Line *line, const char *pattern)
+bool line_matches(StoryLine *line, const char *pattern)
 {
         Text rest = text_from(pattern), word;
         size_t at = 0, stars = 0;

@@ -1,9 +1,7 @@
 /* world.c - receivers that behave as the story says, turns in virtual time, restarts. */
-#include "world.h"
+#include "rehearsal/world.h"
 
 #include <errno.h>
-#include <libgen.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -52,7 +50,8 @@ static void flight_start(World *w, Delivery *d)
 {
         Behaviour *b = behaviour_of(w, d->channel);
         Flight *f = arena_new_of(w->arena, Flight);
-        promise_message(w, d);
+        if (w->stage->sends)
+                w->stage->sends(w, d);
         b->tries++;
         *f = (Flight){ .delivery = d, .answer_at = answer_time(w, d, b) };
         Flight **end = &w->flights;
@@ -180,7 +179,8 @@ void world_turn(World *w, Batch *batch)
                 w->believed = w->jumped;
         w->drill_key = arena_text(w->arena, batch->figures.drill_key);
         w->wake_at = batch->has_more || w->drill_key.data ? w->now : batch->wake_at;
-        promises_check(w);
+        if (w->stage->turned)
+                w->stage->turned(w);
 }
 
 static WallTime next_moment(const World *w)
@@ -205,8 +205,8 @@ void world_advance(World *w, WallTime until, bool also_then)
                 results_add(w, batch);
                 world_turn(w, batch);
         }
-        if (also_then)
-                promise_lists(w);
+        if (also_then && w->stage->rests)
+                w->stage->rests(w);
         w->now = until;
 }
 
@@ -214,6 +214,15 @@ void world_settle(World *w)
 {
         w->clock_waits = false;
         world_advance(w, w->now, true);
+}
+
+CaseList cases_read(World *w, Arena *arena)
+{
+        CaseList list = { .arena = arena };
+        int count = store_cases(turn_store(w->turn), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
+        check(w, MIN_OF(count, 0), "list cases");
+        list.count = (size_t)count;
+        return list;
 }
 
 /* ---- beginning, restarting, reloading --------------------------------------------------------------------------- */
@@ -224,34 +233,6 @@ static void folder_make(World *w)
         must(mkdtemp(name) != NULL);
         w->folder = strdup(name);
         must(w->folder != NULL);
-}
-
-/* The files of the company, and over them those of this configuration. */
-static void config_copy(World *w, Text name)
-{
-        char path[PATH_MAX];
-        (void)snprintf(path, sizeof(path), "%s", w->file);
-        const char *here = dirname(path);
-        Text command = arena_textf(w->arena,
-                                   "rm -rf '%s/etc' && cp -rT '%s/config/example' '%s/etc' && cp -rT '%s/config/" TEXT_F
-                                   "' '%s/etc'",
-                                   w->folder, here, w->folder, here, TEXT_ARG(name), w->folder);
-        if (system(command.data) != 0)
-                fail(w, "there is no configuration \"" TEXT_F "\"", TEXT_ARG(name));
-}
-
-Config *config_make(World *w, Text name)
-{
-        CLEANUP(report_freep) Report *report = report_new();
-        Config *config = NULL;
-        config_copy(w, name);
-        Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->folder);
-        if (config_load(path.data, w->now, report, &config) < 0) {
-                Buffer b = buffer_in(w->arena);
-                report_write(report, &b);
-                fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
-        }
-        return config;
 }
 
 void config_swap(World *w, Config *config)
@@ -280,7 +261,7 @@ static void topics_make(World *w)
         Store *store = turn_store(w->turn);
         check(w, store_begin(store), "begin");
         for (size_t i = 0; i < w->config->source_count; i++) {
-                Topic *topic = &w->topics[w->topic_count++];
+                StoryTopic *topic = &w->topics[w->topic_count++];
                 must(w->topic_count <= TOPICS_MAX);
                 topic->name = arena_text(w->arena, w->config->sources[i].topic);
                 OffsetRow row = { .topic = topic->name, .anchor_offset = -1 };
@@ -294,7 +275,7 @@ void world_start(World *w)
         if (!w->config_name.data)
                 fail(w, "expected \"config NAME\" before the first time");
         folder_make(w);
-        w->config = config_make(w, w->config_name);
+        w->config = w->stage->config(w, w->config_name);
         w->judge = judge_new();
         judge_count(w->judge);
         turn_make(w);

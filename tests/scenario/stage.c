@@ -1,0 +1,84 @@
+/* stage.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
+ * README in this folder has the language, daemon/rehearsal/statement.c speaks it.
+ *
+ *     scenario [--restart-everywhere] FILE...        closes with "N passed, N failed" */
+#include "stage.h"
+
+#include <libgen.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "config/file.h"
+
+/* The files of the company, and over them those of this configuration. */
+static void config_copy(World *w, Text name)
+{
+        char path[PATH_MAX];
+        (void)snprintf(path, sizeof(path), "%s", w->file);
+        const char *here = dirname(path);
+        Text command = arena_textf(w->arena,
+                                   "rm -rf '%s/etc' && cp -rT '%s/config/example' '%s/etc' && cp -rT '%s/config/" TEXT_F
+                                   "' '%s/etc'",
+                                   w->folder, here, w->folder, here, TEXT_ARG(name), w->folder);
+        if (system(command.data) != 0)
+                fail(w, "there is no configuration \"" TEXT_F "\"", TEXT_ARG(name));
+}
+
+static Config *config_make(World *w, Text name)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        Config *config = NULL;
+        config_copy(w, name);
+        Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->folder);
+        if (config_load(path.data, w->now, report, &config) < 0) {
+                Buffer b = buffer_in(w->arena);
+                report_write(report, &b);
+                fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
+        }
+        return config;
+}
+
+static const StoryStatement statements[] = {
+        { "customer * is forgotten", do_forget },
+        { "expect the disk has ...", do_expect_stored },
+        { "expect no trace of ...", do_expect_erased },
+        { NULL },
+};
+
+static bool file_play(const Stage *stage, const char *file)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Buffer words = buffer_in(arena);
+        Text story;
+        int r = file_read(arena, file, 64 << 20, &story);
+        if (r < 0)
+                printf("%s: could not be read: %s\n", file, strerror(-r));
+        bool passed = r >= 0 && story_play(stage, file, story, &words);
+        printf(TEXT_F, TEXT_ARG(buffer_text(&words)));
+        forecast_forget();
+        return passed;
+}
+
+int main(int argc, char **argv)
+{
+        int passed = 0, failed = 0;
+        const Stage stage = {
+                .config = config_make,
+                .statements = statements,
+                .restarts_everywhere = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0,
+                .turned = promises_check,
+                .rests = promise_lists,
+                .sends = promise_message,
+                .waits = forecast_take,
+                .waited = forecast_check,
+        };
+        (void)setvbuf(stdout, NULL, _IOLBF, 0);
+        for (int i = 1 + stage.restarts_everywhere; i < argc; i++) {
+                bool is_good = file_play(&stage, argv[i]);
+                passed += is_good;
+                failed += !is_good;
+        }
+        printf("%d passed, %d failed\n", passed, failed);
+        return failed > 0 || passed == 0;
+}

@@ -1,0 +1,18 @@
+/* stage.h - what our own tests add to the language of stories, and what they watch in each. */
+#pragma once
+
+#include "rehearsal/world.h"
+
+/* forget.c: statements */
+void do_forget(World *w, StoryLine *line);
+void do_expect_stored(World *w, StoryLine *line);
+void do_expect_erased(World *w, StoryLine *line);
+
+/* promise.c: what must hold after each turn, and of each message */
+void promises_check(World *w);
+void promise_lists(World *w); /* once the turns have come to rest */
+void promise_message(World *w, const Delivery *p);
+/* Nobody does anything until then: what `when` says now is what happens, no more and no less. */
+void forecast_take(World *w, WallTime until);
+void forecast_check(World *w);
+void forecast_forget(void); /* of a story that has failed meanwhile */
