@@ -12,7 +12,7 @@ _Noreturn void fail(World *w, const char *format, ...)
         va_start(args, format);
         Text words = arena_textv(w->arena, format, args);
         buffer_putf(w->failure, "%s:%d: " TEXT_F "%s\n", w->file, w->line, TEXT_ARG(words),
-                    w->stage->restarts_everywhere ? " (with a restart after each line)" : "");
+                    w->venue->restarts_everywhere ? " (with a restart after each line)" : "");
         va_end(args);
         longjmp(w->failed, 1);
 }
@@ -21,7 +21,7 @@ void check(World *w, int error, const char *what)
 {
         if (error < 0)
                 fail(w, "could not %s: %s: %s", what, strerror(-error),
-                     w->turn ? store_error(turn_store(w->turn)) : "");
+                     w->stage.turn ? store_error(turn_store(w->stage.turn)) : "");
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */
@@ -195,11 +195,11 @@ WallTime moment_instant(World *w, const Moment *m)
                 return moment_on(w, m, civil_days(m->year, m->month, m->day));
         if (!w->has_started)
                 fail(w, "expected a date with the first time");
-        Civil today = zone_local(m->zone, w->now);
+        Civil today = zone_local(m->zone, w->stage.now);
         int64_t first = civil_days(today.year, today.month, today.day);
         for (int64_t day = first; day <= first + 8; day++) {
                 WallTime t = moment_on(w, m, day);
-                if (t.us >= w->now.us && (m->weekday < 0 || civil_from_days(day).weekday == m->weekday))
+                if (t.us >= w->stage.now.us && (m->weekday < 0 || civil_from_days(day).weekday == m->weekday))
                         return t;
         }
         fail(w, "expected a time in the next eight days");

@@ -16,11 +16,11 @@ static void do_config(World *w, StoryLine *line)
 
 static void time_pass(World *w, WallTime until, bool also_then)
 {
-        if (w->stage->waits)
-                w->stage->waits(w, also_then ? until : wall_sub(until, (Span){ 1 }));
+        if (w->venue->waits)
+                w->venue->waits(w, also_then ? until : wall_sub(until, (Span){ 1 }));
         world_advance(w, until, also_then);
-        if (w->stage->waited)
-                w->stage->waited(w);
+        if (w->venue->waited)
+                w->venue->waited(w);
 }
 
 static void do_at(World *w, StoryLine *line)
@@ -31,18 +31,19 @@ static void do_at(World *w, StoryLine *line)
         WallTime t = moment_instant(w, &m);
         w->zone = m.zone;
         if (!w->has_started) {
-                w->now = t;
+                w->stage.now = t;
                 world_start(w);
         }
-        if (t.us < w->now.us)
-                fail(w, "expected a time that is not over, it is " TEXT_F, TEXT_ARG(time_text(w, w->zone, w->now)));
+        if (t.us < w->stage.now.us)
+                fail(w, "expected a time that is not over, it is " TEXT_F,
+                     TEXT_ARG(time_text(w, w->zone, w->stage.now)));
         time_pass(w, t, !waits);
         w->clock_waits = waits;
 }
 
 static void do_after(World *w, StoryLine *line)
 {
-        WallTime t = wall_add(w->now, span_read(w, words_join(w, line->rest, line->rest_count)));
+        WallTime t = wall_add(w->stage.now, span_read(w, words_join(w, line->rest, line->rest_count)));
         time_pass(w, t, true);
 }
 
@@ -60,9 +61,9 @@ static Span jump_read(World *w, Text way, const StoryLine *line)
 static void do_clock_jumps(World *w, StoryLine *line)
 {
         Span by = jump_read(w, line->stars[0], line);
-        w->wake_at = w->now; /* the service has run before, also if it was just started again */
+        w->stage.wake_at = w->stage.now; /* the service has run before, also if it was just started again */
         world_settle(w);
-        w->now = w->wake_at = wall_add(w->now, by);
+        w->stage.now = w->stage.wake_at = wall_add(w->stage.now, by);
         w->jumped.us += by.us;
         w->is_synchronised = false;
         world_settle(w);
@@ -71,17 +72,17 @@ static void do_clock_jumps(World *w, StoryLine *line)
 static void do_clock_synchronised(World *w, StoryLine *line UNUSED)
 {
         w->is_synchronised = true;
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
 static void do_clock_trusted(World *w, StoryLine *line UNUSED)
 {
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
-        if (!turn_clock_trust(w->turn))
+        if (!turn_clock_trust(w->stage.turn))
                 fail(w, "nobody doubts the clock");
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
@@ -95,7 +96,7 @@ static void do_restart(World *w, StoryLine *line UNUSED)
 static void do_down(World *w, StoryLine *line)
 {
         Moment m = moment_read(w, line->rest, line->rest_count);
-        w->now = moment_instant(w, &m);
+        w->stage.now = moment_instant(w, &m);
         do_restart(w, line);
 }
 
@@ -103,15 +104,15 @@ static void do_down(World *w, StoryLine *line)
 static void boot(World *w)
 {
         w->boot_id++;
-        w->booted_at = wall_sub(w->now, (Span){ w->jumped.us + SPAN_MINUTE.us });
+        w->booted_at = wall_sub(w->stage.now, (Span){ w->jumped.us + SPAN_MINUTE.us });
 }
 
 static void do_machine_off(World *w, StoryLine *line)
 {
         Moment m = moment_read(w, line->rest, line->rest_count);
-        w->wake_at = w->now; /* until now it has run: it keeps the time each minute */
+        w->stage.wake_at = w->stage.now; /* until now it has run: it keeps the time each minute */
         world_settle(w);
-        w->now = moment_instant(w, &m);
+        w->stage.now = moment_instant(w, &m);
         boot(w);
         do_restart(w, line);
 }
@@ -119,12 +120,12 @@ static void do_machine_off(World *w, StoryLine *line)
 static void off_jump(World *w, StoryLine *line, bool is_machine)
 {
         Span by = jump_read(w, line->stars[0], line);
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
-        w->now = wall_add(w->now, SPAN_MINUTE);
+        w->stage.now = wall_add(w->stage.now, SPAN_MINUTE);
         if (is_machine)
                 boot(w);
-        w->now = wall_add(w->now, by);
+        w->stage.now = wall_add(w->stage.now, by);
         w->jumped.us += by.us;
         w->is_synchronised = false;
         do_restart(w, line);
@@ -144,11 +145,11 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
 {
         Change change;
         Text message = TEXT_NONE;
-        Config *config = w->stage->config(w, name);
-        check(w, turn_change(w->turn, config, w->now, w->arena, &change), "find out what a reload changes");
+        Config *config = w->venue->config(w, name);
+        check(w, turn_change(w->stage.turn, config, w->stage.now, w->arena, &change), "find out what a reload changes");
         int r = change_check(&change, is_meant, w->arena, &message);
         if (r >= 0)
-                r = turn_adopt(w->turn, config, w->now, w->arena, &message);
+                r = turn_adopt(w->stage.turn, config, w->stage.now, w->arena, &message);
         if (r < 0) {
                 (void)config_unref(config);
                 if (!refusal.data || !memmem(message.data, message.len, refusal.data, refusal.len))
@@ -158,7 +159,7 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
         config_swap(w, config);
         if (refusal.data)
                 fail(w, "expected the configuration to be refused");
-        w->wake_at = w->now; /* who is still there is looked up at once */
+        w->stage.wake_at = w->stage.now; /* who is still there is looked up at once */
         world_settle(w);
 }
 
@@ -179,7 +180,7 @@ static void do_reload_meant(World *w, StoryLine *line)
 
 static void do_restart_with(World *w, StoryLine *line)
 {
-        config_swap(w, w->stage->config(w, line->stars[0]));
+        config_swap(w, w->venue->config(w, line->stars[0]));
         do_restart(w, line);
 }
 
@@ -222,7 +223,7 @@ static WallTime submitted_of(World *w, const StoryLine *line)
 {
         Text text = option_of(line, "submitted");
         if (!text.data)
-                return w->now;
+                return w->stage.now;
         Moment m = moment_of(w, text);
         if (!m.has_date)
                 fail(w, "expected a date in submitted");
@@ -265,42 +266,25 @@ static void move_add(Batch *batch, const StoryTopic *topic, WallTime time)
                                                                   .anchor_time = time } };
 }
 
-static void judged_add(World *w, Batch *batch, Judged judged, Answer answer, const char *reason,
-                       const StoryRecord *record, const Place *place)
+/* At the next offset. */
+static void record_judge(World *w, const StoryRecord *record)
 {
         static const char *const verdicts[JUDGED_MAX] = { [JUDGED_SATISFIED] = "satisfied",
                                                           [JUDGED_FLAGGED] = "flagged",
                                                           [JUDGED_UNJUDGEABLE] = "unjudgeable",
                                                           [JUDGED_DEAD] = "unreadable" };
-        w->verdict = verdicts[judged];
-        if (answer.memory)
-                batch_add(batch, INPUT_ANSWER)->answer = answer;
-        if (judged == JUDGED_DEAD)
-                batch_add(batch, INPUT_DEAD)->dead =
-                        (DeadLetterRow){ .place = *place, .reason = text_from(reason), .value = record->value };
-}
-
-/* At the next offset. */
-static void record_judge(World *w, Batch *batch, const StoryRecord *record)
-{
         StoryTopic *topic = topic_of(w, record->topic);
         Place place = { .topic = topic->name, .offset = topic->next_offset, .record_time = record->record_time };
-        Answer answer = { 0 };
-        const char *reason = NULL;
-        Judged judged =
-                judge_record(w->judge, w->config, record->source, &place, record->value, w->now, &answer, &reason);
-        judged_add(w, batch, judged, answer, reason, record, &place);
-        move_add(batch, topic, record->record_time);
+        w->verdict = verdicts[stage_record(&w->stage, record->source, &place, record->value)];
+        move_add(stage_batch(&w->stage), topic, record->record_time);
         topic->next_offset++;
 }
 
 /* In a turn with whatever is due. */
 static void record_deliver(World *w, const StoryRecord *record)
 {
-        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
-        record_judge(w, batch, record);
-        results_add(w, batch);
-        world_turn(w, batch);
+        record_judge(w, record);
+        world_turn(w);
         world_settle(w);
 }
 
@@ -316,7 +300,7 @@ static void record_add(World *w, StoryRecord record)
 static const Source *source_of(World *w, Text name)
 {
         const Source *source =
-                name.data ? config_source(w->config, name) : config_source(w->config, TEXT("relationship"));
+                name.data ? config_source(w->stage.config, name) : config_source(w->stage.config, TEXT("relationship"));
         if (!source)
                 fail(w, "there is no source \"" TEXT_F "\"", TEXT_ARG(name));
         return source;
@@ -331,7 +315,7 @@ static void do_answer(World *w, StoryLine *line)
                                      .topic = arena_text(w->arena, source->topic),
                                      .value = answer_json(w, line, id, submitted),
                                      .source = source,
-                                     .record_time = wall_earlier(submitted, w->now) });
+                                     .record_time = wall_earlier(submitted, w->stage.now) });
 }
 
 static void do_record(World *w, StoryLine *line)
@@ -341,7 +325,7 @@ static void do_record(World *w, StoryLine *line)
                                      .topic = arena_text(w->arena, source->topic),
                                      .value = arena_text(w->arena, line->stars[0]),
                                      .source = source,
-                                     .record_time = w->now });
+                                     .record_time = w->stage.now });
 }
 
 static void do_kafka_repeats(World *w, StoryLine *line)
@@ -369,14 +353,13 @@ static void do_habit(World *w, StoryLine *line)
 static void habit_follow(World *w, const StoryLine *habit)
 {
         static const char *const DAYS[] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
-        int weekday = zone_local(w->zone, w->now).weekday;
+        int weekday = zone_local(w->zone, w->stage.now).weekday;
         int64_t count = 0, unhappy = 0;
         Text when = habit->stars[0];
         if (!text_is(when, "day") && !text_is(when, DAYS[weekday]) && !(text_is(when, "weekday") && weekday < 5))
                 return;
         (void)text_integer(habit->stars[1], &count);
         (void)text_integer(option_of(habit, "unhappy"), &unhappy);
-        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
         const Source *source = source_of(w, option_of(habit, "source"));
         StoryLine line = *habit;
         line.options[line.option_count].is_quoted = false;
@@ -384,11 +367,10 @@ static void habit_follow(World *w, const StoryLine *habit)
         for (int64_t i = 0; i < count; i++) {
                 Text id = arena_textf(w->arena, "h-%lld", (long long)topic_of(w, source->topic)->next_offset);
                 line.options[habit->option_count].value = i < unhappy ? TEXT("2") : TEXT("9");
-                record_judge(w, batch,
-                             &(StoryRecord){ id, source->topic, answer_json(w, &line, id, w->now), source, w->now });
+                record_judge(w, &(StoryRecord){ id, source->topic, answer_json(w, &line, id, w->stage.now), source,
+                                                w->stage.now });
         }
-        results_add(w, batch);
-        world_turn(w, batch);
+        world_turn(w);
 }
 
 static void do_days_pass(World *w, StoryLine *line)
@@ -396,7 +378,7 @@ static void do_days_pass(World *w, StoryLine *line)
         for (int64_t days = span_read(w, words_join(w, line->words, 2)).us / SPAN_DAY.us; days > 0; days--) {
                 for (size_t i = 0; i < w->habit_count; i++)
                         habit_follow(w, &w->habits[i]);
-                world_advance(w, wall_add(w->now, SPAN_DAY), true);
+                world_advance(w, wall_add(w->stage.now, SPAN_DAY), true);
         }
 }
 
@@ -483,10 +465,8 @@ static bool act_try(World *w, StoryLine *line)
         if (!act_match(&copy, &act))
                 return false;
         act_read(w, &copy, &act);
-        CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
-        batch_add(batch, INPUT_ACT)->act = &act;
-        results_add(w, batch);
-        world_turn(w, batch);
+        batch_add(stage_batch(&w->stage), INPUT_ACT)->act = &act;
+        world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
         w->is_repeated = act.is_repeated;
         w->refusal_is_open = act.reason != NULL;
@@ -517,17 +497,17 @@ static void do_silence(World *w, StoryLine *line)
                 Moment m = moment_of(w, until);
                 s.until = moment_instant(w, &m);
         }
-        check(w, turn_silence(w->turn, &s, w->now, w->arena, &w->reason), "store a silence");
+        check(w, turn_silence(w->stage.turn, &s, w->stage.now, w->arena, &w->reason), "store a silence");
         w->refusal_is_open = w->reason != NULL;
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
 static void do_drill(World *w, StoryLine *line UNUSED)
 {
         DrillRow row;
-        check(w, turn_drill(w->turn, w->now, w->arena, &row), "begin a drill");
-        w->wake_at = w->now;
+        check(w, turn_drill(w->stage.turn, w->stage.now, w->arena, &row), "begin a drill");
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
@@ -535,8 +515,8 @@ static void do_drill(World *w, StoryLine *line UNUSED)
 
 static void absences_tell(World *w, Absence a, size_t count)
 {
-        check(w, turn_absences_replace(w->turn, &a, (AbsenceList){ &a, count }, w->now), "tell an absence");
-        w->wake_at = w->now;
+        check(w, turn_absences_replace(w->stage.turn, &a, (AbsenceList){ &a, count }, w->stage.now), "tell an absence");
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
@@ -550,14 +530,14 @@ static void do_away(World *w, StoryLine *line)
         Text from = option_of(line, "from");
         Moment until = moment_read(w, line->rest, line->rest_count), since = from.data ? moment_of(w, from) : until;
         absences_tell(w,
-                      (Absence){ line->stars[0], from.data ? moment_instant(w, &since) : w->now,
+                      (Absence){ line->stars[0], from.data ? moment_instant(w, &since) : w->stage.now,
                                  moment_instant(w, &until), option_of(line, "delegate") },
                       1);
 }
 
 static void do_back(World *w, StoryLine *line)
 {
-        absences_tell(w, (Absence){ line->stars[0], w->now, WALL_NEVER }, 0);
+        absences_tell(w, (Absence){ line->stars[0], w->stage.now, WALL_NEVER }, 0);
 }
 
 static void words_expect(World *w, Text said, Text wanted)
@@ -570,8 +550,8 @@ static void do_plan(World *w, StoryLine *line)
 {
         Change change;
         Buffer b = buffer_in(w->arena);
-        Config *config = w->stage->config(w, line->stars[0]);
-        check(w, turn_change(w->turn, config, w->now, w->arena, &change), "find out what a reload changes");
+        Config *config = w->venue->config(w, line->stars[0]);
+        check(w, turn_change(w->stage.turn, config, w->stage.now, w->arena, &change), "find out what a reload changes");
         change_put(&change, &b);
         (void)config_unref(config);
         words_expect(w, buffer_text(&b), line->stars[1]);
@@ -582,7 +562,7 @@ static void do_expect_why(World *w, StoryLine *line)
         EventRow *events;
         int64_t number = 0;
         (void)text_integer(line->stars[0], &number);
-        int count = store_events(turn_store(w->turn), number, PAGE_ALL, w->arena, &events), i = 0;
+        int count = store_events(turn_store(w->stage.turn), number, PAGE_ALL, w->arena, &events), i = 0;
         while (i < count && !events[i].event.owner.data)
                 i++;
         words_expect(w, i < count ? events[i].event.choice : TEXT_NONE, line->stars[1]);
@@ -603,7 +583,7 @@ static void do_deliveries(World *w, StoryLine *line)
                       { "are accepted again", FATE_ACCEPTED, false } };
         Text words = words_join(w, line->rest, line->rest_count);
         Behaviour *b = behaviour_of(w, line->stars[0]);
-        if (!config_channel(w->config, line->stars[0]) && !w->anything_goes)
+        if (!config_channel(w->stage.config, line->stars[0]) && !w->anything_goes)
                 fail(w, "there is no channel \"" TEXT_F "\"", TEXT_ARG(line->stars[0]));
         for (size_t i = 0; i < COUNT_OF(fates); i++)
                 if (text_is(words, fates[i].words)) {
@@ -621,10 +601,12 @@ static void do_deliveries(World *w, StoryLine *line)
 static void do_retry(World *w, StoryLine *line UNUSED)
 {
         Delivery *failed;
-        if (store_deliveries(turn_store(w->turn), &(DeliveryFilter){ .only_failed = true }, w->arena, &failed) < 1)
+        if (store_deliveries(turn_store(w->stage.turn), &(DeliveryFilter){ .only_failed = true }, w->arena, &failed) <
+            1)
                 fail(w, "no message has failed");
-        check(w, turn_retry(w->turn, failed->list > 0 ? failed->list : failed->row, w->now), "try it again");
-        w->wake_at = w->now;
+        check(w, turn_retry(w->stage.turn, failed->list > 0 ? failed->list : failed->row, w->stage.now),
+              "try it again");
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
 
@@ -948,7 +930,7 @@ static bool statement_try(World *w, StoryLine *line, const StoryStatement *s)
 static void statement_run(World *w, StoryLine *line)
 {
         refusal_check(w, line);
-        if (!statement_try(w, line, w->stage->statements) && !statement_try(w, line, statements) && !act_try(w, line))
+        if (!statement_try(w, line, w->venue->statements) && !statement_try(w, line, statements) && !act_try(w, line))
                 fail(w, "this is no statement");
 }
 
@@ -963,7 +945,7 @@ static void lines_play(World *w, Text story)
                 if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "at ..."))
                         fail(w, "expected config and at before anything else");
                 statement_run(w, &line);
-                if (w->stage->restarts_everywhere)
+                if (w->venue->restarts_everywhere)
                         world_restart(w);
         }
         refusal_check(w, NULL);
@@ -971,10 +953,10 @@ static void lines_play(World *w, Text story)
                 do_expect_nothing(w, NULL);
 }
 
-bool story_play(const Stage *stage, const char *file, Text story, Buffer *words)
+bool story_play(const Venue *venue, const char *file, Text story, Buffer *words)
 {
         static World world; /* not on the stack: it is used after longjmp() */
-        world = (World){ .stage = stage, .failure = words, .file = file, .wake_at = WALL_NEVER };
+        world = (World){ .venue = venue, .failure = words, .file = file };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
         volatile bool passed = false;

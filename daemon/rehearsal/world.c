@@ -1,15 +1,11 @@
 /* world.c - receivers that behave as the story says, turns in virtual time, restarts. */
 #include "rehearsal/world.h"
 
-#include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <unistd.h>
 
 #include "store/id.h"
 
 enum {
-        TURNS_AT_ONCE_MAX = 2000,
         OUTBOX_ROOM = 64
 };
 
@@ -37,27 +33,23 @@ static WallTime answer_time(World *w, const Delivery *d, const Behaviour *b)
 {
         Text key = key_text(w, d);
         for (size_t i = 0; i < w->slow_count; i++)
-                if (text_equal(w->slow[i].key, key) && w->slow[i].answer_at.us > w->now.us)
+                if (text_equal(w->slow[i].key, key) && w->slow[i].answer_at.us > w->stage.now.us)
                         return w->slow[i].answer_at;
         if (b->takes.us == 0)
-                return w->now;
+                return w->stage.now;
         w->slow = arena_grow(w->arena, w->slow, w->slow_count, &w->slow_capacity, sizeof(Slow));
-        w->slow[w->slow_count] = (Slow){ key, wall_add(w->now, b->takes) };
+        w->slow[w->slow_count] = (Slow){ key, wall_add(w->stage.now, b->takes) };
         return w->slow[w->slow_count++].answer_at;
 }
 
-static void flight_start(World *w, Delivery *d)
+static WallTime on_send(void *userdata, const Delivery *d)
 {
+        World *w = userdata;
         Behaviour *b = behaviour_of(w, d->channel);
-        Flight *f = arena_new_of(w->arena, Flight);
-        if (w->stage->sends)
-                w->stage->sends(w, d);
+        if (w->venue->sends)
+                w->venue->sends(w, d);
         b->tries++;
-        *f = (Flight){ .delivery = d, .answer_at = answer_time(w, d, b) };
-        Flight **end = &w->flights;
-        while (*end)
-                end = &(*end)->next;
-        *end = f;
+        return answer_time(w, d, b);
 }
 
 static Text cases_text(World *w, const AboutList *list)
@@ -78,9 +70,9 @@ static void told_add(World *w, const Delivery *d)
         if (is_repeated)
                 fail(w, "S4: " TEXT_F " has been told %s twice on " TEXT_F, TEXT_ARG(d->recipient),
                      message_text(d->message), TEXT_ARG(d->channel));
-        Wording wording = delivery_wording(d, w->now, w->arena);
+        Wording wording = delivery_wording(d, w->stage.now, w->arena);
         w->told = arena_grow(w->arena, w->told, w->told_count, &w->told_capacity, sizeof(Told));
-        w->told[w->told_count++] = (Told){ .at = w->now,
+        w->told[w->told_count++] = (Told){ .at = w->stage.now,
                                            .recipient = arena_text(w->arena, d->recipient),
                                            .channel = arena_text(w->arena, d->channel),
                                            .message = d->message,
@@ -91,11 +83,11 @@ static void told_add(World *w, const Delivery *d)
                                            .key = key };
 }
 
-static void result_add(World *w, Batch *batch, Delivery *d)
+static void on_answer(void *userdata, Delivery *d)
 {
+        World *w = userdata;
         const Behaviour *b = behaviour_of(w, d->channel);
         bool is_accepted = b->fate == FATE_ACCEPTED;
-        ChannelNews news;
         d->fate = (Fate){ .kind = b->fate, .code = is_accepted ? 200 : 500 };
         d->fate.is_of_target = b->fate == FATE_TEMPORARY || d->about->channel->type != CHANNEL_EMAIL;
         (void)snprintf(d->fate.detail, sizeof(d->fate.detail), "%s",
@@ -104,29 +96,8 @@ static void result_add(World *w, Batch *batch, Delivery *d)
                 d->fate.code = 0;
                 d->fate.is_of_host = true;
         }
-        channels_learn(turn_channels(w->turn), d, w->now, &news);
-        batch_add(batch, INPUT_RESULT)->sent = d;
         if (is_accepted)
                 told_add(w, d);
-}
-
-void results_add(World *w, Batch *batch)
-{
-        for (Flight *f = w->flights; f; f = f->next)
-                if (f->answer_at.us <= w->now.us)
-                        result_add(w, batch, f->delivery);
-}
-
-static void flights_end(World *w)
-{
-        for (Flight **f = &w->flights; *f;) {
-                if ((*f)->answer_at.us <= w->now.us) {
-                        (void)delivery_free((*f)->delivery);
-                        *f = (*f)->next;
-                } else {
-                        f = &(*f)->next;
-                }
-        }
 }
 
 /* ---- turns ------------------------------------------------------------------------------------------------------ */
@@ -145,81 +116,66 @@ static void figures_add(World *w, const TurnFigures *more)
 /* Twice, as after a crash. It has a partition to itself. */
 static void drill_deliver(World *w, Batch *batch)
 {
-        const DrillPlan *plan = &w->config->drill;
+        const DrillPlan *plan = &w->stage.config->drill;
         for (int i = 0; i < 2 && w->drill_key.data && !w->loses_drills; i++)
                 batch_add(batch, INPUT_DRILL)->dead =
-                        (DeadLetterRow){ .place = { plan->source->topic, 1, w->now.us + i, w->now },
+                        (DeadLetterRow){ .place = { plan->source->topic, 1, w->stage.now.us + i, w->stage.now },
                                          .key = w->drill_key,
                                          .value = plan->answer };
 }
 
-void world_turn(World *w, Batch *batch)
+static void on_prepare(void *userdata, Batch *batch)
 {
-        batch->now = w->now;
-        batch->boot = (MonoTime){ w->now.us - w->jumped.us - w->booted_at.us };
+        World *w = userdata;
+        batch->boot = (MonoTime){ w->stage.now.us - w->jumped.us - w->booted_at.us };
         batch->boot_id = w->boot_id;
         batch->is_synchronised = w->is_synchronised;
-        batch->deliveries_wanted = OUTBOX_ROOM;
-        batch->bytes_wanted = INT64_MAX;
-        drill_deliver(w, batch);
-        judge_tallies_move(w->judge, batch);
         batch->is_behind = w->is_behind;
-        turn_run(w->turn, batch);
-        if (batch->error != 0)
-                fail(w, "a turn failed: %s: " TEXT_F, strerror(-batch->error), TEXT_ARG(batch->error_text));
-        flights_end(w);
-        while (batch->deliveries) {
-                Delivery *d = batch->deliveries;
-                batch->deliveries = d->next;
-                flight_start(w, d);
-        }
+        drill_deliver(w, batch);
+}
+
+static void on_review(void *userdata, const Batch *batch)
+{
+        World *w = userdata;
         figures_add(w, &batch->figures);
         w->in_doubt = batch->clock.is_open;
         if (!w->in_doubt)
                 w->believed = w->jumped;
         w->drill_key = arena_text(w->arena, batch->figures.drill_key);
-        w->wake_at = batch->has_more || w->drill_key.data ? w->now : batch->wake_at;
-        if (w->stage->turned)
-                w->stage->turned(w);
+        if (w->drill_key.data)
+                w->stage.wake_at = w->stage.now;
+        if (w->venue->turned)
+                w->venue->turned(w);
 }
 
-static WallTime next_moment(const World *w)
+static void stage_check(World *w, int error)
 {
-        WallTime next = w->wake_at;
-        for (const Flight *f = w->flights; f; f = f->next)
-                next = wall_earlier(next, f->answer_at);
-        return next;
+        if (error < 0)
+                fail(w, TEXT_F, TEXT_ARG(w->stage.fault));
 }
 
-/* Everything that becomes due until then, each at its own time. */
+void world_turn(World *w)
+{
+        stage_check(w, stage_turn(&w->stage));
+}
+
 void world_advance(World *w, WallTime until, bool also_then)
 {
-        int turns = 0;
-        for (WallTime next = next_moment(w); next.us < until.us || (also_then && next.us == until.us);
-             next = next_moment(w)) {
-                turns = next.us <= w->now.us ? turns + 1 : 0;
-                if (turns == TURNS_AT_ONCE_MAX)
-                        fail(w, "the turns do not come to rest at one moment");
-                w->now = wall_later(w->now, next);
-                CLEANUP(batch_freep) Batch *batch = batch_new(w->config);
-                results_add(w, batch);
-                world_turn(w, batch);
-        }
-        if (also_then && w->stage->rests)
-                w->stage->rests(w);
-        w->now = until;
+        stage_check(w, stage_advance(&w->stage, until, also_then));
+        if (also_then && w->venue->rests)
+                w->venue->rests(w);
 }
 
 void world_settle(World *w)
 {
         w->clock_waits = false;
-        world_advance(w, w->now, true);
+        world_advance(w, w->stage.now, true);
 }
 
 CaseList cases_read(World *w, Arena *arena)
 {
         CaseList list = { .arena = arena };
-        int count = store_cases(turn_store(w->turn), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
+        int count = store_cases(turn_store(w->stage.turn), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
         check(w, MIN_OF(count, 0), "list cases");
         list.count = (size_t)count;
         return list;
@@ -227,43 +183,22 @@ CaseList cases_read(World *w, Arena *arena)
 
 /* ---- beginning, restarting, reloading --------------------------------------------------------------------------- */
 
-static void folder_make(World *w)
-{
-        char name[] = "/tmp/closedloop-scenario-XXXXXX";
-        must(mkdtemp(name) != NULL);
-        w->folder = strdup(name);
-        must(w->folder != NULL);
-}
-
 void config_swap(World *w, Config *config)
 {
         for (size_t i = 0; i < w->record_count; i++)
                 w->records[i].source = config_source_of(config, w->records[i].topic);
-        (void)config_unref(w->config);
-        w->config = config;
-}
-
-static void turn_make(World *w)
-{
-        Store *store = NULL;
-        Text message = TEXT_NONE;
-        Text path = arena_textf(w->arena, "%s/closedloop.db", w->folder);
-        if (store_open(path.data, w->arena, &store, &message) < 0 ||
-            turn_new(store, w->arena, &w->turn, &message) < 0 ||
-            turn_start(w->turn, w->config, w->now, w->arena, &message) < 0)
-                fail(w, "could not start: " TEXT_F, TEXT_ARG(message));
-        judge_follow(w->judge, turn_growing(w->turn));
-        w->wake_at = w->now;
+        (void)config_unref(w->stage.config);
+        w->stage.config = config;
 }
 
 static void topics_make(World *w)
 {
-        Store *store = turn_store(w->turn);
+        Store *store = turn_store(w->stage.turn);
+        w->topics = arena_array(w->arena, StoryTopic, w->stage.config->source_count);
         check(w, store_begin(store), "begin");
-        for (size_t i = 0; i < w->config->source_count; i++) {
+        for (size_t i = 0; i < w->stage.config->source_count; i++) {
                 StoryTopic *topic = &w->topics[w->topic_count++];
-                must(w->topic_count <= TOPICS_MAX);
-                topic->name = arena_text(w->arena, w->config->sources[i].topic);
+                topic->name = arena_text(w->arena, w->stage.config->sources[i].topic);
                 OffsetRow row = { .topic = topic->name, .anchor_offset = -1 };
                 check(w, store_offset_add(store, &row), "add an offset");
         }
@@ -272,16 +207,15 @@ static void topics_make(World *w)
 
 void world_start(World *w)
 {
-        if (!w->config_name.data)
-                fail(w, "expected \"config NAME\" before the first time");
-        folder_make(w);
-        w->config = w->stage->config(w, w->config_name);
-        w->judge = judge_new();
-        judge_count(w->judge);
-        turn_make(w);
+        w->stage.arena = w->arena;
+        w->stage.hooks = (StageHooks){ on_prepare, on_send, on_answer, on_review };
+        w->stage.userdata = w;
+        w->stage.outbox_room = OUTBOX_ROOM;
+        w->stage.config = w->venue->config(w, w->config_name);
+        stage_check(w, stage_start(&w->stage, w->venue->store));
         topics_make(w);
         w->boot_id = 1;
-        w->booted_at = wall_sub(w->now, SPAN_DAY);
+        w->booted_at = wall_sub(w->stage.now, SPAN_DAY);
         w->has_started = true;
 }
 
@@ -290,25 +224,12 @@ void world_restart(World *w)
 {
         if (!w->has_started)
                 return;
-        for (Flight *f = w->flights; f; f = f->next)
-                (void)delivery_free(f->delivery);
-        w->flights = NULL;
-        w->turn = turn_free(w->turn);
         w->has_crashed = true;
-        turn_make(w);
+        stage_check(w, stage_start(&w->stage, w->venue->store));
 }
 
 void world_end(World *w)
 {
-        for (Flight *f = w->flights; f; f = f->next)
-                (void)delivery_free(f->delivery);
-        w->turn = turn_free(w->turn);
-        w->judge = judge_free(w->judge);
-        (void)config_unref(w->config);
-        if (w->folder) {
-                Text command = arena_textf(w->arena, "rm -rf '%s'", w->folder);
-                (void)!system(command.data);
-        }
-        free(w->folder);
+        stage_end(&w->stage);
         (void)arena_free(w->arena);
 }

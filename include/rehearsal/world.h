@@ -1,5 +1,5 @@
 /* world.h - the world of a story: its virtual time, its company, its receivers, and what was said in it.
- * Owns:    an arena, a folder below /tmp with configuration and store, a turn.
+ * Owns:    an arena, a stage.
  * Errors:  fail() says what was expected, ends the story and does not come back. */
 #pragma once
 
@@ -7,12 +7,11 @@
 
 #include "config/config.h"
 #include "config/zones.h"
+#include "rehearsal/stage.h"
 #include "turn/change.h"
-#include "turn/judge.h"
 
 enum {
-        WORDS_MAX = 48,
-        TOPICS_MAX = 4
+        WORDS_MAX = 48
 };
 
 /* A message that was accepted by its receiver. */
@@ -27,13 +26,6 @@ typedef struct Told {
         Text words; /* title and body */
         bool is_expected;
 } Told;
-
-/* With a transport: answered when its time has come. */
-typedef struct Flight {
-        struct Flight *next;
-        Delivery *delivery;
-        WallTime answer_at;
-} Flight;
 
 /* When a receiver that takes its time will have answered this message, also if it is sent again after a restart. */
 typedef struct Slow {
@@ -61,19 +53,15 @@ typedef struct StoryTopic {
 } StoryTopic;
 
 typedef struct World {
-        const struct Stage *stage;
+        const struct Venue *venue;
         Buffer *failure;
         const char *file;
         int line;
         jmp_buf failed;
         Arena *arena;
         ZoneCache *zones;
-        char *folder; /* of the configuration in force, and of the store */
         Text config_name;
-        Config *config;
-        Turn *turn;
-        Judge *judge;
-        WallTime now, wake_at;
+        Stage stage;
         const Zone *zone;
         Span jumped;   /* the wall clock, against the one that nobody sets */
         Span believed; /* so much of that nobody doubts any more */
@@ -84,7 +72,6 @@ typedef struct World {
         bool has_started;
         bool has_crashed; /* since the turn began: what it has told may be told again */
 
-        Flight *flights;
         Told *told;
         size_t told_count, told_capacity;
         Slow *slow;
@@ -93,7 +80,7 @@ typedef struct World {
         size_t behaviour_count, behaviour_capacity;
         StoryRecord *records;
         size_t record_count, record_capacity;
-        StoryTopic topics[TOPICS_MAX];
+        StoryTopic *topics;
         size_t topic_count;
         bool delivers_twice;
         Text drill_key; /* of a record that was written and is not read yet */
@@ -130,9 +117,11 @@ typedef struct StoryStatement {
 } StoryStatement;
 
 /* Where stories are played: beside a company's rules, or in our tests, which watch each step. */
-typedef struct Stage {
-        Config *(*config)(World *w, Text name); /* as of w->now */
-        const StoryStatement *statements;       /* that only this stage knows, up to one without a pattern */
+typedef struct Venue {
+        Config *(*config)(World *w, Text name); /* as of w->stage.now */
+        const StoryStatement *statements;       /* that only this venue knows, up to one without a pattern */
+        const char *store;                      /* its path; NULL: in memory */
+        const char *place;                      /* where config() finds its files */
         bool restarts_everywhere;
         /* Each may be NULL. */
         void (*turned)(World *w);
@@ -140,7 +129,7 @@ typedef struct Stage {
         void (*sends)(World *w, const Delivery *d);
         void (*waits)(World *w, WallTime until); /* nobody does anything until then */
         void (*waited)(World *w);
-} Stage;
+} Venue;
 
 typedef struct CaseList {
         Arena *arena;
@@ -171,12 +160,11 @@ bool time_is(World *w, WallTime t, const Text *words, size_t count);
 Span span_read(World *w, Text text);
 
 /* statement.c: the language. What is wrong is said in `words`, in one line or more. */
-bool story_play(const Stage *stage, const char *file, Text story, Buffer *words);
+bool story_play(const Venue *venue, const char *file, Text story, Buffer *words);
 
 /* world.c: receivers, turns, beginning and ending */
 Behaviour *behaviour_of(World *w, Text channel);
-void results_add(World *w, Batch *batch);
-void world_turn(World *w, Batch *batch);
+void world_turn(World *w); /* with what is in stage_batch() */
 void world_advance(World *w, WallTime until, bool also_then);
 void world_settle(World *w);
 CaseList cases_read(World *w, Arena *arena);

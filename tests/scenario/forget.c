@@ -2,19 +2,19 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "stage.h"
 #include "turn/forget.h"
+#include "venue.h"
 
 void do_forget(World *w, StoryLine *line)
 {
         FoundLetters letters = { 0 };
         world_settle(w); /* as in the service, a turn has looked at the clock before */
-        check(w, turn_forget(w->turn, line->stars[0], w->now, w->arena, &letters), "forget");
-        if (w->stage->restarts_everywhere)
+        check(w, turn_forget(w->stage.turn, line->stars[0], w->stage.now, w->arena, &letters), "forget");
+        if (w->venue->restarts_everywhere)
                 world_restart(w);
-        w->wake_at = w->now;
+        w->stage.wake_at = w->stage.now;
         world_settle(w);
-        if (turn_forget_state(w->turn) != FORGET_DONE)
+        if (turn_forget_state(w->stage.turn) != FORGET_DONE)
                 fail(w, "expected the customer to be forgotten by now");
 }
 
@@ -22,7 +22,7 @@ static bool file_has(World *w, const char *suffix, Text wanted)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         Buffer b = buffer_in(arena);
-        int fd = open(arena_textf(arena, "%s/closedloop.db%s", w->folder, suffix).data, O_RDONLY | O_CLOEXEC);
+        int fd = open(arena_textf(arena, "%s%s", w->venue->store, suffix).data, O_RDONLY | O_CLOEXEC);
         must(fd >= 0);
         for (ssize_t n; (n = read(fd, buffer_room(&b, 1 << 16), 1 << 16)) > 0;)
                 b.len += (size_t)n;

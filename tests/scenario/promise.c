@@ -1,5 +1,5 @@
 /* promise.c - the promises S1 to S5, L1, L2 and the manners, checked after each turn. */
-#include "stage.h"
+#include "venue.h"
 
 /* ---- promises --------------------------------------------------------------------------------------------------- */
 
@@ -100,7 +100,7 @@ static void promise_replay(World *w, Case *c, Arena *arena)
         EventRow *events; /* the newest first */
         Case replayed = { 0 };
         replayed.number = c->number;
-        int count = store_events(turn_store(w->turn), c->number, PAGE_ALL, arena, &events);
+        int count = store_events(turn_store(w->stage.turn), c->number, PAGE_ALL, arena, &events);
         check(w, MIN_OF(count, 0), "read events");
         for (int i = count - 1; i >= 0; i--) {
                 CaseOutcome outcome;
@@ -126,16 +126,16 @@ static void promise_ladder(World *w, const Case *c)
         bool climbs = c->state == CASE_OPEN && c->mode == MODE_LIVE;
         if (c->owner.len == 0)
                 fail(w, "S3: case %lld has no owner", (long long)c->number);
-        const Staff staff = turn_staff(w->turn, w->now);
-        const Party owner = roster_party(staff.roster, c->owner, w->now);
-        if (climbs && !w->in_doubt && w->wake_at.us > w->now.us && staff_is_away(&staff, owner) &&
+        const Staff staff = turn_staff(w->stage.turn, w->stage.now);
+        const Party owner = roster_party(staff.roster, c->owner, w->stage.now);
+        if (climbs && !w->in_doubt && w->stage.wake_at.us > w->stage.now.us && staff_is_away(&staff, owner) &&
             party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
                 fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);
         if (!climbs && ((wall_is_set(c->due_at) && c->follow_ups.count == 0) || c->steps.count > 0))
                 fail(w, "S3: case %lld is not to be followed up and has a ladder", (long long)c->number);
-        if (wall_is_set(c->due_at) && c->due_at.us <= w->now.us && !w->in_doubt)
+        if (wall_is_set(c->due_at) && c->due_at.us <= w->stage.now.us && !w->in_doubt)
                 fail(w, "L1: case %lld stays due after a turn", (long long)c->number);
 }
 
@@ -147,8 +147,8 @@ static void promise_answers(World *w, const CaseList *list)
                 taken += list->cases[i].is_drill; /* which no figure counts */
                 said += list->cases[i].responses;
                 ResponseRow *rows;
-                int count = store_responses_of_case(turn_store(w->turn), list->cases[i].number, PAGE_ALL, list->arena,
-                                                    &rows);
+                int count = store_responses_of_case(turn_store(w->stage.turn), list->cases[i].number, PAGE_ALL,
+                                                    list->arena, &rows);
                 check(w, MIN_OF(count, 0), "read answers");
                 stored += count;
         }
@@ -161,7 +161,7 @@ static void promise_answers(World *w, const CaseList *list)
 static void promise_offsets(World *w, Arena *arena)
 {
         OffsetRow *rows;
-        int count = store_offsets(turn_store(w->turn), arena, &rows);
+        int count = store_offsets(turn_store(w->stage.turn), arena, &rows);
         check(w, MIN_OF(count, 0), "read offsets");
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < w->topic_count; j++)
@@ -177,11 +177,11 @@ static void promise_events(World *w, const CaseList *list)
 {
         EventOut *rows;
         int64_t expected = 0;
-        int count = store_events_out(turn_store(w->turn), 0, 100000, list->arena, &rows);
+        int count = store_events_out(turn_store(w->stage.turn), 0, 100000, list->arena, &rows);
         check(w, MIN_OF(count, 0), "read what is to be published");
         for (size_t i = 0; i < list->count; i++)
                 expected += list->cases[i].is_drill ? 0 : list->cases[i].sequence;
-        if (count != (w->config->kafka.events.data ? expected : 0))
+        if (count != (w->stage.config->kafka.events.data ? expected : 0))
                 fail(w, "expected %lld events to be published, got %d", (long long)expected, count);
         for (int i = 0; i < count; i++) {
                 bool is_first = i == 0 || rows[i].case_number != rows[i - 1].case_number;
@@ -195,7 +195,7 @@ static void promise_events(World *w, const CaseList *list)
 void promises_check(World *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        Store *store = turn_store(w->turn);
+        Store *store = turn_store(w->stage.turn);
         check(w, store_begin(store), "begin");
         CaseList list = cases_read(w, arena);
         for (size_t i = 0; i < list.count; i++) {
@@ -212,7 +212,7 @@ void promises_check(World *w)
 void promise_lists(World *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        Store *store = turn_store(w->turn);
+        Store *store = turn_store(w->stage.turn);
         Delivery *rows, *ways;
         int count = store_deliveries(store, &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
         check(w, MIN_OF(count, 0), "list messages");
@@ -255,27 +255,29 @@ static bool is_foreseeable(World *w, WallTime until)
         size_t late = 0;
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         Delivery *rows;
-        int count = store_deliveries(turn_store(w->turn), &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
+        int count = store_deliveries(turn_store(w->stage.turn), &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
         check(w, MIN_OF(count, 0), "list messages");
         foreseen.last_queued = 0;
         for (int i = 0; i < count; i++) {
                 late += rows[i].state == DELIVERY_PENDING && wall_is_set(rows[i].first_tried_at);
                 late += rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
-                        !roster_person(&w->config->roster, rows[i].recipient, w->now);
+                        !roster_person(&w->stage.config->roster, rows[i].recipient, w->stage.now);
                 foreseen.last_queued = MAX_OF(foreseen.last_queued, rows[i].row);
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
-        late += store_response_waiting(turn_store(w->turn), arena, &waiting) == 0;
-        late += absences_next_change(turn_staff(w->turn, w->now).absences, w->now).us != WALL_NEVER.us;
-        const Roster *roster = &w->config->roster;
+        late += store_response_waiting(turn_store(w->stage.turn), arena, &waiting) == 0;
+        late += absences_next_change(turn_staff(w->stage.turn, w->stage.now).absences, w->stage.now).us !=
+                WALL_NEVER.us;
+        const Roster *roster = &w->stage.config->roster;
         for (size_t i = 0; i < roster->person_count; i++)
-                late += roster->persons[i].until.us > w->now.us && roster->persons[i].until.us <= until.us;
+                late += roster->persons[i].until.us > w->stage.now.us && roster->persons[i].until.us <= until.us;
         for (size_t i = 0; i < w->behaviour_count; i++)
                 if (w->behaviours[i].fate != FATE_ACCEPTED || w->behaviours[i].takes.us > 0)
                         return false;
         for (size_t i = 0; i < w->slow_count; i++)
-                late += w->slow[i].answer_at.us > w->now.us;
-        return late == 0 && !quiet_is_on(&w->config->quiet) && !w->in_doubt && !w->clock_waits && !w->flights;
+                late += w->slow[i].answer_at.us > w->stage.now.us;
+        return late == 0 && !quiet_is_on(&w->stage.config->quiet) && !w->in_doubt && !w->clock_waits &&
+               w->stage.flight_count == 0;
 }
 
 void forecast_take(World *w, WallTime until)
@@ -283,7 +285,7 @@ void forecast_take(World *w, WallTime until)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         foreseen.said = NULL;
         foreseen.said_count = foreseen.said_capacity = 0;
-        foreseen.has_forecast = is_foreseeable(w, until) && until.us > w->now.us;
+        foreseen.has_forecast = is_foreseeable(w, until) && until.us > w->stage.now.us;
         if (!foreseen.has_forecast)
                 return;
         CaseList list = cases_read(w, arena);
@@ -291,7 +293,8 @@ void forecast_take(World *w, WallTime until)
                 if (list.cases[i].is_drill) /* it is closed before its ladder ends */
                         continue;
                 CaseOutlook outlook;
-                check(w, turn_forecast(w->turn, list.cases[i].number, w->now, 200, w->arena, &outlook), "foresee");
+                check(w, turn_forecast(w->stage.turn, list.cases[i].number, w->stage.now, 200, w->arena, &outlook),
+                      "foresee");
                 for (size_t j = 0; j < outlook.said.count && outlook.said.items[j].due_at.us <= until.us; j++) {
                         foreseen.said = arena_grow(w->arena, foreseen.said, foreseen.said_count,
                                                    &foreseen.said_capacity, sizeof(Said));
@@ -312,14 +315,14 @@ static void forecast_met(World *w, const Delivery *d)
                 return;
         for (size_t i = 0; i < foreseen.said_count; i++) {
                 Said *s = &foreseen.said[i];
-                if (!s->came_true && s->case_number == d->about->c->number && s->step.due_at.us == w->now.us &&
+                if (!s->came_true && s->case_number == d->about->c->number && s->step.due_at.us == w->stage.now.us &&
                     s->step.message == d->message && text_equal(s->step.recipient, d->recipient)) {
                         s->came_true = true;
                         return;
                 }
         }
         fail(w, "when: " TEXT_F " gets %s of case %lld at " TEXT_F ", which was not foreseen", TEXT_ARG(d->recipient),
-             message_text(d->message), (long long)d->about->c->number, TEXT_ARG(time_text(w, w->zone, w->now)));
+             message_text(d->message), (long long)d->about->c->number, TEXT_ARG(time_text(w, w->zone, w->stage.now)));
 }
 
 void forecast_forget(void)
@@ -343,7 +346,7 @@ static void promise_list(World *w, const Delivery *d)
 {
         const AboutList *list = d->about->list;
         const Person *reader = d->about->reader;
-        bool may_come = !reader || hours_is_open(&reader->hours, reader->zone, w->now);
+        bool may_come = !reader || hours_is_open(&reader->hours, reader->zone, w->stage.now);
         for (size_t i = 0; i < list->shown_count; i++) {
                 promise_message(w, list->shown[i]);
                 may_come |= delivery_is_any_time(list->shown[i], list->shown[i]->about->policy);
@@ -351,7 +354,7 @@ static void promise_list(World *w, const Delivery *d)
         if (!may_come)
                 fail(w, "manners: " TEXT_F " gets a list outside their hours", TEXT_ARG(d->recipient));
         Delivery *rest; /* that only its page shows */
-        int count = store_entries(turn_store(w->turn), d->occurrence, true, (Page){ .skip = list->shown_count },
+        int count = store_entries(turn_store(w->stage.turn), d->occurrence, true, (Page){ .skip = list->shown_count },
                                   w->arena, &rest);
         for (int i = 0; i < count; i++) {
                 const About about = { .c = &(Case){ .number = rest[i].case_number } };
@@ -372,7 +375,7 @@ void promise_message(World *w, const Delivery *d)
             d->message == MESSAGE_JOINED) /* an answer from before the contact */
                 is_news = d->due_at.us >= d->about->c->contacted_at.us;
         int64_t set_back = MAX_OF(-w->jumped.us, INT64_C(0)); /* decided by a clock that ran ahead */
-        if (d->due_at.us > w->now.us + set_back)
+        if (d->due_at.us > w->stage.now.us + set_back)
                 fail(w, "L2: " TEXT_F " is told %s before its time", TEXT_ARG(d->recipient), message_text(d->message));
         if (!d->about->c)
                 return;
@@ -385,7 +388,7 @@ void promise_message(World *w, const Delivery *d)
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),
                      message_text(d->message), (long long)d->about->c->number, case_state_text(d->about->c->state));
-        const Staff staff = turn_staff(w->turn, w->now);
+        const Staff staff = turn_staff(w->stage.turn, w->stage.now);
         const Party reader = { d->about->reader };
         if (!w->in_doubt && staff_is_away(&staff, reader) &&
             party_is_somebody(
@@ -398,7 +401,8 @@ void promise_message(World *w, const Delivery *d)
         bool any_time = d->rung >= 0 && d->rung < (int32_t)d->about->policy->rung_count &&
                         d->about->policy->ladder[d->rung].any_time;
         any_time |= d->list > 0; /* see promise_list() */
-        if (d->about->reader && !any_time && !hours_is_open(&d->about->reader->hours, d->about->reader->zone, w->now))
+        if (d->about->reader && !any_time &&
+            !hours_is_open(&d->about->reader->hours, d->about->reader->zone, w->stage.now))
                 fail(w, "manners: " TEXT_F " is told %s outside their hours", TEXT_ARG(d->recipient),
                      message_text(d->message));
         if (d->about->channel->is_shared && !is_news && d->message != MESSAGE_ALERT && d->message != MESSAGE_CLAIMED &&

@@ -1,4 +1,4 @@
-/* stage.h - what our own tests add to the language of stories, and what they watch in each. */
+/* venue.h - what our own tests add to the language of stories, and what they watch in each. */
 #pragma once
 
 #include "rehearsal/world.h"

@@ -1,8 +1,8 @@
-/* stage.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
+/* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
  * README in this folder has the language, daemon/rehearsal/statement.c speaks it.
  *
  *     scenario [--restart-everywhere] FILE...        closes with "N passed, N failed" */
-#include "stage.h"
+#include "venue.h"
 
 #include <libgen.h>
 #include <limits.h>
@@ -20,7 +20,7 @@ static void config_copy(World *w, Text name)
         Text command = arena_textf(w->arena,
                                    "rm -rf '%s/etc' && cp -rT '%s/config/example' '%s/etc' && cp -rT '%s/config/" TEXT_F
                                    "' '%s/etc'",
-                                   w->folder, here, w->folder, here, TEXT_ARG(name), w->folder);
+                                   w->venue->place, here, w->venue->place, here, TEXT_ARG(name), w->venue->place);
         if (system(command.data) != 0)
                 fail(w, "there is no configuration \"" TEXT_F "\"", TEXT_ARG(name));
 }
@@ -29,9 +29,11 @@ static Config *config_make(World *w, Text name)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Config *config = NULL;
+        if (!name.data)
+                fail(w, "expected \"config NAME\" before the first time");
         config_copy(w, name);
-        Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->folder);
-        if (config_load(path.data, w->now, report, &config) < 0) {
+        Text path = arena_textf(w->arena, "%s/etc/closedloopd.conf", w->venue->place);
+        if (config_load(path.data, w->stage.now, report, &config) < 0) {
                 Buffer b = buffer_in(w->arena);
                 report_write(report, &b);
                 fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
@@ -46,16 +48,21 @@ static const StoryStatement statements[] = {
         { NULL },
 };
 
-static bool file_play(const Stage *stage, const char *file)
+static bool file_play(Venue venue, const char *file)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         Buffer words = buffer_in(arena);
         Text story;
+        char folder[] = "/tmp/closedloop-scenario-XXXXXX";
+        venue.place = mkdtemp(folder);
+        must(venue.place != NULL);
+        venue.store = arena_textf(arena, "%s/closedloop.db", folder).data;
         int r = file_read(arena, file, 64 << 20, &story);
         if (r < 0)
                 printf("%s: could not be read: %s\n", file, strerror(-r));
-        bool passed = r >= 0 && story_play(stage, file, story, &words);
+        bool passed = r >= 0 && story_play(&venue, file, story, &words);
         printf(TEXT_F, TEXT_ARG(buffer_text(&words)));
+        (void)!system(arena_textf(arena, "rm -rf '%s'", folder).data);
         forecast_forget();
         return passed;
 }
@@ -63,7 +70,7 @@ static bool file_play(const Stage *stage, const char *file)
 int main(int argc, char **argv)
 {
         int passed = 0, failed = 0;
-        const Stage stage = {
+        const Venue venue = {
                 .config = config_make,
                 .statements = statements,
                 .restarts_everywhere = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0,
@@ -74,8 +81,8 @@ int main(int argc, char **argv)
                 .waited = forecast_check,
         };
         (void)setvbuf(stdout, NULL, _IOLBF, 0);
-        for (int i = 1 + stage.restarts_everywhere; i < argc; i++) {
-                bool is_good = file_play(&stage, argv[i]);
+        for (int i = 1 + venue.restarts_everywhere; i < argc; i++) {
+                bool is_good = file_play(venue, argv[i]);
                 passed += is_good;
                 failed += !is_good;
         }
