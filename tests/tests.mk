@@ -3,7 +3,7 @@ UNIT_TESTS := $(patsubst tests/unit/%.c,$(B)/unit/%,$(wildcard tests/unit/test_*
 
 FUZZED := $(patsubst tests/fuzz/%.c,%,$(filter-out %/replay.c,$(wildcard tests/fuzz/*.c)))
 
-tests-build: $(UNIT_TESTS) $(B)/scenario $(B)/docs-tables $(FUZZED:%=$(B)/fuzz/%)
+tests-build: $(UNIT_TESTS) $(B)/scenario $(B)/player $(B)/docs-tables $(FUZZED:%=$(B)/fuzz/%)
 
 $(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(B)/libclosedloop.a
 	$(LINK) -lcmocka
@@ -13,6 +13,9 @@ $(B)/fuzz/%: $(B)/tests/fuzz/%.o $(if $(FUZZING),,$(B)/tests/fuzz/replay.o) $(B)
 	$(LINK) $(if $(FUZZING),-fsanitize=fuzzer)
 
 $(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(B)/libclosedloop.a
+	$(LINK)
+
+$(B)/player: $(B)/tests/year/player.o $(B)/libclosedloop.a
 	$(LINK)
 
 $(B)/tests/mockbroker: $(B)/tests/system/mockbroker.o

@@ -57,6 +57,11 @@ EventKind verb_event(const Verb *verb)
         return ANSWERERS[verb - VERBS].act;
 }
 
+AskRun verb_look(const Verb *verb)
+{
+        return ANSWERERS[verb - VERBS].look;
+}
+
 static bool act_start(Ask *q, EventKind kind)
 {
         q->is_quick = true;

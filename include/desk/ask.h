@@ -54,6 +54,7 @@ bool ask_read(Ask *q, const Text *words, size_t count);
  * configuration's, for readers who have none. */
 void ask_write(const Ask *q, const Config *config, JsonWriter *w);
 void desk_answer(Ask *q); /* q->answered() is called when it is done, and that may be at once */
+AskRun verb_look(const Verb *verb); /* for who has a store and no service; NULL: it does more than look */
 
 /* ---- for those who answer --------------------------------------------------------------------------------------- */
 

@@ -1,0 +1,133 @@
+/* player.c - the service in virtual time, for a program that makes up more than a story can tell: see company.py.
+ *
+ *     player STORE        reads lines of SECONDS-SINCE-1970 and one of these, with tabs between the words:
+ *
+ *     start FILE              with this configuration; since the line before it was down
+ *     record SOURCE JSON
+ *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
+ *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text"} */
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "../../daemon/ctl/views.h"
+#include "desk/ask.h"
+#include "desk/told.h"
+#include "desk/view.h"
+#include "rehearsal/stage.h"
+
+static Stage stage = { .outbox_room = 256 };
+static const Desk desk = { .config = &stage.config };
+
+/* In place of the C library's, for SQLite: to wait for the disk would take ten times as long as all else. */
+int fdatasync(int fd UNUSED)
+{
+        return 0;
+}
+
+static _Noreturn void give_up(Text why)
+{
+        fprintf(stderr, "player: " TEXT_F "\n", TEXT_ARG(why));
+        exit(1);
+}
+
+static Place place_next(Text topic)
+{
+        static int64_t offset;
+        return (Place){ .topic = topic, .offset = offset++, .record_time = stage.now };
+}
+
+static int start(const char *store, Text file, Arena *arena)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        Buffer b = buffer_in(arena);
+        stage.config = config_unref(stage.config);
+        if (config_load(file.data, stage.now, report, &stage.config) >= 0)
+                return stage_start(&stage, store);
+        report_write(report, &b);
+        give_up(buffer_text(&b));
+}
+
+static int record(Text name, Text value)
+{
+        const Source *source = config_source(stage.config, name);
+        must(source != NULL);
+        const Place place = place_next(source->topic);
+        (void)stage_record(&stage, source, &place, value);
+        return stage_advance(&stage, stage.now, true);
+}
+
+static int act(Text customer, Text members, Arena *arena)
+{
+        Case c;
+        if (store_case_of_customer(turn_store(stage.turn), TEXT("relationship"), customer, arena, &c) < 0)
+                give_up(TEXT("this customer has no case"));
+        const DeadLetterRow told = {
+                .place = place_next(TEXT("acts")),
+                .value = arena_textf(arena, "{\"case\": %lld, " TEXT_F "}", (long long)c.number, TEXT_ARG(members)),
+        };
+        Batch *batch = stage_batch(&stage);
+        Act *done = batch_add(batch, INPUT_ACT)->act = arena_new_of(batch->arena, Act);
+        const char *reason = told_read(&desk, &told, batch->arena, done);
+        if (reason)
+                give_up(text_from(reason));
+        return stage_turn(&stage);
+}
+
+static int ask(const Text *words, size_t count, Arena *arena)
+{
+        Ask q;
+        const JsonValue *root;
+        Buffer answer = buffer_in(arena), text = buffer_in(arena), all = buffer_in(arena);
+        JsonWriter w = json_writer(&answer);
+        int r = stage_turn(&stage);
+        ask_init(&q, &desk, arena);
+        if (ask_read(&q, words, count))
+                verb_look(q.verb)(&q, stage.turn, stage.now);
+        ask_write(&q, stage.config, &w);
+        if (json_read_in(arena, buffer_text(&answer), &root) != JSON_FAULT_NONE)
+                give_up(buffer_text(&answer));
+        if (q.exit == 0)
+                view_put(&text, VIEWS[q.verb - VERBS], root);
+        w = json_writer(&all);
+        json_object(&w, J_RAW("answer", buffer_text(&answer)), J_TEXT("text", buffer_text(&text)));
+        printf(TEXT_F "\n", TEXT_ARG(buffer_text(&all)));
+        (void)fflush(stdout);
+        return r;
+}
+
+static int line_play(const char *store, Text line, Arena *arena)
+{
+        Text words[ASK_WORDS_MAX] = { 0 }, word;
+        size_t count = 0;
+        int64_t seconds;
+        while (count < COUNT_OF(words) && text_split(&line, '\t', &word))
+                words[count++] = arena_text(arena, word);
+        if (count < 3 || !text_integer(words[0], &seconds))
+                give_up(TEXT("a line is a time, what happens, and with what"));
+        const WallTime at = { seconds * SPAN_SECOND.us };
+        if (text_is(words[1], "start")) {
+                int r = stage.turn ? stage_turn(&stage) : 0;
+                stage.now = at;
+                return r < 0 ? r : start(store, words[2], arena);
+        }
+        int r = stage_advance(&stage, at, true);
+        return r < 0                         ? r
+               : text_is(words[1], "record") ? record(words[2], words[3])
+               : text_is(words[1], "act")    ? act(words[2], words[3], arena)
+                                             : ask(words + 2, count - 2, arena);
+}
+
+int main(int argc, char **argv)
+{
+        CLEANUP(arena_freep) Arena *lasting = arena_new(1 << 16);
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        char line[4096];
+        must(argc == 2);
+        stage.arena = lasting;
+        for (; fgets(line, sizeof(line), stdin); arena_reset(arena))
+                if (line_play(argv[1], text_trim(text_from(line)), arena) < 0)
+                        give_up(stage.fault);
+        stage_end(&stage);
+        return 0;
+}
