@@ -87,6 +87,19 @@ static bool take_amount(Ask *q, Act *act)
                ask_fail(q, EX_USAGE, "--amount takes a number, not \"" TEXT_F "\"", TEXT_ARG(amount));
 }
 
+static bool take_minutes(Ask *q, Act *act)
+{
+        enum {
+                MINUTES_MAX = 24 * 60
+        };
+        Text said = ask_option(q, "minutes");
+        int64_t minutes = 0;
+        if (said.data && (!text_integer(said, &minutes) || minutes < 1 || minutes > MINUTES_MAX))
+                return ask_fail(q, EX_USAGE, "--minutes takes a whole number from 1 to %d", MINUTES_MAX);
+        act->minutes = (int32_t)minutes;
+        return true;
+}
+
 static bool take_outcome(Ask *q, Outcome *ret)
 {
         if (outcome_parse(ask_option(q, "outcome"), ret) && *ret <= OUTCOME_UNREACHABLE)
@@ -152,7 +165,8 @@ bool act_take(Ask *q, EventKind kind)
         };
         bool has_result = kind == EVENT_ATTEMPT || kind == EVENT_CONTACT;
         return ask_number(q, q->operands[0], &act->case_number) && ask_texts_fit(q) && take_times(q, act) &&
-               take_amount(q, act) && has_needed(q, kind) && (!event.data || ask_number(q, event, &act->event)) &&
+               take_amount(q, act) && take_minutes(q, act) && has_needed(q, kind) &&
+               (!event.data || ask_number(q, event, &act->event)) &&
                (kind != EVENT_CLOSE || take_outcome(q, &act->outcome)) &&
                (!has_result || (ask_choice(q, "channel", &act->channel) && ask_choice(q, "result", &act->result)));
 }

@@ -227,6 +227,7 @@ static const EventMember MEMBERS[] = {
         { { AS("channel", CaseEvent, channel), OURS }, ACTED },
         { { AS("result", CaseEvent, result), OURS }, ACTED },
         { { AS("paused_until", CaseEvent, paused_until) }, ACTED | IN(APPOINTMENT) },
+        { { AS("minutes", CaseEvent, minutes) }, ACTED },
         { { AS("apart_until", CaseEvent, apart_until) }, ACTED },
         { { AS("cause", CaseEvent, cause) }, IN(CLOSE) | IN(FORGET) },
         { { AS("reference", CaseEvent, reference) }, IN(CLOSE) },

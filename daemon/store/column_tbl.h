@@ -194,6 +194,7 @@ static const Column CASE_EVENT[] = {
         { JSON("owner", "owner"), MEANS = "whom the case belongs to from then on, if it changed" },
         { JSON("channel", "channel"), MEANS = "of attempt and contact: phone, visit, email, chat" },
         { JSON("result", "result"), MEANS = "of attempt and contact: no-answer, voicemail, spoke, ..." },
+        { JSON("minutes", "minutes"), MEANS = "of attempt and contact: how much work it was, if that was said" },
         { JSON("note", "note"), MEANS = "what the person wrote" },
         { JSON("outcome", "outcome"), MEANS = "of close" },
         { JSON("cause", "cause"), MEANS = "of close: root cause" },

@@ -29,6 +29,7 @@ static CaseEvent act_event(const Work *w, const Subject *s, const Act *act)
         event.credit = act->credit;
         event.amount = act->amount;
         event.has_amount = act->has_amount;
+        event.minutes = act->minutes;
         event.may_quote = act->may_quote;
         event.due_at = act->due;
         event.undoes = (int32_t)MIN_OF(act->event, (int64_t)INT32_MAX);
@@ -376,7 +377,7 @@ static bool is_same_act(const CaseEvent *a, const CaseEvent *b, Text to)
         bool is_then = !wall_is_set(a->happened_at) || a->happened_at.us == b->happened_at.us;
         return is_then && a->kind == b->kind && a->due_at.us == b->due_at.us && a->outcome == b->outcome &&
                a->has_amount == b->has_amount && !(a->amount < b->amount || a->amount > b->amount) &&
-               a->may_quote == b->may_quote && (a->undoes == 0 || a->undoes == b->undoes);
+               a->minutes == b->minutes && a->may_quote == b->may_quote && (a->undoes == 0 || a->undoes == b->undoes);
 }
 
 /* Who sends an act again, because its answer was lost, gives it the same key: it is done once. */

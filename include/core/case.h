@@ -282,6 +282,7 @@ typedef struct CaseEvent {
 
         /* ATTEMPT, CONTACT */
         Text channel, result, note;
+        int32_t minutes; /* of work; 0: not said */
         WallTime paused_until; /* ATTEMPT that pauses, APPOINTMENT */
         WallTime apart_until; /* ATTEMPT: another one counts from then on; unset: it does not matter when */
 

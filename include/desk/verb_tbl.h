@@ -24,11 +24,11 @@
           "each span of the owner's working time that was counted")                                                    \
         X(CONTACT, act, EVENT_CONTACT, 1, 1,                                                                           \
           "contact NUMBER --by PERSON [--channel phone|visit|email|chat]" GO_ON                                        \
-          "[--result spoke|visited|customer-replied]" GO_ON "[--note TEXT] [--at TIME] [--key KEY]",                   \
+          "[--result spoke|visited|customer-replied]" GO_ON "[--note TEXT] [--at TIME] [--minutes N] [--key KEY]",     \
           "the customer was reached: the ladder stops")                                                                \
         X(ATTEMPT, act, EVENT_ATTEMPT, 1, 1,                                                                           \
           "attempt NUMBER --by PERSON [--channel phone|visit|email|chat]" GO_ON                                        \
-          "[--result no-answer|voicemail|bounced]" GO_ON "[--note TEXT] [--at TIME] [--key KEY]",                      \
+          "[--result no-answer|voicemail|bounced]" GO_ON "[--note TEXT] [--at TIME] [--minutes N] [--key KEY]",        \
           "somebody tried: the ladder pauses")                                                                         \
         X(PLAN, act, EVENT_PLAN, 1, 1, "plan NUMBER --at TIME --by PERSON [--note TEXT] [--key KEY]",                  \
           "when you mean to call: no reminders until then; afterwards you are asked whether you met")                  \

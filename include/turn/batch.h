@@ -41,6 +41,7 @@ struct Act {
         Text to;       /* ASSIGN, REFER; of ASSIGN absent: whoever is next ("not mine") */
         int64_t event; /* UNDO, KEPT: the sequence of the act that is meant; 0: their last one, the only one that is open */
         WallTime due;  /* PLAN, APPOINTMENT, COMMIT, REFER: when it is to be */
+        int32_t minutes; /* ATTEMPT, CONTACT: of work; 0: not said */
         Outcome outcome;
         Text cause, reference, credit;
         double amount;
