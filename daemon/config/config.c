@@ -116,3 +116,10 @@ Text config_restart_keys(const Config *running, const Config *next, Arena *arena
                         buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", o->path);
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }
+
+Text config_cause(const Config *config, Text cause)
+{
+        const size_t count = cause.data ? config->cause_count : 0;
+        return text_is_among(cause, config->causes, count) || (count > 0 && text_is_word(cause, "-_")) ? cause
+                                                                                                       : TEXT_NONE;
+}

@@ -258,6 +258,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         load_quiet(&l);
         load_rules(&l);
         load_routes(&l);
+        load_reports(&l);
         load_drill(&l);
         load_templates(&l);
         check_people(&l);

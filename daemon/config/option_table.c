@@ -185,6 +185,16 @@ const Option OPTIONS[] = {
         { "retention.comments", OPTION_PERIOD, .sentence = "what they wrote, notes about them, and dead letters" },
         { "retention.people", OPTION_PERIOD, .sentence = "who they are, from the last answer of a case; figures stay" },
 
+        { "reports", OPTION_GROUP, .fallback = "{}", .sentence = "figures for leaders" },
+        { "reports.readers", OPTION_TEXTS,
+          .sentence = "people or groups who see all figures, as operators do; managers see what is under them" },
+        { "reports.at_least", OPTION_INTEGER, .min = 2, .max = 1000, .fallback = "5",
+          .sentence = "of fewer cases than this a figure is \"too few to say\"" },
+        { "reports.value", OPTION_TEXT, .fallback = "\"value\"",
+          .sentence = "the field that says what a customer is worth; its unit is the currency" },
+        { "reports.second_score", OPTION_SPAN, .min = 86400, .max = 731 * 86400,
+          .sentence = "for so long after an unhappy answer the score of that customer's next one is kept" },
+
         { "outcomes", OPTION_GROUP, .fallback = "{}", .sentence = "what can be said at a close" },
         { "outcomes.causes", OPTION_TEXTS,
           .fallback = "( \"product\", \"implementation\", \"billing\", \"delivery\", \"people\", \"expectation\" )",

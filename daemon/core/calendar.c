@@ -220,6 +220,17 @@ WallTime hours_add(const Hours *hours, const Zone *zone, WallTime t, Span work)
         return horizon;
 }
 
+Span hours_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
+{
+        Span sum = SPAN_ZERO;
+        until = wall_earlier(wall_later(from, until), horizon_of(from));
+        if (is_never_closed(hours))
+                return wall_since(until, from);
+        for (OpenWalk w = walk_from(hours, zone, from); walk_next_open(&w) && wall_before(w.found.from, until);)
+                sum.us += wall_since(wall_earlier(w.found.until, until), w.found.from).us;
+        return sum;
+}
+
 size_t hours_spans(const Hours *hours, const Zone *zone, WallTime from, WallTime until, WorkSpan *ret, size_t max)
 {
         size_t count = 0;

@@ -2,6 +2,7 @@
 
 #include "case_tbl.h"
 #include "core/delivery.h"
+#include "core/measure.h"
 
 StepList steps_copy(StepList list, size_t room, Arena *arena)
 {
@@ -680,6 +681,7 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
         }
         silence_follow(&w);
         follow_ups_merge(&w);
+        w.next.measure = measure_step(c, event, &w.next);
         case_check(&w.next);
         *ret = (CaseOutcome){
                 .is_recorded = true,

@@ -176,3 +176,21 @@ bool roster_has_unit(const Roster *roster, Text unit)
                         return true;
         return false;
 }
+
+bool roster_is_under(const Roster *roster, Text id, Text leader, WallTime at)
+{
+        enum {
+                LEVELS_MAX = 8
+        };
+        for (int level = 0; level < LEVELS_MAX && id.data; level++) {
+                Party party = roster_party(roster, id, at);
+                if (!party_is_somebody(party))
+                        party.person = roster_person_last(roster, id, at);
+                if (!party_is_somebody(party))
+                        return false;
+                if (text_equal(party_manager(party), leader) || text_equal(party_director(party), leader))
+                        return true;
+                id = party_manager(party);
+        }
+        return false;
+}

@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "core/sink.h"
 #include "desk/map_test.h"
+#include "desk/sheet.h"
 #include "desk/view.h"
 #include "doctor.h"
 #include "peer.h"
@@ -199,6 +200,21 @@ static void zone_choose(Text configured, Arena *arena)
         tzset();
 }
 
+/* --html and --csv, of a verb that has a page and names them in its usage. False: neither was asked for. */
+static bool sheet_print(const Words *words, Text data, const JsonValue *root, Arena *arena)
+{
+        const Sheet *sheet = sheet_find(words->list[0]);
+        Buffer b = buffer_in(arena);
+        if (sheet && text_is_among(TEXT("--html"), words->list, words->count))
+                sheet_put_html(&b, sheet, data);
+        else if (sheet && sheet->rows && text_is_among(TEXT("--csv"), words->list, words->count))
+                sheet_put_csv(&b, json_get(json_get(root, TEXT("data")), text_from(sheet->rows)));
+        else
+                return false;
+        printf(TEXT_F, TEXT_ARG(buffer_text(&b)));
+        return true;
+}
+
 /* The answer is as ask_write() has it. */
 static int answer_print(Text answer, const Words *words, bool wants_json, Arena *arena)
 {
@@ -215,6 +231,8 @@ static int answer_print(Text answer, const Words *words, bool wants_json, Arena 
                 printf(TEXT_F "\n", TEXT_ARG(data.data ? data : TEXT("{}")));
                 return (int)code;
         }
+        if (data.data && sheet_print(words, data, root, arena))
+                return (int)code;
         Buffer b = buffer_in(arena);
         if (reason.len > 0)
                 buffer_putf(&b, TEXT_F "\n", TEXT_ARG(reason));

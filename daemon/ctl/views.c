@@ -195,6 +195,20 @@ static const char DRILLS[] =
 static const char SIGNALS[] =
         "{?data}{*data}{kind} {name:log}, found {found}\n  {~}{words}{/}\n{/}{;}nothing is silent, and no unit has shifted\n{/}";
 
+#define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
+static const char REPORT[] =
+        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: {all.cases:+case}\n"
+        "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n\n"
+        "{<46}{/}  cases  95 % interval\n"
+        "{*definitions}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
+        "{?range}  {range}{/}{/}\n{/}"
+        "{?groups}\n{by:17}  cases       in time   median wait      won back          kept\n"
+        "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{cases:>7}"
+        "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
+        CELL("recovery") CELL("kept") "\n{/}{?by=rep}without our delays; waits in working hours\n{/}{/}"
+        "{?causes}\ncause              cases          cost\n"
+        "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}{/}{/}";
+
 static const char CHART[] =
         "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
         "{;}usually {usual} % are unhappy; sigma z is {sigma_z}{/}\n"
@@ -375,6 +389,7 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_SILENCES] = SILENCES,
         [VERB_EXPORT] = EXPORT,
         [VERB_FORGET] = FORGET,
+        [VERB_REPORT] = REPORT,
         [VERB_SIGNALS] = SIGNALS,
         [VERB_CHART] = CHART,
         [VERB_DELIVERIES] = DELIVERIES,

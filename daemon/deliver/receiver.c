@@ -204,10 +204,10 @@ static size_t units_count(Text text, TextUnit unit)
         return count;
 }
 
-typedef struct Measure {
+typedef struct Yardstick {
         const Receiver *receiver;
         Arena *arena;
-} Measure;
+} Yardstick;
 
 static Text escaped(const Receiver *r, Text text, Arena *arena)
 {
@@ -216,7 +216,7 @@ static Text escaped(const Receiver *r, Text text, Arena *arena)
 
 static size_t escaped_cost(void *userdata, Text text)
 {
-        const Measure *m = userdata;
+        const Yardstick *m = userdata;
         ArenaMark mark = arena_mark(m->arena);
         size_t cost = units_count(escaped(m->receiver, text, m->arena), m->receiver->unit);
         arena_rewind(m->arena, mark);
@@ -230,7 +230,7 @@ static Text part_cut(const Receiver *r, Text text, size_t units_max, Arena *aren
                 return TEXT_NONE;
         if (!text_is_utf8(text))
                 return TEXT("?");
-        Measure measure = { r, arena };
+        Yardstick measure = { r, arena };
         if (escaped_cost(&measure, text) > units_max)
                 return grapheme_fit(arena, text, units_max, escaped_cost, &measure);
         return text;

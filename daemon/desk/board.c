@@ -3,38 +3,21 @@
 
 #include "answers.h"
 #include "desk/page.h"
+#include "desk/sheet.h"
 
 enum {
-        LEVELS_MAX = 8,   /* of managers above one another */
-        GROUPS_MAX = 500, /* territories and units that are told apart */
-        ENOUGH = 5,       /* answers; of fewer a share says nothing */
         OLDEST_MAX = 10,
         BROKEN_MAX = 16, /* channels */
         OPEN_MAX = 10000
 };
 
-typedef struct BoardGroup {
-        Text name; /* absent: those without one */
-        BoardRow sum;
-} BoardGroup;
-
-typedef struct BoardGroups {
-        BoardGroup items[GROUPS_MAX];
-        size_t count;
-} BoardGroups;
-
-/* Is it theirs, or one of those above its owner's? */
-static bool is_under(const Roster *roster, Text owner, Text id, WallTime now)
+bool desk_shows_all(const Config *config, Text id)
 {
-        for (int level = 0; level < LEVELS_MAX && owner.data; level++) {
-                Party party = roster_party(roster, owner, now);
-                if (!party_is_somebody(party))
-                        return false;
-                if (text_equal(party_manager(party), id) || text_equal(party_director(party), id))
+        for (size_t i = 0; i < config->reports.reader_count; i++)
+                if (text_equal(config->reports.readers[i], id) ||
+                    group_has(roster_group(&config->roster, config->reports.readers[i]), id))
                         return true;
-                owner = party_manager(party);
-        }
-        return false;
+        return text_is_among(id, config->operators, config->operator_count);
 }
 
 bool desk_has_board(const Config *config, Text id, WallTime now)
@@ -46,52 +29,22 @@ bool desk_has_board(const Config *config, Text id, WallTime now)
         for (size_t i = 0; i < roster->group_count; i++)
                 if (text_equal(roster->groups[i].manager, id) || text_equal(roster->groups[i].director, id))
                         return true;
-        return text_is_among(id, config->operators, config->operator_count) && roster_person(roster, id, now) != NULL;
+        return desk_shows_all(config, id) && roster_person(roster, id, now) != NULL;
 }
 
-static void sum_add(BoardRow *sum, const BoardRow *row)
+static void line_write(JsonWriter *w, const Figures *f, const Notation *notation)
 {
-        sum->waiting += row->waiting;
-        sum->overdue += row->overdue;
-        sum->answered += row->answered;
-        sum->in_time += row->in_time;
-        sum->answered_before += row->answered_before;
-        sum->in_time_before += row->in_time_before;
+        json_members(w, J_TEXT("name", f->name), J_INTEGER("waiting", f->waiting), J_INTEGER("overdue", f->overdue));
+        json_key(w, "in_time");
+        figure_write(w, f, FIGURE_IN_TIME, notation);
 }
 
-/* When there are too many, the last one takes the rest. */
-static void group_add(BoardGroups *groups, Text name, const BoardRow *row)
-{
-        size_t i = 0;
-        while (i < groups->count && !text_equal(groups->items[i].name, name))
-                i++;
-        if (i == groups->count && groups->count < GROUPS_MAX)
-                groups->items[groups->count++] = (BoardGroup){ .name = name };
-        sum_add(&groups->items[MIN_OF(i, (size_t)GROUPS_MAX - 1)].sum, row);
-}
-
-/* Percent; -1: too few to say. */
-static int64_t share(int64_t part, int64_t all)
-{
-        return all < ENOUGH ? -1 : (part * 100 + all / 2) / all;
-}
-
-static void sum_write(JsonWriter *w, const BoardRow *sum)
-{
-        int64_t now = share(sum->in_time, sum->answered), before = share(sum->in_time_before, sum->answered_before);
-        json_members(w, J_INTEGER("waiting", sum->waiting), J_INTEGER("overdue", sum->overdue),
-                     J_INTEGER("answered", sum->answered), J_INTEGER("in_time", sum->in_time),
-                     J_BOOL("is_enough", now >= 0), J_INTEGER("share", MAX_OF(now, INT64_C(0))),
-                     J_BOOL("was_enough", before >= 0), J_INTEGER("share_before", MAX_OF(before, INT64_C(0))));
-}
-
-static void groups_write(JsonWriter *w, const char *key, const BoardGroups *groups)
+static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, const Notation *notation)
 {
         json_field_open(w, key, '[');
-        for (size_t i = 0; i < groups->count; i++) {
+        for (size_t i = 0; i < groups.count; i++) {
                 json_open(w, '{');
-                json_field_text(w, "name", groups->items[i].name);
-                sum_write(w, &groups->items[i].sum);
+                line_write(w, &groups.items[i], notation);
                 json_close(w, '}');
         }
         json_close(w, ']');
@@ -131,43 +84,45 @@ static int broken_write(const PageView *p)
 
 bool page_shows(const PageView *p, Text owner)
 {
-        return p->sees_all || is_under(&p->config->roster, owner, p->reader->id, p->now);
+        return p->sees_all || roster_is_under(&p->config->roster, owner, p->reader->id, p->now);
 }
 
-/* Monday, 0 o'clock, theirs. */
-static WallTime week_begins(const PageView *p)
+static int weeks_write(const PageView *p, const SheetReader *reader)
 {
-        Civil today = zone_local(p->reader->zone, p->now);
-        Civil monday = civil_from_days(civil_days(today.year, today.month, today.day) - today.weekday);
-        return zone_instant(p->reader->zone, &monday);
+        JsonWriter *w = &p->q->json;
+        FigureTable week, before;
+        const int64_t monday = zone_day(reader->zone, p->now) - zone_local(reader->zone, p->now).weekday;
+        const FigureQuery this = { .from = zone_day_begins(reader->zone, monday),
+                                   .now = p->now,
+                                   .under = reader->under,
+                                   .with_all_waiting = true,
+                                   .by = { BY_TERRITORY, BY_UNIT } };
+        const FigureQuery last = { zone_day_begins(reader->zone, monday - 7), this.from, p->now,
+                                   .under = reader->under };
+        int r = figures_make(turn_store(p->turn), p->config, &this, p->q->arena, &week);
+        if (r >= 0)
+                r = figures_make(turn_store(p->turn), p->config, &last, p->q->arena, &before);
+        if (r < 0)
+                return r;
+        figures_write(w, &week.all, &reader->notation);
+        json_key(w, "before");
+        figure_write(w, &before.all, FIGURE_IN_TIME, &reader->notation);
+        groups_write(w, "territories", week.by[0], &reader->notation);
+        groups_write(w, "units", week.by[1], &reader->notation);
+        return 0;
 }
 
 void desk_board(Ask *q, Turn *turn, WallTime now)
 {
         PageView p;
-        BoardRow *rows, all = { 0 };
-        if (!page_view(q, turn, now, &p))
+        SheetReader reader;
+        if (!page_view(q, turn, now, &p) || !sheet_reader(q, p.config, now, &reader))
                 return;
-        if (!desk_has_board(p.config, p.reader->id, now)) {
-                (void)ask_fail(q, EX_NOINPUT, "they manage nobody");
-                return;
-        }
-        BoardGroups *territories = arena_new_of(q->arena, BoardGroups), *units = arena_new_of(q->arena, BoardGroups);
-        int count = store_board(turn_store(turn), now, week_begins(&p), q->arena, &rows);
-        for (int i = 0; i < count; i++) {
-                const Person *owner = roster_person(&p.config->roster, rows[i].owner, now);
-                if (!page_shows(&p, rows[i].owner))
-                        continue;
-                sum_add(&all, &rows[i]);
-                group_add(territories, rows[i].territory, &rows[i]);
-                group_add(units, owner ? owner->unit : TEXT_NONE, &rows[i]);
-        }
         json_open(&q->json, '{');
         json_field_text(&q->json, "reader", p.reader->name);
-        sum_write(&q->json, &all);
-        groups_write(&q->json, "territories", territories);
-        groups_write(&q->json, "units", units);
-        int r = count < 0 ? count : oldest_write(&p);
+        int r = weeks_write(&p, &reader);
+        if (r >= 0)
+                r = oldest_write(&p);
         if (r >= 0)
                 r = broken_write(&p);
         json_close(&q->json, '}');

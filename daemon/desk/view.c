@@ -4,6 +4,7 @@
 
 #include "core/outside.h"
 #include "core/sink.h"
+#include "report/plot.h"
 
 enum {
         SCOPES_MAX = 8
@@ -123,7 +124,9 @@ static void value_put(const Rendering *v, const JsonValue *value, Text form)
         (void)json_integer(value, &number);
         if (text_is(form, "phrase"))
                 text = text_from(phrase(v->language, arena_text(b->arena, text).data));
-        if (v->is_html)
+        if (text_is(form, "plot"))
+                plot_put_html(b, value, v->language);
+        else if (v->is_html)
                 buffer_put(b, sink_html(b->arena, text));
         else if (form.len == 0)
                 buffer_put(b, text);
@@ -163,6 +166,8 @@ static bool test_holds(const Rendering *v, Text test)
         if (test.data[at] == '>')
                 return number > number_of(words);
         text = is_index ? arena_textf(v->b->arena, "%lld", (long long)number) : value_text(v->b->arena, value);
+        if (text_is(name, "@"))
+                text = v->scopes[v->depth - 1].key;
         while (text_split(&words, ',', &word))
                 if (text_equal(word, text))
                         return !is_not;

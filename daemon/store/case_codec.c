@@ -151,6 +151,11 @@ static void member_write(const Column *c, const char *key, const void *row, Json
                         json_field_text(w, key, *(const Text *)at);
                 return;
         }
+        if (c->kind == COLUMN_REAL) {
+                if (((const Real *)at)->is_known)
+                        json_field_number(w, key, ((const Real *)at)->number);
+                return;
+        }
         if (is_wide(c))
                 number = *(const int64_t *)at;
         else if (c->kind == COLUMN_INT32)
@@ -170,6 +175,8 @@ static bool member_read(const Column *c, const char *key, const JsonValue *objec
         int64_t number = 0, end = c->kind == COLUMN_BOOL ? 2 : c->end > 0 ? c->end : INT32_MAX;
         if (c->kind == COLUMN_TEXT)
                 *(Text *)at = json_text(value);
+        else if (c->kind == COLUMN_REAL)
+                ((Real *)at)->is_known = json_number(value, &((Real *)at)->number);
         else if (c->kind == COLUMN_ID)
                 return id_read(json_text(value), at);
         else if ((value && !json_integer(value, &number)) || (!is_wide(c) && (number < 0 || number >= end)))
@@ -242,6 +249,13 @@ static const EventMember MEMBERS[] = {
         { { AS("silenced_until", CaseEvent, silenced_until) }, 0 },
         { { AS("alert", CaseEvent, alert), .end = ALERT_STATE_MAX }, 0 },
         { { AS("told", CaseEvent, told_at) }, 0 },
+        { { AS("rep_unit", CaseEvent, measure.unit), OURS }, 0 },
+        { { AS("department", CaseEvent, measure.department), OURS }, IN(FLAGGED) },
+        { { AS("value", CaseEvent, measure.value) }, IN(FLAGGED) },
+        { { AS("score", CaseEvent, measure.score) }, IN(FLAGGED) },
+        { { AS("our_delay", CaseEvent, measure.our_delay) }, 0 },
+        { { AS("is_told", CaseEvent, measure.is_told) }, 0 },
+        { { AS("worked", CaseEvent, measure.worked) }, IN(CONTACT) },
 };
 
 static bool has_member(const EventMember *m, EventKind kind)

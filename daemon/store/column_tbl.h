@@ -45,6 +45,7 @@ static const char *submitted_note_of(int number)
 #define FIXED .is_fixed = true
 /* In case_not_closed; most changes of a case leave all of them as they are. */
 #define SELDOM .is_seldom = true
+#define MEASURED(column, member) AS(column, Case, measure.member), .back = column
 #define WORD(function, count) .word_of = function##_of, .end = count
 #define MEANS .meaning
 
@@ -137,6 +138,47 @@ static const Column CASES[] = {
         { OF(Case, is_drill), FIXED },
         { OF(Case, account), PERSONAL, FIXED },
         { OF(Case, news_at), .back = "news_at" },
+        { MEASURED("first_mode", mode), SELDOM, .end = MODE_MAX },
+        { MEASURED("is_woken", is_woken), SELDOM },
+        { MEASURED("asked_at", asked_at), SELDOM },
+        { MEASURED("promised_at", promised_at), SELDOM },
+        { MEASURED("rep", rep), OURS },
+        { MEASURED("rep_unit", unit), OURS },
+        { MEASURED("department", department), OURS, SELDOM },
+        { MEASURED("value", value), SELDOM },
+        { MEASURED("score", score), SELDOM },
+        { MEASURED("amount", amount) },
+        { MEASURED("our_delay", our_delay) },
+        { MEASURED("is_told", is_told) },
+        { MEASURED("worked", worked) },
+};
+
+/* sqlite_fact.c reads the same by hand. */
+static const Column FACT[] = {
+        { VIEW("number", "number"), MEANS = "of the case" },
+        { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_case, at asked_at" },
+        { VIEW_TIME("asked_at", "asked_at"),
+          MEANS = "the first answer; of a case that became live before any contact, when it did" },
+        { VIEW_TIME("promised_at", "promised_at"), MEANS = "the end of that answer's window" },
+        { VIEW_TIME("reached_at", "first_contact_at"), MEANS = "the first contact" },
+        { VIEW_TIME("closed_at", "closed_at"), MEANS = "null: it is not closed" },
+        { VIEW("rep", "coalesce(rep, owner)"),
+          MEANS = "who had it at the first contact or at the end of the window, whichever came first" },
+        { VIEW("unit", "rep_unit"), MEANS = "theirs, when they got it" },
+        { VIEW("department", "department"), MEANS = "the field of that answer" },
+        { VIEW("territory", "territory"), MEANS = "as in v_case" },
+        { VIEW("rule", "rule"), MEANS = "likewise" },
+        { VIEW("source", "(SELECT text FROM name WHERE name.number = source)"), MEANS = "likewise" },
+        { VIEW("outcome", "outcome"), MEANS = "likewise" },
+        { VIEW("cause", "cause"), MEANS = "likewise" },
+        { VIEW("worth", "coalesce(amount, value)"), MEANS = "the amount of the close, else the field reports.value" },
+        { VIEW("our_delay_seconds", "our_delay / 1000000"),
+          MEANS = "the owner's working time from asked_at until they were told, as known at the case's last event" },
+        { VIEW("worked_seconds", "worked"), MEANS = "the owner's working time from asked_at to reached_at" },
+        { VIEW("score", "score"), MEANS = "of that answer, on a scale of 0 to 10" },
+        { VIEW("second_score", "second_score"),
+          MEANS = "likewise, of the customer's next answer after the contact; without one, after the window" },
+        { VIEW_TIME("second_at", "second_at"), MEANS = "when that was given" },
 };
 
 static const Column RESPONSE[] = {
@@ -470,23 +512,6 @@ static const Column CASE_OWNER[] = {
         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) },
 };
 
-/* ?2: now, ?3: since when it is this week */
-#define IS_KNOWN /* a call that was not wanted after all is not a late one */ \
-        "(first_contact_at IS NOT NULL OR ((state = 3 OR window_ends_at < ?2) AND " \
-        "coalesce(outcome, '') NOT IN ('withdrawn', 'reached-before') AND "       \
-        "(coalesce(outcome, '') <> 'forgotten' OR closed_at > window_ends_at)))"
-static const Column BOARD[] = {
-        { OF(BoardRow, owner) },
-        { OF(BoardRow, territory) },
-        { AS("sum(state = 1)", BoardRow, waiting) },
-        { AS("sum(state = 1 AND window_ends_at < ?2)", BoardRow, overdue) },
-        { AS("sum(submitted_at >= ?3 AND " IS_KNOWN ")", BoardRow, answered) },
-        { AS("sum(submitted_at >= ?3 AND coalesce(first_contact_at <= window_ends_at, 0))", BoardRow, in_time) },
-        { AS("sum(submitted_at < ?3 AND submitted_at >= ?4 AND " IS_KNOWN ")", BoardRow, answered_before) },
-        { AS("sum(submitted_at < ?3 AND submitted_at >= ?4 AND coalesce(first_contact_at <= window_ends_at, 0))",
-             BoardRow, in_time_before) },
-};
-
 static const Column ABSENCE[] = {
         { OF(Absence, person), OURS },   { AS("from_at", Absence, from) }, { AS("until_at", Absence, until) },
         { OF(Absence, delegate), OURS }, { OF(Absence, origin), OURS },
@@ -528,6 +553,8 @@ static const Column DEAD_LETTER_LINE[] = {
 const Table store_tables[] = {
         { TABLE(CASES, "cases", Case, "case"), "v_case",
           "one row a case: a dissatisfied customer until somebody has reached them", .where = "is_drill = 0" },
+        { TABLE(FACT, "cases f", Fact, "case"), "v_fact", "one row a case, as the figures of reports count it",
+          .where = IS_FACT },
         { TABLE(RESPONSE, "response", ResponseRow, "response"), "v_response",
           "one row an answer that asked for a call", .where = OF_NO_DRILL },
         { TABLE(CASE_EVENT, "case_event", EventRow, "event of case"), "v_case_event",
@@ -571,7 +598,6 @@ const Table store_tables[] = {
         { TABLE(RESPONSE_ID, "response_id", ResponseRow, "response") },
         { TABLE(CASE_DUE, "case_due", CasePlace, "case") },
         { TABLE(CASE_OWNER, "case_owner", CaseOwner, "case") },
-        { TABLE(BOARD, "board", BoardRow, "board") },
         { TABLE(ENTRY_CASE, "entry_case", int64_t, "case") },
         { TABLE(LIST_COUNTS, "list_counts", ListCounts, "list") },
         { TABLE(ALERT, "alert", Delivery, "alert") },

@@ -453,6 +453,32 @@ const char *const schema_migrations[] = {
         " is_told INTEGER NOT NULL DEFAULT 0,"
         " PRIMARY KEY (kind, name)) WITHOUT ROWID, STRICT;"
         "ALTER TABLE cases ADD COLUMN unit TEXT;",
+
+        /* version 18 */
+        /* for figures; in the row of the case, which is written anyway and can be read without a join */
+        "ALTER TABLE cases ADD COLUMN first_mode INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN is_woken INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN asked_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN promised_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN rep TEXT;"
+        "ALTER TABLE cases ADD COLUMN rep_unit TEXT;"
+        "ALTER TABLE cases ADD COLUMN department TEXT;"
+        "ALTER TABLE cases ADD COLUMN value REAL;"
+        "ALTER TABLE cases ADD COLUMN score REAL;"
+        "ALTER TABLE cases ADD COLUMN amount REAL;"
+        "ALTER TABLE cases ADD COLUMN our_delay INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN is_told INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN worked REAL;"
+        "ALTER TABLE cases ADD COLUMN second_score REAL;"
+        "ALTER TABLE cases ADD COLUMN second_at INTEGER;"
+        "UPDATE cases SET first_mode = mode, asked_at = submitted_at, promised_at = window_ends_at, is_woken = epoch > "
+        "1, "
+        "amount = (SELECT detail ->> 'amount' FROM case_event WHERE case_number = number AND kind = 6 AND at = "
+        "closed_at);"
+        "UPDATE cases SET asked_at = detail ->> 'submitted', promised_at = detail ->> 'window_ends', is_woken = 0 "
+        "FROM case_event e WHERE epoch > 1 AND case_number = number AND e.sequence = 1 "
+        "AND coalesce(detail ->> 'mode', 0) = mode;"
+        "CREATE INDEX case_woken ON cases (asked_at) WHERE is_woken = 1;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -113,6 +113,8 @@ typedef struct BoundValue {
         } /* absent: NULL; not copied */
 #define VALUES(...) ((const BoundValue[]){ __VA_ARGS__, { BOUND_END, { 0 } } })
 
+/* 1: a row is there; 0: the end; either way but the first the statement is reset. */
+int statement_step(Store *store, sqlite3_stmt *s) MUST_CHECK;
 /* row: of its table, or NULL; its columns come before the values, which may be NULL. */
 int statement_run(Store *store, StatementId id, const void *row, const BoundValue *values) MUST_CHECK;
 /* The same, and gives the number of rows that it has changed. */
@@ -132,6 +134,7 @@ int number_find(Store *store, StatementId id, const BoundValue *values, int64_t 
 /* For a mark of a statement, by its number from 1. */
 void mark_integer(sqlite3_stmt *s, int mark, int64_t value);
 void mark_number(sqlite3_stmt *s, int mark, int64_t number); /* 0: NULL */
+void mark_real(sqlite3_stmt *s, int mark, Real real);
 void mark_text(sqlite3_stmt *s, int mark, Text text);        /* absent: NULL */
 void mark_bytes(sqlite3_stmt *s, int mark, Text bytes);
 
@@ -142,7 +145,7 @@ int number_of_policy(Store *store, Text name, int version, int64_t *ret) MUST_CH
 int number_of_name(Store *store, Text name, int64_t *ret) MUST_CHECK;
 int number_for_name(Store *store, Text name, int64_t *ret) MUST_CHECK; /* adds it */
 int policy_add(Store *store, const Policy *policy, WallTime now) MUST_CHECK;
-/* False: this number was never given. */
+/* False: this number was never given. Without an arena a name lasts as long as the transaction. */
 bool name_of_number(Store *store, int64_t number, Arena *arena, Text *ret);
 bool policy_of_number(Store *store, int64_t number, Arena *arena, Text *ret_name, int32_t *ret_version);
 void numbered_forget(Store *store);

@@ -205,12 +205,3 @@ int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret
                                 V_INTEGER(filter->before > 0 ? filter->before : INT64_MAX)),
                          arena, ret_rows);
 }
-
-int store_board(Store *store, WallTime now, WallTime week, Arena *arena, BoardRow **ret_rows)
-{
-        WallTime before = wall_sub(week, span_times(SPAN_DAY, 7));
-        return rows_find(
-                store, STATEMENT_BOARD,
-                VALUES(V_INTEGER(CASES_WALKED_MAX), V_INTEGER(now.us), V_INTEGER(week.us), V_INTEGER(before.us)), arena,
-                ret_rows);
-}

@@ -110,6 +110,6 @@ bool name_of_number(Store *store, int64_t number, Arena *arena, Text *ret)
         const Numbered *n;
         if (number != 0 && numbered_find(store, &store->names, (Numbered){ .number = number }, &n) < 0)
                 return false;
-        *ret = number != 0 ? arena_text(arena, n->text) : TEXT_NONE;
+        *ret = number == 0 ? TEXT_NONE : arena ? arena_text(arena, n->text) : n->text;
         return true;
 }

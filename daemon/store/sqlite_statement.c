@@ -160,6 +160,11 @@ void mark_number(sqlite3_stmt *s, int mark, int64_t number)
         marked(number != 0 ? sqlite3_bind_int64(s, mark, number) : sqlite3_bind_null(s, mark));
 }
 
+void mark_real(sqlite3_stmt *s, int mark, Real real)
+{
+        marked(real.is_known ? sqlite3_bind_double(s, mark, real.number) : sqlite3_bind_null(s, mark));
+}
+
 void mark_text(sqlite3_stmt *s, int mark, Text text)
 {
         marked(sqlite3_bind_text64(s, mark, text.data, text.len, SQLITE_STATIC, SQLITE_UTF8));
@@ -181,8 +186,7 @@ static void values_bind(sqlite3_stmt *s, int mark, const BoundValue *values)
                         mark_integer(s, mark, v->integer);
 }
 
-/* 1: a row is there; 0: the end; either way but the first the statement is reset. */
-static int statement_step(Store *store, sqlite3_stmt *s)
+int statement_step(Store *store, sqlite3_stmt *s)
 {
         int code = sqlite3_step(s);
         if (code == SQLITE_ROW)

@@ -34,6 +34,15 @@
 /* Not null: that would be a silence for every customer. */
 #define SILENCE_ERASED "customer = '" WORDS_ERASED "', reason = '" WORDS_ERASED "'"
 
+/* In the order of sqlite_fact.c. */
+#define IS_FACT "is_drill = 0 AND first_mode <> 3"
+#define FACTS_WHERE                                                                                                  \
+        "SELECT number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                            \
+        "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, department, "         \
+        "territory, rule, source, outcome, cause, coalesce(amount, value), our_delay, worked, score, second_score, " \
+        "second_at FROM cases WHERE " IS_FACT " AND "
+#define IS_ASKED "(asked_at >= ?1 AND asked_at < ?2)"
+
 #define STORE_STATEMENTS(X)                                                                                            \
         X(BEGIN, TURN, "BEGIN IMMEDIATE")                                                                              \
         X(COMMIT, TURN, "COMMIT")                                                                                      \
@@ -136,11 +145,11 @@
           "SELECT {cases} FROM cases WHERE number IN "                                                                 \
           "(SELECT number FROM cases WHERE customer = ?4 AND number < ?9 ORDER BY number DESC LIMIT ?1) "              \
           "AND " CASE_FILTER)                                                                                          \
-        X(BOARD, LIST,                                                                                                 \
-          "SELECT {board} FROM cases WHERE mode = 0 AND is_drill = 0 AND (state = 1 OR submitted_at >= ?4) AND "       \
-          "number IN "                                                                                                 \
-          "(SELECT number FROM cases WHERE state < 3 AND state = 1 UNION "                                             \
-          "SELECT number FROM (SELECT number FROM cases ORDER BY number DESC LIMIT ?1)) GROUP BY owner, territory")    \
+        /* facts: these walk as far as their period goes */                                                            \
+        X(FACT_NUMBERS, LIST, "SELECT min(number), max(number) FROM cases WHERE id >= ? AND id < ?")                   \
+        X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
+        X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
+        X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \

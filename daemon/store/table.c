@@ -108,6 +108,9 @@ int row_bind(Store *store, sqlite3_stmt *s, const Table *t, char how, const void
                 case COLUMN_BOOL:
                         mark_integer(s, mark, *(const bool *)at);
                         break;
+                case COLUMN_REAL:
+                        mark_real(s, mark, *(const Real *)at);
+                        break;
                 case COLUMN_NAME:
                 case COLUMN_POLICY:
                         r = numbered_bind(store, s, mark, c, row);
@@ -177,6 +180,9 @@ static bool column_read(Store *store, sqlite3_stmt *s, int column, const Column 
         case COLUMN_BOOL:
                 *(bool *)at = number == 1;
                 return number == 0 || number == 1;
+        case COLUMN_REAL:
+                *(Real *)at = (Real){ sqlite3_column_double(s, column), sqlite3_column_type(s, column) != SQLITE_NULL };
+                return true;
         case COLUMN_NAME:
                 return name_of_number(store, number, arena, at);
         case COLUMN_POLICY:

@@ -11,6 +11,7 @@ typedef enum ColumnKind {
         COLUMN_TIME,
         COLUMN_INT32, /* also an enum */
         COLUMN_BOOL,
+        COLUMN_REAL,
         COLUMN_NAME,   /* a Text; the table has its number (sqlite_numbered.c) */
         COLUMN_POLICY, /* likewise name and version, which follows it */
         COLUMN_TEXT,
@@ -27,7 +28,8 @@ typedef enum ColumnKind {
                  : COLUMN_INTEGER, Span       \
                  : COLUMN_INTEGER, WallTime   \
                  : COLUMN_TIME, bool          \
-                 : COLUMN_BOOL, Text          \
+                 : COLUMN_BOOL, Real          \
+                 : COLUMN_REAL, Text          \
                  : COLUMN_TEXT, CaseId        \
                  : COLUMN_ID, default         \
                  : COLUMN_INT32)

@@ -69,11 +69,14 @@ static int owner_tally(Work *w, const Case *before, const CaseEvent *event, cons
 
 int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
+        int r = work_measure(w, s, event);
+        if (r < 0)
+                return r;
         silence_step(w->turn->silences, &w->config->roster, &s->c, event, w->arena, ret);
         if (!ret->is_recorded)
                 return 0;
         bool is_new = s->c.state == CASE_NEW;
-        int r = is_new ? store_case_add(w->store, &ret->next) : store_case_save(w->store, &s->c, &ret->next);
+        r = is_new ? store_case_add(w->store, &ret->next) : store_case_save(w->store, &s->c, &ret->next);
         if (r >= 0)
                 r = store_event_add(w->store, &(EventRow){ ret->next.number, ret->next.sequence, *event });
         if (r >= 0 && event->kind != EVENT_DUE && event->kind != EVENT_FORGET)

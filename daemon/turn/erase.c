@@ -83,18 +83,10 @@ static int responses_erase(const Work *w, Erasing *e)
 
 /* ---- events ----------------------------------------------------------------------------------------------------- */
 
-/* One of the company's list, or a word that may have been on it. Without a list people type what they like. */
-static Text cause_left(const Work *w, Text cause)
-{
-        size_t count = w->config->cause_count;
-        return text_is_among(cause, w->config->causes, count) || (count > 0 && text_is_word(cause, "-_")) ? cause
-                                                                                                          : TEXT_NONE;
-}
-
 static int event_erase(const Work *w, Erasing *e, EventRow *row)
 {
         CaseEvent *event = &row->event;
-        Text cause = cause_left(w, event->cause);
+        Text cause = config_cause(w->config, event->cause);
         bool is_ours = event->kind == EVENT_DUE || text_is(event->by, "roster");
         bool has_note = event->note.data && !is_ours && is_taken(e, event->at);
         if (e->erasure == ERASURE_PERSON) {
@@ -139,7 +131,7 @@ static int forget_decide(Work *w, Subject *s, Text by)
 {
         CaseOutcome outcome;
         CaseEvent event = { .kind = EVENT_FORGET, .engine = CASE_ENGINE, .at = w->now, .by = by };
-        event.cause = cause_left(w, s->c.cause);
+        event.cause = config_cause(w->config, s->c.cause);
         int r = work_tell_over(w, s, &event);
         if (r >= 0)
                 r = store_deliveries_drop(w->store, s->c.number, w->now);

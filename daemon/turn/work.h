@@ -414,3 +414,8 @@ int channels_load_pending(Turn *turn) MUST_CHECK;
                         arena_grow((w)->notes, (w)->list, (w)->list##_count, &(w)->list##_capacity, sizeof(int64_t)); \
                 (w)->list[(w)->list##_count++] = (number);                                                            \
         })
+
+/* ---- measuring.c ---- */
+
+/* What the figures have to know of this moment goes into the event. */
+int work_measure(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK;

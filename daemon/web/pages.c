@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "deliver/link.h"
 #include "desk/page.h"
+#include "desk/sheet.h"
 #include "desk/view.h"
 #include "templates.h"
 #include "web/api.h"
@@ -21,7 +22,7 @@ typedef struct PageKind {
         AskRun run;       /* gives what is shown ... */
         const char *view; /* ... and how */
         bool is_of_case;
-        void (*as_file)(JsonWalk rows, Buffer *b); /* its table for a spreadsheet; NULL: it has none */
+        const char *rows; /* the list that is its table for a spreadsheet; NULL: it has none */
 } PageKind;
 
 /* One request, from its link to its answer. */
@@ -77,7 +78,7 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
 static void language_write(const Visit *v, JsonWriter *w)
 {
         json_members(w, J_WORD("language", language_tag(v->language)),
-                     J_BOOL("is_from_right", language_is_from_right(v->language)),
+                     J_BOOL("is_from_right", language_is_from_right(v->language)), J_BOOL("is_served", true),
                      J_WORD("root", v->request->path.len > 0 ? "../" : ""));
 }
 
@@ -131,37 +132,19 @@ static Text digits_of(Arena *arena, Text phone)
         return buffer_text(&b);
 }
 
-/* RFC 4180. What a spreadsheet would take for a formula is none. */
-static void cell_put(Buffer *b, Text text, char end)
+static Text query_value(const WebRequest *r, const char *name)
 {
-        buffer_put(b, text.len > 0 && strchr("=+-@\t\r", text.data[0]) ? TEXT("\"'") : TEXT("\""));
-        for (size_t i = 0; i < text.len; i++) {
-                buffer_put_char(b, text.data[i]);
-                if (text.data[i] == '"')
-                        buffer_put_char(b, '"');
-        }
-        buffer_put_char(b, '"');
-        buffer_put_char(b, end);
-}
-
-static void board_file_put(JsonWalk rows, Buffer *b)
-{
-        static const char *const columns[] = { "waiting", "overdue", "answered", "in_time" };
-        buffer_put_literal(b, "territory,waiting,overdue,answered this week,reached in time\r\n");
-        while (json_next(&rows)) {
-                cell_put(b, json_text(json_get(rows.value, TEXT("name"))), ',');
-                for (size_t i = 0; i < COUNT_OF(columns); i++) {
-                        int64_t number = 0;
-                        (void)json_integer(json_get(rows.value, text_from(columns[i])), &number);
-                        buffer_putf(b, "%lld%s", (long long)number, i + 1 < COUNT_OF(columns) ? "," : "\r\n");
-                }
-        }
+        Text rest = r->query, key, value;
+        while (web_pair(r->arena, &rest, &key, &value))
+                if (text_is(key, name))
+                        return value.data ? value : TEXT("");
+        return TEXT_NONE;
 }
 
 static void file_answer(Visit *v, const JsonValue *page)
 {
         Buffer b = buffer_in(v->request->arena);
-        v->kind->as_file(json_walk(json_get(page, TEXT("territories"))), &b);
+        sheet_put_csv(&b, json_get(page, text_from(v->kind->rows)));
         visit_end(v, 200, "text/csv; charset=utf-8", buffer_text(&b), HEADERS);
 }
 
@@ -174,13 +157,15 @@ static void on_page(Ask *q)
         if (q->exit) {
                 if (q->exit == EX_NOINPUT)
                         link_answer(v, 404, "is_wrong");
+                else if (q->exit == EX_USAGE)
+                        away_answer(v, 400, q->reason);
                 else
                         away_answer(v, 503,
                                     TEXT("This page is not to be had just now. Please try again in a minute.\n"));
                 return;
         }
         must(json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE);
-        if (v->kind->as_file && text_is(v->request->query, "csv")) {
+        if (v->kind->rows && query_value(v->request, "csv").data) {
                 file_answer(v, page);
                 return;
         }
@@ -188,7 +173,7 @@ static void on_page(Ask *q)
         json_open(&w, '{');
         language_write(v, &w);
         json_members(&w, J_RAW("page", buffer_text(&q->data)), J_TEXT("refused", v->refused),
-                     J_TEXT("tel", digits_of(q->arena, phone)),
+                     J_TEXT("own_token", v->request->path), J_TEXT("tel", digits_of(q->arena, phone)),
                      J_TEXT("mailto", text_is_word(email, "@.-_+") ? email : TEXT_NONE));
         given_write(v, &w);
         json_field_open(&w, "errors", '[');
@@ -539,6 +524,32 @@ static void away_take(Visit *v)
                 page_show(v);
 }
 
+/* A leader's page: its verb is asked, with what stands behind the "?" as options. */
+static void sheet_show(Visit *v)
+{
+        Arena *arena = v->request->arena;
+        Text verb = query_value(v->request, "page"), rest = v->request->query, name, value;
+        Text words[WORDS_MAX] = { verb.data ? verb : TEXT("report") };
+        size_t count = 1;
+        const Sheet *sheet = sheet_find(words[0]);
+        if (!sheet || !sheet->is_served) {
+                link_answer(v, 404, "is_wrong");
+                return;
+        }
+        while (count < WORDS_MAX && web_pair(arena, &rest, &name, &value))
+                if (value.len > 0 && !text_is(name, "page") && !text_is(name, "csv"))
+                        words[count++] = arena_join(arena, TEXT("--"), name, TEXT("="), value);
+        PageKind *kind = arena_new_of(arena, PageKind);
+        kind->view = arena_textf(arena, "%s%s%s", PAGE_HEAD_HTML, sheet->view, PAGE_FOOT_HTML).data;
+        kind->rows = sheet->rows;
+        v->kind = kind;
+        ask_start(v, on_page);
+        if (ask_read(&v->ask, words, count))
+                desk_answer(&v->ask);
+        else
+                on_page(&v->ask);
+}
+
 static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
 {
         Visit *v = visit_new(desk, r);
@@ -554,6 +565,8 @@ static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
                 link_answer(v, 410, "is_expired");
         else if (state == LINK_BAD || (v->link.case_number > 0) != kind->is_of_case)
                 link_answer(v, 404, "is_wrong");
+        else if (!kind->run)
+                sheet_show(v);
         else if (r->is_post && kind->is_of_case)
                 form_take(v);
         else if (r->is_post && kind->run == desk_page_of_person)
@@ -614,11 +627,17 @@ static void on_list(void *userdata, WebRequest *r)
 
 static void on_board(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .as_file = board_file_put };
+        static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .rows = "territories" };
         visit_begin(userdata, r, &kind);
 }
 
-static void on_sheet(void *userdata UNUSED, WebRequest *r)
+static void on_report(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { 0 }; /* which one, the request says */
+        visit_begin(userdata, r, &kind);
+}
+
+static void on_style(void *userdata UNUSED, WebRequest *r)
 {
         static const char *const headers[] = { "Cache-Control", "public, max-age=3600", NULL };
         web_answer(r, 200, "text/css; charset=utf-8", TEXT(PAGE_PAGE_CSS), headers);
@@ -629,7 +648,8 @@ const WebRoute PAGE_ROUTES[] = {
         { "/me/", true, on_own },
         { "/list/", true, on_list },
         { "/board/", true, on_board },
-        { "/page.css", false, on_sheet },
+        { "/report/", true, on_report },
+        { "/page.css", false, on_style },
         { "/chat/slack", true, slack_pressed },
         { "/chat/mattermost", true, mattermost_pressed, true },
         { "/v1/", true, api_answer, true },

@@ -133,6 +133,7 @@ void json_members_put(JsonWriter *w, const JsonMember *members, size_t count);
 
 #define json_field_text(w, key, ...) json_members((w), J_TEXT((key), (__VA_ARGS__)))
 #define json_field_integer(w, key, ...) json_members((w), J_INTEGER((key), (__VA_ARGS__)))
+#define json_field_number(w, key, value) (json_key((w), (key)), json_put_number((w), (value)))
 #define json_field_bool(w, key, ...) json_members((w), J_BOOL((key), (__VA_ARGS__)))
 #define json_field_time(w, key, ...) json_members((w), J_TIME((key), (__VA_ARGS__)))
 /* An array or object, up to its json_close(). */

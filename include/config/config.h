@@ -167,6 +167,16 @@ typedef struct SignalPlan {
         const Expr *key_accounts; /* NULL: there are none */
 } SignalPlan;
 
+/* See report/figures.h. */
+typedef struct ReportPlan {
+        const Text *readers; /* ids of persons and groups who see all, as operators do */
+        size_t reader_count;
+        int64_t at_least;  /* cases; of fewer nothing is said */
+        FieldId value;     /* what an account is worth; FIELD_ID: none says it */
+        Text currency;     /* its unit; may be absent */
+        Span second_score; /* for so long after an answer the customer's next one is looked for; 0: it is not */
+} ReportPlan;
+
 /* The files with people, as a CRM exports them. */
 typedef enum ListId {
         LIST_PEOPLE,
@@ -216,6 +226,7 @@ typedef struct Config {
         RouteTable routes;
         DrillPlan drill;
         SignalPlan signals;
+        ReportPlan reports;
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */
         size_t unit_count;
@@ -254,6 +265,9 @@ int channel_order(const void *a, const void *b); /* by name */
 const Channel *config_channel(const Config *config, Text name);
 const Policy *config_policy(const Config *config, Text name);
 const Unit *config_unit(const Config *config, Text name); /* the company, if there is none of that name */
+/* If it is one of the company's list, or a word that may have been on it; else absent. Without a list people type what they
+ * like, also about the customer. */
+Text config_cause(const Config *config, Text cause);
 const Source *config_source(const Config *config, Text name);
 const Source *config_source_of(const Config *config, Text topic); /* there is one at most; also config->acts */
 

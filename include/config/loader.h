@@ -96,6 +96,7 @@ void load_policies(Loader *l);
 void load_quiet(Loader *l);
 void load_rules(Loader *l);
 void load_routes(Loader *l);
+void load_reports(Loader *l);
 void load_drill(Loader *l);
 void load_templates(Loader *l);
 void check_people(Loader *l); /* what holds between the parts */

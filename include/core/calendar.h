@@ -81,6 +81,8 @@ WallTime hours_add(const Hours *hours, const Zone *zone, WallTime t, Span work);
  * Friday 16:00 + 1 = Monday 16:00; Saturday 11:00 + 1 (Mo-Fr) = Monday at opening ... + 2 = Tuesday at opening. */
 WallTime hours_add_days(const Hours *hours, const Zone *zone, WallTime t, int days);
 
+Span hours_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until); /* how much of it is open */
+
 /* The working hours between two instants, in order, at most `max` pieces of them: what hours_add() counts, and what it
  * leaves out for a closure. */
 typedef struct WorkSpan {

@@ -160,6 +160,29 @@ typedef struct Cover {
         Text of; /* the id of whom it comes from */
 } Cover;
 
+typedef struct Real {
+        double number;
+        bool is_known;
+} Real;
+
+/* What the figures need of a case, as it was then: opening it again, a reorganisation and forgetting leave it alone. It
+ * decides nothing. See measure.h. */
+typedef struct Measure {
+        CaseMode mode;
+        bool is_woken;                  /* it began anew, when the case became live */
+        WallTime asked_at, promised_at; /* the first answer, and the end of its window */
+        Text rep;                       /* who had it at the contact, or when the window ended; absent: its owner */
+        Real amount;                    /* of the close */
+
+        /* these come with an event */
+        Text unit; /* of the rep */
+        Text department;
+        Real value, score; /* of the account; of the answer, 0 to 10 */
+        Span our_delay;    /* working time from the answer until the owner was told, or so far */
+        bool is_told;
+        Real worked; /* seconds of it from the answer to the first contact */
+} Measure;
+
 /* All zeros: there is none yet. */
 typedef struct Case {
         int64_t number; /* for people */
@@ -205,6 +228,7 @@ typedef struct Case {
         WallTime ladder_at; /* where there are some: when the ladder looks again; else that is due_at */
         WallTime due_at; /* when to look again; unset: never */
         Cover cover;
+        Measure measure;
 } Case;
 
 /* Another case of the same customer or account, as far as an owner has to know it. */
@@ -296,6 +320,8 @@ typedef struct CaseEvent {
         WallTime due_at; /* PLAN, APPOINTMENT, COMMIT, REFER: when it is to be */
         Text keeper;     /* COMMIT, REFER: who has to do it */
         int32_t keeps; /* KEPT: the sequence of what was promised */
+
+        Measure measure;
 
         /* UNDO */
         int32_t undoes; /* the sequence of that act */

@@ -108,3 +108,5 @@ Text party_director(Party p);
 /* A person's; of a group the one that all of its members have. Absent: none, or nobody. */
 Text party_unit(const Roster *roster, Party p, WallTime at);
 bool roster_has_unit(const Roster *roster, Text unit); /* is it anybody's? */
+/* Is the leader their manager or director, or that of one above them? Who has left counts where they were last. */
+bool roster_is_under(const Roster *roster, Text id, Text leader, WallTime at);

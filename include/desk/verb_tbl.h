@@ -70,6 +70,11 @@
           "[--source NAME] [--territory T] [--customer ID] [--unit NAME]",                                             \
           "alerts, reminders and escalations of these cases wait until then")                                          \
         X(SILENCES, look, desk_silences, 0, 0, "silences [--all]", "those in force; --all: also those that are over")  \
+        X(REPORT, look, desk_report, 0, 0,                                                                             \
+          "report [--period 30-days|week|month|last-month|year|last-year|all]" GO_ON                                   \
+          "[--from DAY] [--until DAY] [--for PERSON] [--html|--csv]" GO_ON "[--by GROUPING] [--only GROUPING=NAME]",   \
+          "reached in time, waits, recovery, second score, revenue and causes; by rep, unit, department, territory, "  \
+          "rule, source, cause, week, month or year; --for: as that leader sees it")                                   \
         X(SIGNALS, look, desk_signals, 0, 0, "signals", "what has fallen silent or has shifted, and by which rule")    \
         X(CHART, look, desk_chart, 1, 1, "chart UNIT [--limit N]",                                                     \
           "its share of unhappy answers, with the control limit")                                                      \

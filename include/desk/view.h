@@ -2,7 +2,7 @@
  *     {a.b}               the value; {a|b}: the first of them that is something; {.}: the element itself
  *     {a:FORM}            20: padded to 20 characters; >6: the same, to the right; time: in the zone of TZ; log, name=20:
  *                         what somebody wrote, by sink_log() and outside_name(); count; +case: "1 case", "2 cases";
- *                         clock: seconds as 1:02:03; phrase: a word of ours, in the reader's language
+ *                         clock: seconds as 1:02:03; phrase: a word of ours, in the reader's language; plot: see plot.h
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one
  *     {?a=x,y} {?a!=x}    if it is one of these words, or is not
  *     {?a>1}              if it is more, or a list of more

@@ -627,16 +627,24 @@ typedef struct StoreCounts {
 /* Also outside a transaction; reads indexes only where it can. */
 int store_counts(Store *store, WallTime now, StoreCounts *ret) MUST_CHECK;
 
-/* Live cases by who has them and where, for a board: what waits now, and how many of those who answered in a week were
- * reached within their window, of all of whom that is known by now. */
-typedef struct BoardRow {
-        Text owner, territory;
-        int64_t waiting, overdue;
-        int64_t answered, in_time;           /* since `week` */
-        int64_t answered_before, in_time_before; /* in the seven days before it */
-} BoardRow;
-/* Beside what waits only the newest 100,000 cases are looked through. */
-int store_board(Store *store, WallTime now, WallTime week, Arena *arena, BoardRow **ret_rows) MUST_CHECK;
+/* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
+typedef struct Fact {
+        int64_t number;
+        CaseMode mode;
+        WallTime asked_at, promised_at, reached_at, closed_at, second_at;
+        WallTime waits_until; /* the end of its present window; unset: it waits for no call */
+        Text owner, rep, unit, department, territory, rule, source, cause;
+        Outcome outcome; /* OUTCOME_MAX: it is not closed */
+        Span our_delay;
+        Real worth, worked, score, second_score;
+} Fact;
+
+/* Its texts last until it returns. Below 0: the walk ends with that. */
+typedef int (*FactVisit)(const Fact *fact, void *userdata);
+/* Those that were asked in this time, half-open; unset: no bound. In no order. */
+int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
+/* Those from any other time that wait for a call. */
+int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 
 /* ---- for analysts ----------------------------------------------------------------------------------------------- */
 

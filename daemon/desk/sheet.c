@@ -1,0 +1,133 @@
+#include "desk/sheet.h"
+
+#include <sysexits.h>
+
+#include "answers.h"
+#include "config/date.h"
+#include "core/sink.h"
+#include "desk/view.h"
+#include "templates.h"
+
+static const Sheet SHEETS[] = {
+        { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
+};
+
+const Sheet *sheet_find(Text verb)
+{
+        for (size_t i = 0; i < COUNT_OF(SHEETS); i++)
+                if (text_is(verb, SHEETS[i].verb))
+                        return &SHEETS[i];
+        return NULL;
+}
+
+void sheet_put_html(Buffer *b, const Sheet *sheet, Text answer)
+{
+        const JsonValue *root;
+        Buffer document = buffer_in(b->arena);
+        JsonWriter w = json_writer(&document);
+        must(json_read_in(b->arena, answer, &root) == JSON_FAULT_NONE);
+        const Language *language = language_find(json_text(json_get(root, TEXT("language"))));
+        json_object(&w, J_WORD("language", language_tag(language)),
+                    J_BOOL("is_from_right", language_is_from_right(language)), J_RAW("page", answer));
+        must(json_read_in(b->arena, buffer_text(&document), &root) == JSON_FAULT_NONE);
+        view_put_html(b, PAGE_HEAD_HTML, root, language);
+        buffer_put_literal(b, "<style>\n" PAGE_PAGE_CSS "</style>\n");
+        view_put_html(b, sheet->view, root, language);
+        buffer_put_literal(b, PAGE_FOOT_HTML);
+}
+
+/* ---- RFC 4180 --------------------------------------------------------------------------------------------------- */
+
+/* What a spreadsheet would take for a formula is none. */
+static void cell_put(Buffer *b, const JsonValue *value)
+{
+        double number;
+        if (json_number(value, &number))
+                buffer_put(b, number_written(number, b->arena));
+        else if (json_type(value) == JSON_BOOL)
+                buffer_put_integer(b, json_is_true(value));
+        if (json_text(value).len == 0)
+                return;
+        const Text text = sink_terminal(b->arena, json_text(value));
+        buffer_put(b, text.len > 0 && strchr("=+-@\t\r", text.data[0]) ? TEXT("\"'") : TEXT("\""));
+        for (size_t i = 0; i < text.len; i++) {
+                buffer_put_char(b, text.data[i]);
+                if (text.data[i] == '"')
+                        buffer_put_char(b, '"');
+        }
+        buffer_put_char(b, '"');
+}
+
+/* Each with a comma behind it. head: what stands before the columns' names; absent: the row's values are put. Words that only
+ * repeat a number are left out. */
+static void cells_put(Buffer *b, const JsonValue *first, const JsonValue *row, Text head)
+{
+        for (JsonWalk walk = json_walk(first); json_next(&walk);) {
+                const JsonValue *value = json_get(row, walk.key);
+                if (json_type(walk.value) == JSON_OBJECT) {
+                        cells_put(b, walk.value, value,
+                                  head.data ? arena_join(b->arena, head, walk.key, TEXT(".")) : head);
+                } else if (!text_is(walk.key, "text") && !text_is(walk.key, "range")) {
+                        if (head.data)
+                                buffer_putf(b, TEXT_F TEXT_F, TEXT_ARG(head), TEXT_ARG(walk.key));
+                        else
+                                cell_put(b, value);
+                        buffer_put_char(b, ',');
+                }
+        }
+}
+
+static void line_put(Buffer *b, const JsonValue *first, const JsonValue *row, Text head)
+{
+        const size_t before = b->len;
+        cells_put(b, first, row, head);
+        b->len -= b->len > before;
+        buffer_put_literal(b, "\r\n");
+}
+
+void sheet_put_csv(Buffer *b, const JsonValue *rows)
+{
+        line_put(b, json_at(rows, 0), NULL, TEXT(""));
+        for (JsonWalk walk = json_walk(rows); json_next(&walk);)
+                line_put(b, json_at(rows, 0), walk.value, TEXT_NONE);
+}
+
+/* ---- who asks, and for what ------------------------------------------------------------------------------------- */
+
+bool sheet_reader(Ask *q, const Config *config, WallTime now, SheetReader *ret)
+{
+        const Text id = text_is(q->door, "page") ? q->caller : ask_option(q, "for");
+        *ret = (SheetReader){ .zone = config->zone, .notation.currency = config->reports.currency };
+        if (!id.data)
+                return true;
+        ret->person = roster_person(&config->roster, id, now);
+        if (!ret->person)
+                return ask_fail(q, EX_NOINPUT, "there is no such person");
+        if (!desk_has_board(config, id, now))
+                return ask_fail(q, EX_NOINPUT, "they manage nobody, and are not among reports.readers");
+        ret->under = desk_shows_all(config, id) ? TEXT_NONE : id;
+        ret->zone = ret->person->zone;
+        ret->notation.language = language_find(ret->person->language);
+        return true;
+}
+
+static bool day_take(Ask *q, const char *option, const Zone *zone, int later, WallTime *at)
+{
+        int64_t day;
+        const Text said = ask_option(q, option);
+        if (!said.data)
+                return true;
+        const char *fault = date_parse(said, q->arena, &day);
+        if (fault)
+                return ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", option, TEXT_ARG(said), fault);
+        *at = zone_day_begins(zone, MAX_OF(day + later, INT64_C(1)));
+        return true;
+}
+
+bool sheet_period(Ask *q, const Zone *zone, WallTime *from, WallTime *until)
+{
+        if (!day_take(q, "from", zone, 0, from) || !day_take(q, "until", zone, 1, until))
+                return false;
+        return !wall_is_set(*until) || wall_before(*from, *until) ||
+               ask_fail(q, EX_USAGE, "the period ends before it begins");
+}

@@ -1,0 +1,124 @@
+/* definitions.c - what each figure is: in words for its readers, and for one case. */
+#include <math.h>
+
+#include "definitions.h"
+
+/* clang-format off */
+const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
+        [FIGURE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("reached in time"),
+                PHRASE("Of the customers who were reached or whose time has run out, those reached within the promised time.") },
+        [FIGURE_IN_TIME_OWN] = { "in_time_own", QUANTITY_SHARE, PHRASE("in time, without our delays"),
+                PHRASE("The same, without the cases of which the rep was told more than 15 working minutes late.") },
+        [FIGURE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("to the first contact"),
+                PHRASE("Half of the customers were reached sooner, nights and weekends included. Those who still wait count too.") },
+        [FIGURE_WORKING_WAIT] = { "working_wait", QUANTITY_SECONDS, PHRASE("working time to the contact"),
+                PHRASE("The same in the rep's working hours, from when they were told.") },
+        [FIGURE_RECOVERY] = { "recovery", QUANTITY_SHARE, PHRASE("won back"),
+                PHRASE("Of the cases closed as won back, partly won back or lost, those won back.") },
+        [FIGURE_SECOND_SCORE] = { "second_score", QUANTITY_SCORE, PHRASE("second score"),
+                PHRASE("The mean score of the customers' next answers after the contact, from 0 to 10.") },
+        [FIGURE_SCORE_CHANGE] = { "score_change", QUANTITY_CHANGE, PHRASE("change of the score"),
+                PHRASE("The second score less the first. Low scores also rise by themselves: only a control unit shows by how much.") },
+        [FIGURE_KEPT] = { "kept", QUANTITY_MONEY, PHRASE("revenue kept"),
+                PHRASE("What the cases won back are worth: the amount given at the close, else the customer's value.") },
+        [FIGURE_AT_RISK] = { "at_risk", QUANTITY_MONEY, PHRASE("revenue at risk"),
+                PHRASE("The same for cases that were partly won back, or whose end is not known.") },
+        [FIGURE_LOST] = { "lost", QUANTITY_MONEY, PHRASE("revenue lost"),
+                PHRASE("The same for cases closed as lost.") },
+        [FIGURE_COST] = { "cost", QUANTITY_MONEY, PHRASE("lost or at risk"),
+                PHRASE("Both together. Causes are ranked by it.") },
+};
+/* clang-format on */
+
+/* To close it once the window has passed does not take the miss away. */
+bool fact_is_excused(const Fact *f)
+{
+        return !wall_is_set(f->reached_at) && wall_is_set(f->closed_at) && !wall_before(f->promised_at, f->closed_at) &&
+               f->outcome != OUTCOME_UNREACHABLE;
+}
+
+bool fact_is_delayed(const Fact *f)
+{
+        return f->mode == MODE_TOO_OLD || f->our_delay.us > 15 * SPAN_MINUTE.us;
+}
+
+static void times_value(const Fact *f, WallTime now, double *v)
+{
+        const bool is_reached = wall_is_set(f->reached_at);
+        const int64_t waited = wall_since(is_reached ? f->reached_at : now, f->asked_at).us / SPAN_SECOND.us;
+        v[FIGURE_WAIT] = (double)MAX_OF(waited, INT64_C(0));
+        if (!is_reached && !wall_before(f->promised_at, now))
+                return;
+        v[FIGURE_IN_TIME] = is_reached && !wall_before(f->promised_at, f->reached_at);
+        if (!fact_is_delayed(f))
+                v[FIGURE_IN_TIME_OWN] = v[FIGURE_IN_TIME];
+        if (is_reached && f->worked.is_known)
+                v[FIGURE_WORKING_WAIT] = MAX_OF(f->worked.number - (double)f->our_delay.us / 1e6, 0.0);
+        else if (!is_reached && !fact_is_delayed(f))
+                v[FIGURE_WORKING_WAIT] = INFINITY;
+}
+
+static void money_value(Outcome outcome, double worth, double *v)
+{
+        const bool is_at_risk = outcome == OUTCOME_MAX || outcome == OUTCOME_PARTLY || outcome == OUTCOME_DECLINED ||
+                                outcome == OUTCOME_UNREACHABLE || outcome == OUTCOME_FORGOTTEN;
+        if (!is_at_risk && outcome > OUTCOME_LOST)
+                return;
+        v[FIGURE_KEPT] = outcome == OUTCOME_RECOVERED ? worth : 0;
+        v[FIGURE_AT_RISK] = is_at_risk ? worth : 0;
+        v[FIGURE_LOST] = outcome == OUTCOME_LOST ? worth : 0;
+        v[FIGURE_COST] = outcome == OUTCOME_RECOVERED ? 0 : worth;
+}
+
+void fact_values(const Fact *f, WallTime now, double ret[static FIGURE_MAX])
+{
+        for (int i = 0; i < FIGURE_MAX; i++)
+                ret[i] = NAN;
+        if (!fact_is_excused(f))
+                times_value(f, now, ret);
+        if (f->outcome <= OUTCOME_LOST)
+                ret[FIGURE_RECOVERY] = f->outcome == OUTCOME_RECOVERED;
+        if (f->second_score.is_known && wall_is_set(f->reached_at) && wall_before(f->reached_at, f->second_at)) {
+                ret[FIGURE_SECOND_SCORE] = f->second_score.number;
+                ret[FIGURE_SCORE_CHANGE] = f->score.is_known ? f->second_score.number - f->score.number : NAN;
+        }
+        if (f->worth.is_known)
+                money_value(f->outcome, f->worth.number, ret);
+}
+
+bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
+{
+        double values[FIGURE_MAX];
+        fact_values(fact, now, values);
+        *ret = values[id];
+        return !isnan(*ret);
+}
+
+void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation)
+{
+        const Figure *f = &figures->of[id];
+        const Quantity quantity = FIGURE_KINDS[id].quantity;
+        const Estimate e = f->is_enough ? f->estimate : (Estimate){ f->estimate.n, NAN, NAN, NAN };
+        CLEANUP(arena_freep) Arena *words = arena_new(256);
+        json_open(w, '{');
+        json_members(w, J_INTEGER("n", e.n), J_BOOL("is_enough", f->is_enough));
+        json_field_number(w, "value", e.value);
+        json_field_number(w, "low", e.low);
+        json_field_number(w, "high", e.high);
+        if (quantity == QUANTITY_SHARE)
+                json_field_number(w, "part", f->is_enough ? f->moments.sum : NAN);
+        json_members(w, J_TEXT("text", quantity_text(quantity, e.value, notation, words)),
+                     J_TEXT("range", quantity_range(quantity, e.low, e.high, notation, words)));
+        json_close(w, '}');
+}
+
+void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)
+{
+        json_members(w, J_TEXT("name", figures->name), J_INTEGER("cases", figures->cases),
+                     J_INTEGER("excused", figures->excused), J_INTEGER("delayed", figures->delayed),
+                     J_INTEGER("waiting", figures->waiting), J_INTEGER("overdue", figures->overdue));
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                json_key(w, FIGURE_KINDS[id].key);
+                figure_write(w, figures, id, notation);
+        }
+}

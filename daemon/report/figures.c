@@ -1,0 +1,363 @@
+/* figures.c - one walk through the cases adds each to its groups. Only waits are kept one by one: they are sorted once, and
+ * one pass over them gives the medians of all groups. */
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "base/memory.h"
+#include "core/tally.h"
+#include "definitions.h"
+
+enum {
+        GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */
+        SLOTS = 2 * GROUPS_MAX,
+        CLOCKS = 2 /* the figures from FIGURE_WAIT on that are medians */
+};
+
+/* The first is the nameless one. */
+typedef struct GroupSet {
+        Figures *items;
+        size_t count, capacity;
+        uint16_t slots[SLOTS]; /* by the hash of a name; 0: free */
+        WallTime from, until;  /* the day of the case before, and its name in this grouping */
+        Text day_name;
+} GroupSet;
+
+typedef struct WaitSample {
+        uint32_t key; /* twice the seconds, and one more if it has not ended */
+        uint16_t groups[GROUPINGS_MAX];
+} WaitSample;
+
+typedef struct WaitSamples {
+        WaitSample *items; /* malloc: an arena would keep each size that it has outgrown */
+        size_t count, capacity;
+} WaitSamples;
+
+typedef struct Counting {
+        const Config *config;
+        const FigureQuery *query;
+        Arena *arena;
+        Figures all;
+        GroupSet by[GROUPINGS_MAX], scope;
+        WaitSamples waits[CLOCKS];
+        int64_t waiting_seen;
+        struct {
+                Text id;
+                bool is_under;
+        } people[SLOTS]; /* what the roster has said */
+} Counting;
+
+static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit", "department", "territory", "rule",
+                                                    "source",  "cause", "mode", "week",       "month",     "year" };
+DEFINE_TEXT(Grouping, grouping)
+DEFINE_PARSE(Grouping, grouping)
+
+/* ---- groups ----------------------------------------------------------------------------------------------------- */
+
+static Text time_name(Counting *k, GroupSet *set, Grouping by, WallTime at)
+{
+        if (!wall_before(at, set->from) && wall_before(at, set->until))
+                return set->day_name;
+        const Zone *zone = k->query->zone ? k->query->zone : k->config->zone;
+        const int64_t day = zone_day(zone, at);
+        set->from = zone_day_begins(zone, day);
+        set->until = zone_day_begins(zone, day + 1);
+        set->day_name = tally_day_text(k->arena, by == BY_WEEK ? day - civil_from_days(day).weekday : day);
+        set->day_name.len = by == BY_YEAR ? 4 : by == BY_MONTH ? 7 : 10;
+        return set->day_name;
+}
+
+static Text name_of(Counting *k, GroupSet *set, Grouping by, const Fact *f)
+{
+        if (by >= BY_WEEK)
+                return time_name(k, set, by, f->asked_at);
+        if (by == BY_CAUSE)
+                return config_cause(k->config, f->cause);
+        if (by == BY_MODE)
+                return text_from(case_mode_text(f->mode));
+        const Text *names[] = { [BY_REP] = &f->rep, &f->unit, &f->department, &f->territory, &f->rule, &f->source };
+        return by == BY_NOTHING ? TEXT_NONE : *names[by];
+}
+
+static uint16_t group_add(GroupSet *set, Text name, Arena *arena)
+{
+        set->items = arena_grow(arena, set->items, set->count, &set->capacity, sizeof(Figures));
+        set->items[set->count].name = arena_text(arena, name);
+        return (uint16_t)set->count++;
+}
+
+static uint16_t group_find(GroupSet *set, Text name, Arena *arena)
+{
+        if (set->count == 0)
+                (void)group_add(set, TEXT_NONE, arena);
+        if (name.len == 0)
+                return 0;
+        if (name.len > TALLY_NAME_BYTES_MAX)
+                name = text_cut(name, TALLY_NAME_BYTES_MAX);
+        size_t slot = text_hash(name) % SLOTS;
+        while (set->slots[slot] != 0 && !text_equal(set->items[set->slots[slot]].name, name))
+                slot = (slot + 1) % SLOTS;
+        if (set->slots[slot] == 0 && set->count < GROUPS_MAX)
+                set->slots[slot] = group_add(set, name, arena);
+        return set->slots[slot];
+}
+
+static uint16_t group_of(Counting *k, size_t i, const Fact *f)
+{
+        return group_find(&k->by[i], name_of(k, &k->by[i], k->query->by[i], f), k->arena);
+}
+
+static bool is_under(Counting *k, Text id)
+{
+        if (!k->query->under.data)
+                return true;
+        const size_t slot = text_hash(id) % SLOTS;
+        if (text_equal(k->people[slot].id, id))
+                return k->people[slot].is_under;
+        const bool found = roster_is_under(&k->config->roster, id, k->query->under, k->query->now);
+        if (!k->people[slot].id.data) {
+                k->people[slot].id = arena_text(k->arena, id);
+                k->people[slot].is_under = found;
+        }
+        return found;
+}
+
+static bool is_in_scope(Counting *k, const Fact *f)
+{
+        return k->query->scope == BY_NOTHING || text_equal(name_of(k, &k->scope, k->query->scope, f), k->query->name);
+}
+
+/* ---- counting --------------------------------------------------------------------------------------------------- */
+
+/* What waits is with whoever has it now. */
+static int waiting_count(const Fact *fact, void *userdata)
+{
+        Counting *k = userdata;
+        Fact f = *fact;
+        f.rep = f.owner;
+        k->waiting_seen++;
+        if ((k->query->modes != 0 && !(k->query->modes >> f.mode & 1)) || !is_under(k, f.rep) || !is_in_scope(k, &f))
+                return 0;
+        const bool is_overdue = wall_before(f.waits_until, k->query->now);
+        k->all.waiting++;
+        k->all.overdue += is_overdue;
+        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
+                uint16_t group = group_of(k, i, &f);
+                k->by[i].items[group].waiting++;
+                k->by[i].items[group].overdue += is_overdue;
+        }
+        return 0;
+}
+
+static void figures_add(Figures *to, const Fact *f, const double *values)
+{
+        to->cases++;
+        to->excused += fact_is_excused(f);
+        to->delayed += fact_is_delayed(f);
+        for (int id = 0; id < FIGURE_MAX; id++)
+                if (!isnan(values[id]))
+                        moments_add(&to->of[id].moments, values[id]);
+}
+
+static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool has_ended)
+{
+        if (waits->count == waits->capacity) {
+                const size_t capacity = waits->capacity + (1 << 16), bytes = capacity * sizeof(sample);
+                WaitSample *items =
+                        bytes > (size_t)memory_share(8, 1 << 20, 1 << 30) ? NULL : realloc(waits->items, bytes);
+                if (!items)
+                        return -E2BIG;
+                *waits = (WaitSamples){ items, waits->count, capacity };
+        }
+        sample.key = (uint32_t)MIN_OF(seconds, (double)INT32_MAX) << 1 | !has_ended;
+        waits->items[waits->count++] = sample;
+        return 0;
+}
+
+static int fact_count(const Fact *f, void *userdata)
+{
+        Counting *k = userdata;
+        const FigureQuery *q = k->query;
+        const unsigned modes = q->modes != 0 ? q->modes : 1U << MODE_LIVE | 1U << MODE_TOO_OLD;
+        double values[FIGURE_MAX];
+        WaitSample sample = { 0 };
+        int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
+        if (!(modes >> f->mode & 1) || !is_under(k, f->rep))
+                return r;
+        fact_values(f, q->now, values);
+        if (q->scope && q->sees_others) {
+                uint16_t group = group_find(&k->scope, name_of(k, &k->scope, q->scope, f), k->arena);
+                figures_add(&k->scope.items[group], f, values);
+        }
+        if (!is_in_scope(k, f))
+                return r;
+        figures_add(&k->all, f, values);
+        for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
+                sample.groups[i] = group_of(k, i, f);
+                figures_add(&k->by[i].items[sample.groups[i]], f, values);
+        }
+        for (int i = 0; i < CLOCKS && r >= 0; i++)
+                if (!isnan(values[FIGURE_WAIT + i]))
+                        r = wait_keep(&k->waits[i], sample, values[FIGURE_WAIT + i], wall_is_set(f->reached_at));
+        return r;
+}
+
+/* ---- estimates -------------------------------------------------------------------------------------------------- */
+
+/* By one byte of the key after the other, in place: qsort() would take as long as the store, and twice the memory. */
+static void waits_sort(WaitSample *items, size_t count, int shift)
+{
+        size_t next[256], ends[256] = { 0 };
+        for (size_t i = 0; i < count; i++)
+                ends[items[i].key >> shift & 255]++;
+        for (size_t byte = 0, sum = 0; byte < 256; byte++) {
+                next[byte] = sum;
+                ends[byte] = sum += ends[byte];
+        }
+        for (size_t byte = 0, first = 0; byte < 256; first = ends[byte++]) {
+                while (next[byte] < ends[byte]) {
+                        WaitSample *here = &items[next[byte]], moved = *here;
+                        WaitSample *there = &items[next[moved.key >> shift & 255]++];
+                        *here = *there;
+                        *there = moved;
+                }
+                if (shift > 0 && ends[byte] - first > 1)
+                        waits_sort(items + first, ends[byte] - first, shift - 8);
+        }
+}
+
+/* grouping: which of a sample's groups these are. */
+static void groups_estimate(const Counting *k, Figures *groups, size_t count, size_t grouping)
+{
+        Survival *curves = arena_array(k->arena, Survival, count);
+        for (int clock = 0; clock < CLOCKS; clock++) {
+                for (size_t i = 0; i < count; i++)
+                        curves[i] = survival_of(groups[i].of[FIGURE_WAIT + clock].moments.n);
+                for (size_t i = 0; i < k->waits[clock].count; i++) {
+                        const WaitSample *s = &k->waits[clock].items[i];
+                        survival_add(&curves[count > 1 ? s->groups[grouping] : 0], s->key >> 1, !(s->key & 1));
+                }
+                for (size_t i = 0; i < count; i++)
+                        groups[i].of[FIGURE_WAIT + clock].estimate = survival_median(curves[i]);
+        }
+        for (size_t i = 0; i < count; i++)
+                for (int id = 0; id < FIGURE_MAX; id++) {
+                        Figure *f = &groups[i].of[id];
+                        const Quantity quantity = FIGURE_KINDS[id].quantity;
+                        if (quantity == QUANTITY_SHARE)
+                                f->estimate = estimate_share((int64_t)f->moments.sum, f->moments.n);
+                        else if (quantity != QUANTITY_SECONDS)
+                                f->estimate = (quantity == QUANTITY_MONEY ? estimate_sum : estimate_mean)(f->moments);
+                        if (quantity == QUANTITY_MONEY && f->estimate.low < 0 && f->estimate.value >= 0)
+                                f->estimate.low = 0;
+                }
+}
+
+/* ---- too few to say --------------------------------------------------------------------------------------------- */
+
+static int name_order(const void *a, const void *b)
+{
+        const Figures *x = a, *y = b;
+        return x->name.data && y->name.data ? text_compare(x->name, y->name) : !x->name.data - !y->name.data;
+}
+
+/* A place in the order would tell of a cost that is not shown. */
+static int cost_order(const void *a, const void *b)
+{
+        const Figures *x = a, *y = b;
+        const Figure *f = &x->of[FIGURE_COST], *g = &y->of[FIGURE_COST];
+        const double more = (g->is_enough ? g->moments.sum : 0) - (f->is_enough ? f->moments.sum : 0);
+        if (!x->name.data || !y->name.data)
+                return name_order(a, b);
+        if (fabs(more) > 0)
+                return more > 0 ? 1 : -1;
+        return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
+}
+
+/* The whole less what is shown gives what is hidden, all of it together: that must be enough cases, too. */
+static void groups_hide(GroupSet *set, FigureId id, int64_t at_least)
+{
+        Figures *smallest = NULL;
+        int64_t hidden = 0;
+        for (size_t i = 0; i < set->count; i++) {
+                Figures *g = &set->items[i];
+                const int64_t n = g->of[id].moments.n, least = smallest ? smallest->of[id].moments.n : INT64_MAX;
+                g->of[id].is_enough = n >= at_least;
+                if (n < at_least)
+                        hidden += n;
+                else if (!smallest || n < least || (n == least && name_order(g, smallest) < 0))
+                        smallest = g;
+        }
+        if (smallest && hidden > 0 && hidden < at_least)
+                smallest->of[id].is_enough = false;
+}
+
+static void figure_hide(Counting *k, FigureId id)
+{
+        const int64_t at_least = k->config->reports.at_least;
+        Figure *all = &k->all.of[id];
+        all->is_enough = all->moments.n >= at_least;
+        if (k->scope.count > 0) {
+                uint16_t own = group_find(&k->scope, k->query->name, k->arena);
+                groups_hide(&k->scope, id, at_least);
+                all->is_enough &= k->scope.items[own].of[id].is_enough;
+        }
+        for (size_t i = 0; i < GROUPINGS_MAX; i++)
+                groups_hide(&k->by[i], id, all->is_enough ? at_least : INT64_MAX);
+}
+
+/* ---- the table -------------------------------------------------------------------------------------------------- */
+
+static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
+{
+        FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
+        for (size_t i = 0; i < set->count; i++) {
+                if (set->items[i].cases == 0 && (set->items[i].waiting == 0 || by >= BY_WEEK))
+                        continue;
+                groups.items[groups.count] = set->items[i];
+                groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
+        }
+        qsort(groups.items, groups.count, sizeof(Figures), by == BY_CAUSE ? cost_order : name_order);
+        return groups;
+}
+
+static void table_make(Counting *k, Arena *arena, FigureTable *ret)
+{
+        for (int i = 0; i < CLOCKS; i++)
+                waits_sort(k->waits[i].items, k->waits[i].count, 24);
+        for (FigureId id = 0; id < FIGURE_MAX; id++)
+                figure_hide(k, id);
+        groups_estimate(k, &k->all, 1, 0);
+        *ret = (FigureTable){ .all = k->all };
+        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
+                groups_estimate(k, k->by[i].items, k->by[i].count, i);
+                ret->by[i] = groups_take(&k->by[i], k->query->by[i], arena);
+        }
+}
+
+/* Unless the period had all that are open. */
+static int others_count(Store *store, Counting *k)
+{
+        StoreCounts counts;
+        int r = store_counts(store, k->query->now, &counts);
+        return r < 0 || counts.cases[CASE_OPEN] == k->waiting_seen
+                       ? r
+                       : store_facts_waiting(store, k->query->from, k->query->until, waiting_count, k);
+}
+
+int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
+        Counting *k = arena_new_of(scratch, Counting);
+        k->config = config;
+        k->query = query;
+        k->arena = scratch;
+        int r = store_facts(store, query->from, query->until, fact_count, k);
+        if (r >= 0 && query->with_all_waiting)
+                r = others_count(store, k);
+        if (r >= 0)
+                table_make(k, arena, ret);
+        for (int i = 0; i < CLOCKS; i++)
+                free(k->waits[i].items);
+        return MIN_OF(r, 0);
+}

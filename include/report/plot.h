@@ -1,0 +1,34 @@
+/* plot.h - a plot is data in an answer; on a page, {NAME:plot} makes plain SVG of it, with its table beside it.
+ * Owns:    nothing. Pure. */
+#pragma once
+
+#include "base/json.h"
+#include "report/quantity.h"
+
+typedef struct PlotPoint {
+        Text label;
+        double value;     /* NAN: too few to say */
+        double low, high; /* an interval, or control limits; both the same, or NAN: none */
+        int64_t n;        /* cases; 0: not shown */
+        bool is_marked;
+} PlotPoint;
+
+typedef enum PlotKind {
+        PLOT_BARS,    /* a row each: for names */
+        PLOT_LINE,    /* from left to right, low to high as a band: for time */
+        PLOT_COLUMNS, /* likewise, for counts */
+} PlotKind;
+
+typedef struct Plot {
+        PlotKind kind;
+        Text title; /* in the reader's language */
+        Quantity quantity;
+        const PlotPoint *points; /* none below 0 */
+        size_t count;
+        double centre; /* a level line; 0: none */
+} Plot;
+
+/* {"kind", "title", "top", "top_text", "centre", "points": [{"label", "value", "low", "high", "n", "is_marked", "text",
+ * "range"}]} */
+void plot_write(JsonWriter *w, const Plot *plot, const Notation *notation);
+void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language);
