@@ -4,6 +4,7 @@
 #include <getopt.h>
 #include <locale.h>
 #include <malloc.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
@@ -14,7 +15,9 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "core/sink.h"
 #include "intake/intake.h"
+#include "rehearsal/stories.h"
 #include "service/service.h"
 #include "store/store.h"
 #include "turn/change.h"
@@ -28,7 +31,7 @@ static const char DEFAULT_CONFIG[] = "/etc/closedloop/closedloopd.conf";
 typedef struct Arguments {
         int mode; /* the option's letter; 0: run */
         const char *config;
-        const char *backup;
+        const char *file; /* of that option */
 } Arguments;
 
 static Arguments arguments_read(int argc, char **argv)
@@ -38,6 +41,7 @@ static Arguments arguments_read(int argc, char **argv)
                 { "version", no_argument, NULL, 'V' },
                 { "restore", required_argument, NULL, 'R' },
                 { "verify", required_argument, NULL, 'Y' },
+                { "stories", required_argument, NULL, 'S' }, /* for service/audition.c */
                 { NULL, 0, NULL, 0 },
         };
         Arguments a = { .config = DEFAULT_CONFIG };
@@ -48,7 +52,7 @@ static Arguments arguments_read(int argc, char **argv)
                         continue;
                 }
                 a.mode = a.mode == 0 ? option : '?'; /* one at a time */
-                a.backup = optarg;
+                a.file = optarg;
         }
         if (optind < argc)
                 a.mode = '?';
@@ -59,7 +63,8 @@ static int usage(FILE *to, int code)
 {
         fprintf(to,
                 "usage: closedloopd [-c FILE]      run (default %s)\n"
-                "       closedloopd -t [-c FILE]   check the configuration: every problem on standard error\n"
+                "       closedloopd -t [-c FILE]   check the configuration and play its stories: every problem on "
+                "standard error\n"
                 "       closedloopd -T [-c FILE]   print the effective configuration, secrets masked\n"
                 "       closedloopd -V             print the version\n"
                 "       closedloopd --verify BACKUP               read a backup: is it whole?\n"
@@ -127,6 +132,33 @@ static int config_compare(const Config *config)
 static int printed(void)
 {
         return fflush(stdout) == 0 && !ferror(stdout) ? 0 : EX_IOERR;
+}
+
+static int config_check(const Config *config)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        int code = config_compare(config);
+        Text refusal = stories_play(config->path.data, arena).refusal;
+        if (!refusal.data)
+                return code;
+        fprintf(stderr, TEXT_F, TEXT_ARG(sink_terminal(arena, refusal)));
+        return EX_CONFIG;
+}
+
+/* The daemon has alerts to send: it goes first, and where memory runs out this process is the one that is ended. */
+static int stories_print(const char *path)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        FILE *score = fopen("/proc/self/oom_score_adj", "we");
+        if (score) {
+                (void)fputs("1000", score);
+                (void)fclose(score);
+        }
+        (void)prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
+        (void)!nice(10);
+        Text json = stories_play(path, arena).json;
+        printf(TEXT_F "\n", TEXT_ARG(json));
+        return printed();
 }
 
 static int config_print(const Config *config)
@@ -279,8 +311,10 @@ int main(int argc, char **argv)
         }
         (void)umask(0077);
         if (a.mode == 'Y')
-                return backup_verify(a.backup);
+                return backup_verify(a.file);
         (void)setlocale(LC_CTYPE, "C.UTF-8"); /* libcurl converts international domain names only then */
+        if (a.mode == 'S')
+                return stories_print(a.file);
         memory_tune();
         memory_hide();
         if (a.mode != 0)
@@ -289,11 +323,11 @@ int main(int argc, char **argv)
         if (code != 0)
                 return fail_slowly(code);
         if (a.mode == 't')
-                return config_compare(config);
+                return config_check(config);
         if (a.mode == 'T')
                 return config_print(config);
         if (a.mode == 'R')
-                return backup_restore(config, a.backup);
+                return backup_restore(config, a.file);
         if (curl_global_init(CURL_GLOBAL_DEFAULT) != 0)
                 return EX_OSERR;
         code = run(a.config, config);

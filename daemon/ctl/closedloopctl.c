@@ -245,8 +245,8 @@ static int answer_print(Text answer, const Words *words, bool wants_json, Arena 
         return (int)code;
 }
 
-/* `map test -c DIR SOURCE [FILE]`: by a configuration that is not in force, and without the daemon. */
-static int map_test_here(const char *where, const Words *words, bool wants_json, Arena *arena)
+/* `map test -c DIR SOURCE [FILE]` and `test -c DIR`: by a configuration that is not in force, and without the daemon. */
+static int test_here(const char *where, const Words *words, bool wants_json, Arena *arena)
 {
         Ask q;
         ask_init(&q, NULL, arena);
@@ -261,7 +261,11 @@ static int map_test_here(const char *where, const Words *words, bool wants_json,
                 fprintf(stderr, TEXT_F, TEXT_ARG(buffer_text(&b)));
                 return EX_CONFIG;
         }
-        if (ask_read(&q, words->list, words->count)) {
+        bool is_read = ask_read(&q, words->list, words->count);
+        if (is_read && words->verb == VERB_TEST) {
+                const StoryResults stories = stories_play(path.data, arena);
+                stories_answer(&q, &stories);
+        } else if (is_read) {
                 const char *file = q.operand_count > 1 ? q.operands[1].data : "-";
                 if (input_read(file, TRIAL_BYTES_MAX, arena, &q.input) < 0)
                         return EX_NOINPUT;
@@ -286,6 +290,8 @@ static int daemon_ask(const Options *o, const Words *words, Arena *arena)
                         advice(-fd));
                 if (words->verb == VERB_MAP_TEST)
                         fprintf(stderr, "closedloopctl map test -c /etc/closedloop ... does without it\n");
+                if (words->verb == VERB_TEST)
+                        fprintf(stderr, "closedloopctl test -c /etc/closedloop does without it\n");
                 return fd == -EACCES ? EX_NOPERM : EX_UNAVAILABLE;
         }
         r = peer_ask(fd, request, arena, &answer);
@@ -309,9 +315,11 @@ static int verb_do(const Options *o, int argc, char **argv, Arena *arena)
                 fprintf(stderr, "closedloopctl: there is no verb \"%s\"; closedloopctl --help lists them\n", argv[0]);
                 return EX_USAGE;
         }
-        const char *where = verb_begins_with(VERBS[VERB_MAP_TEST].usage, verb) ? option_take(&argc, argv, "-c") : NULL;
+        bool is_test =
+                verb_begins_with(VERBS[VERB_MAP_TEST].usage, verb) || verb_begins_with(VERBS[VERB_TEST].usage, verb);
+        const char *where = is_test ? option_take(&argc, argv, "-c") : NULL;
         Words words = words_read(argc, argv, arena);
-        return where ? map_test_here(where, &words, o->wants_json, arena) : daemon_ask(o, &words, arena);
+        return where ? test_here(where, &words, o->wants_json, arena) : daemon_ask(o, &words, arena);
 }
 
 int main(int argc, char **argv)

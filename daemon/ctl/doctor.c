@@ -21,6 +21,7 @@
 #include "desk/view.h"
 #include "intake/probe.h"
 #include "peer.h"
+#include "rehearsal/stories.h"
 #include "store/store.h"
 #include "views.h"
 
@@ -155,6 +156,16 @@ static bool configuration_look(Doctor *d, const char *path)
         else
                 find(d, LEVEL_OK, "configuration", NULL, "\"%s\" is good", path);
         return r >= 0;
+}
+
+static void stories_look(Doctor *d)
+{
+        const StoryResults stories = stories_play(d->config->path.data, d->arena);
+        if (stories.refusal.data)
+                find(d, LEVEL_WARNING, "stories", "The service starts all the same, but each reload is refused.",
+                     TEXT_F, TEXT_ARG(text_trim(stories.refusal)));
+        else if (stories.passed > 0)
+                find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);
 }
 
 static bool user_can(const Doctor *d, const struct stat *st, mode_t bits)
@@ -450,6 +461,7 @@ static void all_look(Doctor *d, const char *path)
                 groups_find(d);
         bool is_good = configuration_look(d, path);
         if (is_good) {
+                stories_look(d);
                 folder_look(d);
                 secrets_look(d);
                 store_place_look(d);

@@ -403,6 +403,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills says how far it has come\n",
         [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,
+        [VERB_TEST] = "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n{?words}{words}\n{/}{/}"
+                      "{?stories}{passed} passed, {failed} failed{;}there are no stories in stories.d{/}\n{/}",
         [VERB_RELOAD] = RELOAD,
         [VERB_MAIL] = "",
         [VERB_BACKUP] = "{*data}{?made}made and checked: {words}{;}no backup was made: {words}{/}\n{/}",

@@ -46,8 +46,30 @@ bool desk_reload(Ask *q)
         ReloadWish wish = ask_option(q, "plan").data  ? RELOAD_PLAN
                           : ask_option(q, "yes").data ? RELOAD_ANYWAY
                                                       : RELOAD_CAREFULLY;
-        q->is_quick = true;
+        q->is_quick = !stories_exist((*q->desk->config)->path.data);
         q->desk->reload(q->desk->service, wish, reload_answer, q);
+        return true;
+}
+
+void stories_answer(Ask *q, const StoryResults *stories)
+{
+        if (!stories->json.data) {
+                (void)ask_fail(q, EX_TEMPFAIL, TEXT_F, TEXT_ARG(text_trim(stories->refusal)));
+                return;
+        }
+        q->exit = stories->refusal.data ? EX_CONFIG : 0;
+        json_put_raw(&q->json, stories->json);
+}
+
+static void stories_done(void *userdata, const StoryResults *stories)
+{
+        stories_answer(userdata, stories);
+        ask_end(userdata);
+}
+
+bool desk_test(Ask *q)
+{
+        q->desk->stories(q->desk->service, stories_done, q);
         return true;
 }
 

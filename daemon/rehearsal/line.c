@@ -11,7 +11,7 @@ _Noreturn void fail(World *w, const char *format, ...)
         va_list args;
         va_start(args, format);
         Text words = arena_textv(w->arena, format, args);
-        buffer_putf(w->failure, "%s:%d: " TEXT_F "%s\n", w->file, w->line, TEXT_ARG(words),
+        buffer_putf(w->said, "%s:%d: " TEXT_F "%s\n", w->file, w->line, TEXT_ARG(words),
                     w->venue->restarts_everywhere ? " (with a restart after each line)" : "");
         va_end(args);
         longjmp(w->failed, 1);
@@ -46,22 +46,15 @@ static Text word_read(World *w, const char **at, bool *ret_is_quoted)
                 }
         }
         if (inside)
-                fail(w, "expected a closing quote");
+                misspelt(w, "expected a closing quote");
         return buffer_text(&b);
-}
-
-static bool is_name(Text text)
-{
-        for (size_t i = 0; i < text.len; i++)
-                if (!((text.data[i] >= 'a' && text.data[i] <= 'z') || text.data[i] == '_'))
-                        return false;
-        return text.len > 0;
 }
 
 static bool option_split(StoryLine *line, Text word, bool is_quoted)
 {
         Text name, rest = word;
-        if (!memchr(word.data, '=', word.len) || !text_split(&rest, '=', &name) || !is_name(name))
+        if (!memchr(word.data, '=', word.len) || !text_split(&rest, '=', &name) || name.len == 0 ||
+            !text_is_word(name, "_-"))
                 return false;
         line->options[line->option_count].name = name;
         line->options[line->option_count].value = text_from_offset(word, name.len + 1);
@@ -75,15 +68,17 @@ void line_read(World *w, const char *text, StoryLine *ret)
         const char *at = text;
         bool is_quoted;
         ret->count = ret->option_count = 0;
+        ret->asked = arena_new_of(w->arena, uint64_t);
         for (;;) {
                 while (is_blank(*at))
                         at++;
                 if (!*at || *at == '#')
                         return;
-                if (ret->count == WORDS_MAX || ret->option_count == WORDS_MAX)
-                        fail(w, "expected at most %d words", WORDS_MAX);
+                if (ret->count == WORDS_MAX || ret->option_count == WORDS_MAX - 1 /* a habit adds one */)
+                        misspelt(w, "expected at most %d words", WORDS_MAX);
+                bool is_word = *at == '"';
                 Text word = word_read(w, &at, &is_quoted);
-                if (option_split(ret, word, is_quoted))
+                if (!is_word && option_split(ret, word, is_quoted))
                         continue;
                 while (!is_quoted && word.len > 1 && (word.data[word.len - 1] == ':' || word.data[word.len - 1] == ','))
                         word.len--;
@@ -94,8 +89,10 @@ void line_read(World *w, const char *text, StoryLine *ret)
 Text option_of(const StoryLine *line, const char *name)
 {
         for (size_t i = 0; i < line->option_count; i++)
-                if (text_is(line->options[i].name, name))
+                if (text_is(line->options[i].name, name)) {
+                        *line->asked |= UINT64_C(1) << i;
                         return line->options[i].value;
+                }
         return TEXT_NONE;
 }
 
@@ -131,6 +128,29 @@ Text words_join(World *w, const Text *words, size_t count)
         return buffer_text(&b);
 }
 
+static bool value_is_bare(Text value, bool is_quoted)
+{
+        double number;
+        return !is_quoted && (text_number(value, &number) || text_is(value, "true") || text_is(value, "false"));
+}
+
+void value_write(JsonWriter *json, Text value, bool is_quoted)
+{
+        if (value_is_bare(value, is_quoted)) {
+                json_put_raw(json, value);
+                return;
+        }
+        if (value.len < 2 || value.data[0] != '[' || value.data[value.len - 1] != ']') {
+                json_put_text(json, value);
+                return;
+        }
+        Text rest = { value.data + 1, value.len - 2 }, part;
+        json_open(json, '[');
+        while (text_split(&rest, ' ', &part))
+                json_put_text(json, part);
+        json_close(json, ']');
+}
+
 /* ---- time ------------------------------------------------------------------------------------------------------- */
 
 static const char *const weekdays[] = { "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun" };
@@ -152,7 +172,7 @@ static bool moment_word(World *w, Text word, Moment *m)
                 m->year = first;
                 m->month = second;
                 m->day = third;
-                return m->has_date = civil_is_date(m->year, m->month, m->day);
+                return m->has_date = m->year >= 1970 && m->year <= 2200 && civil_is_date(m->year, m->month, m->day);
         }
         third = 0;
         if ((sscanf(text, "%2d:%2d%n", &first, &second, &used) == 2 && !text[used]) ||
@@ -160,7 +180,7 @@ static bool moment_word(World *w, Text word, Moment *m)
                 m->hour = first;
                 m->minute = second;
                 m->second = third;
-                return true;
+                return (unsigned)first < 24 && (unsigned)second < 60 && (unsigned)third < 60;
         }
         return (memchr(word.data, '/', word.len) || text_is(word, "UTC")) && zone_load(w->zones, word, &m->zone) == 0;
 }
@@ -170,10 +190,11 @@ Moment moment_read(World *w, const Text *words, size_t count)
         Moment m = { .weekday = -1, .zone = w->zone };
         for (size_t i = 0; i < count; i++)
                 if (!moment_word(w, words[i], &m))
-                        fail(w, "expected a time such as \"Fri 2026-11-20 16:00 Europe/Berlin\", got \"" TEXT_F "\"",
-                             TEXT_ARG(words[i]));
+                        misspelt(w,
+                                 "expected a time such as \"Fri 2026-11-20 16:00 Europe/Berlin\", got \"" TEXT_F "\"",
+                                 TEXT_ARG(words[i]));
         if (!m.zone)
-                fail(w, "expected a time zone with the first time");
+                misspelt(w, "the first time needs its zone: at Fri 2026-11-20 17:00 Europe/Berlin");
         return m;
 }
 
@@ -184,7 +205,7 @@ static WallTime moment_on(World *w, const Moment *m, int64_t days)
         c.minute = (int8_t)m->minute;
         c.second = (int8_t)m->second;
         if (m->has_date && m->weekday >= 0 && m->weekday != c.weekday)
-                fail(w, "expected %s, but that day is a %s", weekdays[m->weekday], weekdays[c.weekday]);
+                misspelt(w, "expected %s, but that day is a %s", weekdays[m->weekday], weekdays[c.weekday]);
         return zone_instant(m->zone, &c);
 }
 
@@ -194,7 +215,7 @@ WallTime moment_instant(World *w, const Moment *m)
         if (m->has_date)
                 return moment_on(w, m, civil_days(m->year, m->month, m->day));
         if (!w->has_started)
-                fail(w, "expected a date with the first time");
+                misspelt(w, "the first time needs its date: at Fri 2026-11-20 17:00 Europe/Berlin");
         Civil today = zone_local(m->zone, w->stage.now);
         int64_t first = civil_days(today.year, today.month, today.day);
         for (int64_t day = first; day <= first + 8; day++) {
@@ -202,7 +223,7 @@ WallTime moment_instant(World *w, const Moment *m)
                 if (t.us >= w->stage.now.us && (m->weekday < 0 || civil_from_days(day).weekday == m->weekday))
                         return t;
         }
-        fail(w, "expected a time in the next eight days");
+        misspelt(w, "expected a time in the next eight days");
 }
 
 /* "Mon 2026-11-23 10:00"; seconds if there are any. */
@@ -241,6 +262,6 @@ Span span_read(World *w, Text text)
 {
         Delay delay;
         if (!delay_parse(text, false, false, &delay) || delay.kind != DELAY_ELAPSED)
-                fail(w, "expected a time such as \"2 hours\", got \"" TEXT_F "\"", TEXT_ARG(text));
+                misspelt(w, "expected a time such as \"2 hours\", got \"" TEXT_F "\"", TEXT_ARG(text));
         return delay.span;
 }

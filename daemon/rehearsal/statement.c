@@ -1,17 +1,23 @@
 /* statement.c - the language of stories (.scn files), played over virtual time against the real bands: configuration,
  * rules, cases, store. No threads, no network, no real clock. Time moves only by `at` and `after`; on the way everything
  * that becomes due is done at its exact time, and each message is answered at once as the story says. */
-#include <errno.h>
-#include <stdio.h>
-#include <stdlib.h>
-
 #include "rehearsal/world.h"
 
 /* ---- statements: time and configuration ------------------------------------------------------------------------- */
 
 static void do_config(World *w, StoryLine *line)
 {
+        if (w->has_started)
+                misspelt(w, "config stands before the first time");
         w->config_name = arena_text(w->arena, line->stars[0]);
+}
+
+static WallTime time_to_come(World *w, WallTime t)
+{
+        if (t.us < w->stage.now.us)
+                fail(w, "expected a time that is not over, it is " TEXT_F,
+                     TEXT_ARG(time_text(w, w->zone, w->stage.now)));
+        return t;
 }
 
 static void time_pass(World *w, WallTime until, bool also_then)
@@ -34,10 +40,7 @@ static void do_at(World *w, StoryLine *line)
                 w->stage.now = t;
                 world_start(w);
         }
-        if (t.us < w->stage.now.us)
-                fail(w, "expected a time that is not over, it is " TEXT_F,
-                     TEXT_ARG(time_text(w, w->zone, w->stage.now)));
-        time_pass(w, t, !waits);
+        time_pass(w, time_to_come(w, t), !waits);
         w->clock_waits = waits;
 }
 
@@ -96,7 +99,7 @@ static void do_restart(World *w, StoryLine *line UNUSED)
 static void do_down(World *w, StoryLine *line)
 {
         Moment m = moment_read(w, line->rest, line->rest_count);
-        w->stage.now = moment_instant(w, &m);
+        w->stage.now = time_to_come(w, moment_instant(w, &m));
         do_restart(w, line);
 }
 
@@ -112,7 +115,7 @@ static void do_machine_off(World *w, StoryLine *line)
         Moment m = moment_read(w, line->rest, line->rest_count);
         w->stage.wake_at = w->stage.now; /* until now it has run: it keeps the time each minute */
         world_settle(w);
-        w->stage.now = moment_instant(w, &m);
+        w->stage.now = time_to_come(w, moment_instant(w, &m));
         boot(w);
         do_restart(w, line);
 }
@@ -186,30 +189,6 @@ static void do_restart_with(World *w, StoryLine *line)
 
 /* ---- statements: answers ---------------------------------------------------------------------------------------- */
 
-static bool value_is_bare(Text value, bool is_quoted)
-{
-        double number;
-        return !is_quoted && (text_number(value, &number) || text_is(value, "true") || text_is(value, "false"));
-}
-
-/* A plain number stays a number, [a b] is a list, the rest is text. */
-static void value_write(JsonWriter *json, Text value, bool is_quoted)
-{
-        if (value_is_bare(value, is_quoted)) {
-                json_put_raw(json, value);
-                return;
-        }
-        if (value.len < 2 || value.data[0] != '[' || value.data[value.len - 1] != ']') {
-                json_put_text(json, value);
-                return;
-        }
-        Text rest = { value.data + 1, value.len - 2 }, part;
-        json_open(json, '[');
-        while (text_split(&rest, ' ', &part))
-                json_put_text(json, part);
-        json_close(json, ']');
-}
-
 static Moment moment_of(World *w, Text text)
 {
         Text words[8], part;
@@ -230,8 +209,23 @@ static WallTime submitted_of(World *w, const StoryLine *line)
         return moment_instant(w, &m);
 }
 
+static const Source *source_of(World *w, Text name)
+{
+        const Config *config = w->stage.config;
+        const Source *source = !name.data && config->source_count == 1
+                                       ? config->sources
+                                       : config_source(config, name.data ? name : TEXT("relationship"));
+        if (!source)
+                misspelt(w, "say which source it comes from, such as source=" TEXT_F, TEXT_ARG(config->sources->name));
+        return source;
+}
+
 static Text answer_json(World *w, const StoryLine *line, Text id, WallTime submitted)
 {
+        world_spend(w);
+        *line->asked = UINT64_MAX;
+        if (w->venue->is_company)
+                return answer_of_fields(w, source_of(w, option_of(line, "source")), line, id);
         Buffer b = buffer_in(w->arena);
         JsonWriter json = json_writer(&b);
         json_open(&json, '{');
@@ -297,15 +291,6 @@ static void record_add(World *w, StoryRecord record)
                 record_deliver(w, &record);
 }
 
-static const Source *source_of(World *w, Text name)
-{
-        const Source *source =
-                name.data ? config_source(w->stage.config, name) : config_source(w->stage.config, TEXT("relationship"));
-        if (!source)
-                fail(w, "there is no source \"" TEXT_F "\"", TEXT_ARG(name));
-        return source;
-}
-
 static void do_answer(World *w, StoryLine *line)
 {
         const Source *source = source_of(w, option_of(line, "source"));
@@ -345,6 +330,7 @@ static void do_habit(World *w, StoryLine *line)
         while (i < w->habit_count && !text_equal(option_of(&w->habits[i], "territory"), option_of(line, "territory")))
                 i++;
         w->habits = arena_grow(w->arena, w->habits, w->habit_count, &w->habit_capacity, sizeof(StoryLine));
+        *line->asked = UINT64_MAX;
         w->habits[i] = *line;
         w->habit_count += i == w->habit_count;
 }
@@ -376,6 +362,7 @@ static void habit_follow(World *w, const StoryLine *habit)
 static void do_days_pass(World *w, StoryLine *line)
 {
         for (int64_t days = span_read(w, words_join(w, line->words, 2)).us / SPAN_DAY.us; days > 0; days--) {
+                world_spend(w);
                 for (size_t i = 0; i < w->habit_count; i++)
                         habit_follow(w, &w->habits[i]);
                 world_advance(w, wall_add(w->stage.now, SPAN_DAY), true);
@@ -409,7 +396,10 @@ static int64_t case_number_take(StoryLine *line)
 static void act_read(World *w, const StoryLine *line, Act *act)
 {
         Text at = option_of(line, "told_at"), due = option_of(line, "due"), written = option_of(line, "written_at");
-        act->by = line->words[0];
+        Case c;
+        bool is_owner = text_is(line->words[0], "owner") &&
+                        store_case_load(turn_store(w->stage.turn), act->case_number, w->arena, &c) >= 0;
+        act->by = is_owner ? c.owner : line->words[0];
         act->key = option_of(line, "key");
         act->note = option_of(line, "note");
         act->cause = option_of(line, "cause");
@@ -618,7 +608,7 @@ static void do_anything(World *w, StoryLine *line UNUSED)
 
 /* ---- statements: expectations ----------------------------------------------------------------------------------- */
 
-static Text told_text(World *w, const Told *t)
+Text told_text(World *w, const Told *t)
 {
         Text count = t->count > 0 ? arena_textf(w->arena, " with %lld", (long long)t->count) : TEXT("");
         if (t->cases.len > 0)
@@ -631,13 +621,15 @@ static Text told_text(World *w, const Told *t)
 /* After a restart operators may hear the same again: that is not stored. */
 static bool may_be_extra(const World *w, const Told *t)
 {
+        if (w->venue->is_company)
+                return t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS;
         return w->has_crashed && t->message == MESSAGE_OPERATOR;
 }
 
 static Text told_left(World *w)
 {
         Buffer b = buffer_in(w->arena);
-        for (size_t i = 0; i < w->told_count; i++)
+        for (size_t i = 0; i < w->told_count && (!w->venue->is_company || b.len < 200); i++)
                 if (!w->told[i].is_expected && !may_be_extra(w, &w->told[i]))
                         buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? ", " : "", TEXT_ARG(told_text(w, &w->told[i])));
         return b.len > 0 ? buffer_text(&b) : TEXT("nothing");
@@ -652,9 +644,21 @@ typedef struct Wanted {
         size_t time_count;
 } Wanted;
 
+static void message_check(World *w, Text name)
+{
+        Message message;
+        Suggestion nearest = suggestion_for(name);
+        if (message_parse(name, &message))
+                return;
+        for (message = 0; message < MESSAGE_MAX; message++)
+                suggestion_offer(&nearest, text_from(message_text(message)));
+        misspelt(w, "there is no message \"" TEXT_F "\"%s", TEXT_ARG(name), suggestion_text(&nearest, w->arena));
+}
+
 static Wanted wanted_read(World *w, const StoryLine *line)
 {
         Wanted wanted = { .recipient = line->stars[0], .message = line->stars[1], .case_number = -1, .count = -1 };
+        message_check(w, wanted.message);
         wanted.cases = option_of(line, "cases");
         const Text *at = line->rest, *end = line->rest + line->rest_count;
         if (end - at >= 3 && text_is(at[0], "of") && text_is(at[1], "case") && text_integer(at[2], &wanted.case_number))
@@ -676,7 +680,9 @@ static Wanted wanted_read(World *w, const StoryLine *line)
 
 static bool told_is(World *w, const Told *t, const Wanted *wanted)
 {
-        return !t->is_expected && text_equal(t->recipient, wanted->recipient) &&
+        return !t->is_expected &&
+               (text_equal(t->recipient, wanted->recipient) ||
+                text_is(wanted->recipient, recipient_kind_text(t->why))) &&
                text_is(wanted->message, message_text(t->message)) &&
                (wanted->case_number < 0 || t->case_number == wanted->case_number) &&
                (!wanted->cases.data || text_equal(t->cases, wanted->cases)) &&
@@ -709,19 +715,30 @@ static void do_may_get(World *w, StoryLine *line)
         (void)told_take(w, line);
 }
 
+static Text words_quoted(World *w)
+{
+        Buffer b = buffer_in(w->arena);
+        for (Text rest = w->words, part; text_split(&rest, '\n', &part);)
+                buffer_putf(&b, "\n    > " TEXT_F, TEXT_ARG(part));
+        return buffer_text(&b);
+}
+
 /* Of the message that was expected last. */
 static void do_expect_says(World *w, StoryLine *line)
 {
         Text wanted = line->stars[0];
-        if (!w->words.data || !memmem(w->words.data, w->words.len, wanted.data, wanted.len) == (line->count == 4))
-                fail(w, "it says: " TEXT_F, TEXT_ARG(w->words));
+        bool is_wanted = line->count == 4;
+        if (!w->words.data)
+                misspelt(w, "\"it\" is the message that was expected last, and none was yet");
+        if (!memmem(w->words.data, w->words.len, wanted.data, wanted.len) == is_wanted)
+                fail(w, "expected it %sto say \"" TEXT_F "\", but it says:" TEXT_F, is_wanted ? "" : "not ",
+                     TEXT_ARG(wanted), TEXT_ARG(words_quoted(w)));
 }
 
-/* For the documentation. */
 static void do_show(World *w, StoryLine *line UNUSED)
 {
-        if (getenv("SHOW"))
-                printf(TEXT_F "\n\n", TEXT_ARG(w->words));
+        if (w->venue->shows)
+                buffer_putf(w->said, TEXT_F "\n\n", TEXT_ARG(w->words));
 }
 
 static void do_expect_nothing(World *w, StoryLine *line UNUSED)
@@ -731,16 +748,13 @@ static void do_expect_nothing(World *w, StoryLine *line UNUSED)
                 fail(w, "expected nothing else, got " TEXT_F, TEXT_ARG(left));
 }
 
-static Case case_read(World *w, Text number, Arena *arena)
+static Case case_read(World *w, Text number)
 {
+        Case c;
         int64_t n = 0;
-        CaseList list = cases_read(w, arena);
-        if (!text_integer(number, &n))
-                fail(w, "expected the number of a case, got \"" TEXT_F "\"", TEXT_ARG(number));
-        for (size_t i = 0; i < list.count; i++)
-                if (list.cases[i].number == n)
-                        return list.cases[i];
-        fail(w, "expected a case %lld, got %zu cases", (long long)n, list.count);
+        if (!text_integer(number, &n) || store_case_load(turn_store(w->stage.turn), n, w->arena, &c) < 0)
+                fail(w, "there is no case " TEXT_F, TEXT_ARG(number));
+        return c;
 }
 
 static Text number_text(World *w, int64_t number)
@@ -779,9 +793,8 @@ static Text case_field(World *w, const Case *c, Text name)
 
 static void case_expect(World *w, Text number, Text field, Text wanted)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 14);
-        Case c = case_read(w, number, arena);
-        Text is = arena_text(w->arena, case_field(w, &c, field));
+        Case c = case_read(w, number);
+        Text is = case_field(w, &c, field);
         if (!text_equal(is, wanted))
                 fail(w, "expected " TEXT_F " of case " TEXT_F " to be " TEXT_F ", got " TEXT_F, TEXT_ARG(field),
                      TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
@@ -799,8 +812,7 @@ static void do_expect_field(World *w, StoryLine *line)
 
 static void do_expect_cases(World *w, StoryLine *line)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 14);
-        size_t count = cases_read(w, arena).count;
+        size_t count = cases_read(w, w->arena).count;
         if (!text_equal(number_text(w, (int64_t)count), line->stars[0]))
                 fail(w, "expected " TEXT_F " cases, got %zu", TEXT_ARG(line->stars[0]), count);
 }
@@ -931,7 +943,13 @@ static void statement_run(World *w, StoryLine *line)
 {
         refusal_check(w, line);
         if (!statement_try(w, line, w->venue->statements) && !statement_try(w, line, statements) && !act_try(w, line))
-                fail(w, "this is no statement");
+                misspelt(w,
+                         "\"" TEXT_F
+                         "\" is no sentence of a story; docs/stories.md has them. A value with spaces stands in quotes",
+                         TEXT_ARG(words_join(w, line->words, line->count)));
+        for (size_t i = 0; w->venue->is_company && i < line->option_count; i++)
+                if (!(*line->asked >> i & 1))
+                        misspelt(w, "\"" TEXT_F "=\" means nothing in this sentence", TEXT_ARG(line->options[i].name));
 }
 
 static void lines_play(World *w, Text story)
@@ -940,10 +958,11 @@ static void lines_play(World *w, Text story)
                 StoryLine line;
                 w->line++;
                 line_read(w, arena_text(w->arena, text).data, &line);
-                if (line.count == 0)
+                if (line.count + line.option_count == 0)
                         continue;
+                world_spend(w);
                 if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "at ..."))
-                        fail(w, "expected config and at before anything else");
+                        misspelt(w, "a story begins with its time: at Fri 2026-11-20 17:00 Europe/Berlin");
                 statement_run(w, &line);
                 if (w->venue->restarts_everywhere)
                         world_restart(w);
@@ -956,13 +975,15 @@ static void lines_play(World *w, Text story)
 bool story_play(const Venue *venue, const char *file, Text story, Buffer *words)
 {
         static World world; /* not on the stack: it is used after longjmp() */
-        world = (World){ .venue = venue, .failure = words, .file = file };
+        world = (World){ .venue = venue, .said = words, .file = file };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
         volatile bool passed = false;
         if (setjmp(world.failed) == 0) {
                 lines_play(&world, story);
                 passed = true;
+        } else if (venue->failed) {
+                venue->failed(&world);
         }
         world_end(&world);
         return passed;

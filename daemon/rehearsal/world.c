@@ -6,8 +6,18 @@
 #include "store/id.h"
 
 enum {
-        OUTBOX_ROOM = 64
+        OUTBOX_ROOM = 64,
+        EFFORT_MAX = 10000,
+        MEMORY_BYTES_MAX = 8 << 20,
 };
+
+/* Counted, not timed: a story holds or fails alike on every machine. */
+void world_spend(World *w)
+{
+        if (w->venue->is_company && (++w->effort > EFFORT_MAX || arena_bytes(w->arena) > MEMORY_BYTES_MAX))
+                misspelt(w, "too much happens in this story. Tell of a few answers and a few weeks; closedloopctl "
+                            "rehearse is for more");
+}
 
 /* ---- receivers -------------------------------------------------------------------------------------------------- */
 
@@ -48,6 +58,7 @@ static WallTime on_send(void *userdata, const Delivery *d)
         Behaviour *b = behaviour_of(w, d->channel);
         if (w->venue->sends)
                 w->venue->sends(w, d);
+        world_spend(w);
         b->tries++;
         return answer_time(w, d, b);
 }
@@ -76,6 +87,7 @@ static void told_add(World *w, const Delivery *d)
                                            .recipient = arena_text(w->arena, d->recipient),
                                            .channel = arena_text(w->arena, d->channel),
                                            .message = d->message,
+                                           .why = d->why,
                                            .case_number = d->about->c ? d->about->c->number : 0,
                                            .count = d->about->count,
                                            .cases = cases_text(w, d->about->list),
@@ -137,6 +149,7 @@ static void on_prepare(void *userdata, Batch *batch)
 static void on_review(void *userdata, const Batch *batch)
 {
         World *w = userdata;
+        world_spend(w);
         figures_add(w, &batch->figures);
         w->in_doubt = batch->clock.is_open;
         if (!w->in_doubt)

@@ -1,6 +1,7 @@
 /* parts.h - what a Service is put together from. */
 #pragma once
 
+#include "audition.h"
 #include "chat/telegram.h"
 #include "clock_watch.h"
 #include "ctl/control.h"
@@ -31,6 +32,14 @@ typedef struct Overview {
         DrillRow drill;  /* the last one that has passed or failed; zeros: none */
 } Overview;
 
+/* Whom the stories are played for: none waits for another. */
+enum {
+        AUDITION_START,
+        AUDITION_RELOAD,
+        AUDITION_ASKED,
+        AUDITION_MAX,
+};
+
 struct Service {
         const char *config_path;
         sd_event *event;
@@ -59,6 +68,7 @@ struct Service {
         Maintenance maintenance;
         Subscriber *subscriber;
         ClockWatch clock;
+        Audition auditions[AUDITION_MAX];
 
         sd_event_source *tick;
         int quiet_ticks; /* since something was read, sent or stored */

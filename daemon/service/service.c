@@ -112,6 +112,19 @@ static void reload_warn(Service *s, Reload *reload, Buffer *words)
                 notice_log(NOTICE_RESTART_NEEDED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(keys));
 }
 
+static void reload_go_on(void *userdata, const StoryResults *stories)
+{
+        Reload *reload = userdata;
+        if (!stories->refusal.data) {
+                committer_call(reload->service->committer,
+                               (Call){ .run = reload_run, .done = reload_done, .userdata = reload });
+                return;
+        }
+        reload->words = arena_join(reload->arena, reload->words, stories->refusal);
+        reload->end = stories->json.data ? RELOAD_REFUSED : RELOAD_LATER;
+        reload_end(reload);
+}
+
 static bool reload_is_possible(const Service *s)
 {
         return !s->reload_under_way && !committer_is_changing(s->committer);
@@ -139,8 +152,23 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
         reload->end = RELOAD_REFUSED;
         if (r < 0)
                 reload_end(reload);
+        else if (stories_exist(s->config_path))
+                audition_start(&s->auditions[AUDITION_RELOAD], s->event, s->config_path, reload_go_on, reload);
         else
-                committer_call(s->committer, (Call){ .run = reload_run, .done = reload_done, .userdata = reload });
+                reload_go_on(reload, &(StoryResults){ 0 });
+}
+
+static void service_stories(Service *s, StoriesDone done, void *userdata)
+{
+        audition_start(&s->auditions[AUDITION_ASKED], s->event, s->config_path, done, userdata);
+}
+
+/* No story keeps the service from starting; but the next reload, which may be that of a new list of people, would fail. */
+static void start_stories_done(void *userdata, const StoryResults *stories)
+{
+        const Service *s = userdata;
+        if (stories->refusal.data && !s->is_stopping && s->config == s->started_with)
+                notice_log(NOTICE_STORIES_FAIL, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(text_trim(stories->refusal)));
 }
 
 /* While one is under way the files may change after they were read: then the next tick reads them again. */
@@ -262,6 +290,8 @@ static int on_stop(sd_event_source *source UNUSED, const struct signalfd_siginfo
         if (s->is_stopping)
                 return 0;
         s->is_stopping = true;
+        for (size_t i = 0; i < AUDITION_MAX; i++)
+                audition_stop(&s->auditions[i]);
         feed_stop(s->feed);
         sender_stop(s->sender);
         committer_finish(s->committer);
@@ -423,6 +453,7 @@ static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
                 .maintenance = &s->maintenance,
                 .status = service_status,
                 .reload = service_reload,
+                .stories = service_stories,
                 .test = service_test,
                 .mail = service_mail,
         };
@@ -533,6 +564,8 @@ int service_run(Service *s)
                 notice_log(NOTICE_MEMORY_LITTLE, ABOUT_NOTHING, "%lld MiB", (long long)(memory_limit() >> 20));
         if (s->config->rescued.data)
                 part_kept_tell(s);
+        else if (stories_exist(s->config_path))
+                audition_start(&s->auditions[AUDITION_START], s->event, s->config_path, start_stories_done, s);
         committer_submit(s->committer);
         int r = sd_event_loop(s->event);
         if (r < 0) {

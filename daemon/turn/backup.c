@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <math.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +14,7 @@
 
 #include "base/clock.h"
 #include "base/notice.h"
+#include "turn/child.h"
 #include "turn/maintenance.h"
 
 static const char META_KEY[] = "last_backup";
@@ -130,9 +130,7 @@ static void copy_end(Backup *b)
 
 static void child_reap(Backup *b)
 {
-        int status = 0;
-        while (waitpid(b->child, &status, 0) < 0 && errno == EINTR)
-                ;
+        int status = child_wait(b->child);
         b->child = 0;
         if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
                 backup_fail(b, -EUCLEAN,
@@ -157,33 +155,12 @@ static int on_said(sd_event_source *source UNUSED, int fd, uint32_t revents UNUS
         return 0;
 }
 
-static int child_spawn(Backup *b, int out)
-{
-        char program[] = "closedloopd", verify[] = "--verify";
-        char *part = strdup(store_copy_part(b->copy)), *arguments[] = { program, verify, part, NULL };
-        posix_spawn_file_actions_t files;
-        posix_spawnattr_t attributes;
-        sigset_t none;
-        must(part != NULL && sigemptyset(&none) == 0);
-        (void)posix_spawn_file_actions_init(&files);
-        (void)posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
-        (void)posix_spawn_file_actions_adddup2(&files, out, STDERR_FILENO);
-        (void)posix_spawnattr_init(&attributes);
-        (void)posix_spawnattr_setsigmask(&attributes, &none);
-        (void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
-        int r = -posix_spawn(&b->child, "/proc/self/exe", &files, &attributes, arguments, environ);
-        (void)posix_spawnattr_destroy(&attributes);
-        (void)posix_spawn_file_actions_destroy(&files);
-        free(part);
-        return r;
-}
-
 static int check_start(Backup *b)
 {
         int ends[2];
         if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) < 0)
                 return -errno;
-        int r = child_spawn(b, ends[1]);
+        int r = child_spawn("--verify", store_copy_part(b->copy), ends[1], ends[1], &b->child);
         (void)close(ends[1]);
         b->pipe = ends[0];
         return r < 0 ? r : sd_event_add_io(b->maintenance->event, &b->io, b->pipe, EPOLLIN, on_said, b);

@@ -162,6 +162,11 @@ Turn *turn_free(Turn *turn)
         return NULL;
 }
 
+Store *turn_store_steal(Turn *turn)
+{
+        return steal(turn->store);
+}
+
 Store *turn_store(Turn *turn)
 {
         return turn->store;

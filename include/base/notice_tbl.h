@@ -47,6 +47,11 @@
           "file and line.", \
           "Mend what the lines name, check with closedloopd -t, then closedloopctl reload. Until then everything " \
           "goes on as before.") \
+        X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
+          "the service has started, but its stories fail", \
+          "The configuration is in use, and does not do what a story in stories.d expects of it. Each reload is " \
+          "refused until they agree, also that of a new list of people.", \
+          "Tell who runs the programme: either the rules or the story must change. closedloopctl test plays them.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
           "a part of the configuration is not used, that of before goes on", \
           "At the start the lists of people could not be read, or lacked many who were in them before, as when an " \

@@ -59,6 +59,7 @@ AskRun verb_look(const Verb *verb); /* for who has a store and no service; NULL:
 /* ---- for those who answer --------------------------------------------------------------------------------------- */
 
 void ask_end(Ask *q);
+void stories_answer(Ask *q, const StoryResults *stories); /* of `test`, wherever they were played */
 Text ask_refusal(const Ask *q); /* why it was not done, be it an act or not; in the ask's arena */
 void ask_look(Ask *q, AskRun run); /* at the store, beside the turns; it ends the ask */
 void ask_work(Ask *q, AskRun run); /* the same between turns, for what also writes */

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "intake/feed.h"
+#include "rehearsal/stories.h"
 #include "turn/change.h"
 #include "turn/maintenance.h"
 
@@ -23,6 +24,9 @@ typedef enum ReloadEnd {
 } ReloadEnd;
 typedef void (*ReloadDone)(void *userdata, ReloadEnd end, Text words, const Change *change);
 
+/* Their json and refusal, good for this call. Without json they could not be played, and refusal says why. */
+typedef void (*StoriesDone)(void *userdata, const StoryResults *stories);
+
 /* Sends a message marked [TEST] over this channel to this person now. */
 typedef void (*TestDone)(void *userdata, bool is_accepted, Text sent, Text answer);
 
@@ -40,6 +44,7 @@ typedef struct Desk {
         Maintenance *maintenance;
         void (*status)(struct Service *s, JsonWriter *w, Arena *arena); /* members of an open object */
         void (*reload)(struct Service *s, ReloadWish wish, ReloadDone done, void *userdata);
+        void (*stories)(struct Service *s, StoriesDone done, void *userdata);
         /* NULL, or why not. */
         const char *(*test)(struct Service *s, Text channel, Text person, TestDone done, void *userdata);
         void (*mail)(struct Service *s, Text bytes, MailDone done, void *userdata);

@@ -107,6 +107,8 @@
           "a mail on standard input: what a mail server hands over, see inbox")                                        \
         X(CLOCK_TRUST, work, desk_clock_trust, 0, 0, "clock trust",                                                    \
           "the machine's clock is right: what is held for it goes on")                                                 \
+        X(TEST, task, desk_test, 0, 0, "test [-c DIR]",                                                                \
+          "play the stories in stories.d by the files as they are now; -c: those in DIR, without the daemon")          \
         X(RELOAD, task, desk_reload, 0, 0, "reload [--plan|--yes]",                                                    \
           "check the configuration and use it, or refuse it and say why; --plan only shows what it would change, "     \
           "--yes "                                                                                                     \

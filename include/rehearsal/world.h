@@ -19,6 +19,7 @@ typedef struct Told {
         WallTime at;
         Text recipient, channel;
         Message message;
+        RecipientKind why;
         int64_t case_number;
         int64_t count; /* that the message speaks of */
         Text cases;    /* that a list shows, in its order: "4 2 3" */
@@ -54,7 +55,9 @@ typedef struct StoryTopic {
 
 typedef struct World {
         const struct Venue *venue;
-        Buffer *failure;
+        Buffer *said; /* to who has written the story */
+        bool is_misspelt; /* it has failed by how it is written, not by what happens */
+        int64_t effort;   /* see world_spend() */
         const char *file;
         int line;
         jmp_buf failed;
@@ -106,6 +109,7 @@ typedef struct StoryLine {
                 bool is_quoted;
         } options[WORDS_MAX];
         size_t option_count;
+        uint64_t *asked; /* bit n: option n means something to its statement */
         Text stars[8]; /* what the pattern's * stood for */
         Text *rest;    /* what its ... stood for */
         size_t rest_count;
@@ -123,12 +127,17 @@ typedef struct Venue {
         const char *store;                      /* its path; NULL: in memory */
         const char *place;                      /* where config() finds its files */
         bool restarts_everywhere;
+        bool shows; /* `show it` does */
+        /* Answers name fields, not the keys of a record; what goes to operators and leaders need not be expected; the
+         * story's effort is bounded. */
+        bool is_company;
         /* Each may be NULL. */
         void (*turned)(World *w);
         void (*rests)(World *w);
         void (*sends)(World *w, const Delivery *d);
         void (*waits)(World *w, WallTime until); /* nobody does anything until then */
         void (*waited)(World *w);
+        void (*failed)(World *w); /* may say more */
 } Venue;
 
 typedef struct CaseList {
@@ -148,6 +157,7 @@ typedef struct Moment {
 
 /* line.c: words, options and times of a statement */
 _Noreturn void fail(World *w, const char *format, ...) PRINTF_LIKE(2, 3);
+#define misspelt(w, ...) ((w)->is_misspelt = true, fail((w), __VA_ARGS__))
 void check(World *w, int error, const char *what);
 void line_read(World *w, const char *text, StoryLine *ret);
 Text option_of(const StoryLine *line, const char *name);
@@ -158,12 +168,18 @@ WallTime moment_instant(World *w, const Moment *m);
 Text time_text(World *w, const Zone *zone, WallTime t);
 bool time_is(World *w, WallTime t, const Text *words, size_t count);
 Span span_read(World *w, Text text);
+void value_write(JsonWriter *json, Text value, bool is_quoted); /* a plain number stays one, [a b] is a list */
+
+/* made_answer.c: the record of this source in which the line's options are the fields. Its time is the record's own. */
+Text answer_of_fields(World *w, const Source *source, const StoryLine *line, Text id);
 
 /* statement.c: the language. What is wrong is said in `words`, in one line or more. */
 bool story_play(const Venue *venue, const char *file, Text story, Buffer *words);
+Text told_text(World *w, const Told *t); /* as it would be expected */
 
 /* world.c: receivers, turns, beginning and ending */
 Behaviour *behaviour_of(World *w, Text channel);
+void world_spend(World *w); /* for a turn, a message, an answer, a line or a day: an endless story fails */
 void world_turn(World *w); /* with what is in stage_batch() */
 void world_advance(World *w, WallTime until, bool also_then);
 void world_settle(World *w);

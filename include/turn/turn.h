@@ -34,6 +34,7 @@ int turn_look(Turn *reader, const Config *config) MUST_CHECK;
 void turn_look_end(Turn *reader);
 
 Store *turn_store(Turn *turn);
+Store *turn_store_steal(Turn *turn); /* the turn is good for turn_free() only */
 Channels *turn_channels(Turn *turn);
 Growing *turn_growing(Turn *turn);
 

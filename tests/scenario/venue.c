@@ -73,6 +73,7 @@ int main(int argc, char **argv)
         const Venue venue = {
                 .config = config_make,
                 .statements = statements,
+                .shows = getenv("SHOW") != NULL,
                 .restarts_everywhere = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0,
                 .turned = promises_check,
                 .rests = promise_lists,
