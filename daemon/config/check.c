@@ -136,6 +136,13 @@ static void collect_signals(CrossCheck *c)
         }
 }
 
+static void collect_reports(CrossCheck *c)
+{
+        ReportPlan *plan = &c->l->config->reports;
+        plan->readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "readers",
+                                        "they get links to reports", &plan->reader_count);
+}
+
 /* ---- ladders ---------------------------------------------------------------------------------------------------- */
 
 /* Is there anybody in it but the owner? */
@@ -268,6 +275,7 @@ void check_people(Loader *l)
         l->config->operators =
                 readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
         collect_signals(&c);
+        collect_reports(&c);
         collect_ladders(&c);
         for (size_t i = 0; i < persons; i++)
                 person_check(&c, i);

@@ -192,6 +192,8 @@ const Option OPTIONS[] = {
           .sentence = "of fewer cases than this a figure is \"too few to say\"" },
         { "reports.value", OPTION_TEXT, .fallback = "\"value\"",
           .sentence = "the field that says what a customer is worth; its unit is the currency" },
+        { "reports.watched", OPTION_FLAG, .fallback = "false",
+          .sentence = "status and the metrics have the figures of the last 30 days" },
         { "reports.second_score", OPTION_SPAN, .min = 86400, .max = 731 * 86400,
           .sentence = "for so long after an unhappy answer the score of that customer's next one is kept" },
 

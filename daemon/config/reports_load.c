@@ -1,4 +1,4 @@
-/* reports_load.c - the group `reports`; after the sources and the people. */
+/* reports_load.c - the group `reports`, after the sources; check.c has its readers. */
 #include "config/loader.h"
 
 static void value_read(Loader *l, const Setting *value)
@@ -24,12 +24,7 @@ void load_reports(Loader *l)
         ReportPlan *plan = &l->config->reports;
         plan->at_least = setting_integer(reports, "at_least");
         plan->second_score = setting_span(reports, "second_score");
-        plan->readers = setting_texts(l->arena, reports, "readers", &plan->reader_count);
-        for (size_t i = 0; i < plan->reader_count; i++)
-                if (!roster_person_last(&l->config->roster, plan->readers[i], WALL_NEVER) &&
-                    !roster_group(&l->config->roster, plan->readers[i]))
-                        setting_error(l, setting_child(reports, "readers"),
-                                      "reports.readers: %s is no person and no group", quoted(l, plan->readers[i]));
+        plan->is_watched = setting_flag(reports, "watched");
         if (value)
                 value_read(l, value);
 }

@@ -342,6 +342,8 @@ static const char STATUS[] =
         "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with held reminders or escalations{/}\n{/}{/}"
         "{*cases}{~13}cases        {open} open, {overdue} of them past their window; {contacted} contacted; {closed} closed{/}\n"
         "{/}"
+        "{*figures}{~13}30 days      {?in_time.text}{in_time.text} reached in time{;}too few to say{/}"
+        "{?wait.text}, half within {wait.text}{/}{?recovery.text}; {recovery.text} won back{/}{/}\n{/}"
         "{?silences}{~13}silences     {silences} in force: closedloopctl silences{/}\n{/}"
         "{?drill_passed_at}{~13}drill        the last one passed {drill_passed_at}{/}\n{/}"
         "{?dead_letters}{~13}set aside    {dead_letters:+record}: closedloopctl dead-letters says why{/}\n"

@@ -13,11 +13,8 @@ enum {
 
 bool desk_shows_all(const Config *config, Text id)
 {
-        for (size_t i = 0; i < config->reports.reader_count; i++)
-                if (text_equal(config->reports.readers[i], id) ||
-                    group_has(roster_group(&config->roster, config->reports.readers[i]), id))
-                        return true;
-        return text_is_among(id, config->operators, config->operator_count);
+        return text_is_among(id, config->reports.readers, config->reports.reader_count) ||
+               text_is_among(id, config->operators, config->operator_count);
 }
 
 bool desk_has_board(const Config *config, Text id, WallTime now)

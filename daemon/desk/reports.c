@@ -43,7 +43,7 @@ static bool period_take(Reporting *p)
                 const char *name;
                 int64_t from, until;
         } periods[] = {
-                { "30-days", today - 29, today + 1 },
+                { "30-days", today + 1 - RECENT_DAYS, today + 1 },
                 { "week", today - c.weekday, today - c.weekday + 7 },
                 { "month", month_begins(month), month_begins(month + 1) },
                 { "last-month", month_begins(month - 1), month_begins(month) },

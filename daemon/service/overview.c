@@ -1,6 +1,8 @@
 /* overview.c - what is known of the store for whoever watches: asked for each second, and as of then. */
 #include "parts.h"
 
+#include "base/clock.h"
+
 static DrillRow drill_find(Turn *turn, Arena *arena)
 {
         DrillRow *rows;
@@ -9,6 +11,27 @@ static DrillRow drill_find(Turn *turn, Arena *arena)
                 if (rows[i].fault.data || wall_is_set(rows[i].told_at))
                         return rows[i];
         return (DrillRow){ 0 };
+}
+
+/* Anew when a case has changed its state, and each minute; but it gets no more than a hundredth of the time. */
+static Recent recent_find(Turn *turn, const Recent *last, const StoreCounts *counts, WallTime now, Arena *arena)
+{
+        const Config *config = turn_config(turn);
+        const MonoTime began = clock_mono();
+        bool is_same = last->overdue == counts->overdue &&
+                       memcmp(last->cases, counts->cases, sizeof(last->cases)) == 0 &&
+                       last->at.us / SPAN_MINUTE.us == now.us / SPAN_MINUTE.us;
+        if (is_same || mono_before(began, last->rests_until))
+                return *last;
+        const int64_t end = zone_day(config->zone, now) + 1;
+        const FigureQuery query = { zone_day_begins(config->zone, end - RECENT_DAYS),
+                                    zone_day_begins(config->zone, end), now };
+        FigureTable table = { 0 };
+        int r = figures_make(turn_store(turn), config, &query, arena, &table);
+        Recent recent = { table.all, r < 0 ? WALL_NONE : now, .overdue = counts->overdue };
+        memcpy(recent.cases, counts->cases, sizeof(recent.cases));
+        recent.rests_until = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
+        return recent;
 }
 
 static void overview_run(void *userdata, Turn *turn, WallTime now)
@@ -23,6 +46,8 @@ static void overview_run(void *userdata, Turn *turn, WallTime now)
         o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
         o->silences = turn_silence_count(turn);
         o->drill = drill_find(turn, o->arena);
+        if (turn_config(turn)->reports.is_watched)
+                o->recent = recent_find(turn, &s->overview.recent, &o->counts, now, o->arena);
 }
 
 static void overview_done(void *userdata)

@@ -8,6 +8,7 @@
 #include "desk/tasks.h"
 #include "sender.h"
 #include "mail/door.h"
+#include "report/figures.h"
 #include "service/service.h"
 #include "turn/viewer.h"
 #include "turn/subscriber.h"
@@ -20,6 +21,14 @@ enum {
         ANONYMOUS_MAX = 256, /* territories */
 };
 
+/* The figures of RECENT_DAYS. */
+typedef struct Recent {
+        Figures figures;
+        WallTime at; /* unset: there are none */
+        int64_t cases[CASE_STATE_MAX], overdue; /* in the store then */
+        MonoTime rests_until;
+} Recent;
+
 /* What is known of the store, as of the last look at it. */
 typedef struct Overview {
         Arena *arena; /* NULL: not looked at */
@@ -30,6 +39,7 @@ typedef struct Overview {
         int anonymous_count;
         size_t silences; /* in force */
         DrillRow drill;  /* the last one that has passed or failed; zeros: none */
+        Recent recent;
 } Overview;
 
 /* Whom the stories are played for: none waits for another. */

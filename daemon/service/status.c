@@ -1,4 +1,5 @@
 /* status.c - how it goes: for the service manager, Prometheus, a load balancer and an administrator. */
+#include <math.h>
 #include <stdio.h>
 #include <systemd/sd-daemon.h>
 
@@ -125,6 +126,22 @@ static int64_t events_waiting(const Service *s)
         return s->config->kafka.events.data ? s->overview.counts.events_out : 0;
 }
 
+/* What is too few to say has no series. */
+static void recent_set(Service *s)
+{
+        static const char *const parts[] = { "n", "value", "low", "high" };
+        metrics_forget(s->metrics, METRIC_FIGURE);
+        for (FigureId id = 0; id < FIGURE_MAX && wall_is_set(s->overview.recent.at); id++) {
+                const Figure *f = &s->overview.recent.figures.of[id];
+                const double numbers[] = { (double)f->estimate.n, f->estimate.value, f->estimate.low,
+                                           f->estimate.high };
+                for (size_t i = 0; i < (f->is_enough ? COUNT_OF(parts) : 1); i++)
+                        if (isfinite(numbers[i]))
+                                metrics_set(s->metrics, METRIC_FIGURE, text_from(FIGURE_KINDS[id].key),
+                                            text_from(parts[i]), numbers[i]);
+        }
+}
+
 static void gauges_set(Service *s)
 {
         WallTime now = clock_wall();
@@ -155,6 +172,7 @@ static void gauges_set(Service *s)
         for (size_t i = 0; i < s->config->source_count; i++)
                 metrics_set(s->metrics, METRIC_SOURCE_MISFITS, s->config->sources[i].name, TEXT_NONE,
                             (double)feed_misfit_count(s->feed, i));
+        recent_set(s);
         lags_set(s);
         channels_set(s);
 }
@@ -295,6 +313,19 @@ static void cases_status(Service *s, JsonWriter *w)
                      J_INTEGER("events_waiting", events_waiting(s)), J_TIME("events_since", c->events_since));
 }
 
+static void recent_status(const Service *s, JsonWriter *w)
+{
+        if (!wall_is_set(s->overview.recent.at))
+                return;
+        json_field_open(w, "figures", '{');
+        json_field_time(w, "at", s->overview.recent.at);
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                json_key(w, FIGURE_KINDS[id].key);
+                figure_write(w, &s->overview.recent.figures, id, &(Notation){ NULL, s->config->reports.currency });
+        }
+        json_close(w, '}');
+}
+
 static void anonymous_status(const Service *s, JsonWriter *w)
 {
         int64_t answers = 0;
@@ -366,6 +397,7 @@ void service_status(Service *s, JsonWriter *w, Arena *arena)
         backup_status(&s->maintenance, w);
         clock_status(&s->clock, w);
         cases_status(s, w);
+        recent_status(s, w);
         anonymous_status(s, w);
         json_field_integer(w, "silences", (int64_t)s->overview.silences);
         json_field_time(w, "drill_passed_at", s->overview.drill.told_at);

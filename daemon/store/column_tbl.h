@@ -496,11 +496,14 @@ static const Column NUMBER[] = { { .name = "number", .kind = COLUMN_INTEGER } };
 static const Column TEXT_ALONE[] = { { .name = "text", .kind = COLUMN_TEXT } };
 static const Column NUMBERED[] = { { OF(Numbered, number) }, { OF(Numbered, text) }, { OF(Numbered, version) } };
 
+static const Column SECOND_SCORE[] = { { AS("second_score", SecondScore, score) }, { AS("second_at", SecondScore, at) } };
+
 static const Column RESPONSE_ID[] = {
-        { AS("number", ResponseRow, row) },
-        { KEPT(COLUMN_NAME, "source", ResponseRow, source) },
-        { AS("response_id", ResponseRow, id) },
-        { OF(ResponseRow, recorded_at) },
+        { AS("number", ResponseKey, row) },
+        { KEPT(COLUMN_NAME, "source", ResponseKey, source) },
+        { AS("response_id", ResponseKey, id) },
+        { AS("CASE WHEN ?3 = 1 THEN fields ->> 'customer' END", ResponseKey, customer) },
+        { OF(ResponseKey, recorded_at) },
 };
 
 static const Column CASE_DUE[] = { { AS("due_at", CasePlace, at) }, { OF(CasePlace, number) } };
@@ -595,7 +598,8 @@ const Table store_tables[] = {
         { TABLE(NUMBER, "number", int64_t, "number") },
         { TABLE(TEXT_ALONE, "text", Text, "text") },
         { TABLE(NUMBERED, "numbered", Numbered, "name") },
-        { TABLE(RESPONSE_ID, "response_id", ResponseRow, "response") },
+        { TABLE(RESPONSE_ID, "response_id", ResponseKey, "response") },
+        { TABLE(SECOND_SCORE, "second_score", SecondScore, "score") },
         { TABLE(CASE_DUE, "case_due", CasePlace, "case") },
         { TABLE(CASE_OWNER, "case_owner", CaseOwner, "case") },
         { TABLE(ENTRY_CASE, "entry_case", int64_t, "case") },

@@ -105,3 +105,13 @@ int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit v
         return facts_walk(&(FactWalk){ store, from, until, .visit = visit, .userdata = userdata },
                           STATEMENT_FACTS_WAITING);
 }
+
+int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second)
+{
+        int64_t number;
+        int r = number_of_name(store, source, &number);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return statement_run(store, STATEMENT_SECOND_SCORE, second,
+                             VALUES(V_TEXT(customer), V_INTEGER(number), V_INTEGER(since.us)));
+}

@@ -29,9 +29,11 @@ int store_responses_shift(Store *store, Span by)
         return statement_run(store, STATEMENT_RESPONSES_SHIFT, NULL, VALUES(V_INTEGER(by.us)));
 }
 
-int store_response_ids(Store *store, int64_t before, size_t limit, Arena *arena, ResponseRow **ret_rows)
+int store_response_ids(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
+                       ResponseKey **ret_rows)
 {
-        return rows_find(store, STATEMENT_RESPONSE_IDS, VALUES(V_INTEGER(before), V_INTEGER(limit)), arena, ret_rows);
+        return rows_find(store, STATEMENT_RESPONSE_IDS,
+                         VALUES(V_INTEGER(before), V_INTEGER(limit), V_INTEGER(with_customers)), arena, ret_rows);
 }
 
 int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret)

@@ -88,7 +88,7 @@
         X(RESPONSE_WAITING, TURN,                                                                                      \
           "SELECT {response} FROM response WHERE settles_at IS NOT NULL ORDER BY settles_at, number LIMIT 1")          \
         X(RESPONSES_SHIFT, LIST, "UPDATE response SET settles_at = settles_at + ? WHERE settles_at IS NOT NULL")       \
-        X(RESPONSE_IDS, TURN, "SELECT {response_id} FROM response WHERE number < ? ORDER BY number DESC LIMIT ?")      \
+        X(RESPONSE_IDS, TURN, "SELECT {response_id} FROM response WHERE number < ?1 ORDER BY number DESC LIMIT ?2")    \
         X(RESPONSE_AFTER, TURN,                                                                                        \
           "SELECT min(submitted_at) FROM response WHERE case_number = ? AND submitted_at >= ? AND is_withdrawn = 0")   \
         /* cases */                                                                                                    \
@@ -150,6 +150,11 @@
         X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
         X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
+        X(SECOND_SCORE, TURN,                                                                                          \
+          "UPDATE cases SET {second_score=} WHERE number IN (SELECT number FROM cases WHERE customer = ?3 "            \
+          "AND source = ?4 ORDER BY number DESC LIMIT 16) AND asked_at >= ?5 AND asked_at < ?2 "                       \
+          "AND coalesce(first_contact_at, promised_at) < ?2 "                                                          \
+          "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at)")                                \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \

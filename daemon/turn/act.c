@@ -351,7 +351,7 @@ static int act_decide(Work *w, Subject *s, CaseEvent event, Act *act)
                 r = settled_say(w, &s->c, act);
         act->is_first_contact = !wall_is_set(before.first_contact_at) && wall_is_set(s->c.first_contact_at);
         if (act->is_first_contact)
-                act->contact_took = wall_since(s->c.first_contact_at, before.submitted_at);
+                act->contact_took = wall_since(s->c.first_contact_at, s->c.measure.asked_at);
         act->pauses_used = act->is_done && event.kind == EVENT_ATTEMPT && s->c.state == CASE_OPEN &&
                                            s->c.attempts > s->policy->attempts_max
                                    ? s->policy->attempts_max

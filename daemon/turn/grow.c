@@ -127,12 +127,14 @@ static int first_settle(Work *w)
 static int growing_load(Work *w)
 {
         Turn *turn = w->turn;
-        ResponseRow *rows;
-        Span longest = SPAN_ZERO;
+        ResponseKey *rows;
+        const Span awaited = turn->config->reports.second_score;
+        Span longest = awaited;
         for (size_t i = 0; i < turn->config->source_count; i++)
                 longest.us = MAX_OF(longest.us, source_grows_for(&turn->config->sources[i]).us);
-        int count =
-                longest.us > 0 ? store_response_ids(w->store, turn->growing_before, IDS_AT_ONCE, w->arena, &rows) : 0;
+        int count = longest.us > 0 ? store_response_ids(w->store, turn->growing_before, IDS_AT_ONCE, awaited.us > 0,
+                                                        w->arena, &rows)
+                                   : 0;
         if (count < 0)
                 return count;
         bool goes_on = false;
@@ -143,6 +145,9 @@ static int growing_load(Work *w)
                                                        (Span){ 2 * longest.us + SPAN_DAY.us });
                 if (source && source_grows_for(source).us > 0)
                         growing_add(turn->growing, source, rows[i].id, rows[i].recorded_at);
+                if (source && rows[i].customer.data)
+                        growing_add_until(turn->growing, source, rows[i].customer,
+                                          wall_add(rows[i].recorded_at, awaited));
                 goes_on |= count == IDS_AT_ONCE && wall_before(turn->growing_since, rows[i].recorded_at);
         }
         turn->growing_before = goes_on ? rows[count - 1].row : 0;

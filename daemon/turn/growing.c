@@ -44,8 +44,13 @@ static size_t place_next(uint64_t *hash)
 
 void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at)
 {
+        growing_add_until(g, source, id, wall_add(stored_at, source_grows_for(source)));
+}
+
+void growing_add_until(Growing *g, const Source *source, Text id, WallTime until)
+{
         uint64_t hash = text_hash(source->name) + text_hash(id);
-        uint16_t last = day_of(wall_add(stored_at, source_grows_for(source)));
+        uint16_t last = day_of(until);
         for (int i = 0; i < PROBES; i++) {
                 atomic_ushort *place = &g->last_days[place_next(&hash)];
                 uint16_t was = atomic_load(place);

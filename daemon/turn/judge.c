@@ -110,6 +110,18 @@ static bool may_change(Judge *judge, const Response *r, VerdictKind kind, WallTi
         return true;
 }
 
+/* Has its customer been unhappy lately? */
+static bool may_be_second(Judge *judge, const Config *config, Response *r, VerdictKind kind, WallTime now)
+{
+        const Text customer = config->reports.second_score.us > 0 ? response_text(r, FIELD_CUSTOMER) : TEXT_NONE;
+        if (!customer.data || !judge->growing)
+                return customer.data != NULL;
+        bool may = growing_may_have(judge->growing, r->source, customer, wall_earlier(r->place.record_time, now));
+        if (kind == VERDICT_CALL)
+                growing_add_until(judge->growing, r->source, customer, wall_add(now, config->reports.second_score));
+        return may;
+}
+
 void judge_watch(Judge *judge, Fit *fits, int looks)
 {
         judge->fits = fits;
@@ -212,9 +224,11 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
-        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL ||
+        const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
+        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL || is_awaited ||
             is_promoter(&verdict, &response))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
+        ret_answer->may_be_second = is_awaited;
         if (config->signals.reader_count > 0 && judge->tally_memory)
                 answer_tally(judge, config, &verdict, &response, now, ret_answer);
         switch (verdict.kind) {

@@ -63,3 +63,13 @@ int work_measure(Work *w, const Subject *s, CaseEvent *event)
                           !wall_is_set(c->first_contact_at);
         return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(w, c, event) : 0;
 }
+
+int work_second_score(Work *w, const Answer *answer)
+{
+        Response *r = answer->response;
+        const SecondScore second = { measure_score(r), r->submitted };
+        if (!second.score.is_known || answer->is_repeated || answer->is_change || answer->is_drill)
+                return 0;
+        return store_second_score(w->store, r->source->name, response_text(r, FIELD_CUSTOMER),
+                                  wall_sub(r->submitted, w->config->reports.second_score), &second);
+}

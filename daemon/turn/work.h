@@ -419,3 +419,4 @@ int channels_load_pending(Turn *turn) MUST_CHECK;
 
 /* What the figures have to know of this moment goes into the event. */
 int work_measure(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK;
+int work_second_score(Work *w, const Answer *answer) MUST_CHECK; /* once it is known whether it is a new one */

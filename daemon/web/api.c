@@ -218,6 +218,14 @@ static void deliveries_list(ApiVisit *v)
         desk_answer(&v->ask);
 }
 
+static void report_show(ApiVisit *v)
+{
+        if (v->token->person.data || v->token->territory.data)
+                refuse(v, 403, "figures are for tokens that see all cases");
+        else if (query_start(v, on_list))
+                desk_answer(&v->ask);
+}
+
 /* ---- acts -------------------------------------------------------------------------------------------------------- */
 
 static void on_act(Ask *q)
@@ -329,6 +337,7 @@ static const Endpoint ENDPOINTS[] = {
         { "cases/#/deliveries", false, VERB_DELIVERIES, deliveries_list },
         { "cases/#/acts", true, VERB_ID_MAX, case_act },
         { "deliveries", false, VERB_DELIVERIES, deliveries_list },
+        { "report", false, VERB_REPORT, report_show },
 };
 
 static bool path_fits(const char *pattern, Text path, int64_t *ret_number)

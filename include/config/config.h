@@ -169,12 +169,13 @@ typedef struct SignalPlan {
 
 /* See report/figures.h. */
 typedef struct ReportPlan {
-        const Text *readers; /* ids of persons and groups who see all, as operators do */
+        const Text *readers; /* ids of persons who see all, as operators do */
         size_t reader_count;
         int64_t at_least;  /* cases; of fewer nothing is said */
         FieldId value;     /* what an account is worth; FIELD_ID: none says it */
         Text currency;     /* its unit; may be absent */
         Span second_score; /* for so long after an answer the customer's next one is looked for; 0: it is not */
+        bool is_watched;   /* status and metrics have the figures of the last days */
 } ReportPlan;
 
 /* The files with people, as a CRM exports them. */

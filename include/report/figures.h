@@ -52,7 +52,8 @@ const char *grouping_text(Grouping by);
 bool grouping_parse(Text text, Grouping *ret);
 
 enum {
-        GROUPINGS_MAX = 4
+        GROUPINGS_MAX = 4,
+        RECENT_DAYS = 30 /* with today: of status, metrics, and a report that names no period */
 };
 
 typedef struct FigureQuery {

@@ -187,8 +187,14 @@ int store_response_remove(Store *store, int64_t row) MUST_CHECK;
 int store_response_waiting(Store *store, Arena *arena, ResponseRow *ret) MUST_CHECK;
 /* The clock was set back: they wait no longer for that. */
 int store_responses_shift(Store *store, Span by) MUST_CHECK;
-/* Number, source, id and recorded_at of those with a smaller number, the newest first. */
-int store_response_ids(Store *store, int64_t before, size_t limit, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
+typedef struct ResponseKey {
+        int64_t row;
+        Text source, id, customer;
+        WallTime recorded_at;
+} ResponseKey;
+/* Of those with a smaller number, the newest first. */
+int store_response_ids(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
+                       ResponseKey **ret_rows) MUST_CHECK;
 /* What a case is about: its newest answer that is not withdrawn, else its newest. -ENOENT */
 int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret) MUST_CHECK;
 /* When the first of a case's answers was given that was not given before t; WALL_NEVER: there is none. */
@@ -638,6 +644,14 @@ typedef struct Fact {
         Span our_delay;
         Real worth, worked, score, second_score;
 } Fact;
+
+typedef struct SecondScore {
+        Real score;
+        WallTime at;
+} SecondScore;
+/* For the customer's newest cases that were asked since then, where it is the earliest after the contact or, without one,
+ * after the window. It stands in their rows, but is no part of a Case. */
+int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second) MUST_CHECK;
 
 /* Its texts last until it returns. Below 0: the walk ends with that. */
 typedef int (*FactVisit)(const Fact *fact, void *userdata);

@@ -17,6 +17,7 @@ typedef struct Answer {
         bool is_too_old;
         bool is_drill;
         bool is_promoter; /* who is to be thanked */
+        bool may_be_second; /* its score may be the second one of a case */
         TallyList tallies; /* what it counts for, if it is a new one */
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 

@@ -1,7 +1,8 @@
 /* growing.h - which answers are stored and may still change, roughly: a satisfied record costs a look into the store only
  * where it may be the correction of an unhappy one. A Bloom filter whose places hold the last day for which they count, so
  * that nothing ever has to be taken out. It may say yes in vain, and never says no wrongly.
- * Owns:    one MiB, of which no page is touched where no source has answers that grow.
+ * The same for customers whose second score is waited for.
+ * Owns:    one MiB, of which no page is touched where neither is asked for.
  * Called:  from any thread. */
 #pragma once
 
@@ -16,4 +17,5 @@ Growing *growing_free(Growing *g);
 void growing_set_whole(Growing *g, bool is_whole);
 
 void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at);
+void growing_add_until(Growing *g, const Source *source, Text id, WallTime until); /* also a customer's id */
 bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at);

@@ -15,6 +15,8 @@
           "Open cases whose response window has passed.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
           "Time from the customer's answer to the first contact.") \
+        X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
+          "With reports.watched: n, value, low and high of each figure of closedloopctl report, of the last 30 days.") \
         X(RUNGS, "rungs_total", COUNTER, "message", NULL, NULL, \
           "Rungs of ladders climbed, by message.") \
         X(RUNG_LATENESS, "rung_lateness_seconds", HISTOGRAM, NULL, NULL, LATENESS, \

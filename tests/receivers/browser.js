@@ -81,6 +81,13 @@ async function photograph(browser, { url, width, path, choice }) {
   await context.close();
 }
 
+// On how many sheets each of "printed" comes out.
+async function sheets(browser, url) {
+  const page = await browser.newPage();
+  await page.goto(url);
+  return (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
+}
+
 (async () => {
   const browser = await chromium.launch({ executablePath: input.browser, args: ["--no-sandbox"] });
   try {
@@ -89,6 +96,7 @@ async function photograph(browser, { url, width, path, choice }) {
     for (const url of input.pages)
       for (const scheme of ["light", "dark"])
         for (const fault of await faults(browser, url, scheme)) (result.faults[`${url} ${scheme}`] ??= []).push(fault);
+    for (const url of input.printed ?? []) (result.sheets ??= []).push(await sheets(browser, url));
     result.story = input.case && await story(browser);
     console.log(JSON.stringify(result));
   } finally {

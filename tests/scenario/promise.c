@@ -80,6 +80,19 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_NUMBER(silence);
         SAME_TIME(silenced_until);
         SAME_TIME(due_at);
+        SAME_NUMBER(measure.mode);
+        SAME_NUMBER(measure.is_woken);
+        SAME_NUMBER(measure.is_told);
+        SAME_NUMBER(measure.amount.number);
+        SAME_NUMBER(measure.value.number);
+        SAME_NUMBER(measure.score.number);
+        SAME_NUMBER(measure.worked.number);
+        SAME_TIME(measure.asked_at);
+        SAME_TIME(measure.promised_at);
+        SAME_TIME(measure.our_delay);
+        SAME_TEXT(measure.rep);
+        SAME_TEXT(measure.unit);
+        SAME_TEXT(measure.department);
         SAME_TIME(ladder_at);
         SAME_NUMBER(follow_ups.count);
         for (size_t i = 0; i < a->follow_ups.count && !found; i++) {

@@ -45,6 +45,7 @@ static const StoryStatement statements[] = {
         { "customer * is forgotten", do_forget },
         { "expect the disk has ...", do_expect_stored },
         { "expect no trace of ...", do_expect_erased },
+        { "expect figure * is * of *", do_expect_figure },
         { NULL },
 };
 

@@ -8,6 +8,9 @@ void do_forget(World *w, StoryLine *line);
 void do_expect_stored(World *w, StoryLine *line);
 void do_expect_erased(World *w, StoryLine *line);
 
+/* figure.c */
+void do_expect_figure(World *w, StoryLine *line);
+
 /* promise.c: what must hold after each turn, and of each message */
 void promises_check(World *w);
 void promise_lists(World *w); /* once the turns have come to rest */

@@ -40,7 +40,7 @@ class Phone:
         connection = http.client.HTTPConnection(place.hostname or "", place.port, timeout=20)
         if form is not None:
             headers["Content-Type"] = "application/x-www-form-urlencoded"
-        connection.request(method, place.path, urlencode(form) if form is not None else None, headers)
+        connection.request(method, f"{place.path}?{place.query}".rstrip("?"), urlencode(form) if form is not None else None, headers)
         answer = connection.getresponse()
         text = answer.read().decode()
         connection.close()

@@ -327,6 +327,7 @@ static void one_of_each(Metrics *m)
         metrics_set(m, METRIC_STORE_UP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_BACKUP_AGE, TEXT_NONE, TEXT_NONE, 3600);
         metrics_add(m, METRIC_GAP_RECORDS, TEXT("answers"), TEXT("0"), 30);
+        metrics_set(m, METRIC_FIGURE, TEXT("wait"), TEXT("n"), 7);
         metrics_set(m, METRIC_SOURCE_MISFITS, TEXT("relationship"), TEXT_NONE, 1);
 }
 
@@ -367,6 +368,7 @@ static void every_metric_of_the_contract_is_on_the_page(void **state)
                 "closedloop_deaths_in_a_row",
                 "closedloop_source_misfits|source=relationship",
                 "closedloop_acts_total|door=kafka|outcome=done",
+                "closedloop_figure|figure=wait|part=n",
         };
         one_of_each(bench->metrics);
         Page page = page_read(bench->arena, bench->metrics);
