@@ -64,7 +64,7 @@ $(B)/languages.h: $(LANGUAGES) conf/languages/phrases.awk
 	@mkdir -p $(@D); echo '  GEN  $@'; for file in $(LANGUAGES); do \
 	  awk -v name=$$(basename $$file .po) -f conf/languages/phrases.awk $$file || exit 1; done > $@.new && mv $@.new $@
 $(B)/daemon/core/phrase.o: $(B)/languages.h
-$(B)/daemon/core/wording_default.o $(B)/daemon/deliver/receiver.o $(B)/daemon/desk/sheet.o $(B)/daemon/web/pages.o $(B)/daemon/web/api.o: $(B)/templates.h
+$(B)/daemon/core/wording_default.o $(B)/daemon/deliver/receiver.o $(B)/daemon/desk/digest.o $(B)/daemon/desk/sheet.o $(B)/daemon/web/pages.o $(B)/daemon/web/api.o: $(B)/templates.h
 
 # Tables of the documentation, and what `journalctl -x` says under each message.
 $(B)/docs-tables: $(B)/tests/docs/tables.o $(B)/libclosedloop.a

@@ -98,7 +98,7 @@ static void collect_routes(CrossCheck *c)
         }
 }
 
-/* The persons of a list of people and groups, each once. */
+/* The persons of a list of people and groups, each once. reason: why they need a channel; NULL: they do not. */
 static const Text *readers_collect(CrossCheck *c, const Setting *group, const char *name, const char *reason,
                                    size_t *ret_count)
 {
@@ -111,7 +111,8 @@ static const Text *readers_collect(CrossCheck *c, const Setting *group, const ch
                 Recipient recipient = { RECIPIENT_PERSON, names[i] };
                 if (!loader_recipient(l, setting_get(group, name), &recipient))
                         continue;
-                party_must_be_reached(c, names[i], reason);
+                if (reason)
+                        party_must_be_reached(c, names[i], reason);
                 const Text *persons = persons_of(l, &names[i], &person_count);
                 for (size_t j = 0; j < person_count; j++)
                         if (roster_knows_person(l, persons[j]) && !text_is_among(persons[j], readers, *ret_count))
@@ -141,6 +142,72 @@ static void collect_reports(CrossCheck *c)
         ReportPlan *plan = &c->l->config->reports;
         plan->readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "readers",
                                         "they get links to reports", &plan->reader_count);
+}
+
+/* ---- digests ---------------------------------------------------------------------------------------------------- */
+
+/* Of who is not there today nothing can be said. */
+static bool gets_mail(const Loader *l, Text id)
+{
+        const Person *person = roster_person(&l->config->roster, id, l->now);
+        for (size_t i = 0; person && i < person->channel_count; i++) {
+                const Channel *channel = config_channel(l->config, person->channels[i]);
+                if (!channel || (channel->type == CHANNEL_EMAIL && !channel->is_shared))
+                        return true;
+        }
+        return !person;
+}
+
+static DigestReader digest_reader_read(Loader *l, const Setting *group)
+{
+        const Text every = setting_text(group, "every");
+        DigestReader reader = {
+                .gets = { [DIGEST_WEEK] = !text_is(every, "month"),
+                          [DIGEST_MONTH] = !text_is(every, "week"),
+                          [DIGEST_FIRST] = true },
+                .unit = setting_text(group, "unit"),
+                .department = setting_text(group, "department"),
+        };
+        (void)digest_role_parse(setting_text(group, "role"), &reader.role);
+        if (reader.unit.data && !roster_has_unit(&l->config->roster, reader.unit))
+                setting_error(l, setting_get(group, "unit"), "nobody in people.csv has the unit %s",
+                              quoted(l, reader.unit));
+        if (reader.unit.data && reader.department.data)
+                setting_error(l, group, "a digest is of a unit or of a department, not of both");
+        if (reader.department.data)
+                (void)loader_fields_are_mapped(l, setting_get(group, "department"), UINT64_C(1) << FIELD_DEPARTMENT);
+        return reader;
+}
+
+static void collect_digests(CrossCheck *c)
+{
+        Loader *l = c->l;
+        DigestPlan *plan = &l->config->digest;
+        const Setting *digest = setting_get(l->tree->main, "digest");
+        if (!digest)
+                return;
+        DigestReader *readers = arena_array(l->arena, DigestReader, l->config->roster.person_count + 1);
+        plan->readers = readers;
+        for (const Setting *group = NULL; (group = setting_item(setting_get(digest, "readers"), group));) {
+                size_t count;
+                DigestReader reader = digest_reader_read(l, group);
+                const Text *ids = readers_collect(c, group, "to", "they get a digest", &count);
+                for (size_t i = 0; i < count; i++) {
+                        reader.id = ids[i];
+                        if (digest_reader(plan, ids[i]))
+                                setting_error(l, group, "%s gets a digest already: each person has one role",
+                                              quoted(l, ids[i]));
+                        else if (!gets_mail(l, ids[i]))
+                                setting_error(l, group, "a digest is a mail, and %s has no channel of type email",
+                                              quoted(l, ids[i]));
+                        else
+                                readers[plan->reader_count++] = reader;
+                }
+        }
+        plan->unnamed = readers_collect(c, digest, "unnamed", NULL, &plan->unnamed_count);
+        if (!setting_child(l->tree->main, "web"))
+                setting_warning(l, digest,
+                                "without web a digest has no links, and nobody can say whether it is useful");
 }
 
 /* ---- ladders ---------------------------------------------------------------------------------------------------- */
@@ -276,6 +343,7 @@ void check_people(Loader *l)
                 readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
         collect_signals(&c);
         collect_reports(&c);
+        collect_digests(&c);
         collect_ladders(&c);
         for (size_t i = 0; i < persons; i++)
                 person_check(&c, i);

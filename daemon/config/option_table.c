@@ -72,6 +72,15 @@ const Option OPTIONS[] = {
         { "signals.key_accounts", OPTION_EXPRESSION,
           .sentence = "which answers are of key accounts; each is known by the field account" },
 
+        { "digest", OPTION_GROUP, .sentence = "a short mail for leaders, each week or month, on their morning" },
+        { "digest.readers", OPTION_GROUPS, "reader", .is_required = true, .sentence = "who gets which" },
+        { "digest.readers.to", OPTION_TEXTS, .is_required = true, .sentence = "people or groups; each person once" },
+        { "digest.readers.every", OPTION_CHOICE, "week|month|week and month", .fallback = "\"week and month\"", .sentence = "how often" },
+        { "digest.readers.role", OPTION_CHOICE, "director|manager|finance|operations|service|programme", .fallback = "\"director\"", .sentence = "which numbers they get" },
+        { "digest.readers.unit", OPTION_TEXT, .sentence = "only the cases of this unit" },
+        { "digest.readers.department", OPTION_TEXT, .sentence = "only the answers about this department" },
+        { "digest.unnamed", OPTION_TEXTS, .sentence = "people who do not want to be named in a digest" },
+
         { "drill", OPTION_GROUP,
           .sentence = "a made-up unhappy answer that tries the whole way, from Kafka to a person" },
         { "drill.source", OPTION_TEXT, .is_required = true, .sentence = "the source to whose topic it is written" },

@@ -156,6 +156,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_LIST] = "list",
         [MESSAGE_THANKS] = "thanks",
         [MESSAGE_OPERATOR] = "operator",
+        [MESSAGE_DIGEST] = "digest",
         [MESSAGE_SIGNAL] = "signal",
         [MESSAGE_SHIFT] = "shift",
         [MESSAGE_TEST] = "test",

@@ -1,5 +1,7 @@
 #include "views.h"
 
+#include "desk/digest.h"
+
 /* Laid out by hand: a line of the source is a line of the answer where that is possible. */
 /* clang-format off */
 
@@ -402,6 +404,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_CLUSTER_ACCEPT] = "this cluster is read from now on; closedloopctl status says where it stands\n",
         [VERB_MAP_TEST] = MAP_TEST,
         [VERB_NOTIFY_TEST] = "{*data}{?accepted}accepted{;}NOT accepted{/}: {answer}\n\nthe message was:\n{sent}\n{/}",
+        [VERB_DIGEST] = "{*data}{title}\n{scope}\n" DIGEST_TEXT("{~0}", "{/}\n") "{/}",
+        [VERB_DIGEST_SEND] = "digest {data.digest} is on its way to {data.reader}\n",
         [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills says how far it has come\n",
         [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,

@@ -81,6 +81,8 @@ const char *delivery_type(const Delivery *d)
                 return "promoter";
         case MESSAGE_OPERATOR:
                 return "operator";
+        case MESSAGE_DIGEST:
+                return "digest";
         case MESSAGE_SIGNAL:
                 return "signal";
         case MESSAGE_SHIFT:
@@ -287,6 +289,10 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
         Facts facts = facts_of(d, now, arena);
         if (d->about->list)
                 lines_put(d, &facts, arena);
+        if (d->about->digest) {
+                facts.note = d->about->digest->head;
+                facts.lines = d->about->digest->text;
+        }
         return wording_make(&facts, template_of(d), arena);
 }
 

@@ -240,9 +240,13 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                     TEXT_ARG(sink_html(arena, wording->title)));
         put_row(&b, "padding:0 0 8px 0;font-size:20px;line-height:28px;font-weight:bold", wording->title);
         Text rest = wording->body.len > 0 ? wording->body : TEXT_NONE, line;
+        if (d->about->digest) /* the body ends with its text */
+                rest.len -= d->about->digest->text.len;
         while (text_split(&rest, '\n', &line))
                 if (text_trim(line).len > 0)
                         put_row(&b, line_style(wording, text_trim(line)), text_trim(line));
+        if (d->about->digest)
+                buffer_put(&b, sink_mail_text(arena, d->about->digest->html));
         if (wording->link.data)
                 put_button(&b, wording);
         if (wording->asks_for_call)

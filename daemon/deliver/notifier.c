@@ -190,6 +190,10 @@ bool notifier_send(Notifier *n, Delivery *d, WallTime now)
                 answer_refuse(refusal, channel, &d->fate);
                 return false;
         }
+        if (d->about->digest && !d->about->digest->head.data) {
+                d->fate = (Fate){ .kind = FATE_TEMPORARY, .detail = "the figures of the digest could not be read" };
+                return false;
+        }
         n->in_flight++;
         exchange_start(n, d, now);
         return true;

@@ -147,25 +147,6 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
         plot_write(&p->q->json, &plot, &p->reader.notation);
 }
 
-static void definitions_write(const Reporting *p)
-{
-        JsonWriter *w = &p->q->json;
-        const Notation *notation = &p->reader.notation;
-        json_field_open(w, "definitions", '[');
-        for (FigureId id = 0; id < FIGURE_MAX; id++) {
-                const FigureKind *kind = &FIGURE_KINDS[id];
-                json_open(w, '{');
-                json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
-                             J_WORD("definition", phrase(notation->language, kind->definition)));
-                json_key(w, "figure");
-                figure_write(w, &p->table.all, id, notation);
-                json_key(w, "earlier");
-                figure_write(w, &p->before.all, id, notation);
-                json_close(w, '}');
-        }
-        json_close(w, ']');
-}
-
 static void answer_write(const Reporting *p)
 {
         JsonWriter *w = &p->q->json;
@@ -189,7 +170,7 @@ static void answer_write(const Reporting *p)
         causes.count = MIN_OF(causes.count, (size_t)CAUSES_PLOTTED_MAX);
         groups_plot(p, "costs", PLOT_BARS, PHRASE("What the causes cost"), causes, FIGURE_COST);
         groups_plot(p, "course", PLOT_LINE, PHRASE("Reached in time"), p->table.by[OF_TIME], FIGURE_IN_TIME);
-        definitions_write(p);
+        definitions_write(w, &p->table.all, &p->before.all, &p->reader.notation);
         json_close(w, '}');
 }
 

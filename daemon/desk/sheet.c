@@ -9,6 +9,7 @@
 #include "templates.h"
 
 static const Sheet SHEETS[] = {
+        { "digest", PAGE_DIGEST_HTML },
         { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
 };
 

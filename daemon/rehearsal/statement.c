@@ -404,6 +404,7 @@ static void act_read(World *w, const StoryLine *line, Act *act)
         act->note = option_of(line, "note");
         act->cause = option_of(line, "cause");
         act->has_amount = text_number(option_of(line, "amount"), &act->amount);
+        act->may_quote = text_is(option_of(line, "may_quote"), "yes");
         (void)text_integer(option_of(line, "event"), &act->event);
         act->at = WALL_NONE;
         if (at.data) {

@@ -92,6 +92,8 @@ static void told_add(World *w, const Delivery *d)
                                            .count = d->about->count,
                                            .cases = cases_text(w, d->about->list),
                                            .words = arena_join(w->arena, wording.title, TEXT("\n"), wording.body),
+                                           /* a story about a policy need not know on which day it is played */
+                                           .is_expected = d->about->digest && !d->about->digest->head.data,
                                            .key = key };
 }
 

@@ -122,3 +122,20 @@ void figures_write(JsonWriter *w, const Figures *figures, const Notation *notati
                 figure_write(w, figures, id, notation);
         }
 }
+
+void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation)
+{
+        json_field_open(w, "definitions", '[');
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                const FigureKind *kind = &FIGURE_KINDS[id];
+                json_open(w, '{');
+                json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
+                             J_WORD("definition", phrase(notation->language, kind->definition)));
+                json_key(w, "figure");
+                figure_write(w, figures, id, notation);
+                json_key(w, "earlier");
+                figure_write(w, earlier, id, notation);
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "desk/digest.h"
 #include "store/id.h"
 
 enum {
@@ -25,6 +26,9 @@ typedef enum Crowd {
 struct Sender {
         Channels *channels;
         Committer *committer;
+        Viewer *viewer;
+        Delivery *digests;    /* that wait for their words; the viewer has the first */
+        bool digest_is_stale; /* a customer was forgotten since it began with that */
         Metrics *metrics;
         Notifier *notifier;
         size_t bytes_max; /* of answers and messages in memory, wherever: above it no more are read */
@@ -98,7 +102,7 @@ static bool is_withdrawn(const void *userdata, const Delivery *delivery)
 
 static bool names_without_case(const void *userdata UNUSED, const Delivery *delivery)
 {
-        return delivery->message == MESSAGE_LIST || delivery->message == MESSAGE_THANKS;
+        return delivery->message == MESSAGE_LIST || delivery->message == MESSAGE_THANKS || delivery->message == MESSAGE_DIGEST;
 }
 
 /* ---- a test ----------------------------------------------------------------------------------------------------- */
@@ -191,6 +195,56 @@ static void sender_send(Sender *s)
                         on_sent(s, d);
 }
 
+/* ---- digests ---------------------------------------------------------------------------------------------------- */
+
+static void digest_ask(Sender *s);
+
+static void digest_run(void *userdata, Turn *turn, WallTime now)
+{
+        const Sender *s = userdata;
+        digest_fill(s->digests, turn, now);
+}
+
+static void digest_done(void *userdata)
+{
+        Sender *s = userdata;
+        Delivery *d = s->digests;
+        if (!s->digest_is_stale) {
+                s->digests = steal(d->next);
+                channels_add(s->channels, d);
+                sender_send(s);
+                deliveries_return(s);
+        }
+        digest_ask(s);
+}
+
+/* One at a time, so that people's pages come in between. */
+static void digest_ask(Sender *s)
+{
+        s->digest_is_stale = false;
+        if (s->digests && !s->is_stopped)
+                viewer_ask(s->viewer, s->digests->about->config, (Call){ digest_run, digest_done, s });
+}
+
+static void digests_take(Sender *s, Batch *batch)
+{
+        const bool is_asked = s->digests != NULL;
+        Delivery **end = &s->digests;
+        s->digest_is_stale |= batch->has_forgotten;
+        for (Delivery **at = &batch->deliveries, *d; (d = *at);) {
+                if (d->message != MESSAGE_DIGEST) {
+                        at = &d->next;
+                        continue;
+                }
+                while (*end)
+                        end = &(*end)->next;
+                *at = steal(d->next);
+                *end = d;
+        }
+        if (!is_asked)
+                digest_ask(s);
+}
+
 /* ---- between the store and the receivers ------------------------------------------------------------------------ */
 
 void sender_room(const Sender *s, Batch *batch)
@@ -203,6 +257,7 @@ void sender_room(const Sender *s, Batch *batch)
 void sender_take(Sender *s, Batch *batch)
 {
         Delivery *outdated = batch->has_forgotten ? channels_withdraw(s->channels, names_without_case, NULL) : NULL;
+        digests_take(s, batch);
         channels_add(s->channels, steal(batch->deliveries));
         if (batch->withdrawal_count > 0) /* before a place becomes free for one of them */
                 deliveries_settle(s, channels_withdraw(s->channels, is_withdrawn, batch), FATE_WITHDRAWN);
@@ -272,11 +327,11 @@ void sender_stop(Sender *s)
         s->is_stopped = true;
 }
 
-int sender_new(sd_event *event, Channels *channels, Committer *committer, Metrics *metrics, Sender **ret)
+int sender_new(sd_event *event, Channels *channels, Committer *committer, Viewer *viewer, Metrics *metrics, Sender **ret)
 {
         Sender *s = calloc(1, sizeof(*s));
         must(s != NULL);
-        *s = (Sender){ .committer = committer, .metrics = metrics, .channels = channels_ref(channels) };
+        *s = (Sender){ .committer = committer, .viewer = viewer, .metrics = metrics, .channels = channels_ref(channels) };
         s->bytes_max = (size_t)memory_share(16, 1 << 20, 64 << 20);
         int r = sd_event_add_time(event, &s->patience, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_patience, s);
         if (r >= 0)
@@ -291,6 +346,8 @@ int sender_new(sd_event *event, Channels *channels, Committer *committer, Metric
 Sender *sender_free(Sender *s)
 {
         if (s) {
+                for (Delivery *d; (d = s->digests); (void)delivery_free(d))
+                        s->digests = d->next;
                 (void)notifier_free(s->notifier);
                 (void)sd_event_source_disable_unref(s->patience);
                 (void)channels_unref(s->channels);

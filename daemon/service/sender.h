@@ -11,7 +11,8 @@
 
 typedef struct Sender Sender;
 
-int sender_new(sd_event *event, Channels *channels, Committer *committer, Metrics *metrics, Sender **ret) MUST_CHECK;
+int sender_new(sd_event *event, Channels *channels, Committer *committer, Viewer *viewer, Metrics *metrics,
+               Sender **ret) MUST_CHECK;
 Sender *sender_free(Sender *sender);
 
 /* How many messages may come of this batch. */

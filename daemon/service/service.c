@@ -492,7 +492,7 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         s->maintenance.committer = s->committer;
         s->maintenance.viewer = s->viewer;
         s->subscriber = subscriber_new(s->event, s->committer);
-        int r = sender_new(s->event, s->channels, s->committer, s->metrics, &s->sender);
+        int r = sender_new(s->event, s->channels, s->committer, s->viewer, s->metrics, &s->sender);
         if (r < 0)
                 return r;
         r = listeners_add(s, arena, reterr_message);

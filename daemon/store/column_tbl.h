@@ -23,6 +23,8 @@ WORDS(message_text, Message)
 WORDS(delivery_state_text, DeliveryState)
 WORDS(dead_letter_state_text, DeadLetterState)
 WORDS(gap_why_text, GapWhy)
+WORDS(digest_kind_text, DigestKind)
+WORDS(rating_text, Rating)
 WORDS(tally_kind_text, TallyKind)
 WORDS(silence_state_text, SilenceState)
 WORDS(hold_text, Hold)
@@ -407,6 +409,16 @@ static const Column SILENCE[] = {
         { OF(Silence, changed_by), OURS, MEANS = "id of who has last extended it, or has ended it early" },
 };
 
+static const Column DIGEST[] = {
+        { KEPT(COLUMN_NUMBER, "number", Digest, row), MEANS = "counts them" },
+        { OF(Digest, reader), OURS, MEANS = "the id of whose it is" },
+        { OF(Digest, kind), WORD(digest_kind_text, DIGEST_KIND_MAX), MEANS = "week, month, first" },
+        { AS("end_day", Digest, end), .sql = "date(end_day * 86400, 'unixepoch')", MEANS = "the day after its last one" },
+        { OF(Digest, is_asked_for), MEANS = "1: by `closedloopctl digest send`" },
+        { OF(Digest, due_at), MEANS = "when it was to go" },
+        { OF(Digest, rating), WORD(rating_text, RATING_MAX), MEANS = "what its reader has said: none, useful, not-useful" },
+};
+
 static const Column DRILL[] = {
         { KEPT(COLUMN_NUMBER, "number", DrillRow, row), FIXED },
         { OF(DrillRow, began_at), FIXED },
@@ -577,6 +589,7 @@ const Table store_tables[] = {
         { TABLE(TALLY, "tally", Tally, "count"), "v_day", "one row a day for each thing that signals watch" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
+        { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row a digest; what it said is not kept" },
         { TABLE(GATE, "gate", GateRow, "gate") },
         { TABLE(PASSED, "passed", GateRow, "message") },
         { TABLE(SWEEP, "sweep", SweepRow, "sweep") },

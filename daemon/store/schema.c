@@ -479,6 +479,18 @@ const char *const schema_migrations[] = {
         "FROM case_event e WHERE epoch > 1 AND case_number = number AND e.sequence = 1 "
         "AND coalesce(detail ->> 'mode', 0) = mode;"
         "CREATE INDEX case_woken ON cases (asked_at) WHERE is_woken = 1;",
+
+        /* version 19 */
+        "CREATE TABLE digest ("
+        " number INTEGER PRIMARY KEY,"
+        " reader TEXT NOT NULL,"
+        " kind INTEGER NOT NULL,"
+        " end_day INTEGER NOT NULL,"
+        " is_asked_for INTEGER NOT NULL,"
+        " due_at INTEGER NOT NULL,"
+        " rating INTEGER NOT NULL) STRICT;"
+        "CREATE UNIQUE INDEX digest_key ON digest (reader, kind, end_day) WHERE is_asked_for = 0;"
+        "CREATE INDEX digest_reader ON digest (reader, number);",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

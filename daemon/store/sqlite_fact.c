@@ -115,3 +115,8 @@ int store_second_score(Store *store, Text source, Text customer, WallTime since,
         return statement_run(store, STATEMENT_SECOND_SCORE, second,
                              VALUES(V_TEXT(customer), V_INTEGER(number), V_INTEGER(since.us)));
 }
+
+int store_facts_followed_up(Store *store, FactVisit visit, void *userdata)
+{
+        return facts_walk(&(FactWalk){ store, .visit = visit, .userdata = userdata }, STATEMENT_FACTS_FOLLOWED_UP);
+}

@@ -155,6 +155,7 @@
           "AND source = ?4 ORDER BY number DESC LIMIT 16) AND asked_at >= ?5 AND asked_at < ?2 "                       \
           "AND coalesce(first_contact_at, promised_at) < ?2 "                                                          \
           "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at)")                                \
+        X(FACTS_FOLLOWED_UP, LIST, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL")                  \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \
@@ -290,6 +291,14 @@
         X(SILENCES_ALL, LIST, "SELECT {silence} FROM silence ORDER BY number DESC LIMIT ?")                            \
         X(CASES_SILENCED, TURN, "SELECT {number} FROM cases WHERE silence > 0 AND silence = ? LIMIT ?")                \
         X(CASES_COUNT_SILENCED, TURN, "SELECT count(*) FROM cases WHERE silence > 0 AND silence = ?")                  \
+        /* digests */                                                                                                  \
+        X(DIGEST_ADD, TURN, "INSERT INTO digest ({digest}) VALUES ({digest?}) ON CONFLICT DO NOTHING")                 \
+        X(DIGEST_LOAD, TURN, "SELECT {digest} FROM digest WHERE number = ?")                                           \
+        X(DIGEST_RATE, TURN, "UPDATE digest SET rating = ? WHERE number = ? AND reader = ?")                           \
+        X(DIGESTS_GOT, LIST,                                                                                           \
+          "SELECT {digest} FROM digest WHERE reader = ? AND EXISTS (SELECT 1 FROM delivery WHERE case_number = 0 "     \
+          "AND epoch = 0 AND rung = -3 AND occurrence = digest.number AND state = 1) "                                 \
+          "ORDER BY number DESC LIMIT ?")                                                                              \
         /* drills */                                                                                                   \
         X(DRILL_ADD, TURN, "INSERT INTO drill ({drill}) VALUES ({drill?})")                                            \
         X(DRILL_SAVE, TURN, "UPDATE drill SET {drill=} WHERE number = ?")                                              \

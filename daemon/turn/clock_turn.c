@@ -60,6 +60,7 @@ int turn_clock_load(Turn *turn)
 
 static void turn_look_again(Turn *turn)
 {
+        turn->digests = (DigestRound){ 0 };
         turn->due_at = WALL_NONE;
         turn->due_after = (CasePlace){ 0 };
         turn_roster_ask(turn);

@@ -35,14 +35,14 @@ static size_t channel_index(const Person *reader, Text name)
 }
 
 /* The reader's channels in their order, behind `after`; from the first if that is absent, or no longer one of theirs.
- * NULL: there is none left. */
-static const Channel *channel_next(const Work *w, const Person *reader, Text after)
+ * NULL: there is none left. A digest is a mail. */
+static const Channel *channel_next(const Work *w, const Person *reader, Message message, Text after)
 {
         size_t from = after.data ? channel_index(reader, after) + 1 : 0;
         for (size_t i = from > reader->channel_count ? 0 : from; i < reader->channel_count; i++) {
                 Text name = reader->channels[i];
                 const Channel *channel = config_channel(w->config, name);
-                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id))
+                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id) && (message != MESSAGE_DIGEST || channel->type == CHANNEL_EMAIL))
                         return channel;
         }
         return NULL;
@@ -64,7 +64,7 @@ static const Channel *channel_first(const Work *w, const Delivery *row)
                 return channel && !work_is_disabled(w, name, recipient) ? channel : NULL;
         }
         const Person *reader = work_reader(w, row);
-        return reader ? channel_next(w, reader, TEXT_NONE) : NULL;
+        return reader ? channel_next(w, reader, row->message, TEXT_NONE) : NULL;
 }
 
 /* ---- what leaves now ---------------------------------------------------------------------------------------------- */
@@ -137,6 +137,7 @@ Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Deliv
                 .reader = work_reader(w, row),
                 .response = s->response,
                 .list = s->list,
+                .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
                 .count = s->list ? s->list->counts.pending
                          : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
                                                                                                     : 0,
@@ -353,8 +354,7 @@ static int tell_nowhere(Work *w, Delivery *row)
         ladder_wake(w, row);
         return recipient_trouble(w, row,
                                  arena_textf(w->arena,
-                                             "\"" TEXT_F "\" cannot be told of a case: no channel of theirs works",
-                                             TEXT_ARG(row->recipient)));
+                                             "\"" TEXT_F "\" cannot %s of theirs works", TEXT_ARG(row->recipient), row->message == MESSAGE_DIGEST ? "get their digest: no mail channel" : "be told of a case: no channel"));
 }
 
 /* After an outage a thousand of them are late: people and receivers get them one after the other, the oldest first. */
@@ -492,7 +492,7 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
 const Channel *work_channel_after(const Work *w, const Delivery *row)
 {
         const Person *reader = work_reader(w, row);
-        return reader ? channel_next(w, reader, row->channel) : NULL;
+        return reader ? channel_next(w, reader, row->message, row->channel) : NULL;
 }
 
 /* The same message on the person's next channel. */
@@ -766,7 +766,7 @@ static const Channel *channel_of_type(const Work *w, const Person *reader, Chann
                 if (channel && channel->type == type && !work_is_disabled(w, channel->name, reader->id))
                         return channel;
         }
-        return channel_next(w, reader, TEXT_NONE);
+        return channel_next(w, reader, MESSAGE_ANSWER, TEXT_NONE);
 }
 
 static int answer_add(const Work *w, const Person *reader, int64_t case_number, ChannelType type, Text key, Text words)

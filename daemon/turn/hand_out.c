@@ -120,6 +120,8 @@ int work_hand_out(Work *w, Delivery *row)
                 return fetched_of_nobody(w, row, NULL);
         if (row->message == MESSAGE_LIST)
                 return fetched_of_list(w, row);
+        if (row->message == MESSAGE_DIGEST)
+                return work_digest_hand_out(w, row);
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
         Subject s = { .memory = memory };
         if (row->case_number == 0 && row->message != MESSAGE_THANKS) {

@@ -249,6 +249,7 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn->troubled_count = 0;
         channels_aim(turn->channels, config);
         turn->drill_at = WALL_NONE;
+        turn->digests = (DigestRound){ 0 };
         turn->absence_version = -1;
         (void)!turn_absences_refresh(turn); /* else with the next turn */
         turn->signals = (Round){ 0 };
@@ -498,6 +499,8 @@ static int work_all(Work *w)
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_drill(w);
         if (r >= 0 && !w->batch->is_urgent)
+                r = work_digests(w);
+        if (r >= 0 && !w->batch->is_urgent)
                 r = work_signals(w);
         if (r >= 0 && !w->batch->is_urgent)
                 r = work_due_cases(w);
@@ -572,6 +575,7 @@ static void work_undo(Work *w, int error, ArenaMark start)
         w->turn->knows_silences = false;
         w->turn->drill_at = WALL_NONE;
         w->turn->drill_written = 0;
+        w->turn->digests = (DigestRound){ 0 };
         w->turn->signals = (Round){ 0 };
         w->turn->troubled_count = 0;
         w->turn->has_sweeps = true;
@@ -583,8 +587,8 @@ static void work_undo(Work *w, int error, ArenaMark start)
 /* What does not begin or end by a clock in doubt. */
 static WallTime watches_wake_at(const Turn *turn)
 {
-        return wall_earlier(silences_wake_at(turn),
-                            turn->doubt.is_open ? WALL_NEVER : wall_earlier(turn->drill_at, turn->signals.at));
+        WallTime at = wall_earlier(turn->drill_at, wall_earlier(turn->signals.at, turn->digests.at));
+        return wall_earlier(silences_wake_at(turn), turn->doubt.is_open ? WALL_NEVER : at);
 }
 
 static bool batch_writes(const Batch *batch, const Turn *turn)

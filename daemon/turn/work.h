@@ -46,6 +46,12 @@ typedef struct Round {
         int64_t source_silent_day; /* the last on which a source was heard that is silent now */
 } Round;
 
+/* Through the readers of digests, when a day begins for one of them. All zeros: one is due. */
+typedef struct DigestRound {
+        WallTime at, next_at;
+        size_t done;
+} DigestRound;
+
 struct Turn {
         Store *store;
         Arena *memory;  /* old policies, disabled channels, troubled channels; small, lives as long as the turn */
@@ -64,6 +70,8 @@ struct Turn {
         bool awaits_drill;     /* each turn looks whether it has arrived */
         int64_t drill_written; /* the last one that the loop was asked to write */
         Round signals;
+        DigestRound digests;
+        int64_t digests_out[4]; /* the deliveries that were handed out last */
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */
@@ -300,6 +308,9 @@ void policies_restore(Config *config, Store *store);
 int silences_load(Turn *turn) MUST_CHECK;
 WallTime silences_wake_at(const Turn *turn);
 int work_silences(Work *w) MUST_CHECK;
+/* digests.c */
+int work_digests(Work *w) MUST_CHECK;
+int work_digest_hand_out(Work *w, Delivery *row) MUST_CHECK;
 /* drill.c */
 int work_drill(Work *w) MUST_CHECK;
 int work_drill_read(Work *w, const DeadLetterRow *record) MUST_CHECK;

@@ -5,13 +5,13 @@
 
 #include "quota.h"
 
-typedef struct Digest {
+typedef struct TokenHash {
         unsigned char bytes[SHA256_DIGEST_LENGTH];
-} Digest;
+} TokenHash;
 
-static Digest digest_of(Text text)
+static TokenHash digest_of(Text text)
 {
-        Digest digest;
+        TokenHash digest;
         must(SHA256((const unsigned char *)text.data, text.len, digest.bytes) != NULL);
         return digest;
 }
@@ -22,10 +22,10 @@ const ApiToken *api_token_find(const Config *config, Text authorization)
         Text scheme, rest = authorization;
         if (!text_split(&rest, ' ', &scheme) || !text_is_in_any_case(scheme, "Bearer") || !rest.data)
                 return NULL;
-        const Digest given = digest_of(text_trim(rest));
+        const TokenHash given = digest_of(text_trim(rest));
         const ApiToken *found = NULL;
         for (size_t i = 0; i < config->api_token_count; i++) {
-                const Digest known = digest_of(config->api_tokens[i].token.value);
+                const TokenHash known = digest_of(config->api_tokens[i].token.value);
                 if (CRYPTO_memcmp(known.bytes, given.bytes, sizeof(given.bytes)) == 0)
                         found = &config->api_tokens[i];
         }

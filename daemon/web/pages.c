@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "deliver/link.h"
+#include "desk/digest.h"
 #include "desk/page.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
@@ -483,6 +484,25 @@ static void thanks_take(Visit *v)
         ask_work(&v->ask, desk_thanked);
 }
 
+/* ---- useful or not ---------------------------------------------------------------------------------------------- */
+
+static void on_rated(Ask *q)
+{
+        Visit *v = q->userdata;
+        if (q->exit)
+                on_page(q);
+        else
+                see_other(v, v->request->path);
+}
+
+static void rating_take(Visit *v)
+{
+        ask_start(v, on_rated);
+        v->ask.operands[0] = web_field(v->request, "rating");
+        v->ask.operands[1] = arena_textf(v->request->arena, "%d", (int)v->link.sequence);
+        ask_work(&v->ask, desk_digest_rate);
+}
+
 /* ---- routes ------------------------------------------------------------------------------------------------------ */
 
 static Visit *visit_new(const Desk *desk, WebRequest *r)
@@ -573,6 +593,8 @@ static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
                 away_take(v);
         else if (r->is_post && kind->run == desk_page_of_list)
                 thanks_take(v);
+        else if (r->is_post && kind->run == desk_page_of_digest)
+                rating_take(v);
         else
                 page_show(v);
 }
@@ -625,6 +647,12 @@ static void on_list(void *userdata, WebRequest *r)
         visit_begin(userdata, r, &kind);
 }
 
+static void on_digest(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { .run = desk_page_of_digest, .view = PAGE(DIGEST) };
+        visit_begin(userdata, r, &kind);
+}
+
 static void on_board(void *userdata, WebRequest *r)
 {
         static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .rows = "territories" };
@@ -647,6 +675,7 @@ const WebRoute PAGE_ROUTES[] = {
         { "/c/", true, on_case },
         { "/me/", true, on_own },
         { "/list/", true, on_list },
+        { "/digest/", true, on_digest },
         { "/board/", true, on_board },
         { "/report/", true, on_report },
         { "/page.css", false, on_style },

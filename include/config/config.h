@@ -10,6 +10,7 @@
 #include "config/report.h"
 #include "core/absence.h"
 #include "core/body.h"
+#include "core/digest.h"
 #include "core/doubt.h"
 #include "core/mustache.h"
 #include "core/people.h"
@@ -225,6 +226,7 @@ typedef struct Config {
         const Policy *policies;
         size_t policy_count;
         RouteTable routes;
+        DigestPlan digest;
         DrillPlan drill;
         SignalPlan signals;
         ReportPlan reports;

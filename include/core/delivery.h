@@ -79,6 +79,7 @@ typedef struct Fate {
 /* Of a message that belongs to no ladder, and is not told by another one before: its own number. */
 enum {
         OCCURRENCE_OWN = -1,
+        RUNG_OF_DIGESTS = -3,
         EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0 */
 };
 

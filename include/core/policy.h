@@ -83,6 +83,7 @@ typedef enum Message {
         MESSAGE_LIST, /* in the place of several others; its note says of which kind */
         MESSAGE_THANKS, /* about no case: its occurrence is the number of a promoter */
         MESSAGE_SHIFT, /* to who has a unit's case */
+        MESSAGE_DIGEST, /* about no case: its occurrence is the number of a digest */
         MESSAGE_MAX,
 } Message;
 

@@ -45,7 +45,7 @@
         X(PROMISED, "promised", "what was promised to the customer, in the words of who did")           \
         X(DUE, "due", "when that, or a planned call, is or was to be")                                  \
         X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
-        X(HEADLINE, "headline", "of a signal: what it is about") \
+        X(HEADLINE, "headline", "of a signal, a digest: title") \
         X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help") \
         X(COUNT, "count", "how many entries a list has; how many new answers an update, if there are several") \
         X(LATE, "late", "how late this message is: \"3 h\"")                                            \

@@ -14,6 +14,12 @@ typedef struct AboutList {
         size_t case_count;
 } AboutList;
 
+/* Written by digest_fill(), after the turn has handed the message out and before it is sent. */
+typedef struct AboutDigest {
+        Text head;       /* a title, a line feed, and words; absent: it could not be made */
+        Text text, html; /* what follows, with its links; the latter as rows of a table */
+} AboutDigest;
+
 struct About {
         const Config *config; /* a reference, of a message that is on its way */
         const Channel *channel;
@@ -26,6 +32,7 @@ struct About {
         Text manager_name;
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutList *list; /* NULL: it is none */
+        AboutDigest *digest;   /* likewise */
         Span delay;       /* from when it was due, or a list's first entry, until it left the store */
         int64_t count;    /* list: its entries; joined: answers that are new */
         WallTime told_at; /* when the owner's alert was accepted */

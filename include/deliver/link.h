@@ -10,7 +10,7 @@
 typedef struct Link {
         int64_t case_number; /* 0: not about one case (a list of the person's cases) */
         int32_t sequence;    /* of the case's last event when it was made: an owner who came later ends it;
-                              * without a case: the number of a list, or 0 */
+                              * without a case: the number of a list or a digest, or 0 */
         Text person;         /* id */
         WallTime until;      /* whole minutes; what is beyond them is cut off */
 } Link;

@@ -75,6 +75,10 @@
           "[--from DAY] [--until DAY] [--for PERSON] [--html|--csv]" GO_ON "[--by GROUPING] [--only GROUPING=NAME]",   \
           "reached in time, waits, recovery, second score, revenue and causes; by rep, unit, department, territory, "  \
           "rule, source, cause, week, month or year; --for: as that leader sees it")                                   \
+        X(DIGEST_SEND, work, desk_digest_send, 1, 1, "digest send PERSON [--of week|month|first] [--until DAY]",       \
+          "mail them a digest now, beside those of the calendar")                                                      \
+        X(DIGEST, look, desk_digest, 1, 1, "digest PERSON [--of week|month|first] [--until DAY] [--html]",             \
+          "their digest of the last whole week or month, or of the one that ends with that day; nothing is sent")      \
         X(SIGNALS, look, desk_signals, 0, 0, "signals", "what has fallen silent or has shifted, and by which rule")    \
         X(CHART, look, desk_chart, 1, 1, "chart UNIT [--limit N]",                                                     \
           "its share of unhappy answers, with the control limit")                                                      \

@@ -105,3 +105,5 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
 /* Members of an open object: name, the counts, and each figure by its key. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
+/* The member "definitions": [{"key", "title", "definition", "figure", "earlier"}], for each figure. */
+void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation);

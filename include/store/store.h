@@ -18,6 +18,7 @@
 #pragma once
 
 #include "core/absence.h"
+#include "core/digest.h"
 #include "core/quiet.h"
 #include "core/silence.h"
 #include "core/tally.h"
@@ -430,6 +431,14 @@ int store_drill_add(Store *store, DrillRow *row) MUST_CHECK;
 int store_drill_save(Store *store, const DrillRow *row) MUST_CHECK;
 int store_drills(Store *store, size_t limit, Arena *arena, DrillRow **ret_rows) MUST_CHECK; /* the newest first */
 
+/* ---- digests ---------------------------------------------------------------------------------------------------- */
+
+int store_digest_add(Store *store, Digest *row) MUST_CHECK; /* the key, unless it is asked for: reader, kind, end */
+int store_digest_load(Store *store, int64_t row, Arena *arena, Digest *ret) MUST_CHECK; /* -ENOENT */
+int store_digest_rate(Store *store, int64_t row, Text reader, Rating rating) MUST_CHECK; /* only one of their own */
+/* Those that a mail server has accepted, the newest first. */
+int store_digests_got(Store *store, Text reader, size_t limit, Arena *arena, Digest **ret_rows) MUST_CHECK;
+
 /* ---- people ----------------------------------------------------------------------------------------------------- */
 
 /* Those that were told, or that feeds have said. They are few, and are written all at once. */
@@ -657,6 +666,8 @@ int store_second_score(Store *store, Text source, Text customer, WallTime since,
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
+/* Those of any time about which somebody is still to be asked: see FollowUp. */
+int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
 /* Those from any other time that wait for a call. */
 int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 

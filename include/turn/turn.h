@@ -117,6 +117,9 @@ size_t turn_silence_count(const Turn *turn);
 /* Begins a drill, unless one is under way; *ret is that. -ENOENT: none is configured. */
 int turn_drill(Turn *turn, WallTime now, Arena *arena, DrillRow *ret) MUST_CHECK;
 
+/* One more digest, of which reader, kind and end are given; it goes now. */
+int turn_digest_send(Turn *turn, Digest *digest, WallTime now) MUST_CHECK;
+
 /* What waits for a channel that does not work. */
 typedef struct Waiting {
         Text channel;

@@ -69,7 +69,7 @@ async function story(browser) {
   return seen;
 }
 
-async function photograph(browser, { url, width, path, choice }) {
+async function photograph(browser, { url, width, path, choice, fullPage }) {
   const context = await browser.newContext({ javaScriptEnabled: false, viewport: { width, height: width < 500 ? 780 : 620 } });
   const page = await context.newPage();
   await page.goto(url);
@@ -77,7 +77,7 @@ async function photograph(browser, { url, width, path, choice }) {
     await page.getByLabel(choice).check();
     await page.getByRole("button", { name: "Save" }).first().click();
   }
-  await page.screenshot({ path });
+  await page.screenshot({ path, fullPage });
   await context.close();
 }
 

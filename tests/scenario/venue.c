@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "config/file.h"
+#include "desk/digest.h"
 
 /* The files of the company, and over them those of this configuration. */
 static void config_copy(World *w, Text name)
@@ -41,7 +42,26 @@ static Config *config_make(World *w, Text name)
         return config;
 }
 
+static void message_send(World *w, const Delivery *d)
+{
+        promise_message(w, d);
+        if (d->about->digest)
+                digest_fill(d, w->stage.turn, w->stage.now);
+}
+
+static void do_rate(World *w, StoryLine *line)
+{
+        Store *store = turn_store(w->stage.turn);
+        Digest *last = NULL;
+        Rating rating = RATING_NONE;
+        check(w, store_begin(store), "begin");
+        if (store_digests_got(store, line->stars[0], 1, w->arena, &last) != 1 || !rating_parse(line->stars[1], &rating))
+                fail(w, "expected that they have got a digest, and useful or not-useful");
+        check(w, store_end(store, store_digest_rate(store, last->row, last->reader, rating)), "rate");
+}
+
 static const StoryStatement statements[] = {
+        { "* finds the digest *", do_rate },
         { "customer * is forgotten", do_forget },
         { "expect the disk has ...", do_expect_stored },
         { "expect no trace of ...", do_expect_erased },
@@ -78,7 +98,7 @@ int main(int argc, char **argv)
                 .restarts_everywhere = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0,
                 .turned = promises_check,
                 .rests = promise_lists,
-                .sends = promise_message,
+                .sends = message_send,
                 .waits = forecast_take,
                 .waited = forecast_check,
         };

@@ -39,7 +39,7 @@ static void an_empty_file_becomes_a_store_of_the_newest_schema(void **state UNUS
         (void)close(fd);
         assert_int_equal(open_at(path), 0);
         assert_int_equal(query("PRAGMA user_version"), schema_version);
-        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 12);
+        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 13);
         store = store_free(store);
         assert_int_equal(open_at(path), 0); /* and is not migrated twice */
         assert_int_equal(query("PRAGMA user_version"), schema_version);
@@ -470,7 +470,9 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
-                  "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift");
+                  "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest");
+        WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
+        WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful");
 }
 
 static Privacy privacy_of(const char *table, const char *column)

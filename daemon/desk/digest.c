@@ -1,0 +1,129 @@
+#include "desk/digest.h"
+
+#include <errno.h>
+#include <sysexits.h>
+
+#include "deliver/link.h"
+#include "desk/sheet.h"
+#include "desk/view.h"
+#include "digesting.h"
+#include "templates.h"
+
+/* tapped: what its reader is about to say of it. */
+static int digest_make(Digesting *g, Rating tapped, JsonWriter *w)
+{
+        int r = digest_choose(g);
+        if (r < 0)
+                return r;
+        json_open(w, '{');
+        json_members(w, J_WORD("rating", rating_text(g->digest.rating)), J_WORD("tapped", rating_text(tapped)));
+        r = digest_write(g, w);
+        json_close(w, '}');
+        return r;
+}
+
+/* ---- the mail --------------------------------------------------------------------------------------------------- */
+
+void digest_fill(const Delivery *d, Turn *turn, WallTime now)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(16384);
+        Digesting g = { turn, arena, now, .links_until = wall_add(now, LINK_LASTS) };
+        Buffer data = buffer_in(arena), text = buffer_in(arena), html = buffer_in(arena);
+        JsonWriter w = json_writer(&data);
+        const JsonValue *root;
+        *d->about->digest = (AboutDigest){ 0 };
+        if (store_digest_load(turn_store(turn), d->occurrence, arena, &g.digest) < 0 ||
+            digest_make(&g, RATING_NONE, &w) < 0)
+                return;
+        must(json_read_in(arena, buffer_text(&data), &root) == JSON_FAULT_NONE);
+        view_put(&text, DIGEST_TEXT("", "\n"), root);
+        view_put_html(&html, PAGE_DIGEST_MAIL_HTML, root, g.notation.language);
+        *d->about->digest = (AboutDigest){
+                .head = arena_join(d->memory, json_text(json_get(root, TEXT("title"))), TEXT("\n"),
+                                   json_text(json_get(root, TEXT("scope")))),
+                .text = arena_text(d->memory, buffer_text(&text)),
+                .html = arena_text(d->memory, buffer_text(&html)),
+        };
+}
+
+/* ---- the page --------------------------------------------------------------------------------------------------- */
+
+static void digest_answer(Ask *q, Digesting *g, Rating tapped)
+{
+        int r = digest_make(g, tapped, &q->json);
+        if (r == -E2BIG)
+                (void)ask_fail(q, EX_UNAVAILABLE, "these days have more cases than there is memory for");
+        else
+                (void)!store_answered(q, g->turn, r);
+}
+
+void desk_page_of_digest(Ask *q, Turn *turn, WallTime now)
+{
+        PageView p;
+        int64_t number = 0;
+        Rating tapped = RATING_NONE;
+        if (!page_view(q, turn, now, &p))
+                return;
+        Digesting g = { turn, q->arena, now, .links_until = p.until };
+        (void)rating_parse(q->operands[0], &tapped);
+        (void)text_integer(q->operands[1], &number);
+        int r = store_digest_load(turn_store(turn), number, q->arena, &g.digest);
+        if (r != -ENOENT && !store_answered(q, turn, r))
+                return;
+        if (r < 0 || !text_equal(g.digest.reader, q->caller) || !digest_reader(&p.config->digest, q->caller))
+                (void)ask_fail(q, EX_NOINPUT, "they have no such digest");
+        else
+                digest_answer(q, &g, tapped);
+}
+
+void desk_digest_rate(Ask *q, Turn *turn, WallTime now UNUSED)
+{
+        Store *store = turn_store(turn);
+        int64_t number;
+        Rating rating;
+        if (!rating_parse(q->operands[0], &rating) || !text_integer(q->operands[1], &number)) {
+                (void)ask_fail(q, EX_USAGE, "a digest is useful or not-useful");
+                return;
+        }
+        int r = store_begin(store);
+        if (r >= 0)
+                r = store_digest_rate(store, number, q->caller, rating);
+        (void)!store_answered(q, turn, store_end(store, r));
+}
+
+/* ---- closedloopctl ---------------------------------------------------------------------------------------------- */
+
+static bool digest_take(Ask *q, const Config *config, WallTime now, Digest *ret)
+{
+        const Person *reader = roster_person(&config->roster, q->operands[0], now);
+        Text kind;
+        if (!reader)
+                return ask_fail(q, EX_NOINPUT, "there is no such person");
+        if (!ask_choice(q, "of", &kind) || !digest_kind_parse(kind, &ret->kind))
+                return false;
+        WallTime from = WALL_NONE,
+                 until = zone_day_begins(reader->zone, digest_last_end(ret->kind, zone_day(reader->zone, now)));
+        if (!sheet_period(q, reader->zone, &from, &until))
+                return false;
+        ret->reader = reader->id;
+        ret->end = zone_day(reader->zone, until);
+        return ret->end > civil_days(2000, 1, 1) || ask_fail(q, EX_USAGE, "--until is too long ago");
+}
+
+void desk_digest(Ask *q, Turn *turn, WallTime now)
+{
+        Digesting g = { turn, q->arena, now };
+        if (digest_take(q, turn_config(turn), now, &g.digest))
+                digest_answer(q, &g, RATING_NONE);
+}
+
+void desk_digest_send(Ask *q, Turn *turn, WallTime now)
+{
+        Digest digest = { 0 };
+        if (!digest_take(q, turn_config(turn), now, &digest))
+                return;
+        if (!digest_reader(&turn_config(turn)->digest, digest.reader))
+                (void)ask_fail(q, EX_CONFIG, "they are not among digest.readers in closedloopd.conf");
+        else if (store_answered(q, turn, turn_digest_send(turn, &digest, now)))
+                json_object(&q->json, J_INTEGER("digest", digest.row), J_TEXT("reader", digest.reader));
+}

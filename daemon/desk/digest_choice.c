@@ -1,0 +1,222 @@
+/* digest_choice.c - whose cases a digest is about, their figures, and the few that it speaks of. */
+#include <errno.h>
+#include <stdlib.h>
+
+#include "core/outside.h"
+#include "digesting.h"
+
+enum {
+        EVENTS_MAX = 200, /* of a case, the newest */
+        WORDS_CHARACTERS = 120
+};
+
+/* ---- whose ------------------------------------------------------------------------------------------------------ */
+
+/* Absent: none, or several. */
+static Text unit_led(const Config *config, Text id)
+{
+        Text unit = TEXT_NONE;
+        int count = 0;
+        for (size_t i = 0; i < config->unit_count; i++)
+                if (text_equal(config->units[i].leader, id) && ++count == 1)
+                        unit = config->units[i].name;
+        return count == 1 ? unit : TEXT_NONE;
+}
+
+static FigureQuery query_of(const Digesting *g, const DigestReader *plan)
+{
+        const Text id = g->reader->id;
+        const bool has_board = desk_has_board(g->config, id, g->now);
+        FigureQuery query = {
+                .now = g->now, .zone = g->reader->zone, .sees_others = has_board, .by = { BY_CAUSE, BY_REP }
+        };
+        query.name = plan->department.data ? plan->department : plan->unit.data ? plan->unit : unit_led(g->config, id);
+        if (query.name.data)
+                query.scope = plan->department.data ? BY_DEPARTMENT : BY_UNIT;
+        else if (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && has_board && !desk_shows_all(g->config, id)))
+                query.under = id;
+        return query;
+}
+
+static bool is_theirs(const Digesting *g, const Fact *f, Text rep)
+{
+        const FigureQuery *q = &g->query;
+        if (f->mode != MODE_LIVE && f->mode != MODE_TOO_OLD)
+                return false;
+        if (q->name.data)
+                return text_equal(q->name, q->scope == BY_UNIT ? f->unit : f->department);
+        return !q->under.data || roster_is_under(&g->config->roster, rep, q->under, g->now);
+}
+
+static int tables_make(Digesting *g)
+{
+        int r = 0;
+        g->days[0] = g->digest.end;
+        for (int i = 0; i < DIGEST_PERIODS; i++)
+                g->days[i + 1] = digest_first_day(g->digest.kind, g->days[i]);
+        for (int i = g->digest.kind == DIGEST_FIRST ? 1 : DIGEST_PERIODS - 1; i >= 0 && r >= 0; i--) {
+                g->query.from = zone_day_begins(g->reader->zone, g->days[i + 1]);
+                g->query.until = zone_day_begins(g->reader->zone, g->days[i]);
+                r = figures_make(turn_store(g->turn), g->config, &g->query, g->arena, &g->tables[i]);
+        }
+        return r;
+}
+
+/* ---- customers -------------------------------------------------------------------------------------------------- */
+
+/* Consent is recorded at the close, so closed ones come before others. */
+static int voice_order(const void *a, const void *b)
+{
+        const Voice *x = a, *y = b;
+        const int more =
+                (!!y->words.data + y->may_quote + y->is_closed) - (!!x->words.data + x->may_quote + x->is_closed);
+        if (more != 0)
+                return more;
+        if (x->worth > y->worth || x->worth < y->worth)
+                return x->worth > y->worth ? -1 : 1;
+        return (x->number < y->number) - (x->number > y->number);
+}
+
+static void voice_offer(Voices *voices, const Fact *f)
+{
+        const Voice v = { f->number,   f->outcome != OUTCOME_MAX, f->worth.number, f->asked_at, f->reached_at,
+                          f->closed_at };
+        size_t i = voices->count;
+        for (; i > 0 && voice_order(&v, &voices->items[i - 1]) < 0; i--)
+                voices->items[i] = voices->items[i - 1];
+        voices->items[i] = v;
+        voices->count += voices->count < VOICES_MAX;
+}
+
+static bool is_in_period(const Digesting *g, WallTime t)
+{
+        return !wall_before(t, g->query.from) && wall_before(t, g->query.until);
+}
+
+static int fact_offer(const Fact *f, void *userdata)
+{
+        Digesting *g = userdata;
+        if (!is_theirs(g, f, f->rep))
+                return 0;
+        const bool is_unhappy = f->outcome == OUTCOME_MAX || f->outcome == OUTCOME_PARTLY || f->outcome == OUTCOME_LOST;
+        if (f->outcome == OUTCOME_RECOVERED && is_in_period(g, f->closed_at))
+                voice_offer(&g->won, f);
+        else if (is_unhappy && (is_in_period(g, f->asked_at) || is_in_period(g, f->closed_at)))
+                voice_offer(&g->unhappy, f);
+        for (size_t i = 0; g->role == ROLE_PROGRAMME && i < g->config->rules.count; i++)
+                if (f->outcome < OUTCOME_WITHDRAWN && text_equal(f->rule, g->config->rules.rules[i].name)) {
+                        g->rules[i].closed++;
+                        g->rules[i].no_complaint += f->outcome == OUTCOME_NOT_A_COMPLAINT;
+                }
+        return 0;
+}
+
+static bool is_undone(const EventRow *newest, int index)
+{
+        for (int i = 0; i < index; i++)
+                if (newest[i].event.kind == EVENT_UNDO && newest[i].event.undoes == newest[index].sequence)
+                        return true;
+        return false;
+}
+
+static int words_read(const Digesting *g, Voice *v, Arena *scratch)
+{
+        ResponseRow row;
+        const JsonValue *fields;
+        int r = store_response_of_case(turn_store(g->turn), v->number, scratch, &row);
+        if (r >= 0 && json_read_in(scratch, row.fields, &fields) == JSON_FAULT_NONE)
+                v->words = arena_text(g->arena, outside_words(scratch, json_text(json_get(fields, TEXT("comment"))),
+                                                              WORDS_CHARACTERS));
+        return r == -ENOENT ? 0 : r;
+}
+
+/* Consent covers what they had said until the close, and ends when they are forgotten. */
+static int voice_read(const Digesting *g, Voice *v)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        EventRow *newest;
+        const CaseEvent *last = NULL;
+        int count = store_events(turn_store(g->turn), v->number, (Page){ .limit = EVENTS_MAX }, scratch, &newest);
+        for (int i = count - 1; i >= 0; i--) {
+                const CaseEvent *e = &newest[i].event;
+                if (is_undone(newest, i))
+                        continue;
+                if (e->kind == EVENT_CONTACT && !v->caller.data)
+                        v->caller = arena_text(g->arena, e->by);
+                if (e->kind == EVENT_CLOSE || e->kind == EVENT_FLAGGED || e->kind == EVENT_CHANGED ||
+                    e->kind == EVENT_FORGET)
+                        last = e;
+        }
+        if (!v->is_closed || !last || last->kind != EVENT_CLOSE || !last->may_quote)
+                return MIN_OF(count, 0);
+        v->may_quote = true;
+        if (!text_is(last->note, WORDS_ERASED))
+                v->ending = arena_text(g->arena, outside_words(scratch, last->note, WORDS_CHARACTERS));
+        return words_read(g, v, scratch);
+}
+
+static int voices_read(const Digesting *g, Voices *voices)
+{
+        int r = 0;
+        for (size_t i = 0; i < voices->count && r >= 0; i++)
+                r = voice_read(g, &voices->items[i]);
+        qsort(voices->items, voices->count, sizeof(Voice), voice_order);
+        return r;
+}
+
+/* ---- the oldest promise ----------------------------------------------------------------------------------------- */
+
+static void promise_offer(Digesting *g, const Fact *f, WallTime due_at, bool is_call)
+{
+        if (!wall_before(due_at, g->promise.due_at) || !is_theirs(g, f, f->owner))
+                return;
+        g->promise.number = f->number;
+        g->promise.due_at = due_at;
+        g->promise.is_call = is_call;
+}
+
+static int call_offer(const Fact *f, void *userdata)
+{
+        if (f->mode == MODE_LIVE)
+                promise_offer(userdata, f, f->waits_until, true);
+        return 0;
+}
+
+static int commitments_offer(const Fact *f, void *userdata)
+{
+        Digesting *g = userdata;
+        Case c;
+        const ArenaMark mark = arena_mark(g->arena);
+        int r = store_case_load(turn_store(g->turn), f->number, g->arena, &c);
+        for (size_t i = 0; r >= 0 && i < c.follow_ups.count; i++)
+                if (c.follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
+                        promise_offer(g, f, c.follow_ups.items[i].due_at, false);
+        arena_rewind(g->arena, mark);
+        return r;
+}
+
+int digest_choose(Digesting *g)
+{
+        static const DigestReader ANYBODY = { .role = ROLE_DIRECTOR };
+        Store *store = turn_store(g->turn);
+        g->config = turn_config(g->turn);
+        g->reader = roster_person(&g->config->roster, g->digest.reader, g->now);
+        if (!g->reader)
+                return -ENOENT;
+        const DigestReader *plan = digest_reader(&g->config->digest, g->reader->id) ?: &ANYBODY;
+        g->role = plan->role;
+        g->query = query_of(g, plan);
+        g->rules = arena_array(g->arena, RuleCount, g->config->rules.count + 1);
+        g->promise.due_at = g->now;
+        int r = tables_make(g);
+        const WallTime since = zone_day_begins(g->reader->zone, MIN_OF(g->days[1], g->days[0] - RULE_DAYS));
+        if (r >= 0)
+                r = store_facts(store, since, g->query.until, fact_offer, g);
+        if (r >= 0)
+                r = store_facts_waiting(store, g->now, g->now, call_offer, g);
+        if (r >= 0)
+                r = store_facts_followed_up(store, commitments_offer, g);
+        if (r >= 0)
+                r = voices_read(g, &g->won);
+        return r < 0 ? r : voices_read(g, &g->unhappy);
+}

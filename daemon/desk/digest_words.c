@@ -1,0 +1,481 @@
+/* digest_words.c - a digest in its reader's language: three numbers, bars, two customers, and a few notes. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "core/grapheme.h"
+#include "core/sink.h"
+#include "deliver/link.h"
+#include "digesting.h"
+
+enum {
+        NUMBERS = 3,
+        BARS_MAX = 4,
+        NAMES_MAX = 8, /* of a list, in the mail */
+        NAME_CHARACTERS = 40,
+        WELL_PERCENT = 90,         /* reached in time */
+        NO_COMPLAINT_PERCENT = 20, /* of a rule's closed cases are many */
+        UNANSWERED = 3,            /* digests in a row ... */
+        ANSWER_DAYS = 3            /* ... for which there was so much time */
+};
+
+#define say_with(g, english, ...) phrase_with((g)->arena, (g)->notation.language, (english), __VA_ARGS__)
+
+static Text say(const Digesting *g, const char *english)
+{
+        return text_from(phrase(g->notation.language, english));
+}
+
+static Text day_text(const Digesting *g, WallTime t)
+{
+        return wording_day(g->arena, &(Reader){ g->reader->zone, g->notation.language }, t);
+}
+
+static Text count_text(const Digesting *g, int64_t count)
+{
+        return quantity_text(QUANTITY_COUNT, (double)count, &g->notation, g->arena);
+}
+
+static Text name_text(const Digesting *g, Text name)
+{
+        return grapheme_isolate(g->arena, wording_cut(g->arena, name, NAME_CHARACTERS));
+}
+
+/* What there is of them. */
+static Text both(const Digesting *g, Text one, const char *between, Text other)
+{
+        return !one.data ? other : !other.data ? one : arena_join(g->arena, one, text_from(between), other);
+}
+
+/* Absent: it has no links. */
+static Text url_of(const Digesting *g, const char *page, Text query)
+{
+        const WebAccess *web = &g->config->web;
+        const Link link = { .sequence = (int32_t)g->digest.row, .person = g->reader->id, .until = g->links_until };
+        if (!wall_is_set(g->links_until) || !link_url(web, &link, g->arena).data)
+                return TEXT_NONE;
+        return arena_join(g->arena, web->url, text_from(page), link_token(web->key.value, &link, g->arena), query);
+}
+
+static Text sheet_url(const Digesting *g, Text query)
+{
+        return desk_has_board(g->config, g->reader->id, g->now) ? url_of(g, "/report/", query) : TEXT_NONE;
+}
+
+/* ---- numbers ---------------------------------------------------------------------------------------------------- */
+
+static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
+{
+        const Figure *f = &figures->of[id];
+        if (!f->is_enough)
+                return say(g, PHRASE("too few to say"));
+        const Text text = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &g->notation, g->arena);
+        return text.data ? text : say(g, PHRASE("most were not reached"));
+}
+
+static void number_write(const Digesting *g, const char *key, Text name, Text text, Text before, bool is_number)
+{
+        static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figure%"),
+                                                             PHRASE("month before: %figure%"),
+                                                             PHRASE("year before: %figure%") };
+        json_object(g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text),
+                    J_BOOL("is_number", is_number),
+                    J_TEXT("before", say_with(g, BEFORE[g->digest.kind], { "figure", before })));
+}
+
+/* The most costly first, or where no cost is known the most frequent; as far as there is enough to say it. */
+static FigureGroups causes_of(const Digesting *g)
+{
+        const FigureGroups all = g->tables[0].by[DIGEST_BY_CAUSE];
+        FigureGroups causes = { all.items, 0 };
+        while (causes.count < all.count && all.items[causes.count].name.data &&
+               all.items[causes.count].cases >= g->config->reports.at_least)
+                causes.count++;
+        return causes;
+}
+
+static Text cause_text(const Digesting *g, const Figures *cause)
+{
+        return name_text(g, say(g, cause->name.data));
+}
+
+static void cause_number_write(const Digesting *g, const Figures *cause)
+{
+        const FigureGroups before = g->tables[1].by[DIGEST_BY_CAUSE];
+        int64_t cases = 0;
+        for (size_t i = 0; i < before.count; i++)
+                if (text_equal(before.items[i].name, cause->name))
+                        cases = before.items[i].cases;
+        number_write(g, "cause", say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause) }),
+                     count_text(g, cause->cases), count_text(g, cases), true);
+}
+
+static void numbers_write(const Digesting *g)
+{
+        static const FigureId OF_ROLE[ROLE_MAX][NUMBERS] = {
+                [ROLE_DIRECTOR] = { FIGURE_IN_TIME, FIGURE_RECOVERY, FIGURE_KEPT },
+                [ROLE_MANAGER] = { FIGURE_IN_TIME, FIGURE_WORKING_WAIT, FIGURE_RECOVERY },
+                [ROLE_FINANCE] = { FIGURE_KEPT, FIGURE_AT_RISK, FIGURE_LOST },
+                [ROLE_OPERATIONS] = { FIGURE_IN_TIME, FIGURE_RECOVERY, FIGURE_COST },
+                [ROLE_SERVICE] = { FIGURE_IN_TIME, FIGURE_WAIT, FIGURE_WORKING_WAIT },
+                [ROLE_PROGRAMME] = { FIGURE_IN_TIME, FIGURE_WAIT, FIGURE_RECOVERY },
+        };
+        const Figures *now = &g->tables[0].all, *before = &g->tables[1].all;
+        const FigureGroups causes = causes_of(g);
+        json_field_open(g->json, "numbers", '[');
+        for (size_t i = 0; i < NUMBERS; i++) {
+                FigureId id = OF_ROLE[g->role][i];
+                if (g->role != ROLE_FINANCE && FIGURE_KINDS[id].quantity == QUANTITY_MONEY && !now->of[id].is_enough)
+                        id = FIGURE_WAIT;
+                if (g->role == ROLE_OPERATIONS && i < causes.count)
+                        cause_number_write(g, &causes.items[i]);
+                else
+                        number_write(g, FIGURE_KINDS[id].key, say(g, FIGURE_KINDS[id].title), figure_text(g, now, id),
+                                     figure_text(g, before, id),
+                                     now->of[id].is_enough && isfinite(now->of[id].estimate.value));
+        }
+        json_close(g->json, ']');
+}
+
+static void bar_write(const Digesting *g, Text name, const Figures *figures, FigureId id, double whole)
+{
+        const int64_t percent = (int64_t)fmin(100, fmax(0, 100 * figures->of[id].estimate.value / whole + 0.5));
+        if (figures->of[id].is_enough)
+                json_object(g->json, J_TEXT("name", name), J_TEXT("text", figure_text(g, figures, id)),
+                            J_INTEGER("percent", percent), J_INTEGER("rest", 100 - percent));
+}
+
+/* Two periods are in the numbers already. */
+static void bars_write(const Digesting *g)
+{
+        const bool is_of_causes =
+                g->role == ROLE_FINANCE || g->role == ROLE_OPERATIONS || g->digest.kind == DIGEST_FIRST;
+        const FigureGroups causes = causes_of(g);
+        json_field_text(g->json, "bars_title",
+                        say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Reached in time")));
+        json_field_open(g->json, "bars", '[');
+        for (size_t i = 0; is_of_causes && i < MIN_OF(causes.count, (size_t)BARS_MAX); i++)
+                bar_write(g, cause_text(g, &causes.items[i]), &causes.items[i], FIGURE_COST,
+                          fmax(1, causes.items[0].of[FIGURE_COST].estimate.value));
+        for (int i = DIGEST_PERIODS - 1; !is_of_causes && g->tables[2].all.cases > 0 && i >= 0; i--)
+                bar_write(g,
+                          say_with(g, PHRASE("from %day%"),
+                                   { "day", day_text(g, zone_day_begins(g->reader->zone, g->days[i + 1])) }),
+                          &g->tables[i].all, FIGURE_IN_TIME, 1);
+        json_close(g->json, ']');
+}
+
+/* ---- customers -------------------------------------------------------------------------------------------------- */
+
+/* "Marta Silva, Hotel Sol (2 of 10)"; without consent nothing that they could be known by. */
+static int customer_text(const Digesting *g, const Voice *v, Text *ret)
+{
+        CaseSight s;
+        int r = turn_sight(g->turn, v->number, g->reader->id, g->now, g->arena, &s);
+        if (r < 0)
+                return r;
+        *ret = v->may_quote ? both(g, s.values[WORDING_CUSTOMER_FIRST], ", ", s.values[WORDING_ACCOUNT])
+                            : arena_capital(g->arena, say(g, PHRASE("a customer")));
+        if (s.values[WORDING_SCORE].data)
+                *ret = arena_join(g->arena, *ret, TEXT(" ("), s.values[WORDING_SCORE], TEXT(")"));
+        return 0;
+}
+
+static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
+{
+        Text who = TEXT_NONE;
+        int r = customer_text(g, v, &who);
+        who = both(g, say_with(g, sentence, { "customer", who }), " ",
+                   v->may_quote ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
+        json_object(g->json, J_TEXT("words", v->words), J_TEXT("who", who));
+        return r;
+}
+
+/* The story is of the first who was won back: if a second one may be quoted, they are. */
+static int voices_write(const Digesting *g)
+{
+        json_field_open(g->json, "voices", '[');
+        int r = g->unhappy.count > 0 ? voice_write(g, g->unhappy.items, PHRASE("Unhappy: %customer%.")) : 0;
+        if (r >= 0 && g->won.count > 0)
+                r = voice_write(g, &g->won.items[g->won.items[1].words.data != NULL],
+                                PHRASE("Won back since: %customer%."));
+        json_close(g->json, ']');
+        return r;
+}
+
+/* ---- notes ------------------------------------------------------------------------------------------------------ */
+
+typedef struct DigestNote {
+        const char *name; /* a phrase */
+        Text text;        /* absent: there is nothing to say */
+        Text url;
+        Text in_full;     /* for the page, where the mail's is shortened */
+        bool is_left_out; /* of the mail */
+} DigestNote;
+
+static void note_write(const Digesting *g, DigestNote note)
+{
+        if (note.text.data)
+                json_object(g->json, J_TEXT("name", say(g, note.name)), J_TEXT("text", note.text),
+                            J_TEXT("url", note.url), J_TEXT("in_full", note.in_full),
+                            J_BOOL("is_in_mail", !note.is_left_out));
+}
+
+typedef struct NameList {
+        Text *items;
+        size_t count, capacity;
+} NameList;
+
+static void name_add(const Digesting *g, NameList *names, Text name)
+{
+        if (!name.data || text_is_among(name, names->items, names->count))
+                return;
+        names->items = arena_grow(g->arena, names->items, names->count, &names->capacity, sizeof(Text));
+        names->items[names->count++] = name;
+}
+
+static int name_order(const void *a, const void *b)
+{
+        return text_compare(*(const Text *)a, *(const Text *)b);
+}
+
+/* By the alphabet, which ranks nobody. */
+static void names_write(const Digesting *g, const char *title, NameList names, const char *why)
+{
+        Buffer b = buffer_in(g->arena);
+        Text first = TEXT_NONE;
+        if (names.count == 0)
+                return;
+        qsort(names.items, names.count, sizeof(Text), name_order);
+        for (size_t i = 0; i < names.count; i++) {
+                if (i == NAMES_MAX)
+                        first = both(g, buffer_text(&b), ". ",
+                                     say_with(g, PHRASE("And %n% more."),
+                                              { "n", count_text(g, (int64_t)(names.count - i)) }));
+                buffer_putf(&b, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(names.items[i]));
+        }
+        const Text all = both(g, buffer_text(&b), ". ", say(g, why));
+        note_write(g, (DigestNote){ title, first.data ? both(g, first, " ", say(g, why)) : all, .in_full = all });
+}
+
+/* Absent: they do not want to be named, or it is no person. */
+static Text colleague_text(const Digesting *g, Text id)
+{
+        const DigestPlan *plan = &g->config->digest;
+        const Person *person = roster_person(&g->config->roster, id, g->now);
+        return person && !text_is_among(id, plan->unnamed, plan->unnamed_count)
+                       ? name_text(g, party_name((Party){ person }))
+                       : TEXT_NONE;
+}
+
+static int story_write(const Digesting *g, const Voice *v)
+{
+        Text customer = TEXT_NONE, caller = colleague_text(g, v->caller);
+        int r = customer_text(g, v, &customer);
+        const double waited = (double)MAX_OF(wall_since(v->reached_at, v->asked_at).us, SPAN_MINUTE.us) / 1e6;
+        const Text story =
+                say_with(g, PHRASE("%customer% answered on %day%. %who% was in touch %time% later. Won back on %end%."),
+                         { "customer", customer }, { "day", day_text(g, v->asked_at) },
+                         { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
+                         { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
+                         { "end", day_text(g, v->closed_at) });
+        note_write(g, (DigestNote){ PHRASE("One story"),
+                                    both(g, story, " ",
+                                         v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending })
+                                                        : TEXT_NONE) });
+        return r;
+}
+
+static Text cause_question(const Digesting *g)
+{
+        const FigureGroups causes = causes_of(g);
+        if (causes.count == 0)
+                return TEXT_NONE;
+        const Figure *cost = &causes.items[0].of[FIGURE_COST];
+        return say_with(
+                g,
+                cost->is_enough && cost->estimate.value > 0
+                        ? PHRASE("The costliest cause is %cause%: %n% cases, %cost% lost or at risk. Who takes it on?")
+                        : PHRASE("The most frequent cause is %cause%: %n% cases. Who takes it on?"),
+                { "cause", cause_text(g, causes.items) }, { "n", count_text(g, causes.items[0].cases) },
+                { "cost", figure_text(g, causes.items, FIGURE_COST) });
+}
+
+static Text promise_question(const Digesting *g)
+{
+        if (g->promise.number == 0)
+                return TEXT_NONE;
+        return say_with(
+                g,
+                g->promise.is_call
+                        ? PHRASE("The oldest open promise is a call, due on %day% (case #%number%). Who calls today?")
+                        : PHRASE("The oldest open promise was due on %day% (case #%number%). What is missing?"),
+                { "day", day_text(g, g->promise.due_at) },
+                { "number", arena_textf(g->arena, "%lld", (long long)g->promise.number) });
+}
+
+static void decision_write(const Digesting *g)
+{
+        const Text cause = cause_question(g), promise = promise_question(g);
+        const bool is_promise = promise.data && (!cause.data || g->role == ROLE_MANAGER || g->role == ROLE_SERVICE);
+        note_write(g,
+                   (DigestNote){
+                           PHRASE("To decide"),
+                           is_promise   ? promise
+                           : cause.data ? cause
+                                        : say(g, PHRASE("Nothing: no promise is overdue, and no cause stands out.")) });
+        note_write(g, (DigestNote){ PHRASE("Also open"), is_promise ? cause : promise, .is_left_out = true });
+}
+
+static void praise_write(const Digesting *g)
+{
+        const FigureGroups reps = g->tables[0].by[DIGEST_BY_REP];
+        NameList names = { 0 };
+        for (size_t i = 0; i < reps.count; i++) {
+                const Figure *f = &reps.items[i].of[FIGURE_IN_TIME_OWN];
+                if (f->is_enough && 100 * (int64_t)f->moments.sum >= WELL_PERCENT * f->moments.n)
+                        name_add(g, &names, colleague_text(g, reps.items[i].name));
+        }
+        for (size_t i = 0; i < g->won.count; i++)
+                if (!text_equal(g->won.items[i].caller, g->reader->id))
+                        name_add(g, &names, colleague_text(g, g->won.items[i].caller));
+        names_write(g, PHRASE("Worth a thank-you"), names,
+                    PHRASE("For a customer won back, or nine in ten reached in time."));
+}
+
+/* ---- for who runs the programme --------------------------------------------------------------------------------- */
+
+static void rules_write(const Digesting *g)
+{
+        NameList names = { 0 };
+        for (size_t i = 0; i < g->config->rules.count; i++) {
+                const RuleCount *c = &g->rules[i];
+                if (c->no_complaint >= g->config->reports.at_least &&
+                    100 * c->no_complaint >= NO_COMPLAINT_PERCENT * c->closed)
+                        name_add(g, &names,
+                                 say_with(g, PHRASE("%rule% (%n% of %all%)"),
+                                          { "rule", name_text(g, g->config->rules.rules[i].name) },
+                                          { "n", count_text(g, c->no_complaint) },
+                                          { "all", count_text(g, c->closed) }));
+        }
+        names_write(g, PHRASE("Rules to look at"), names,
+                    PHRASE("So many of their recent cases were closed as not a complaint."));
+}
+
+/* The last that they have said of their last few digests; RATING_MAX: nothing, but they have not had enough of them. */
+static int rating_find(const Digesting *g, Text id, Rating *ret)
+{
+        Digest *got;
+        int count = store_digests_got(turn_store(g->turn), id, 2 * UNANSWERED, g->arena, &got), unanswered = 0;
+        *ret = RATING_MAX;
+        for (int i = 0; i < count && *ret == RATING_MAX; i++) {
+                unanswered += wall_since(g->now, got[i].due_at).us >= ANSWER_DAYS * SPAN_DAY.us;
+                if (got[i].rating != RATING_NONE || unanswered == UNANSWERED)
+                        *ret = got[i].rating;
+        }
+        return MIN_OF(count, 0);
+}
+
+/* Nobody is watched while they read: all that is known is whether they have answered. */
+static int ratings_write(const Digesting *g)
+{
+        const DigestPlan *plan = &g->config->digest;
+        NameList names[RATING_MAX + 1] = { 0 };
+        for (size_t i = 0; i < plan->reader_count && g->config->web.url.data; i++) {
+                const Person *person = roster_person(&g->config->roster, plan->readers[i].id, g->now);
+                Rating rating;
+                int r = rating_find(g, plan->readers[i].id, &rating);
+                if (r < 0)
+                        return r;
+                if (person && person != g->reader)
+                        name_add(g, &names[rating], name_text(g, party_name((Party){ person })));
+        }
+        names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL], PHRASE("Ask what is missing."));
+        names_write(g, PHRASE("Digests that may go unread"), names[RATING_NONE],
+                    PHRASE("No answer to the last three. Whether a mail is opened is not tracked."));
+        return 0;
+}
+
+static int notes_write(const Digesting *g)
+{
+        json_field_open(g->json, "notes", '[');
+        int r = g->won.count > 0 ? story_write(g, g->won.items) : 0;
+        decision_write(g);
+        if (g->role == ROLE_MANAGER)
+                praise_write(g);
+        if (g->role == ROLE_PROGRAMME && r >= 0) {
+                rules_write(g);
+                r = ratings_write(g);
+        }
+        json_close(g->json, ']');
+        return r;
+}
+
+/* ---- around it -------------------------------------------------------------------------------------------------- */
+
+static Text aside_text(const Digesting *g, int64_t delayed)
+{
+        const char *words = PHRASE("Cases that this service passed on late, through no fault of a rep: %delayed%.");
+        return delayed > 0 ? say_with(g, words, { "delayed", count_text(g, delayed) }) : TEXT_NONE;
+}
+
+static void head_write(const Digesting *g)
+{
+        static const char *const TITLES[DIGEST_KIND_MAX] = { PHRASE("Unhappy customers: the week to %day%"),
+                                                             PHRASE("Unhappy customers: the month to %day%"),
+                                                             PHRASE("Welcome: what we do for unhappy customers") };
+        static const char *const WELCOME[] = {
+                PHRASE("When a survey says that a customer is unhappy, their rep calls within a promised time."),
+                PHRASE("If nobody does, a manager helps. Here is what came of it, and what your customers say."),
+        };
+        const Figures *all = &g->tables[0].all;
+        const bool is_first = g->digest.kind == DIGEST_FIRST;
+        const Text whose = g->query.name.data
+                                   ? name_text(g, g->query.name)
+                                   : say(g, g->query.under.data ? PHRASE("Your teams") : PHRASE("Whole company"));
+        const Text cases =
+                say_with(g, is_first ? PHRASE("cases in the last twelve months: %n%") : PHRASE("new cases: %n%"),
+                         { "n", count_text(g, all->cases) });
+        json_members(g->json, J_WORD("language", language_tag(g->notation.language)),
+                     J_WORD("kind", digest_kind_text(g->digest.kind)),
+                     J_TEXT("from", tally_day_text(g->arena, g->days[1])),
+                     J_TEXT("until", tally_day_text(g->arena, g->days[0] - 1)),
+                     J_TEXT("title", say_with(g, TITLES[g->digest.kind],
+                                              { "day", day_text(g, wall_sub(g->query.until, SPAN_SECOND)) })),
+                     J_TEXT("scope", both(g, whose, " \u00b7 ", cases)),
+                     J_TEXT("welcome", is_first ? both(g, say(g, WELCOME[0]), " ", say(g, WELCOME[1])) : TEXT_NONE),
+                     J_TEXT("aside", aside_text(g, all->delayed)));
+}
+
+static void link_write(const Digesting *g, const char *name, Text query)
+{
+        json_object(g->json, J_TEXT("name", say(g, name)), J_TEXT("url", url_of(g, "/digest/", query)));
+}
+
+static void links_write(const Digesting *g)
+{
+        Text query = arena_join(g->arena, TEXT("?from="), tally_day_text(g->arena, g->days[1]), TEXT("&until="),
+                                tally_day_text(g->arena, g->days[0] - 1));
+        if (g->query.name.data)
+                query = arena_textf(g->arena, TEXT_F "&only=%s%%3D" TEXT_F, TEXT_ARG(query),
+                                    grouping_text(g->query.scope), TEXT_ARG(sink_url(g->arena, g->query.name)));
+        json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))), J_TEXT("report", sheet_url(g, query)),
+                     J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));
+        json_field_open(g->json, "links", '[');
+        link_write(g, PHRASE("All figures, and how they are counted"), TEXT("#all"));
+        link_write(g, PHRASE("Useful"), TEXT("?useful"));
+        link_write(g, PHRASE("Not useful"), TEXT("?not-useful"));
+        json_close(g->json, ']');
+}
+
+int digest_write(Digesting *g, JsonWriter *w)
+{
+        g->json = w;
+        g->notation = (Notation){ language_find(g->reader->language), g->config->reports.currency };
+        head_write(g);
+        numbers_write(g);
+        bars_write(g);
+        links_write(g);
+        definitions_write(w, &g->tables[0].all, &g->tables[1].all, &g->notation);
+        int r = voices_write(g);
+        return r < 0 ? r : notes_write(g);
+}

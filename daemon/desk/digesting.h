@@ -1,0 +1,62 @@
+/* digesting.h - one digest while it is made: digest_choice.c finds its figures and cases, digest_words.c says them. */
+#pragma once
+
+#include "answers.h"
+#include "report/figures.h"
+
+enum {
+        DIGEST_PERIODS = 4, /* its own, and those before it */
+        VOICES_MAX = 32,    /* of a kind: the weightiest cases, among which one with consent is looked for */
+        RULE_DAYS = 91      /* so far back rules are judged, and cases looked for that were won back in its days */
+};
+enum { DIGEST_BY_CAUSE, DIGEST_BY_REP };
+
+/* A customer of whom it may speak. */
+typedef struct Voice {
+        int64_t number; /* of the case */
+        bool is_closed;
+        double worth;
+        WallTime asked_at, reached_at, closed_at;
+        Text caller; /* id of who reached them first */
+        bool may_quote;
+        Text words, ending; /* theirs, and the note of the close; absent without consent */
+} Voice;
+
+typedef struct Voices {
+        Voice items[VOICES_MAX + 1];
+        size_t count;
+} Voices;
+
+typedef struct RuleCount {
+        int64_t closed, no_complaint;
+} RuleCount;
+
+typedef struct Digesting {
+        Turn *turn;
+        Arena *arena;
+        WallTime now;
+        Digest digest;
+        WallTime links_until; /* unset: it has no links */
+
+        /* by digest_choose() */
+        const Config *config;
+        const Person *reader;
+        DigestRole role;
+        FigureQuery query;
+        int64_t days[DIGEST_PERIODS + 1]; /* its end, its first day, the first day of the period before, ... */
+        FigureTable tables[DIGEST_PERIODS];
+        Voices won, unhappy; /* who may be quoted first, then by weight */
+        RuleCount *rules;    /* as the configuration has them */
+        struct {
+                int64_t number; /* of the case; 0: nothing is overdue */
+                WallTime due_at;
+                bool is_call;
+        } promise;
+
+        /* by digest_write() */
+        JsonWriter *json;
+        Notation notation;
+} Digesting;
+
+int digest_choose(Digesting *g) MUST_CHECK; /* -ENOENT: there is no such person */
+int digest_write(Digesting *g, JsonWriter *w) MUST_CHECK; /* members of an open object */

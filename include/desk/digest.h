@@ -1,0 +1,23 @@
+/* digest.h - what a digest says. Mail, page and closedloopctl show one JSON, whose sentences are ready for its reader.
+ * Owns:    nothing.
+ * Called:  on the reader's connection: it reads all cases of several periods. */
+#pragma once
+
+#include "desk/ask.h"
+
+/* Writes d->about->digest, in the message's memory; its head is absent if the store could not be read. */
+void digest_fill(const Delivery *d, Turn *turn, WallTime now);
+
+/* As in page.h: of the digest operands[1]; operands[0]: the rating that was tapped in the mail. */
+void desk_page_of_digest(Ask *q, Turn *turn, WallTime now);
+/* q->caller gives their digest operands[1] the rating operands[0]. To be asked for by ask_work(). */
+void desk_digest_rate(Ask *q, Turn *turn, WallTime now);
+
+/* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
+#define DIGEST_TEXT(begin, end)                                                                                        \
+        "{?welcome}\n" begin "{welcome}" end "{/}"                                                                     \
+        "\n{*numbers}{name}: {text} ({before})\n{/}{?aside}" begin "{aside}" end "{/}"                                 \
+        "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
+        "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \
+        "{*notes}{?is_in_mail}\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{/}{/}"                                  \
+        "{?link}\n{*links}{name}:\n{url}\n{/}\n{small_print}\n{/}"

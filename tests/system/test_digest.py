@@ -1,0 +1,78 @@
+"""The digest as a mail, as a page and at the terminal; and what its reader says of it."""
+
+from __future__ import annotations
+
+import html
+import re
+import struct
+from datetime import date, timedelta
+from urllib.request import urlopen
+
+from chats import browsed, page
+from harness import PEOPLE, Env, answers, eventually
+from test_page import Phone
+
+COMMENT = "<img src=x> Nobody called back after the installer left, and nobody has answered any of my three letters since then."
+SCREEN_AND_A_HALF = 780 * 3 // 2
+
+
+def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
+    kafka, receivers = env.kafka(), env.receivers(http=0, smtp=0)
+    topic, web = env.topic(kafka), page(env)
+    web["url"] = f"http://{web['listen']}"
+    smtp = {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{receivers.ports['smtp']}", "from": "loop@example.com",
+            "tls": "none"}
+    conf = {"web": web, "digest": {"readers": ({"to": "ines", "role": "finance"}, {"to": ["joe", "ben"], "role": "manager"})}}
+    daemon = env.daemon(env.config(kafka, topic, receivers, {
+        "closedloopd.conf": conf, "channels.d/mail.conf": {"channels": (smtp,)},
+        "people.csv": [row | {"channels": f"hook-{row['id']} mail"} for row in PEOPLE]})).start()
+    made = answers(6)
+    for i, answer in enumerate(made):
+        answer["answers"] = {"nps": 2, "reason": COMMENT}
+        answer["account"]["territory"] = "UKI"
+        answer["customer"] |= {"id": f"c-{i}", "name": "Maria Silva"}
+    kafka.produce(topic, made)
+    eventually(lambda: len(daemon.ctl("cases")) == 6, "six cases")
+    for number in range(1, 7):
+        daemon.ctl("contact", number, "--by", "ana")
+        daemon.ctl("close", number, "--by", "ana", "--outcome", "recovered" if number > 2 else "lost", "--cause", "billing",
+                   "--amount", 100, "--may-quote", "--note", COMMENT)
+    until = date.today() + timedelta(days=2)
+    shown = daemon.ctl("digest", "ines", "--until", until)
+    report = daemon.ctl("report", "--from", shown["from"], "--until", until)
+    assert shown["definitions"] == report["definitions"]
+    assert [number["text"] for number in shown["numbers"]] == ["400", "0", "200"]
+
+    for who in ("joe", "ben", "ines"):
+        daemon.ctl("digest", "send", who, "--until", until)
+
+    def mails() -> dict:
+        return {record["to"][0].partition("@")[0]: mail for record, mail in receivers.mails() if mail["Subject"] == shown["title"]}
+
+    eventually(lambda: len(mails()) == 3, "each has their mail")
+    text, markup = (mails()["ines"].get_body((kind,)).get_content() for kind in ("plain", "html"))
+    assert "revenue kept: 400" in text and COMMENT in text, text
+    assert '<td width="100%" height="10" bgcolor=' in markup and not re.search("<img|<svg|url\\(", markup), markup
+    assert "Maria" not in mails()["ben"].get_body(("plain",)).get_content(), "he manages nobody"
+
+    tapped = re.findall(r'href="([^"]+)\?not-useful"', markup)[0]
+    with urlopen(tapped + "?not-useful") as asked:
+        assert "One more tap" in asked.read().decode()
+    phone = Phone(tapped)
+    seen = phone.ask().text
+    assert "You said" not in seen and "<dd>400</dd>" in seen and html.escape(COMMENT) in seen, seen
+    for link in re.findall(r'href="(http[^"]+)"', seen):
+        urlopen(html.unescape(link)).close()
+    assert phone.send(rating="so-so").status == 400
+    assert "You said: Not useful" in phone.send(rating="not-useful").text
+
+    file, picture = daemon.log.with_name("digest.html"), daemon.log.with_name("digest.png")
+    file.write_text(markup, encoding="utf-8")
+    found = browsed({"pages": [tapped], "pictures": [{"url": file.as_uri(), "width": 360, "path": str(picture), "fullPage": True}]})
+    width, height = struct.unpack(">II", picture.read_bytes()[16:24])
+    assert not found["faults"] and width == 360 and height <= SCREEN_AND_A_HALF, (found, width, height)
+
+    for i in range(6):
+        daemon.ctl("forget", "--customer", f"c-{i}")
+    seen = phone.ask().text
+    assert "<dd>400</dd>" in seen and "Maria" not in seen and "installer" not in seen, seen
