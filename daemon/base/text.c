@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <strings.h>
+#include <unictype.h>
 #include <unistr.h>
 
 int text_compare(Text a, Text b)
@@ -249,4 +250,23 @@ size_t text_next_character(Text text, size_t offset)
         while (offset < text.len && ((uint8_t)text.data[offset] & 0xc0) == 0x80)
                 offset++;
         return offset;
+}
+
+static ucs4_t character_at(const char *at)
+{
+        ucs4_t c = 0;
+        while ((*at & 0xC0) == 0x80)
+                at--;
+        (void)u8_next(&c, (const uint8_t *)at);
+        return c;
+}
+
+bool character_is_of_word(const char *at)
+{
+        return uc_is_alnum(character_at(at));
+}
+
+bool character_is_capital(const char *at)
+{
+        return uc_is_upper(character_at(at));
 }

@@ -1,7 +1,5 @@
 /* Who is away, from tables and calendars; and how much one person is given. */
 #include <string.h>
-#include <unictype.h>
-#include <unistr.h>
 
 #include "config/csv.h"
 #include "config/date.h"
@@ -12,22 +10,11 @@
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
 
-/* The one that this byte of a title is a part of. */
-static ucs4_t character_at(const char *at)
-{
-        ucs4_t c = 0;
-        while ((*at & 0xC0) == 0x80)
-                at--;
-        (void)u8_next(&c, (const uint8_t *)at);
-        return c;
-}
-
 /* Where a name stands in a title, and not as a part of another; SIZE_MAX: nowhere. Both end with a NUL. */
 static size_t name_place(Text title, Text name)
 {
         for (const char *at = title.data; at && name.len > 0 && (at = strcasestr(at, name.data)); at++)
-                if ((at == title.data || !uc_is_alnum(character_at(at - 1))) &&
-                    !uc_is_alnum(character_at(at + name.len)))
+                if ((at == title.data || !character_is_of_word(at - 1)) && !character_is_of_word(at + name.len))
                         return (size_t)(at - title.data);
         return SIZE_MAX;
 }
@@ -38,8 +25,7 @@ static bool begins_with_id(Text title, Text id)
         if (name_place(title, id) != 0)
                 return false;
         Text rest = text_trim(text_from_offset(title, id.len));
-        return rest.len == 0 || rest.data[0] == ':' ||
-               (title.data[id.len] == ' ' && !uc_is_upper(character_at(rest.data)));
+        return rest.len == 0 || rest.data[0] == ':' || (title.data[id.len] == ' ' && !character_is_capital(rest.data));
 }
 
 /* Whom its title names first, and most fully; else who has entered it, else its only attendee.

@@ -75,6 +75,10 @@ static inline bool char_is_letter(char c)
 
 /* Nothing but ASCII letters, digits and these others; also true of nothing at all. */
 bool text_is_word(Text text, const char *others);
+
+/* Of any script: the character that this byte is a part of, in valid UTF-8 that ends with a NUL. */
+bool character_is_of_word(const char *at); /* a letter or a digit */
+bool character_is_capital(const char *at);
 bool text_has_control(Text text); /* a line feed, a tab, DEL, ... */
 /* Equal but for the case of ASCII letters. */
 bool text_is_in_any_case(Text text, const char *string);
