@@ -53,17 +53,23 @@ static const Person *event_person(const Roster *roster, const IcsEvent *e, WallT
         return best;
 }
 
+static WallTime known_since(const Config *config, WallTime now)
+{
+        return wall_sub(wall_sub(now, config->reaches_back), span_times(SPAN_DAY, 7));
+}
+
 const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
                                  AbsenceList *list, size_t *ret_strangers)
 {
         const Span least = span_times(SPAN_HOUR, 4); /* nobody's cases are handed over for a visit to the dentist */
         IcsEvents events = { 0 };
-        const char *fault = ics_read(calendar, wall_sub(now, span_times(SPAN_DAY, 7)),
-                                     wall_add(now, span_times(SPAN_DAY, 366)), arena, &events);
+        const char *fault =
+                ics_read(calendar, known_since(config, now), wall_add(now, span_times(SPAN_DAY, 366)), arena, &events);
         *ret_strangers = 0;
         for (size_t i = 0; i < events.count; i++) {
                 const IcsEvent *e = &events.items[i];
-                const Person *p = event_person(&config->roster, e, wall_later(now, (WallTime){ e->from.us }));
+                const Person *p = event_person(
+                        &config->roster, e, wall_later(wall_sub(now, config->reaches_back), (WallTime){ e->from.us }));
                 *ret_strangers += !p;
                 if (p && e->from.us > SPAN_DAY.us && e->until.us - e->from.us >= least.us)
                         absences_add(list,
@@ -138,8 +144,7 @@ static void row_read(Loader *l, Text file, const CsvRow *row)
         a.until = cell_time(l, file, row, AWAY_UNTIL, p ? p->zone : l->zone);
         if (wall_is_set(a.until) && !wall_before(a.from, a.until))
                 report_error(l->report, file, row->line, "until is before from");
-        if (wall_before(wall_add(a.until, span_times(SPAN_DAY, 7)), l->now) ||
-            !cell_is_known(l, file, row, AWAY_PERSON))
+        if (wall_before(a.until, known_since(l->config, l->now)) || !cell_is_known(l, file, row, AWAY_PERSON))
                 return;
         if (row->cells[AWAY_DELEGATE].len > 0 && cell_is_known(l, file, row, AWAY_DELEGATE))
                 a.delegate = row->cells[AWAY_DELEGATE];

@@ -48,8 +48,9 @@ static const char *holidays_read(Loader *l, DaysOff *file)
         if (r < 0)
                 return arena_textf(l->scratch, "holidays: %s could not be read: %s", quoted(l, name), strerror(-r))
                         .data;
-        const char *fault = ics_read(content, wall_sub(l->now, span_times(SPAN_DAY, DAYS_BACK)),
-                                     wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)), l->scratch, &file->events);
+        const char *fault =
+                ics_read(content, wall_sub(wall_sub(l->now, l->config->reaches_back), span_times(SPAN_DAY, DAYS_BACK)),
+                         wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)), l->scratch, &file->events);
         bool has_more = false;
         for (size_t i = 0; i < file->events.count; i++) {
                 const IcsEvent *e = &file->events.items[i];

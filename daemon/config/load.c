@@ -225,7 +225,7 @@ static Loader loader_in(Arena *arena, WallTime now, Config *config, Report *repo
 }
 
 /* As much of it as there is. */
-static Config *config_read(const char *path, WallTime now, const Text *lists, bool is_trial, Report *report)
+static Config *config_read(const char *path, WallTime now, const Text *lists, Purpose purpose, Report *report)
 {
         Arena *arena = arena_new(FIRST_BLOCK_BYTES);
         Config *config = arena_new_of(arena, Config);
@@ -241,7 +241,9 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         };
         Loader l = loader_in(arena, now, config, report);
         l.lists = lists;
-        l.is_trial = is_trial;
+        l.purpose = purpose;
+        if (wall_is_set(purpose.since))
+                config->reaches_back = wall_since(now, wall_earlier(purpose.since, now));
         l.main_file = arena_text(arena, text_from(slash ? slash + 1 : path));
         if (is_forbidden(&l, path))
                 return config;
@@ -265,10 +267,10 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, bo
         return config;
 }
 
-static int config_make(const char *path, WallTime now, const Text *lists, bool is_trial, Report *report, Config **ret)
+static int config_make(const char *path, WallTime now, const Text *lists, Purpose purpose, Report *report, Config **ret)
 {
         size_t errors_before = report->errors;
-        Config *config = config_read(path, now, lists, is_trial, report);
+        Config *config = config_read(path, now, lists, purpose, report);
         if (report->errors > errors_before) {
                 (void)config_unref(config);
                 return -EINVAL;
@@ -279,23 +281,28 @@ static int config_make(const char *path, WallTime now, const Text *lists, bool i
 
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret)
 {
-        return config_make(path, now, lists, false, report, ret);
+        return config_make(path, now, lists, (Purpose){ 0 }, report, ret);
 }
 
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret)
 {
-        return config_make(path, now, NULL, true, report, ret);
+        return config_make(path, now, NULL, (Purpose){ .is_trial = true }, report, ret);
+}
+
+int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret)
+{
+        return config_make(path, now, NULL, (Purpose){ true, reads_kafka, since }, report, ret);
 }
 
 int config_load(const char *path, WallTime now, Report *report, Config **ret)
 {
-        return config_make(path, now, NULL, false, report, ret);
+        return config_make(path, now, NULL, (Purpose){ 0 }, report, ret);
 }
 
 Text config_store_path(const char *path, WallTime now, Arena *arena)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
-        CLEANUP(config_unrefp) Config *config = config_read(path, now, NULL, true, ignored);
+        CLEANUP(config_unrefp) Config *config = config_read(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
         return arena_text(arena, config->sqlite_path);
 }
 

@@ -199,7 +199,7 @@ static void certificate_read(Loader *l, const Setting *web)
 {
         const Setting *chain = setting_get(web, "certificate"), *key = setting_get(web, "private_key");
         Certificate found;
-        if (l->is_trial || (!chain && !key))
+        if (l->purpose.is_trial || (!chain && !key))
                 return;
         if (!chain || !key) {
                 setting_error(l, web, "web.certificate and web.private_key are said together, or neither");

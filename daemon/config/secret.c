@@ -67,7 +67,8 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
         Secret secret = { .kind = SECRET_NONE };
         if (where && where->type == SETTING_GROUP) {
                 const char *key = arena_text(l->scratch, setting_key(l, where)).data;
-                if (l->is_trial || !value_read(l, where, key, &secret))
+                bool is_needed = !l->purpose.is_trial || (l->purpose.reads_kafka && ret == &l->config->kafka.password);
+                if (!is_needed || !value_read(l, where, key, &secret))
                         return false;
                 if (text_ends(secret.value, TEXT("\n")))
                         secret.value.len--;

@@ -81,8 +81,13 @@ bool ask_read(Ask *q, const Text *words, size_t count)
                                 verb_is_known(first) ? "there is more than one word to" : "there is no verb",
                                 TEXT_ARG(first));
         }
-        q->verb = &VERBS[id];
-        for (size_t i = own; i < count; i++) {
+        return ask_read_as(q, &VERBS[id], words + own, count - own);
+}
+
+bool ask_read_as(Ask *q, const Verb *verb, const Text *words, size_t count)
+{
+        q->verb = verb;
+        for (size_t i = 0; i < count; i++) {
                 if (!text_starts(words[i], TEXT("--")))
                         q->operands[q->operand_count++] = words[i];
                 else if (!option_take(q, words, count, &i))

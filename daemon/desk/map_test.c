@@ -25,9 +25,9 @@ static size_t value_end(Text text)
 }
 
 /* A message that is broken goes on to where a line begins with the next. */
-static bool message_next(Text *rest, Text *ret)
+bool messages_next(Text *rest, Text *ret)
 {
-        while (rest->len > 0 && strchr(" \t\r\n,", rest->data[0]))
+        while (rest->len > 0 && strchr(" \t\r\n,]", rest->data[0]))
                 *rest = text_from_offset(*rest, 1);
         if (rest->len == 0)
                 return false;
@@ -42,14 +42,12 @@ static bool message_next(Text *rest, Text *ret)
         return true;
 }
 
-/* Nor with the mark that some editors put first. */
-static Text without_brackets(Text input)
+Text messages_begin(Text input)
 {
         if (text_starts(input, TEXT("\xef\xbb\xbf")))
                 input = text_from_offset(input, 3);
-        input = text_trim(input);
-        bool is_list = input.len > 1 && input.data[0] == '[' && input.data[input.len - 1] == ']';
-        return is_list ? (Text){ input.data + 1, input.len - 2 } : input;
+        Text inner = text_trim(input);
+        return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
 }
 
 typedef struct VerdictCount {
@@ -78,31 +76,31 @@ static void counts_write(const VerdictCount counts[VERDICT_MAX], int64_t unreada
         json_close(w, '}');
 }
 
-static const Source *source_take(Ask *q, const Config *config)
+const Source *ask_source(Ask *q, const Config *config, Text name)
 {
-        const Source *source = config_source(config, q->operands[0]);
+        const Source *source = config_source(config, name);
         Buffer list = buffer_in(q->arena);
         for (size_t i = 0; i < config->source_count; i++)
                 buffer_putf(&list, "%s\"" TEXT_F "\"", i > 0 ? ", " : "", TEXT_ARG(config->sources[i].name));
         if (!source)
-                ask_fail(q, EX_NOINPUT, "there is no source \"" TEXT_F "\"; there is " TEXT_F, TEXT_ARG(q->operands[0]),
+                ask_fail(q, EX_NOINPUT, "there is no source \"" TEXT_F "\"; there is " TEXT_F, TEXT_ARG(name),
                          TEXT_ARG(buffer_text(&list)));
         return source;
 }
 
 void map_test(Ask *q, const Config *config, WallTime now)
 {
-        Text rest = without_brackets(q->input.data ? q->input : TEXT("")), message = q->input, second;
+        Text rest = messages_begin(q->input.data ? q->input : TEXT("")), message = q->input, second;
         VerdictCount counts[VERDICT_MAX] = { 0 };
         int64_t count = 0, unreadable = 0;
-        const Source *source = source_take(q, config);
+        const Source *source = ask_source(q, config, q->operands[0]);
         if (!source)
                 return;
         CLEANUP(judge_freep) Judge *judge = judge_new();
         Place place = { .topic = source->topic, .record_time = now };
-        bool is_list = message_next(&rest, &message);
+        bool is_list = messages_next(&rest, &message);
         Text after = rest;
-        is_list = is_list && message_next(&after, &second);
+        is_list = is_list && messages_next(&after, &second);
         if (is_list)
                 json_open(&q->json, '[');
         do {
@@ -112,7 +110,7 @@ void map_test(Ask *q, const Config *config, WallTime now)
                 else
                         unreadable++;
                 count++;
-        } while (is_list && message_next(&rest, &message));
+        } while (is_list && messages_next(&rest, &message));
         if (is_list)
                 json_close(&q->json, ']');
         JsonWriter about = json_writer(&q->about);

@@ -11,6 +11,7 @@
 static const Sheet SHEETS[] = {
         { "digest", PAGE_DIGEST_HTML },
         { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
+        { "rehearse", PAGE_REHEARSAL_HTML, "people" },
 };
 
 const Sheet *sheet_find(Text verb)

@@ -13,6 +13,9 @@ enum {
 
 /* NULL and words if librdkafka refuses a property. */
 rd_kafka_conf_t *client_settings(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES]);
+/* Of a consumer that is polled, reads what is there already, and fetches so much ahead. */
+rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *records, const char *kilobytes,
+                                         char reterr[static ERROR_TEXT_BYTES]);
 rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES]);
 
 /* A client's queue. The loop reads it when it is no longer empty. */

@@ -178,30 +178,11 @@ int lookback_error(const LookBack *b, Text *ret_words)
         return b->error;
 }
 
-/* Little memory: nobody is in a hurry. The ends of the logs are told, or a log that ends in records that are none for
- * us (of transactions) would be waited for. */
-static rd_kafka_conf_t *settings_of(const KafkaConfig *kafka)
-{
-        static const char *const own[][2] = {
-                { "queued.min.messages", "1000" },  { "queued.max.messages.kbytes", "4096" },
-                { "enable.partition.eof", "true" }, { "statistics.interval.ms", "0" },
-                { "log.queue", "false" },           { "fetch.wait.max.ms", "10" }, /* questions wait behind it */
-        };
-        char why[ERROR_TEXT_BYTES];
-        rd_kafka_conf_t *conf = client_settings(RD_KAFKA_CONSUMER, kafka, why);
-        for (size_t i = 0; conf && i < COUNT_OF(own); i++)
-                must(rd_kafka_conf_set(conf, own[i][0], own[i][1], why, sizeof(why)) == RD_KAFKA_CONF_OK);
-        if (conf) {
-                rd_kafka_conf_set_events(conf, 0);
-                rd_kafka_conf_set_log_cb(conf, NULL);
-        }
-        return conf;
-}
-
 int lookback_new(sd_event *event, const KafkaConfig *kafka, Text topic, const LookRange *ranges, size_t count,
                  WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret)
 {
-        rd_kafka_conf_t *conf = settings_of(kafka);
+        char why[ERROR_TEXT_BYTES];
+        rd_kafka_conf_t *conf = client_settings_to_look(kafka, "1000", "4096", why); /* nobody is in a hurry */
         if (!conf)
                 return -EINVAL;
         Arena *arena = arena_new(sizeof(LookBack) + 1024);

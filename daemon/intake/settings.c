@@ -149,6 +149,25 @@ rd_kafka_conf_t *client_settings(rd_kafka_type_t type, const KafkaConfig *kafka,
         return NULL;
 }
 
+/* The ends of the logs are told, or a log that ends in records that are none for us (of transactions) would be waited for. */
+rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *records, const char *kilobytes,
+                                         char reterr[static ERROR_TEXT_BYTES])
+{
+        const char *const own[][2] = {
+                { "queued.min.messages", records }, { "queued.max.messages.kbytes", kilobytes },
+                { "enable.partition.eof", "true" }, { "statistics.interval.ms", "0" },
+                { "log.queue", "false" },           { "fetch.wait.max.ms", "10" }, /* questions wait behind it */
+        };
+        rd_kafka_conf_t *conf = client_settings(RD_KAFKA_CONSUMER, kafka, reterr);
+        for (size_t i = 0; conf && i < COUNT_OF(own); i++)
+                must(setting_put(conf, own[i][0], own[i][1], reterr));
+        if (conf) {
+                rd_kafka_conf_set_events(conf, 0);
+                rd_kafka_conf_set_log_cb(conf, NULL);
+        }
+        return conf;
+}
+
 rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES])
 {
         rd_kafka_conf_t *conf = client_settings(type, kafka, reterr);

@@ -55,6 +55,7 @@ struct Store {
         NumberedList policies, names;
         int64_t case_next; /* 0: not known */
         int64_t event_out_last; /* likewise */
+        bool is_hurried; /* all is one transaction, which never ends */
         bool is_reader;
         sqlite3 *copied;  /* a reader's: the moment that a copy is of lasts longer than a question */
         int log_copied;   /* frames of the write-ahead log that were there when it was last brought into the file ... */

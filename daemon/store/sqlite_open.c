@@ -283,6 +283,19 @@ int store_open_reader(Store *store, Store **ret)
         return 0;
 }
 
+int store_hurry(Store *store)
+{
+        must(*store_path(store) == 0);
+        (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_DEFENSIVE, 0, NULL);
+        int code = sqlite3_exec(
+                store->db,
+                "PRAGMA journal_mode = OFF; PRAGMA foreign_keys = OFF; PRAGMA ignore_check_constraints = ON;"
+                "PRAGMA cell_size_check = OFF; PRAGMA secure_delete = OFF; BEGIN",
+                NULL, NULL, NULL);
+        store->is_hurried = true;
+        return code == SQLITE_OK ? 0 : store_failed(store, code);
+}
+
 void store_interrupt(Store *reader)
 {
         sqlite3_interrupt(reader->db);

@@ -295,6 +295,8 @@ static int file_is_in_place(Store *store)
 
 int store_begin(Store *store)
 {
+        if (store->is_hurried)
+                return 0;
         must(sqlite3_get_autocommit(store->db));
         if (store->is_reader)
                 numbered_forget(store); /* others may have been added */
@@ -338,6 +340,8 @@ static int log_keep_short(Store *store)
 
 int store_commit(Store *store)
 {
+        if (store->is_hurried)
+                return 0;
         must(!sqlite3_get_autocommit(store->db));
         int r = figures_save(store);
         if (r >= 0)
@@ -353,7 +357,7 @@ void store_rollback(Store *store)
 {
         char error[sizeof(store->error)];
         memcpy(error, store->error, sizeof(error)); /* why it is rolled back says more than how that went */
-        if (!sqlite3_get_autocommit(store->db))
+        if (!sqlite3_get_autocommit(store->db) && !store->is_hurried)
                 (void)!statement_run(store, STATEMENT_ROLLBACK, NULL, NULL);
         memcpy(store->error, error, sizeof(error));
         store->figures = store->stored;

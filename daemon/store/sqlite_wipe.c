@@ -58,7 +58,7 @@ int blanking_start(Store *store)
 int store_wipe(Store *store)
 {
         int r = store_failure(store);
-        if (r < 0)
+        if (r < 0 || store->is_hurried)
                 return r;
         int code = sqlite3_wal_checkpoint_v2(store->db, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
         if (code != SQLITE_OK)

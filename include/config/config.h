@@ -194,6 +194,7 @@ typedef struct Config {
         Text path; /* of the main file */
         Text folder;
         WallTime loaded_at;
+        Span reaches_back; /* holidays and absences are known for so much more of the past than the service needs */
         const Zone *zone; /* of people, groups and sources that name none */
         KafkaConfig kafka;
         Text sqlite_path;
@@ -257,6 +258,8 @@ int config_load(const char *path, WallTime now, Report *report, Config **ret) MU
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */
+int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret) MUST_CHECK;
 /* Of a configuration that may be wrong elsewhere: where its store is; absent: it does not say. */
 Text config_store_path(const char *path, WallTime now, Arena *arena);
 

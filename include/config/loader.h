@@ -28,6 +28,13 @@ typedef struct RosterRow {
         WallTime *from, *until;      /* the same in the zone of whom it is about, where it is kept */
 } RosterRow;
 
+/* All zeros: to run the service. */
+typedef struct Purpose {
+        bool is_trial;    /* secrets are not read ... */
+        bool reads_kafka; /* ... but for its password */
+        WallTime since;   /* it is used for the past, too */
+} Purpose;
+
 struct Loader {
         Arena *arena;   /* of the configuration */
         Arena *scratch; /* until it is loaded: the report's */
@@ -35,7 +42,7 @@ struct Loader {
         WallTime now;
         Config *config;
         ConfigTree *tree;
-        bool is_trial;     /* secrets are not read */
+        Purpose purpose;
         const Text *lists; /* read in place of the files; NULL: the files are */
         ZoneCache *zones;
         struct DaysOff *days_off; /* that were worked out: see calendar_load.c */

@@ -50,6 +50,7 @@ struct Ask {
 void ask_init(Ask *q, const Desk *desk, Arena *arena);
 /* "case 12 --limit 3", word by word. False: q says why not. */
 bool ask_read(Ask *q, const Text *words, size_t count);
+bool ask_read_as(Ask *q, const Verb *verb, const Text *words, size_t count); /* what stands behind its name */
 /* {"exit": 0, "reason": null, "usage": null, "zone": "Europe/Berlin", "about": null, "data": ...}; the zone is the
  * configuration's, for readers who have none. */
 void ask_write(const Ask *q, const Config *config, JsonWriter *w);

@@ -6,3 +6,9 @@
 
 /* Operands: the source. The input is one message, several behind each other, such as one a line, or an array of them. */
 void map_test(Ask *q, const Config *config, WallTime now);
+
+const Source *ask_source(Ask *q, const Config *config, Text name); /* NULL: it has failed */
+
+/* The messages of such a file: where they begin, behind an editor's mark and a list's bracket; the next one. */
+Text messages_begin(Text input);
+bool messages_next(Text *rest, Text *ret);

@@ -31,6 +31,9 @@ int store_open(const char *path, Arena *arena, Store **ret, Text *reterr_message
 Store *store_free(Store *store); /* checkpoints and closes */
 DEFINE_CLEANUP(Store, store_free)
 
+/* Of one in memory that is thrown away after the first error: from now on nothing can be rolled back. */
+int store_hurry(Store *store) MUST_CHECK;
+
 /* Another connection to the same store, for a thread that only reads: what was committed when its store_begin() came,
  * until its store_commit(), however much is written meanwhile. Not for one in memory. On failure the words are
  * store_error(store). To be freed before the store. */

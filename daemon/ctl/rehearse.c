@@ -1,0 +1,288 @@
+#include "rehearse.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "config/date.h"
+#include "core/sink.h"
+#include "desk/map_test.h"
+#include "desk/sheet.h"
+#include "desk/view.h"
+#include "intake/history.h"
+#include "rehearsal/findings.h"
+
+const Verb REHEARSE = {
+        "rehearse -c NEW --from DAY [--until DAY] [--against OLD] [--html|--csv]" GO_ON
+        "[--file FILE] [--source NAME] [--react PERCENT] [--within TIME]",
+        "what a configuration would have made of past answers, from Kafka or a file; sends nothing and needs no "
+        "daemon. "
+        "It assumes that 60 % (--react) of the requests to call are followed within \"4 working hours\" (--within)",
+};
+
+/* clang-format off */
+#define BURDEN "{per_week.text:>9}{most:>9}{stood_in:>9}{reminders:>11}{escalations:>10}{off_hours:>9}\n"
+static const char VIEW[] =
+        "{from} to {until}{?begins_later} (no earlier answer was found){/}; nothing was sent\n"
+        "{*answers}{~0}{read:+answer}; asking for a call: {flagged}{?joined}; of a customer who had a case: {joined}{/}"
+        "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}{?shadow}; shadow or control: {shadow}{/}"
+        "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be judged: {unjudgeable}{/}"
+        "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
+        "{~0}Assumed: {assumed.react} % of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
+        "and every call reaches the customer (--react, --within).{/}\n\n"
+        "{?is_compared}{<28}{/}         new         old   difference\n{/}"
+        "{%totals}{title:28}{?text}{text:>12}{;}           -{/}"
+        "{?is_compared}{?old_text}{old_text:>12}{;}           -{/}{?change}{change:>13}{/}{/}\n{/}"
+        "{?people}\n{<20}{/}   alerts  most in standing            asked for  outside\n"
+                   "{<20}{/}   a week   a week       in  reminders      help    hours\n{/}"
+        "{*people}{<20}{name:name=20}{/}" BURDEN "{*old}{<20}  old{/}" BURDEN "{/}{/}"
+        "\n{*hours}{title}\n{*points}{?label=00:00,12:00}{label}{/}{value:>6}{?label=11:00,23:00}\n{/}{/}{/}"
+        "\n{<32}{/}   cases  not in time\n{*absences}{<32}Somebody stood in{/}{cases:>8}{missed:>13}\n{/}"
+        "{*holidays}{<32}{name:name=32}{/}{cases:>8}{missed:>13}\n{/}"
+        "{?calendars_not_read}Subscribed calendars of absences were not read.\n{/}";
+/* clang-format on */
+
+enum {
+        PIECE_BYTES = 8 << 20 /* of a file are read at once; no message has half as many */
+};
+
+typedef struct Rehearsing {
+        Ask q;
+        Rehearsal *plays[2];  /* the new configuration's; the old one's, or NULL */
+        const Config *config; /* the new one */
+        Reaction reaction;
+        WallTime now, from, until;
+        WallTime first, last; /* of the answers that were found */
+        int64_t undated;
+} Rehearsing;
+
+/* ---- what is asked for ------------------------------------------------------------------------------------------ */
+
+static bool day_take(Ask *q, const char *name, int64_t *ret)
+{
+        Text given = ask_option(q, name);
+        const char *fault = given.data ? date_parse(given, q->arena, ret) : NULL;
+        return !fault || ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", name, TEXT_ARG(given), fault);
+}
+
+static bool reaction_take(Ask *q, Reaction *ret)
+{
+        Text percent = ask_option(q, "react"), within = ask_option(q, "within");
+        Delay delay = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
+        int64_t share = 60;
+        percent.len -= text_ends(percent, TEXT("%"));
+        if (percent.data && (!text_integer(percent, &share) || share < 0 || share > 100))
+                return ask_fail(q, EX_USAGE, "--react takes a number from 0 to 100");
+        if (within.data && (!delay_parse(within, false, true, &delay) || delay.kind != DELAY_WORKING_TIME))
+                return ask_fail(q, EX_USAGE, "--within takes working time, such as \"2 working hours\"");
+        *ret = (Reaction){ share, delay.span };
+        return true;
+}
+
+static bool play_load(Rehearsing *x, const char *where, int64_t first_day, bool reads_kafka, Rehearsal **ret)
+{
+        struct stat info;
+        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
+        Text path = arena_textf(x->q.arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
+        CLEANUP(report_freep) Report *report = report_new();
+        Config *config;
+        if (config_load_past(path.data, x->now, zone_day_begins(&ZONE_UTC, first_day), reads_kafka, report, &config) <
+            0) {
+                Buffer b = buffer_in(x->q.arena);
+                report_write(report, &b);
+                return ask_fail(&x->q, EX_CONFIG, "cannot use \"%s\":\n" TEXT_F, where,
+                                TEXT_ARG(text_trim(buffer_text(&b))));
+        }
+        *ret = rehearsal_new(config, x->reaction);
+        return true;
+}
+
+static bool plays_load(Rehearsing *x, const char *where)
+{
+        Ask *q = &x->q;
+        const Text against = ask_option(q, "against");
+        const int64_t today = zone_day(&ZONE_UTC, x->now);
+        int64_t first = 0, last = today + 1;
+        if (!where || !ask_option(q, "from").data)
+                return ask_misused(q, TEXT("-c and --from are needed"));
+        if (!day_take(q, "from", &first) || !day_take(q, "until", &last) || !reaction_take(q, &x->reaction))
+                return false;
+        if (last < first)
+                return ask_fail(q, EX_USAGE, "--from is %s",
+                                ask_option(q, "until").data ? "after --until" : "still to come");
+        first = MAX_OF(first, civil_days(2001, 1, 1)); /* no answer is older: see core/timestamp.h */
+        if (!play_load(x, where, first, !ask_option(q, "file").data, &x->plays[0]) ||
+            (against.data && !play_load(x, against.data, first, false, &x->plays[1])))
+                return false;
+        x->config = x->plays[0]->stage.config;
+        x->from = zone_day_begins(x->config->zone, first);
+        x->until = zone_day_begins(x->config->zone, MIN_OF(last, zone_day(x->config->zone, x->now)) + 1);
+        return true;
+}
+
+/* ---- the answers ------------------------------------------------------------------------------------------------ */
+
+static void record_take(void *userdata, const Record *record)
+{
+        Rehearsing *x = userdata;
+        const WallTime at = record->place.record_time;
+        x->undated += record->place.is_undated;
+        if (record->place.is_undated || wall_before(at, x->from) || !wall_before(at, x->until) ||
+            text_starts(record->key, TEXT(DRILL_KEY)))
+                return;
+        x->first = wall_earlier(x->first, at);
+        x->last = wall_later(x->last, at);
+        for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++) {
+                const Config *config = x->plays[i]->stage.config;
+                const Source *source = config_source_of(config, record->place.topic);
+                if (source && source != config->acts)
+                        rehearsal_take(x->plays[i], source, &record->place, record->value);
+        }
+}
+
+/* It has no time but the one that it names. */
+static void message_take(Rehearsing *x, const Source *source, Text value, int64_t number, Arena *scratch)
+{
+        Record record = { .place = { source->topic, 0, number, wall_add(x->now, SPAN_DAY), .is_undated = true },
+                          .value = value };
+        const JsonValue *root;
+        Response r;
+        arena_reset(scratch);
+        if (json_read_in(scratch, value, &root) == JSON_FAULT_NONE &&
+            !response_read(source, &x->config->fields, root, &record.place, scratch, &r)) {
+                response_date(&r);
+                record.place.record_time = r.submitted;
+                record.place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
+        }
+        record_take(x, &record);
+}
+
+/* Piece by piece: it may be a pipe, and larger than the memory. */
+static void messages_read(Rehearsing *x, const Source *source, FILE *file)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
+        char *piece = arena_alloc(x->q.arena, PIECE_BYTES);
+        Text rest = { piece, 0 }, message;
+        int64_t number = 0;
+        for (bool is_last = false; !is_last;) {
+                memmove(piece, rest.data, rest.len);
+                rest = (Text){ piece, rest.len + fread(piece + rest.len, 1, PIECE_BYTES - rest.len, file) };
+                is_last = rest.len < PIECE_BYTES;
+                if (number == 0)
+                        rest = messages_begin(rest);
+                while ((is_last || rest.len > PIECE_BYTES / 2) && messages_next(&rest, &message))
+                        message_take(x, source, message, number++, scratch);
+        }
+}
+
+static bool file_take(Rehearsing *x, const Source *source, const char *path)
+{
+        FILE *file = fopen(strcmp(path, "-") == 0 ? "/dev/stdin" : path, "re");
+        if (file)
+                messages_read(x, source, file);
+        int error = !file || ferror(file) ? errno : 0;
+        if (file)
+                (void)fclose(file);
+        return error == 0 || ask_fail(&x->q, EX_NOINPUT, "could not read \"%s\": %s", path, strerror(error));
+}
+
+static bool topic_take(Rehearsing *x, Text topic)
+{
+        Text words;
+        return history_read(&x->config->kafka, topic, x->from, record_take, x, x->q.arena, &words) >= 0 ||
+               ask_fail(&x->q, EX_UNAVAILABLE,
+                        "could not read topic \"" TEXT_F "\": " TEXT_F ". --file does without Kafka", TEXT_ARG(topic),
+                        TEXT_ARG(words));
+}
+
+static bool answers_read(Rehearsing *x)
+{
+        const Text file = ask_option(&x->q, "file"), name = ask_option(&x->q, "source");
+        if (file.data && !name.data && x->config->source_count > 1)
+                return ask_fail(&x->q, EX_USAGE, "there are several sources; --source says whose answers the file has");
+        if (file.data || name.data) {
+                const Source *source = name.data ? ask_source(&x->q, x->config, name) : x->config->sources;
+                return source && (file.data ? file_take(x, source, file.data) : topic_take(x, source->topic));
+        }
+        for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++) {
+                const Config *config = x->plays[i]->stage.config;
+                for (const Source *s = config->sources; s < config->sources + config->source_count; s++)
+                        if ((i == 0 || !config_source_of(x->config, s->topic)) && !topic_take(x, s->topic))
+                                return false;
+        }
+        return true;
+}
+
+/* ---- the plays -------------------------------------------------------------------------------------------------- */
+
+static void *play_beside(void *rehearsal)
+{
+        return rehearsal_play(rehearsal) < 0 ? rehearsal : NULL;
+}
+
+/* Only the days of which there are answers: months that Kafka has forgotten would look quiet. */
+static bool plays_run(Rehearsing *x)
+{
+        const Zone *zone = x->config->zone;
+        if (!wall_is_set(x->last))
+                return ask_fail(&x->q, EX_DATAERR, "there is no answer of that time%s",
+                                x->undated > 0
+                                        ? ", but some whose id or time cannot be read; closedloopctl map test shows why"
+                                        : "");
+        const WallTime from = zone_day_begins(zone, zone_day(zone, x->first));
+        const WallTime until =
+                ask_option(&x->q, "until").data ? x->until : zone_day_begins(zone, zone_day(zone, x->last) + 1);
+        void *failed = NULL;
+        pthread_t thread;
+        for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++)
+                if (rehearsal_begin(x->plays[i], from, until) < 0)
+                        return ask_fail(&x->q, EX_CONFIG, TEXT_F, TEXT_ARG(x->plays[i]->stage.fault));
+        must(!x->plays[1] || pthread_create(&thread, NULL, play_beside, x->plays[1]) == 0);
+        int error = rehearsal_play(x->plays[0]);
+        must(!x->plays[1] || pthread_join(thread, &failed) == 0);
+        return (error >= 0 && !failed) ||
+               ask_fail(&x->q, EX_SOFTWARE, TEXT_F, TEXT_ARG(x->plays[error >= 0]->stage.fault));
+}
+
+static void findings_print(Rehearsing *x, bool wants_json)
+{
+        Ask *q = &x->q;
+        const JsonValue *root;
+        Buffer b = buffer_in(q->arena);
+        json_open(&q->json, '{');
+        findings_write(&q->json, x->plays[0], x->plays[1], q->arena);
+        json_members(&q->json, J_INTEGER("undated", x->undated),
+                     J_BOOL("begins_later", wall_before(x->from, x->plays[0]->from)));
+        json_close(&q->json, '}');
+        const Text json = buffer_text(&q->data);
+        must(json_read_in(q->arena, json, &root) == JSON_FAULT_NONE);
+        if (wants_json)
+                buffer_putf(&b, TEXT_F "\n", TEXT_ARG(json));
+        else if (ask_option(q, "html").data)
+                sheet_put_html(&b, sheet_find(TEXT("rehearse")), json);
+        else if (ask_option(q, "csv").data)
+                sheet_put_csv(&b, json_get(root, TEXT("people")));
+        else
+                view_put(&b, VIEW, root);
+        printf(TEXT_F, TEXT_ARG(buffer_text(&b)));
+}
+
+int rehearse_run(const char *where, const Text *words, size_t count, bool wants_json, Arena *arena)
+{
+        Rehearsing x = { .now = clock_wall(), .first = WALL_NEVER };
+        ask_init(&x.q, NULL, arena);
+        if (ask_read_as(&x.q, &REHEARSE, words, count) && plays_load(&x, where) && answers_read(&x) && plays_run(&x))
+                findings_print(&x, wants_json);
+        if (x.q.reason.len > 0)
+                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, x.q.reason)));
+        if (x.q.is_misused)
+                fprintf(stderr, "usage: closedloopctl %s\n", REHEARSE.usage);
+        for (size_t i = 0; i < COUNT_OF(x.plays); i++)
+                (void)rehearsal_free(x.plays[i]);
+        return x.q.exit;
+}

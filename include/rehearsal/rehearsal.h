@@ -1,0 +1,71 @@
+/* rehearsal.h - past answers played on a stage by one configuration, with people who react as is assumed, and what they
+ * would have been told. The same answers and assumptions always give the same result.
+ * Owns:    an arena, the configuration, the records that need a turn, a stage with a store in memory.
+ * Units:   days are those of the company's zone, hours those of each reader's own clock.
+ * Errors:  negative errno, with words in stage.fault.
+ * Called:  by one thread at a time; two rehearsals share nothing. */
+#pragma once
+
+#include "rehearsal/stage.h"
+#include "report/figures.h"
+
+/* Of the messages that ask for a call so many lead to one, at any moment of their reader's next working hours. */
+typedef struct Reaction {
+        int64_t percent;
+        Span within;
+} Reaction;
+
+/* What one person gets, or all. */
+typedef struct Burden {
+        int64_t alerts, reminders;
+        int64_t escalations; /* as somebody else than the owner, they are asked to see to a case */
+        int64_t stood_in;    /* alerts in the place of somebody who is away */
+        int64_t messages;    /* of any kind; a list is one */
+        int64_t off_hours;   /* of these, outside their working hours */
+        int64_t *weeks;      /* alerts in each; NULL: there were none */
+} Burden;
+
+/* Cases in whose window their owner would have worked but for a holiday, or that went to who stands in. */
+typedef struct Hindrance {
+        Text name;
+        int64_t cases, missed;
+} Hindrance;
+
+typedef struct Rehearsal {
+        Stage stage;
+        Reaction reaction;
+        WallTime from, until;
+
+        int64_t judged[JUDGED_MAX];
+        TurnFigures turns;  /* added up */
+        Burden all, *people; /* as the roster has them; of several rows of a person the first counts */
+        int64_t first_monday;
+        size_t week_count;
+        int64_t hours[24]; /* messages */
+        Figures figures;
+        int64_t escalated, shadow; /* cases */
+        Hindrance absences, *holidays;
+        size_t holiday_count, holiday_capacity;
+
+        Judge *sieve;
+        struct PastRecord *records;
+        size_t record_count, record_capacity;
+        struct PlayedCase *cases; /* by their numbers */
+        size_t case_capacity;
+        struct PlannedCall *calls; /* a heap, the next one first */
+        size_t call_count, call_capacity;
+        int error; /* of the store, met in a hook */
+} Rehearsal;
+
+/* Takes the configuration over, which is nobody else's. */
+Rehearsal *rehearsal_new(Config *config, Reaction reaction);
+Rehearsal *rehearsal_free(Rehearsal *r);
+DEFINE_CLEANUP(Rehearsal, rehearsal_free)
+
+/* In any order; it comes at place->record_time. */
+void rehearsal_take(Rehearsal *r, const Source *source, const Place *place, Text value);
+/* Once all are there, and are of this time. Not beside the beginning of another one. */
+int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until) MUST_CHECK;
+int rehearsal_play(Rehearsal *r) MUST_CHECK;
+
+const Burden *rehearsal_burden(const Rehearsal *r, Text person); /* all zeros of a stranger */
