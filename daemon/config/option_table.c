@@ -66,6 +66,17 @@ const Option OPTIONS[] = {
         { "operators", OPTION_TEXTS,
           .sentence = "who is told what needs an operator; the journal says it in any case" },
 
+        { "pilot", OPTION_GROUP, .sentence = "unhappy customers are followed, so that live and control units can be compared" },
+        { "pilot.all_contacts", OPTION_FLAG, .fallback = "false",
+          .sentence = "calls are recorded just as well where nobody is told, by the CRM for instance" },
+        { "pilot.left", OPTION_TEXT, .sentence = "the rule that matches a record which says that its customer has left" },
+        { "pilot.hourly_rate", OPTION_INTEGER, .min = 1, .max = 100000000,
+          .sentence = "what an hour of a rep costs, in the currency of reports.value" },
+        { "pilot.minutes", OPTION_INTEGER, .min = 1, .max = 1440, .fallback = "30",
+          .sentence = "the work of a contact or an attempt that does not say how long it took" },
+        { "pilot.margin", OPTION_INTEGER, .min = 1, .max = 100, .fallback = "100",
+          .sentence = "how many percent of a customer's value the company earns" },
+
         { "signals", OPTION_GROUP,
           .sentence = "answers are counted by the day; what falls silent, or shifts, is told" },
         { "signals.tell", OPTION_TEXTS, .is_required = true, .sentence = "who runs the programme: people or groups" },

@@ -1,4 +1,4 @@
-/* reports_load.c - the group `reports`, after the sources; check.c has its readers. */
+/* reports_load.c - the groups `reports` and `pilot`, after the rules; check.c has the readers. */
 #include "config/loader.h"
 
 static void value_read(Loader *l, const Setting *value)
@@ -18,6 +18,24 @@ static void value_read(Loader *l, const Setting *value)
                         config->reports.currency = config->sources[i].place_of[field]->unit;
 }
 
+static void pilot_read(Loader *l, const Setting *pilot, const Setting *reports)
+{
+        Config *config = l->config;
+        const Setting *left = setting_get(pilot, "left");
+        config->pilot = (PilotPlan){ .is_on = pilot != NULL,
+                                     .has_all_contacts = setting_flag(pilot, "all_contacts"),
+                                     .hourly_rate = setting_integer(pilot, "hourly_rate"),
+                                     .minutes = setting_integer(pilot, "minutes"),
+                                     .margin = setting_integer(pilot, "margin") };
+        for (size_t i = 0; left && i < config->rules.count; i++)
+                if (text_equal(config->rules.rules[i].name, left->text))
+                        config->pilot.left = &config->rules.rules[i];
+        if (left && !config->pilot.left)
+                setting_error(l, left, "pilot.left: there is no rule %s", quoted(l, left->text));
+        if (pilot && setting_span(reports, "second_score").us < 7 * SPAN_DAY.us)
+                setting_error(l, pilot, "pilot: reports.second_score has to say for how long customers are followed, 7 days or more");
+}
+
 void load_reports(Loader *l)
 {
         const Setting *reports = setting_get(l->tree->main, "reports"), *value = setting_get(reports, "value");
@@ -27,4 +45,5 @@ void load_reports(Loader *l)
         plan->is_watched = setting_flag(reports, "watched");
         if (value)
                 value_read(l, value);
+        pilot_read(l, setting_get(l->tree->main, "pilot"), reports);
 }

@@ -57,6 +57,12 @@ bool measure_may_keep(const Response *r, FieldId field)
         return r->source->place_of[field] && r->source->place_of[field]->erased_with == ERASURE_NONE;
 }
 
+Real measure_value(Response *r, FieldId field)
+{
+        const Value *value = measure_may_keep(r, field) ? response_value(r, field) : NULL;
+        return value && value->type == VALUE_NUMBER ? (Real){ value->number, true } : (Real){ 0 };
+}
+
 Real measure_score(Response *r)
 {
         for (FieldId field = FIELD_NPS; field < r->fields->count; field++) {

@@ -1,8 +1,7 @@
 #include "core/tally.h"
 
-static const char *const tally_kind_texts[TALLY_KIND_MAX] = {
-        "source", "territory", "account", "rule", "unit", "owner"
-};
+static const char *const tally_kind_texts[TALLY_KIND_MAX] = { "source", "territory", "account", "rule",
+                                                              "unit",   "owner",     "cause" };
 DEFINE_TEXT(TallyKind, tally_kind)
 
 TallyList tallies_until(TallyList history, int64_t day)

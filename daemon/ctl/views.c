@@ -63,11 +63,13 @@ static const char CASES[] =
         "{*data}" CASE_LINE "{/}{?about.is_cut}(the newest {data:count}; --limit N for more)\n{/}"
         "{;}no such cases\n{/}";
 
+#define SHIFT_LINES "  {~}{words}{/}\n{?cases}  {~}{case_count:+case}: {*cases}{number}{,}{/}{/}\n{/}"
 static const char CASE[] =
         "{*data.case}case {number}: {state}, {severity}{?overdue}, OVERDUE{/}" MODE "\n"
         "  id           {id}\n"
         "  owner        {owner}{?owner_is_group} (a group: nobody has claimed it){/}\n"
         "{?unit}  unit         {unit}{;}  customer     {customer:log} (source {source}){/}\n"
+        "{*data.shift}" SHIFT_LINES "{/}"
         "{?territory}  territory    {territory:log}\n{/}"
         "  rule         {rule}{?unit}{;}, policy {policy.name} version {policy.version}{/}\n"
         TIME_LINE("submitted   ", "submitted_at")
@@ -211,11 +213,35 @@ static const char REPORT[] =
         "{?causes}\ncause              cases          cost\n"
         "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}{/}{/}";
 
+#define CAUTIONS "{*cautions}{~0}{.}{/}\n{/}"
+#define SIDE "{?text}{text}{;}-{/} (n = {n})"
+#define SIDES(arm) \
+        "{*" arm "}{?before.n|since.n}  {<9}" arm "{/}{*before}{<28}before " SIDE "{/}{/}{*since}since " SIDE "{/}\n{/}{/}"
+static const char PILOT[] =
+        "{*data}{from} to {until}\n{*units}{?name}{name}{;}(none){/}: {words}{?since} since {since}{/}\n{/}" CAUTIONS "\n"
+        "{*figures}{title}: {words}{?finding=too-early,same}{?difference.range} ({difference.range}){/}{/}\n"
+        SIDES("live") SIDES("control") SIDES("shadow") "{/}"
+        "{*roi}\nafter its cost: {words}{?finding=too-early}{?net.range} ({net.range}){/}{/}\n"
+        "{?gain.range}  kept in the live units {kept.text:>18}\n  less kept anyway       {anyway.text:>18}\n"
+        "  margin on the rest     {gain.text:>18}\n{/}{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
+        "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it\n{/}{/}{/}"
+        "\n{*method}{~0}{.}{/}\n{/}{/}";
+
+static const char BASELINE[] =
+        "{*data}{from} to {until}\n" CAUTIONS "\n{<35}{/}  95 % interval        n  a pilot sees\n"
+        "{*figures}{title:24}{*all}{?text}{text:>11}  {range:16}{n:>6}  {can_see.text}"
+        "{;}{?is_recorded}too few to say{;}cannot be known{/}{/}{/}\n{/}"
+        "\nunit          customers      in time    mean wait second score         kept\n"
+        "{*units}{<16}{?name}{name:name=16}{;}(none){/}{/}{customers:>7}"
+        "{%.}{?@!=name,customers}{?text}{text:>13}{;}            -{/}{/}{/}\n{/}{/}";
+
 static const char CHART[] =
         "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
         "{;}usually {usual} % are unhappy; sigma z is {sigma_z}{/}\n"
         "from       to         answers unhappy      %  limit\n"
-        "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}{/}";
+        "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}\n"
+        "{*charts}{unit}, {plot.title}: {?has_line}usually {usually}, {beyond:+point} beyond ({kind}){;}too early to say{/}\n{/}"
+        "{*shifts}case {case}, {from} to {to}{?cause}, {cause}{/}\n" SHIFT_LINES "{/}{/}";
 
 /* ---- a customer ------------------------------------------------------------------------------------------------- */
 
@@ -395,6 +421,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_FORGET] = FORGET,
         [VERB_REPORT] = REPORT,
         [VERB_SIGNALS] = SIGNALS,
+        [VERB_BASELINE] = BASELINE,
+        [VERB_PILOT] = PILOT,
         [VERB_CHART] = CHART,
         [VERB_DELIVERIES] = DELIVERIES,
         [VERB_RETRY] = "delivery {data.delivery} is tried again now\n",

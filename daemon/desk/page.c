@@ -48,6 +48,15 @@ static Text token_of(const PageView *p, int64_t number, int32_t sequence)
         return link_token(p->config->web.key.value, &link, p->q->arena);
 }
 
+Text page_case_token(const PageView *p, int64_t number)
+{
+        Case c;
+        if (store_case_load(turn_store(p->turn), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
+            !page_shows(p, c.owner))
+                return TEXT_NONE;
+        return token_of(p, number, c.sequence);
+}
+
 /* ---- the customer ------------------------------------------------------------------------------------------------ */
 
 static void customer_write(JsonWriter *w, const CaseSight *s)
@@ -312,6 +321,8 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         int r = clock_write(p->q, p->turn, c->number, p->eyes.language, SHOWN_MAX, p->now);
         if (r >= 0)
                 r = linked_write(p, c);
+        if (r >= 0)
+                r = case_shift_write(p->q, p->turn, c, p, p->now);
         return r < 0 ? r : earlier_write(p, c);
 }
 

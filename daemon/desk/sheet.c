@@ -10,6 +10,9 @@
 
 static const Sheet SHEETS[] = {
         { "digest", PAGE_DIGEST_HTML },
+        { "baseline", PAGE_BASELINE_HTML, "units", .is_served = true },
+        { "chart", PAGE_CHART_HTML, "points", .is_served = true },
+        { "pilot", PAGE_PILOT_HTML, "figures", .is_served = true },
         { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
         { "rehearse", PAGE_REHEARSAL_HTML, "people" },
 };

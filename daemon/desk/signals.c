@@ -1,9 +1,27 @@
-/* signals.c - the signals that hold, and a unit's control chart. */
+/* signals.c - the signals that hold, and a unit's control charts. */
+#include <math.h>
 #include <sysexits.h>
 
 #include "answers.h"
-#include "core/chart.h"
-#include "core/rhythm.h"
+#include "desk/sheet.h"
+#include "report/plot.h"
+#include "report/shifts.h"
+
+enum {
+        WEEKS = 26, /* of waits */
+        SHIFTS_SHOWN = 3,
+        UNITS_OFFERED_MAX = 1000
+};
+
+typedef struct Charting {
+        Ask *q;
+        Turn *turn;
+        const Config *config;
+        SheetReader reader;
+        Text unit;
+        WallTime now;
+        int64_t today;
+} Charting;
 
 static bool is_configured(Ask *q, Turn *turn)
 {
@@ -41,29 +59,201 @@ static void point_write(Ask *q, const Chart *chart, size_t i)
                     J_BOOL("above", chart_is_above(chart, i)));
 }
 
+static void points_write(Ask *q, const Chart *chart, size_t shown)
+{
+        if (chart->has_line)
+                json_members(&q->json, J_RAW("usual", percent(q, chart->line.centre)),
+                             J_RAW("sigma_z", arena_textf(q->arena, "%.2f", chart->line.sigma_z)));
+        else
+                json_field_integer(&q->json, "points_missing", CHART_POINTS_LEAST + 1 - (int64_t)chart->count);
+        json_field_open(&q->json, "points", '[');
+        for (size_t i = 0; i < MIN_OF(chart->count, shown); i++)
+                point_write(q, chart, i);
+        json_close(&q->json, ']');
+}
+
+/* ---- plots ------------------------------------------------------------------------------------------------------ */
+
+/* kind NULL: it has no limits yet. */
+static void chart_write(const Charting *k, Text cause, const char *kind, int days, const Plot *plot)
+{
+        JsonWriter *w = &k->q->json;
+        const Notation *notation = &k->reader.notation;
+        int64_t beyond = 0;
+        for (size_t i = 0; i < plot->count; i++)
+                beyond += plot->points[i].is_marked;
+        const Text rate = phrase_with(k->q->arena, notation->language, PHRASE("less than one false alarm in %n% days"),
+                                      { "n", arena_textf(k->q->arena, "%d", days) });
+        json_open(w, '{');
+        json_members(w, J_TEXT("cause", cause), J_WORD("kind", kind), J_BOOL("has_line", kind != NULL),
+                     J_TEXT("usually", quantity_text(plot->quantity, kind ? plot->centre : NAN, notation, k->q->arena)),
+                     J_INTEGER("beyond", beyond), J_TEXT("false_alarms", rate));
+        json_key(w, "plot");
+        plot_write(w, plot, notation);
+        json_close(w, '}');
+}
+
+static int series_write(const Charting *k, Text cause, Chart *chart)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        PlotPoint points[COUNT_OF(chart->points)];
+        Series series = { k->unit, cause };
+        int r = series_load(turn_store(k->turn), &series, arena);
+        if (r < 0)
+                return r;
+        series_chart(&series, k->today, chart);
+        for (size_t i = 0; i < chart->count; i++) {
+                const ChartPoint *p = &chart->points[i];
+                points[chart->count - 1 - i] = (PlotPoint){
+                        tally_day_text(arena, p->last_day),
+                        p->answers >= k->config->reports.at_least ? chart_share(p) : NAN,
+                        .high = chart->has_line ? chart_limit(chart->line, p->answers) : 0,
+                        .n = p->answers,
+                        .is_marked = chart_is_above(chart, i),
+                };
+        }
+        const Text title = phrase_with(arena, k->reader.notation.language,
+                                       cause.data ? PHRASE("%cause%, of all answers") : PHRASE("unhappy answers"),
+                                       { "cause", cause });
+        if (!cause.data || chart->count > 0)
+                chart_write(k, cause, chart->has_line ? chart_kind(chart->line) : NULL, CHART_FALSE_ALARM_DAYS,
+                            &(Plot){ PLOT_LINE, title, QUANTITY_SHARE, points, chart->count, chart->line.centre });
+        return 0;
+}
+
+/* It opens no case: of each customer who waits the ladder has told already. */
+static int waits_write(const Charting *k)
+{
+        const int64_t monday = k->today - civil_from_days(k->today).weekday;
+        const FigureQuery query = { .from = zone_day_begins(k->config->zone, monday - INT64_C(7) * WEEKS),
+                                    .until = zone_day_begins(k->config->zone, monday),
+                                    .now = k->now,
+                                    .scope = BY_UNIT,
+                                    .name = k->unit,
+                                    .by = { BY_WEEK } };
+        FigureTable table;
+        PlotPoint points[WEEKS];
+        double values[WEEKS];
+        size_t known = 0;
+        int r = figures_make(turn_store(k->turn), k->config, &query, k->q->arena, &table);
+        if (r < 0 || table.by[0].count == 0)
+                return r;
+        const size_t count = MIN_OF(table.by[0].count, (size_t)WEEKS);
+        for (size_t i = 0; i < count; i++) {
+                const Figure *f = &table.by[0].items[i].of[FIGURE_WAIT];
+                points[i] = (PlotPoint){ table.by[0].items[i].name, f->is_enough ? f->estimate.value : NAN,
+                                         .n = f->estimate.n };
+                if (!isnan(points[i].value))
+                        values[known++] = points[i].value;
+        }
+        const bool has_line = known >= CHART_POINTS_LEAST;
+        const ChartBand band = has_line ? chart_band(values, known) : (ChartBand){ 0 };
+        for (PlotPoint *p = points; has_line && p < points + count; p++) {
+                p->low = fmax(band.low, 0);
+                p->high = band.high;
+                p->is_marked = p->value > band.high || p->value < band.low;
+        }
+        const Text title = text_from(phrase(k->reader.notation.language, PHRASE("median wait, by week")));
+        chart_write(k, TEXT_NONE, has_line ? "XmR" : NULL, 7 * CHART_FALSE_ALARM_POINTS,
+                    &(Plot){ PLOT_LINE, title, QUANTITY_SECONDS, points, count, band.centre });
+        return 0;
+}
+
+/* ---- shifts ----------------------------------------------------------------------------------------------------- */
+
+/* page: its reader gets a link to each case; or NULL. */
+static int shift_show(const Charting *k, const Shift *shift, const PageView *page)
+{
+        JsonWriter *w = &k->q->json;
+        ShiftSight sight;
+        int r = shift_see(turn_store(k->turn), k->config, shift, k->now, &sight);
+        if (r < 0)
+                return r;
+        json_open(w, '{');
+        shift_write(w, shift, &sight, &k->reader.notation, k->q->arena);
+        json_field_open(w, "cases", '[');
+        for (size_t i = 0; i < MIN_OF(sight.case_count, (size_t)SHIFT_CASES_MAX); i++)
+                json_object(w, J_INTEGER("number", sight.cases[i]),
+                            J_TEXT("token", page ? page_case_token(page, sight.cases[i]) : TEXT_NONE));
+        json_close(w, ']');
+        json_close(w, '}');
+        return 0;
+}
+
+int case_shift_write(Ask *q, Turn *turn, const Case *c, const PageView *page, WallTime now)
+{
+        const Charting k = {
+                q, turn, turn_config(turn), { .notation.language = page ? page->eyes.language : NULL }, .now = now
+        };
+        Shift *shift;
+        int r = c->mode == MODE_UNIT ? store_shifts(turn_store(turn), c->unit, c->number, 1, q->arena, &shift) : 0;
+        if (r <= 0 || shift->case_number != c->number)
+                return MIN_OF(r, 0);
+        json_key(&q->json, "shift");
+        return shift_show(&k, shift, page);
+}
+
+static int shifts_write(const Charting *k)
+{
+        Shift *shifts;
+        int count = store_shifts(turn_store(k->turn), k->unit, INT64_MAX, SHIFTS_SHOWN, k->q->arena, &shifts),
+            r = count;
+        json_field_open(&k->q->json, "shifts", '[');
+        for (int i = 0; i < count && r >= 0; i++)
+                if (shifts[i].last_day >= k->today - INT64_C(7) * WEEKS)
+                        r = shift_show(k, &shifts[i], NULL);
+        json_close(&k->q->json, ']');
+        return r;
+}
+
+/* ---- the verb --------------------------------------------------------------------------------------------------- */
+
+/* Those that the reader leads or has people in; the first is meant if none is named. False: the one named is none of them. */
+static bool units_write(Charting *k)
+{
+        const Roster *roster = &k->config->roster;
+        const Text under = k->reader.under;
+        Text *units = arena_array(k->q->arena, Text, UNITS_OFFERED_MAX);
+        size_t count = 0;
+        bool is_theirs = false;
+        json_field_open(&k->q->json, "units", '[');
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                if (p->unit.len == 0 || (under.data && !roster_is_under(roster, p->id, under, k->now) &&
+                                         !text_equal(config_unit(k->config, p->unit)->leader, under)))
+                        continue;
+                k->unit = k->unit.data ? k->unit : p->unit;
+                is_theirs |= text_equal(p->unit, k->unit);
+                if (count < UNITS_OFFERED_MAX && !text_is_among(p->unit, units, count))
+                        json_put_text(&k->q->json, units[count++] = p->unit);
+        }
+        json_close(&k->q->json, ']');
+        return is_theirs ||
+               ask_fail(k->q, EX_NOINPUT, "nobody %s has this unit", under.data ? "of theirs" : "in people.csv");
+}
+
 void desk_chart(Ask *q, Turn *turn, WallTime now)
 {
         const Config *config = turn_config(turn);
-        Text unit = q->operands[0], limit = ask_option(q, "limit");
+        Charting k = { q,          turn,
+                       config,     .unit = q->operand_count > 0 ? q->operands[0] : ask_option(q, "unit"),
+                       .now = now, .today = zone_day(config->zone, now) };
+        const Text limit = ask_option(q, "limit");
         int64_t shown = INT64_MAX;
-        TallyList history;
-        Chart chart;
-        if (!roster_has_unit(&config->roster, unit))
-                ask_fail(q, EX_NOINPUT, "nobody in people.csv has this unit");
-        if (q->exit != 0 || !is_configured(q, turn) || (limit.data && !ask_number(q, limit, &shown)) ||
-            !store_answered(q, turn,
-                            store_tallies(turn_store(turn), TALLY_UNIT, unit, RHYTHM_DAYS, q->arena, &history)))
-                return;
-        chart_make(tallies_until(history, zone_day(config->zone, now) - 1), &chart);
+        Chart chart, of_cause;
         json_open(&q->json, '{');
-        if (chart.has_line)
-                json_members(&q->json, J_RAW("usual", percent(q, chart.line.centre)),
-                             J_RAW("sigma_z", arena_textf(q->arena, "%.2f", chart.line.sigma_z)));
-        else
-                json_field_integer(&q->json, "points_missing", CHART_POINTS_LEAST + 1 - (int64_t)chart.count);
-        json_field_open(&q->json, "points", '[');
-        for (size_t i = 0; i < MIN_OF(chart.count, (size_t)shown); i++)
-                point_write(q, &chart, i);
+        if (!sheet_reader(q, config, now, &k.reader) || !units_write(&k) || !is_configured(q, turn) ||
+            (limit.data && !ask_number(q, limit, &shown)))
+                return;
+        json_members(&q->json, J_TEXT("unit", k.unit), J_WORD("language", language_tag(k.reader.notation.language)));
+        json_field_open(&q->json, "charts", '[');
+        int r = series_write(&k, TEXT_NONE, &chart);
+        if (r >= 0)
+                r = waits_write(&k);
+        for (size_t i = 0; i < config->cause_count && r >= 0; i++)
+                r = series_write(&k, config->causes[i], &of_cause);
         json_close(&q->json, ']');
+        if (!store_answered(q, turn, r < 0 ? r : shifts_write(&k)))
+                return;
+        points_write(q, &chart, (size_t)shown);
         json_close(&q->json, '}');
 }

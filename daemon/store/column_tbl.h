@@ -430,14 +430,65 @@ static const Column DRILL[] = {
         { OF(DrillRow, is_over) },
 };
 
+static const Column FOLLOWED[] = {
+        { OF(Followed, unit), OURS, MEANS = "of whom the routes named for their unhappy answer; empty: none" },
+        { OF(Followed, day), .sql = "date(day * 86400, 'unixepoch')", MEANS = "of that answer, in time_zone" },
+        { OF(Followed, case_number), MEANS = "which it opened or joined" },
+        { OF(Followed, mode), WORD(case_mode_text, MODE_MAX), MEANS = "of that answer, as in v_case" },
+        { KEPT(COLUMN_NAME, "source", Followed, source), MEANS = "where it came from" },
+        { OF(Followed, asked_at), MEANS = "when it was given" },
+        { OF(Followed, promised_at), MEANS = "the end of its window" },
+        { OF(Followed, ends_at), MEANS = "until when they are followed; null: they were forgotten before that" },
+        { OF(Followed, value), MEANS = "its field reports.value" },
+        { OF(Followed, reached_at), MEANS = "the first contact since, in any case of theirs" },
+        { OF(Followed, second_score), MEANS = "of their first answer to that source after the window, from 0 to 10" },
+        { OF(Followed, second_at), MEANS = "when that was given" },
+        { OF(Followed, kept), MEANS = "0: a record says that they have left; 1: none does; null: there was no pilot.left" },
+        { OF(Followed, minutes), MEANS = "of the contacts and attempts since" },
+        { OF(Followed, untimed), MEANS = "how many of these did not say their minutes" },
+};
+
+/* ?1: now. */
+#define ONCE(at) " FILTER (WHERE " at " <= ?1)"
+#define WEEK_LATER "asked_at + 604800000000"
+#define WAITED "(CASE WHEN reached_at < " WEEK_LATER " THEN (reached_at - asked_at) / 1e6 ELSE 604800.0 END)"
+static const Column FOLLOWED_DAY[] = {
+        { OF(FollowedDay, day) },
+        { AS("count(*)", FollowedDay, customers) },
+        { AS("count(*) FILTER (WHERE mode = 0)", FollowedDay, live) },
+        { AS("count(*) FILTER (WHERE mode = 4)", FollowedDay, control) },
+        { AS("count(*)" ONCE("promised_at"), FollowedDay, of[GAUGE_IN_TIME].n) },
+        { AS("count(*)" ONCE("reached_at <= promised_at AND promised_at"), FollowedDay, of[GAUGE_IN_TIME].sum) },
+        { AS("count(*)" ONCE("reached_at <= promised_at AND promised_at"), FollowedDay, of[GAUGE_IN_TIME].squares) },
+        { AS("count(*)" ONCE(WEEK_LATER), FollowedDay, of[GAUGE_WAIT].n) },
+        { AS("sum" WAITED ONCE(WEEK_LATER), FollowedDay, of[GAUGE_WAIT].sum) },
+        { AS("sum(" WAITED " * " WAITED ")" ONCE(WEEK_LATER), FollowedDay, of[GAUGE_WAIT].squares) },
+        { AS("count(second_score)" ONCE("ends_at"), FollowedDay, of[GAUGE_SECOND_SCORE].n) },
+        { AS("sum(second_score)" ONCE("ends_at"), FollowedDay, of[GAUGE_SECOND_SCORE].sum) },
+        { AS("sum(second_score * second_score)" ONCE("ends_at"), FollowedDay, of[GAUGE_SECOND_SCORE].squares) },
+        { AS("count(kept)" ONCE("ends_at"), FollowedDay, of[GAUGE_KEPT].n) },
+        { AS("sum(kept)" ONCE("ends_at"), FollowedDay, of[GAUGE_KEPT].sum) },
+        { AS("sum(kept)" ONCE("ends_at"), FollowedDay, of[GAUGE_KEPT].squares) },
+        { AS("count(*)" ONCE("ends_at"), FollowedDay, ended) },
+        { AS("sum(minutes)" ONCE("ends_at"), FollowedDay, minutes) },
+        { AS("sum(untimed)" ONCE("ends_at"), FollowedDay, untimed) },
+        { AS("sum(value)" ONCE("ends_at"), FollowedDay, value) },
+        { AS("sum(value * kept)" ONCE("ends_at"), FollowedDay, value_kept) },
+};
+
 static const Column TALLY[] = {
-        { OF(Tally, kind), WORD(tally_kind_text, TALLY_KIND_MAX), MEANS = "source, territory, account, rule, unit, owner" },
+        { OF(Tally, kind), WORD(tally_kind_text, TALLY_KIND_MAX), MEANS = "source, territory, account, rule, unit, owner, cause" },
         { OF(Tally, name), OURS, MEANS = "which; a territory as territories.csv has it, a key account as the company is called" },
         { OF(Tally, day), .sql = "date(day * 86400, 'unixepoch')", MEANS = "in time_zone; of an answer, when it came into Kafka" },
         { OF(Tally, answers), MEANS = "how many; of a rule those that it matched, of a unit those that could be judged" },
-        { OF(Tally, unhappy), MEANS = "how many of them asked for a call" },
+        { OF(Tally, unhappy), MEANS = "how many of them asked for a call; of a unit's cause, the live cases closed with it" },
         { OF(Tally, messages), MEANS = "of an owner: alerts and reminders for them" },
         { OF(Tally, acts), MEANS = "of an owner: what they did with their cases" },
+};
+
+static const Column SHIFT[] = {
+        { OF(Shift, case_number) }, { OF(Shift, unit), OURS }, { OF(Shift, cause), OURS },
+        { OF(Shift, first_day) },   { OF(Shift, last_day) },
 };
 
 static const Column SIGNAL[] = {
@@ -587,6 +638,8 @@ const Table store_tables[] = {
           "unhappy answers without a customer, which are only counted" },
         { TABLE(SILENCE, "silence", Silence, "silence"), "v_silence", "one row a silence" },
         { TABLE(TALLY, "tally", Tally, "count"), "v_day", "one row a day for each thing that signals watch" },
+        { TABLE(FOLLOWED, "followed", Followed, "followed customer"), "v_followed",
+          "one row for each time that a pilot follows an unhappy customer" },
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
         { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row a digest; what it said is not kept" },
@@ -597,6 +650,8 @@ const Table store_tables[] = {
         { TABLE(POLICY, "policy", Policy, "policy") },
         { TABLE(DRILL, "drill", DrillRow, "drill") },
         { TABLE(ABSENCE, "absence", Absence, "absence") },
+        { TABLE(FOLLOWED_DAY, "followed_day", FollowedDay, "day") },
+        { TABLE(SHIFT, "shift", Shift, "shift") },
         { TABLE(SIGNAL, "signal", SignalRow, "signal") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },

@@ -491,6 +491,36 @@ const char *const schema_migrations[] = {
         " rating INTEGER NOT NULL) STRICT;"
         "CREATE UNIQUE INDEX digest_key ON digest (reader, kind, end_day) WHERE is_asked_for = 0;"
         "CREATE INDEX digest_reader ON digest (reader, number);",
+
+        /* version 20 */
+        /* in the order in which it is added up; empty without a pilot */
+        "CREATE TABLE followed ("
+        " unit TEXT NOT NULL,"
+        " day INTEGER NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " mode INTEGER NOT NULL,"
+        " source INTEGER NOT NULL,"
+        " asked_at INTEGER NOT NULL,"
+        " promised_at INTEGER NOT NULL,"
+        " ends_at INTEGER,"
+        " value REAL,"
+        " reached_at INTEGER,"
+        " second_score REAL,"
+        " second_at INTEGER,"
+        " kept REAL,"
+        " minutes INTEGER NOT NULL,"
+        " untimed INTEGER NOT NULL,"
+        " PRIMARY KEY (unit, day, case_number)) WITHOUT ROWID, STRICT;"
+        "CREATE INDEX followed_case ON followed (case_number);",
+
+        /* version 21 */
+        "CREATE TABLE shift ("
+        " unit TEXT NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " cause TEXT,"
+        " first_day INTEGER NOT NULL,"
+        " last_day INTEGER NOT NULL,"
+        " PRIMARY KEY (unit, case_number)) WITHOUT ROWID, STRICT;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

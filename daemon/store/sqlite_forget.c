@@ -9,6 +9,7 @@ const Beside store_besides[] = {
         { "an answer to be thanked for", STATEMENT_THEIR_PROMOTERS, STATEMENT_FORGET_PROMOTERS, STATEMENT_AGE_PROMOTERS,
           ERASURE_COMMENTS },
         { "a silence", STATEMENT_THEIR_SILENCES, STATEMENT_FORGET_SILENCES, STATEMENT_AGE_SILENCES, ERASURE_COMMENTS },
+        { "what a pilot has followed", STATEMENT_THEIR_FOLLOWED, .erasure = ERASURE_NONE },
         { 0 },
 };
 
@@ -31,7 +32,8 @@ int store_customer_forget(Store *store, Text customer, Text mark, WallTime now)
 {
         int r = statement_run(store, STATEMENT_FORGOTTEN_ADD, NULL, VALUES(V_TEXT(mark), V_TIME(now)));
         for (const Beside *b = store_besides; b->what && r >= 0; b++)
-                r = statement_run(store, b->forget, NULL, VALUES(V_TEXT(customer)));
+                if (b->forget)
+                        r = statement_run(store, b->forget, NULL, VALUES(V_TEXT(customer)));
         return r < 0 ? r : statement_run(store, STATEMENT_AGEING_OF_CUSTOMER, NULL, VALUES(V_TEXT(customer)));
 }
 

@@ -60,3 +60,14 @@ int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, C
 {
         return rows_find(store, STATEMENT_CASES_OF_UNITS, VALUES(V_TEXT(owner), V_LIMIT(limit)), arena, ret_rows);
 }
+
+int store_shift_add(Store *store, const Shift *shift)
+{
+        return statement_run(store, STATEMENT_SHIFT_ADD, shift, NULL);
+}
+
+int store_shifts(Store *store, Text unit, int64_t case_number, size_t limit, Arena *arena, Shift **ret_rows)
+{
+        return rows_find(store, STATEMENT_SHIFTS, VALUES(V_TEXT(unit), V_INTEGER(case_number), V_LIMIT(limit)), arena,
+                         ret_rows);
+}

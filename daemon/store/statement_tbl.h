@@ -156,6 +156,20 @@
           "AND coalesce(first_contact_at, promised_at) < ?2 "                                                          \
           "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at)")                                \
         X(FACTS_FOLLOWED_UP, LIST, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL")                  \
+        /* pilots */                                                                                                   \
+        X(FOLLOWED, TURN,                                                                                              \
+          "SELECT {followed} FROM followed WHERE case_number IN (SELECT number FROM cases WHERE customer = ? "         \
+          "ORDER BY number DESC LIMIT 256) AND asked_at <= ? ORDER BY asked_at DESC LIMIT 1")                          \
+        X(FOLLOWED_PUT, TURN,                                                                                          \
+          "INSERT INTO followed ({followed}) VALUES ({followed?}) ON CONFLICT (unit, day, case_number) DO UPDATE "     \
+          "SET reached_at = excluded.reached_at, second_score = excluded.second_score, kept = excluded.kept, "         \
+          "second_at = excluded.second_at, minutes = excluded.minutes, untimed = excluded.untimed")                    \
+        X(FOLLOWED_LOSE, TURN, "UPDATE followed SET ends_at = NULL WHERE case_number = ? AND ends_at > ?")             \
+        X(FOLLOWED_UNIT, LIST, "SELECT unit AS {text} FROM followed WHERE unit > ? ORDER BY unit LIMIT 1")             \
+        X(FOLLOWED_DAYS, LIST,                                                                                         \
+          "SELECT {followed_day} FROM followed WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day")  \
+        X(THEIR_FOLLOWED, TURN,                                                                                        \
+          "SELECT {followed} FROM followed WHERE case_number IN (SELECT number FROM cases WHERE customer = ?)")        \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \
@@ -308,6 +322,9 @@
           "INSERT INTO tally ({tally}) VALUES ({tally?}) ON CONFLICT (kind, name, day) DO UPDATE SET "                 \
           "answers = tally.answers + excluded.answers, unhappy = tally.unhappy + excluded.unhappy, "                   \
           "messages = tally.messages + excluded.messages, acts = tally.acts + excluded.acts")                          \
+        X(SHIFT_ADD, TURN, "INSERT INTO shift ({shift}) VALUES ({shift?})")                                            \
+        X(SHIFTS, TURN,                                                                                                \
+          "SELECT {shift} FROM shift WHERE unit = ? AND case_number <= ? ORDER BY case_number DESC LIMIT ?")           \
         X(TALLIES, TURN, "SELECT {tally} FROM tally WHERE kind = ? AND name = ? ORDER BY day DESC LIMIT ?")            \
         X(TALLY_AFTER, TURN, "SELECT name AS {text} FROM tally WHERE kind = ? AND name > ? ORDER BY name LIMIT 1")     \
         X(TALLIES_REMOVE, TURN, "DELETE FROM tally WHERE kind = ? AND name = ?")                                       \

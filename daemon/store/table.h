@@ -95,7 +95,7 @@ void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *
  * export, forget and retention follow; tests/unit/test_schema.c sees to it. */
 typedef struct Beside {
         const char *what;
-        StatementId find, forget; /* ?1: the customer */
+        StatementId find, forget; /* ?1: the customer; no forget: only their case says whose they are */
         StatementId age;          /* ?1: a source, ?2: what is from before then is too old, ?3: at most so many */
         Erasure erasure;          /* which period that is; none: they never grow old */
 } Beside;

@@ -240,6 +240,8 @@ static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s
                 r = work_decide(w, s, &event, &outcome);
         if (r >= 0 && event.reached_in != 0 && event.has_steps)
                 r = work_spare(w, s, event.reached_in);
+        if (r >= 0)
+                r = work_follow_begin(w, s, &event, routed->owner);
         answer->opened = before == CASE_NEW;
         if (r >= 0 && !answer->is_drill)
                 answer_count(&w->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);

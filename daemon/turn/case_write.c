@@ -87,6 +87,10 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
         if (r >= 0)
                 r = owner_tally(w, &s->c, event, ret);
         if (r >= 0)
+                r = work_cause_tally(w, &s->c, &ret->next);
+        if (r >= 0)
+                r = work_follow_event(w, &ret->next, event);
+        if (r >= 0)
                 r = outcome_follow(w, s, event, ret);
         if (r < 0)
                 return r;

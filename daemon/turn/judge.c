@@ -53,6 +53,11 @@ static bool is_promoter(const Verdict *verdict, Response *r)
         return verdict->kind == VERDICT_THANK && response_text(r, FIELD_CUSTOMER).data;
 }
 
+static bool has_left(const Config *config, const Verdict *verdict)
+{
+        return config->pilot.left && verdict->truths[config->pilot.left - config->rules.rules] == TRUTH_TRUE;
+}
+
 static void answer_keep(Judge *judge, const Config *config, const Verdict *verdict, Response *r, WallTime now,
                         Answer *ret)
 {
@@ -71,6 +76,7 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
                 .rule = verdict->kind == VERDICT_CALL ? verdict->rule : NULL,
                 .rules_trail = buffer_text(&trail),
                 .is_promoter = is_promoter(verdict, r),
+                .has_left = has_left(config, verdict),
                 .is_too_old = now.us > wall_add(kept->submitted, kept->source->max_age).us,
         };
 }
@@ -171,7 +177,8 @@ static TallyList tallies_of(const Config *config, const Verdict *verdict, Respon
                 [TALLY_SOURCE] = r->source->name,
                 [TALLY_TERRITORY] = territory ? territory->pattern : TEXT_NONE,
                 [TALLY_ACCOUNT] = is_key ? text_cut(response_text(r, FIELD_ACCOUNT), TALLY_NAME_BYTES_MAX) : TEXT_NONE,
-                [TALLY_UNIT] = verdict->kind == VERDICT_UNJUDGEABLE
+                [TALLY_UNIT] = verdict->kind == VERDICT_UNJUDGEABLE ||
+                                               (verdict->kind == VERDICT_NOTE && has_left(config, verdict))
                                        ? TEXT_NONE
                                        : party_unit(roster, route_party(&config->routes, roster, r, at, arena), at),
         };
@@ -226,7 +233,7 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                 return JUDGED_DEAD;
         const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
         if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL || is_awaited ||
-            is_promoter(&verdict, &response))
+            is_promoter(&verdict, &response) || has_left(config, &verdict))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         ret_answer->may_be_second = is_awaited;
         if (config->signals.reader_count > 0 && judge->tally_memory)

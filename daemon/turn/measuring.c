@@ -15,12 +15,10 @@ static Span working_time(const Work *w, Text owner, WallTime from, WallTime unti
 
 static void answer_measure(const Config *config, Response *r, Measure *m)
 {
-        const FieldId value = config->reports.value;
         m->score = measure_score(r);
         if (measure_may_keep(r, FIELD_DEPARTMENT))
                 m->department = text_cut(response_text(r, FIELD_DEPARTMENT), TALLY_NAME_BYTES_MAX);
-        if (measure_may_keep(r, value) && response_value(r, value)->type == VALUE_NUMBER)
-                m->value = (Real){ response_value(r, value)->number, true };
+        m->value = measure_value(r, config->reports.value);
 }
 
 /* Not when the alert is accepted, which would write each case a second time, but with whatever happens next. */

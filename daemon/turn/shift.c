@@ -1,6 +1,6 @@
-/* shift.c - a unit's share of unhappy answers has gone beyond its control limit: one case, which is the unit's. Nobody is to be
- * called in it, so it has neither window nor ladder; its leader looks for the common cause. */
-#include "core/chart.h"
+/* shift.c - a unit's share of unhappy answers, or the cases of one cause there, went beyond the control limit: one case, which is
+ * the unit's. Nobody is to be called in it, so it has neither window nor ladder; its leader looks for the common cause. */
+#include "report/shifts.h"
 #include "store/id.h"
 #include "work.h"
 
@@ -38,20 +38,22 @@ static Text percent(Arena *arena, double share)
         return arena_textf(arena, "%.0f %%", 100 * share);
 }
 
-static Text shift_words(Arena *arena, const Language *language, const Chart *chart)
+static Text shift_words(Arena *arena, const Language *language, Text cause, const Chart *chart)
 {
+        static const char *const WORDS[] = {
+                PHRASE("%n% of %all% answers were unhappy (%share%, %days%). Usual: %usual%. Limit: %limit%."),
+                PHRASE("%cause%: %n% cases in %all% answers (%share%, %days%). Usual: %usual%. Limit: %limit%."),
+        };
         const ChartPoint *p = &chart->points[0];
         Text days = tally_day_text(arena, p->last_day);
         if (p->first_day < p->last_day)
                 days = arena_join(arena, tally_day_text(arena, p->first_day), TEXT(" \u2013 "), days);
-        return phrase_with(
-                arena, language,
-                PHRASE("%n% of %all% answers were unhappy (%share%, %days%). Usual: %usual%. Limit: %limit%."),
-                { "n", arena_textf(arena, "%lld", (long long)p->unhappy) },
-                { "all", arena_textf(arena, "%lld", (long long)p->answers) },
-                { "share", percent(arena, chart_share(p)) }, { "days", days },
-                { "usual", percent(arena, chart->line.centre) },
-                { "limit", percent(arena, chart_limit(chart->line, p->answers)) });
+        return phrase_with(arena, language, WORDS[cause.data != NULL], { "cause", cause },
+                           { "n", arena_textf(arena, "%lld", (long long)p->unhappy) },
+                           { "all", arena_textf(arena, "%lld", (long long)p->answers) },
+                           { "share", percent(arena, chart_share(p)) }, { "days", days },
+                           { "usual", percent(arena, chart->line.centre) },
+                           { "limit", percent(arena, chart_limit(chart->line, p->answers)) });
 }
 
 static int leader_give(Work *w, Subject *s, Party leader, CaseEvent *event)
@@ -66,51 +68,98 @@ static int leader_give(Work *w, Subject *s, Party leader, CaseEvent *event)
         return work_decide(w, s, event, &outcome);
 }
 
-static int shift_open(Work *w, int64_t day, Text unit, const Chart *chart)
+static int case_open(Work *w, Party leader, Text name, const Chart *chart, Shift *shift)
 {
-        const Party leader = work_unit_leader(w, unit);
         Subject s = { .memory = arena_new(4096), .policy = &w->config->policies[0] }; /* of which nothing applies */
         CaseEvent event = {
                 .kind = EVENT_FLAGGED,
                 .by = TEXT("survey"),
-                .case_id = id_of_case(w->now, TEXT("unit"), unit),
+                .case_id = id_of_case(w->now, TEXT("unit"), name),
                 .mode = MODE_UNIT,
-                .unit = unit,
+                .unit = shift->unit,
                 .rule = TEXT("control-limit"),
                 .severity = SEVERITY_NORMAL,
                 .policy_name = s.policy->name,
                 .policy_version = s.policy->version,
                 .submitted_at = w->now,
-                .note = shift_words(w->arena, leader.person ? language_find(leader.person->language) : NULL, chart),
+                .note = shift_words(w->arena, leader.person ? language_find(leader.person->language) : NULL,
+                                    shift->cause, chart),
         };
         int r = store_case_next(w->store, &s.c.number);
         if (r >= 0)
                 r = leader_give(w, &s, leader, &event);
         subject_done(&s);
-        Text words = arena_textf(
+        shift->case_number = s.c.number;
+        return r < 0 ? r : store_shift_add(w->store, shift);
+}
+
+/* One bad week is one case, in however many of the unit's charts it shows, and causes show later. */
+static int case_find(Work *w, Shift *shift)
+{
+        Shift *known;
+        int count = store_shifts(w->store, shift->unit, INT64_MAX, CHART_CAUSE_DAYS, w->arena, &known);
+        for (int i = 0; i < count && shift->cause.data; i++)
+                if (!known[i].cause.data && known[i].last_day >= shift->first_day - CHART_CAUSE_DAYS)
+                        shift->case_number = known[i].case_number;
+        return MIN_OF(count, 0);
+}
+
+static int shift_begin(Work *w, SignalRow signal, const Series *series, const Chart *chart)
+{
+        const Party leader = work_unit_leader(w, series->unit);
+        Shift shift = { 0, series->unit, series->cause, chart->points[0].first_day, chart->points[0].last_day };
+        int r = case_find(w, &shift);
+        const Text with = shift.case_number > 0 ? TEXT("is about those days")
+                                                : arena_join(w->arena, TEXT("is with "), party_name(leader));
+        if (r >= 0 && shift.case_number == 0)
+                r = case_open(w, leader, signal.name, chart, &shift);
+        signal.words = arena_textf(
                 w->arena,
-                TEXT_F " Rule: Laney p', 3 sigma; a false alarm on fewer than 1 in %d days. Case %lld is with " TEXT_F
-                       ".",
-                TEXT_ARG(shift_words(w->arena, NULL, chart)), CHART_FALSE_ALARM_DAYS, (long long)s.c.number,
-                TEXT_ARG(party_name(leader)));
-        return r < 0 ? r : store_signal_add(w->store, &(SignalRow){ TALLY_UNIT, unit, day, words });
+                TEXT_F " Rule: Laney %c', 3 sigma; a false alarm on fewer than 1 in %d days. Case %lld " TEXT_F ".",
+                TEXT_ARG(shift_words(w->arena, NULL, shift.cause, chart)), shift.cause.data ? 'u' : 'p',
+                CHART_FALSE_ALARM_DAYS, (long long)shift.case_number, TEXT_ARG(with));
+        return r < 0 ? r : store_signal_add(w->store, &signal);
 }
 
 int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known)
 {
-        const Text unit = history.items[0].name;
+        const SignalRow signal = { round->kind, history.items[0].name, round->day };
+        Series series = { signal.name, .days = history };
         Chart chart;
+        bool is_cause = signal.kind == TALLY_CAUSE && series_of_name(w->turn->config, signal.name, &series);
+        int r = is_cause ? series_load(w->store, &series, w->arena) : 0;
+        if (r < 0)
+                return r;
         if (known) {
-                chart_make(tallies_until(history, round->day - 1), &chart);
-                bool is_over = chart_is_back(&chart) && chart.points[0].last_day >= known->day;
-                return is_over ? store_signal_remove(w->store, TALLY_UNIT, unit) : 0;
+                series_chart(&series, round->day, &chart);
+                bool is_over = chart_is_back(&chart) && chart.points[0].last_day > series_last_day(&series, known->day);
+                return is_over ? store_signal_remove(w->store, signal.kind, signal.name) : 0;
         }
-        for (int64_t day = MAX_OF(round->first_day, round->day - DAYS_BACK_MAX); day < round->day; day++) {
-                chart_make(tallies_until(history, day), &chart);
-                if (chart_is_above(&chart, 0) && chart.points[0].last_day == day)
-                        return shift_open(w, round->day, unit, &chart);
+        for (int64_t day = MAX_OF(round->first_day, round->day - DAYS_BACK_MAX) + 1; day <= round->day; day++) {
+                series_chart(&series, day, &chart);
+                if (chart_is_above(&chart, 0) && chart.points[0].last_day == series_last_day(&series, day))
+                        return shift_begin(w, signal, &series, &chart);
         }
         return 0;
+}
+
+static int cause_count(Work *w, const Case *c, int64_t by)
+{
+        const Measure *m = &c->measure;
+        if (m->mode != MODE_LIVE || c->is_drill || !m->unit.data || !config_cause(w->config, c->cause).data)
+                return 0;
+        const int64_t day = zone_day(w->config->zone, m->asked_at);
+        const Tally both[] = { { TALLY_CAUSE, series_name(m->unit, c->cause, w->arena), day, .unhappy = by },
+                               { TALLY_CAUSE, series_name(m->unit, TEXT(""), w->arena), day, .unhappy = by } };
+        return work_tallies(w, (TallyList){ both, COUNT_OF(both) });
+}
+
+int work_cause_tally(Work *w, const Case *before, const Case *next)
+{
+        if (w->config->signals.reader_count == 0 || text_equal(before->cause, next->cause))
+                return 0;
+        int r = cause_count(w, before, -1);
+        return r < 0 ? r : cause_count(w, next, 1);
 }
 
 static int unit_case_hand_over(Work *w, int64_t number)

@@ -4,6 +4,7 @@
 
 #include "core/outside.h"
 #include "core/rhythm.h"
+#include "report/shifts.h"
 #include "work.h"
 
 #define LOOKED "signals_day" /* of the last whole round */
@@ -43,6 +44,8 @@ static bool is_watched(const Work *w, TallyKind kind, Text name)
                 return config->signals.key_accounts != NULL;
         if (kind == TALLY_UNIT)
                 return roster_has_unit(&config->roster, name);
+        if (kind == TALLY_CAUSE)
+                return series_of_name(config, name, &(Series){ 0 });
         if (kind == TALLY_OWNER)
                 return roster_has(&config->roster, name, w->now);
         if (kind == TALLY_TERRITORY) {
@@ -141,7 +144,8 @@ static int thing_look(Work *w, Round *round, Text name)
                 return store_account_erase(w->store, name, name_shown(w->arena, TALLY_ACCOUNT, name));
         if (!is_watched(w, round->kind, name))
                 return store_signal_remove(w->store, round->kind, name);
-        return (round->kind == TALLY_UNIT ? work_shift_look : quiet_look)(w, round, history, known);
+        return (round->kind == TALLY_UNIT || round->kind == TALLY_CAUSE ? work_shift_look : quiet_look)(w, round,
+                                                                                                        history, known);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */
@@ -157,6 +161,7 @@ static Text news_words(Arena *arena, const SignalRow *rows, int count)
                 [TALLY_RULE] = { "Rule", "does not fire", "rules do not fire" },
                 [TALLY_UNIT] = { "Unit", "has more unhappy answers", "units have more unhappy answers" },
                 [TALLY_OWNER] = { "Messages to", "are not acted on", "owners do not act on their messages" },
+                [TALLY_CAUSE] = { "In", "is the cause more often", "causes are more frequent" },
         };
         const TallyKind kind = rows[0].kind;
         Text name = name_shown(arena, kind, rows[0].name);
@@ -173,7 +178,10 @@ static int kind_tell(Work *w, TallyKind kind)
         const Config *config = w->turn->config;
         SignalRow *rows;
         int count = store_signals_take(w->store, kind, w->arena, &rows), r = MIN_OF(count, 0);
-        Party leader = count == 1 && kind == TALLY_UNIT ? work_unit_leader(w, rows[0].name) : (Party){ 0 };
+        Series one = { count == 1 ? rows[0].name : TEXT_NONE };
+        bool has_case =
+                count == 1 && (kind == TALLY_UNIT || (kind == TALLY_CAUSE && series_of_name(config, one.unit, &one)));
+        Party leader = has_case ? work_unit_leader(w, one.unit) : (Party){ 0 };
         for (size_t i = 0; i < config->signals.reader_count && count > 0 && r >= 0; i++) {
                 const Person *reader = work_person_for(w, config->signals.readers[i]);
                 for (size_t j = 0; j < i; j++)

@@ -337,6 +337,8 @@ static int work_replayable(Work *w, Answer *answer)
                 r = work_promoter(w, answer);
         if (r >= 0 && !answer->is_repeated && !answer->is_change)
                 r = work_tallies(w, answer->tallies);
+        if (r >= 0 && (answer->may_be_second || answer->has_left))
+                r = work_follow_answer(w, answer);
         return r < 0 || answer->dead_letter == 0
                        ? r
                        : store_dead_letter_save(w->store, answer->dead_letter, DEAD_LETTER_REPLAYED);

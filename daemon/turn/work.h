@@ -321,6 +321,7 @@ int work_signals(Work *w) MUST_CHECK;
 /* known: the shift that the unit is in; NULL: none. */
 int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known) MUST_CHECK;
 Party work_unit_leader(Work *w, Text unit); /* or who stands in; always somebody */
+int work_cause_tally(Work *w, const Case *before, const Case *next) MUST_CHECK;
 int work_unit_cases_hand_over(Work *w) MUST_CHECK; /* of those who have left */
 /* clock_turn.c */
 int turn_clock_load(Turn *turn) MUST_CHECK;
@@ -425,6 +426,12 @@ int channels_load_pending(Turn *turn) MUST_CHECK;
                         arena_grow((w)->notes, (w)->list, (w)->list##_count, &(w)->list##_capacity, sizeof(int64_t)); \
                 (w)->list[(w)->list##_count++] = (number);                                                            \
         })
+
+/* ---- following.c ---- */
+
+int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party routed) MUST_CHECK;
+int work_follow_answer(Work *w, const Answer *answer) MUST_CHECK; /* any, also a satisfied one */
+int work_follow_event(Work *w, const Case *next, const CaseEvent *event) MUST_CHECK;
 
 /* ---- measuring.c ---- */
 

@@ -168,6 +168,16 @@ typedef struct SignalPlan {
         const Expr *key_accounts; /* NULL: there are none */
 } SignalPlan;
 
+/* See report/pilot.h. Customers are followed for reports.second_score. */
+typedef struct PilotPlan {
+        bool is_on;
+        bool has_all_contacts; /* they are recorded also where nobody is told */
+        const Rule *left;      /* matches the records which say that a customer has; NULL: there are none */
+        int64_t hourly_rate;   /* 0: not known */
+        int64_t minutes;       /* of a call that does not say */
+        int64_t margin;        /* percent */
+} PilotPlan;
+
 /* See report/figures.h. */
 typedef struct ReportPlan {
         const Text *readers; /* ids of persons who see all, as operators do */
@@ -230,6 +240,7 @@ typedef struct Config {
         DigestPlan digest;
         DrillPlan drill;
         SignalPlan signals;
+        PilotPlan pilot;
         ReportPlan reports;
         Roster roster;
         const Unit *units; /* behind the last of them stands the company as a whole, without a name */

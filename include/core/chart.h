@@ -1,15 +1,20 @@
 /* chart.h - is a share higher than chance explains? Laney's p' chart: the limits of a p chart, widened by how much the points
- * really differ from one to the next, so that large counts raise no alarm at every ripple.
+ * really differ from one to the next, so that large counts raise no alarm at every ripple. Likewise u' for counts,
+ * and XmR for what is measured.
  * Owns:    nothing. Pure.
- * Source:  D. B. Laney, Improved control charts for attributes, Quality Engineering 14 (2002) 531-537. */
+ * Source:  D. B. Laney, Improved control charts for attributes, Quality Engineering 14 (2002) 531-537;
+ *          D. C. Montgomery, Introduction to Statistical Quality Control, chapters 6 and 7. */
 #pragma once
 
 #include "core/tally.h"
 
 enum {
         CHART_POINT_ANSWERS = 20, /* days are taken together until a point has so many */
+        CHART_COUNT_ANSWERS = 100, /* likewise for one cause, which is rarer */
+        CHART_CAUSE_DAYS = 7,     /* a cause is known at the close: so long a day waits before it is judged */
         CHART_POINTS_LEAST = 15,  /* before the one that is judged */
         CHART_POINTS_MAX = 60,
+        CHART_FALSE_ALARM_POINTS = 40, /* of XmR, where what is measured is as lopsided as waits are */
         CHART_FALSE_ALARM_DAYS = 150 /* while nothing changes, fewer than one in so many: tests/unit/test_chart.c */
 };
 
@@ -23,6 +28,7 @@ double chart_share(const ChartPoint *point);
 typedef struct ChartLine {
         double centre;  /* the usual share */
         double sigma_z; /* how much more the points differ than by chance alone */
+        bool is_count;  /* u: cases for each answer, spread as Poisson has it */
 } ChartLine;
 
 /* As Laney has it, of two points or more in their order. */
@@ -40,5 +46,14 @@ typedef struct Chart {
 } Chart;
 
 void chart_make(TallyList history, Chart *ret);
+void chart_make_of_counts(TallyList history, Chart *ret);
+const char *chart_kind(ChartLine line); /* "p", "u", or Laney's where the points differ more than by chance */
 bool chart_is_above(const Chart *chart, size_t point);
 bool chart_is_back(const Chart *chart); /* the newest three together are not above the centre */
+
+/* XmR, of two values or more in their order. */
+typedef struct ChartBand {
+        double centre, low, high;
+} ChartBand;
+
+ChartBand chart_band(const double *values, size_t count);

@@ -29,6 +29,10 @@ static inline void moments_add(Moments *m, double x)
         m->sum += x;
         m->squares += x * x;
 }
+static inline void moments_join(Moments *m, Moments more)
+{
+        *m = (Moments){ m->n + more.n, m->sum + more.sum, m->squares + more.squares };
+}
 double moments_variance(Moments m); /* of a sample: by n - 1 */
 double student_95(int64_t degrees);
 Estimate estimate_mean(Moments m);

@@ -14,3 +14,4 @@ bool measure_begins(const Case *c, const CaseEvent *event);
 bool measure_may_keep(const Response *r, FieldId field);
 /* Of nps, csat and the other fields with a scale the first that its source has, brought to 0 to 10. */
 Real measure_score(Response *r);
+Real measure_value(Response *r, FieldId field); /* a number that may be kept */

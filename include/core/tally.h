@@ -14,6 +14,7 @@ typedef enum TallyKind {
         TALLY_RULE,      /* that matched, whether it decided or not */
         TALLY_UNIT,      /* of whom the routes name; only answers that could be judged */
         TALLY_OWNER,     /* a person or a group */
+        TALLY_CAUSE,     /* "North: billing": `unhappy` are the live cases closed with it, by the day of their answer */
         TALLY_KIND_MAX,
 } TallyKind;
 

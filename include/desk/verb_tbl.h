@@ -80,8 +80,12 @@
         X(DIGEST, look, desk_digest, 1, 1, "digest PERSON [--of week|month|first] [--until DAY] [--html]",             \
           "their digest of the last whole week or month, or of the one that ends with that day; nothing is sent")      \
         X(SIGNALS, look, desk_signals, 0, 0, "signals", "what has fallen silent or has shifted, and by which rule")    \
-        X(CHART, look, desk_chart, 1, 1, "chart UNIT [--limit N]",                                                     \
-          "its share of unhappy answers, with the control limit")                                                      \
+        X(CHART, look, desk_chart, 0, 1, "chart UNIT | --unit UNIT [--limit N] [--for PERSON] [--html|--csv]",         \
+          "its control charts: unhappy answers, each cause, waits")                                                    \
+        X(BASELINE, look, desk_baseline, 0, 0, "baseline [--from DAY] [--until DAY] [--for PERSON] [--html|--csv]",    \
+          "how things were before the first unit went live, and what a pilot could show")                              \
+        X(PILOT, look, desk_pilot, 0, 0, "pilot [--from DAY] [--until DAY] [--for PERSON] [--html|--csv]",             \
+          "live units against control units, and what the difference is worth")                                        \
         X(AWAY, task, desk_away, 0, 1, "away [PERSON] [--until DAY] [--from DAY] [--delegate PERSON] [--back]",        \
           "who is away, and who stands in; --until, the last day, tells of an absence; --back ends it")                \
         X(EXPORT, task, desk_export, 0, 0, "export --customer ID", "all that is stored about a customer")              \

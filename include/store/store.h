@@ -474,6 +474,16 @@ int store_signals(Store *store, Arena *arena, SignalRow **ret_rows) MUST_CHECK; 
 int store_signals_take(Store *store, TallyKind kind, Arena *arena, SignalRow **ret_rows) MUST_CHECK;
 /* A key account's counts and its signal go, and its name, as it was shown, from the messages of signals. */
 int store_account_erase(Store *store, Text name, Text shown) MUST_CHECK;
+/* The point of a chart that has opened a unit's case. */
+typedef struct Shift {
+        int64_t case_number;
+        Text unit, cause; /* one of outcomes.causes; absent: unhappy answers as a whole */
+        int64_t first_day, last_day;
+} Shift;
+
+int store_shift_add(Store *store, const Shift *shift) MUST_CHECK;
+/* Back from that case. */
+int store_shifts(Store *store, Text unit, int64_t case_number, size_t limit, Arena *arena, Shift **ret_rows) MUST_CHECK;
 /* The open ones in MODE_UNIT; owner absent: anybody's. */
 int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows) MUST_CHECK;
 
@@ -644,6 +654,46 @@ typedef struct StoreCounts {
 } StoreCounts;
 /* Also outside a transaction; reads indexes only where it can. */
 int store_counts(Store *store, WallTime now, StoreCounts *ret) MUST_CHECK;
+
+/* A row of v_followed, which says what each is. */
+typedef struct Followed {
+        Text unit, source;
+        int64_t day, case_number;
+        CaseMode mode;
+        WallTime asked_at, promised_at, ends_at, reached_at, second_at;
+        Real value, second_score, kept;
+        int64_t minutes, untimed;
+} Followed;
+
+/* What is found out of each. */
+typedef enum Gauge {
+        GAUGE_IN_TIME,
+        GAUGE_WAIT, /* seconds, a week at most */
+        GAUGE_SECOND_SCORE,
+        GAUGE_KEPT,
+        GAUGE_MAX,
+} Gauge;
+
+/* Those of one unit and day. In a gauge they count once its time has run out: else the quick ones would count first. */
+typedef struct FollowedDay {
+        int64_t day, customers, live, control;
+        struct {
+                int64_t n;
+                Real sum, squares;
+        } of[GAUGE_MAX];
+        int64_t ended; /* were followed to the end; the rest is of these */
+        int64_t minutes, untimed;
+        Real value, value_kept;
+} FollowedDay;
+
+/* Their last one that began then or before. -ENOENT: there is none. */
+int store_followed(Store *store, Text customer, WallTime at, Arena *arena, Followed *ret) MUST_CHECK;
+int store_followed_put(Store *store, const Followed *row) MUST_CHECK;
+int store_followed_lose(Store *store, int64_t case_number, WallTime now) MUST_CHECK; /* sight of them */
+int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_CHECK; /* -ENOENT: it was the last */
+/* Half-open, the oldest first. */
+int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, WallTime now, Arena *arena,
+                        FollowedDay **ret_rows) MUST_CHECK;
 
 /* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
 typedef struct Fact {

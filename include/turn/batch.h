@@ -16,6 +16,7 @@ typedef struct Answer {
         Text rules_trail; /* JSON array */
         bool is_too_old;
         bool is_drill;
+        bool has_left; /* its customer, by pilot.left */
         bool is_promoter; /* who is to be thanked */
         bool may_be_second; /* its score may be the second one of a case */
         TallyList tallies; /* what it counts for, if it is a new one */

@@ -42,7 +42,7 @@ static TallyList history_make(const Steady *unit, Tally *days, int count)
 }
 
 /* From a unit's first limit on, as the service goes about it. */
-static double days_per_false_alarm(const Steady *unit)
+static double days_per_false_alarm(const Steady *unit, void (*make)(TallyList, Chart *))
 {
         int days = 0, alarms = 0;
         while (days < 20000) {
@@ -51,7 +51,7 @@ static double days_per_false_alarm(const Steady *unit)
                 bool has_shifted = false;
                 for (int day = 1; day <= DAYS; day++) {
                         Chart chart;
-                        chart_make(tallies_until(history, day), &chart);
+                        make(tallies_until(history, day), &chart);
                         days += chart.has_line;
                         alarms += !has_shifted && chart_is_above(&chart, 0);
                         has_shifted = has_shifted ? !chart_is_back(&chart) : chart_is_above(&chart, 0);
@@ -66,11 +66,42 @@ static void false_alarms_are_as_rare_as_stated(void **state UNUSED)
                                         { 300, 0.02, 0.2 }, { 300, 0.15, 0 }, { 300, 0.15, 0.2 }, { 2000, 0.15, 0.2 } };
         srand48(1);
         for (const Steady *unit = UNITS; unit < UNITS + COUNT_OF(UNITS); unit++) {
-                double days = days_per_false_alarm(unit);
+                double days = days_per_false_alarm(unit, chart_make);
                 print_message("%4d answers a day, %2.0f %% unhappy, swing %2.0f %%: a false alarm in %.0f days\n",
                               unit->answers, 100 * unit->share, 100 * unit->swing, days);
                 assert_true(days > CHART_FALSE_ALARM_DAYS);
         }
+}
+
+static void so_are_those_of_a_cause(void **state UNUSED)
+{
+        static const Steady UNITS[] = {
+                { 10, 0.03, 0 }, { 30, 0.005, 0 }, { 30, 0.06, 0.2 }, { 300, 0.02, 0 }, { 1000, 0.06, 0.2 }
+        };
+        srand48(1);
+        for (const Steady *unit = UNITS; unit < UNITS + COUNT_OF(UNITS); unit++) {
+                double days = days_per_false_alarm(unit, chart_make_of_counts);
+                print_message("%4d answers a day, %3.1f %% with the cause: a false alarm in %.0f days\n", unit->answers,
+                              100 * unit->share, days);
+                assert_true(days > CHART_FALSE_ALARM_DAYS);
+        }
+}
+
+/* Medians of a handful of waits: one week in six is 1.6 times the usual, or more. */
+static void and_those_of_lopsided_waits(void **state UNUSED)
+{
+        int points = 0, alarms = 0;
+        double weeks[26];
+        srand48(1);
+        while (points < 100000) {
+                for (size_t i = 0; i < COUNT_OF(weeks); i++)
+                        weeks[i] = exp(bell() / 2);
+                const ChartBand band = chart_band(weeks, COUNT_OF(weeks));
+                for (size_t i = 0; i < COUNT_OF(weeks); i++, points++)
+                        alarms += weeks[i] > band.high || weeks[i] < band.low;
+        }
+        print_message("%d false alarms in %d weeks\n", alarms, points);
+        assert_in_range(alarms, 1, points / CHART_FALSE_ALARM_POINTS);
 }
 
 static void a_share_that_doubles_is_seen_the_day_after_also_behind_an_earlier_disaster(void **state UNUSED)
@@ -114,6 +145,8 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 cmocka_unit_test(false_alarms_are_as_rare_as_stated),
+                cmocka_unit_test(so_are_those_of_a_cause),
+                cmocka_unit_test(and_those_of_lopsided_waits),
                 cmocka_unit_test(a_share_that_doubles_is_seen_the_day_after_also_behind_an_earlier_disaster),
                 cmocka_unit_test(the_limit_is_laneys),
                 cmocka_unit_test(the_first_unhappy_answer_ever_is_no_shift),

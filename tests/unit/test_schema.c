@@ -39,7 +39,7 @@ static void an_empty_file_becomes_a_store_of_the_newest_schema(void **state UNUS
         (void)close(fd);
         assert_int_equal(open_at(path), 0);
         assert_int_equal(query("PRAGMA user_version"), schema_version);
-        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 13);
+        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 14);
         store = store_free(store);
         assert_int_equal(open_at(path), 0); /* and is not migrated twice */
         assert_int_equal(query("PRAGMA user_version"), schema_version);
@@ -455,8 +455,8 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
 {
         WORDS_ARE(case_state_text, CaseState, CASE_STATE_MAX, "new", "open", "contacted", "closed");
         WORDS_ARE(case_mode_text, CaseMode, MODE_MAX, "live", "shadow", "too-old", "unit", "control");
-        WORDS_ARE(tally_kind_text, TallyKind, TALLY_KIND_MAX, "source", "territory", "account", "rule", "unit",
-                  "owner");
+        WORDS_ARE(tally_kind_text, TallyKind, TALLY_KIND_MAX, "source", "territory", "account", "rule", "unit", "owner",
+                  "cause");
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
         WORDS_ARE(event_kind_text, EventKind, EVENT_KIND_MAX, "flagged", "due", "attempt", "contact", "claim", "assign",
                   "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note",

@@ -87,6 +87,8 @@ def customer(dice: random.Random, at: int, unit: str, cause: str | None) -> Iter
     stays = dice.random() < KEPT[unit] + COMPETITOR * (at >= LIVE["North"]) + EFFECT["kept"] * is_live
     yield record(at, "relationship", **who, nps=dice.randrange(7), comment=SAID[cause])
     yield from handling(dice, at, unit, REPS[unit][area], who, cause, stays)
+    if not stays:
+        yield record(at + dice.randrange(8 * DAY, 60 * DAY), "contracts", customer=who["customer"], value=who["value"], contract="ended")
     if dice.random() < 0.4:
         again, score = at + dice.randrange(10 * DAY, 50 * DAY), dice.randrange(4, 10) + EFFECT["second_score"] * is_live
         yield record(again, "relationship", **who, nps=score, comment=SAID[cause] if score <= 6 else "Much better now, thank you.")
@@ -121,7 +123,7 @@ class Company:
         print(self.now, *words, sep="\t", file=self.player.stdin, flush=words[0] == "ask")
 
     def ask(self, *words: str) -> Any:
-        """As closedloopctl, now: {"answer", "text"}."""
+        """As closedloopctl, now: {"answer", "text", "html"}."""
         self.tell("ask", *words)
         assert self.player.stdout
         return json.loads(self.player.stdout.readline())

@@ -5,13 +5,14 @@
  *     start FILE              with this configuration; since the line before it was down
  *     record SOURCE JSON
  *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
- *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text"} */
+ *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"} */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "../../daemon/ctl/views.h"
 #include "desk/ask.h"
+#include "desk/sheet.h"
 #include "desk/told.h"
 #include "desk/view.h"
 #include "rehearsal/stage.h"
@@ -78,7 +79,7 @@ static int ask(const Text *words, size_t count, Arena *arena)
 {
         Ask q;
         const JsonValue *root;
-        Buffer answer = buffer_in(arena), text = buffer_in(arena), all = buffer_in(arena);
+        Buffer answer = buffer_in(arena), text = buffer_in(arena), html = buffer_in(arena), all = buffer_in(arena);
         JsonWriter w = json_writer(&answer);
         int r = stage_turn(&stage);
         ask_init(&q, &desk, arena);
@@ -89,8 +90,10 @@ static int ask(const Text *words, size_t count, Arena *arena)
                 give_up(buffer_text(&answer));
         if (q.exit == 0)
                 view_put(&text, VIEWS[q.verb - VERBS], root);
+        if (q.exit == 0 && sheet_find(words[0]))
+                sheet_put_html(&html, sheet_find(words[0]), buffer_text(&q.data));
         w = json_writer(&all);
-        json_object(&w, J_RAW("answer", buffer_text(&answer)), J_TEXT("text", buffer_text(&text)));
+        json_object(&w, J_RAW("answer", buffer_text(&answer)), J_TEXT("text", buffer_text(&text)), J_TEXT("html", buffer_text(&html)));
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&all)));
         (void)fflush(stdout);
         return r;

@@ -1,0 +1,310 @@
+#include "report/pilot.h"
+
+#include <errno.h>
+#include <math.h>
+
+enum {
+        DAYS_MAX = 3660,
+        STRAYS = 10 /* one in so many of a unit's customers may be in another mode than the unit */
+};
+
+/* Customers in each of the four groups: of fewer a mean has no bell curve. Few leave, so that takes more. */
+static const int64_t LEAST[GAUGE_MAX] = {
+        [GAUGE_IN_TIME] = 30, [GAUGE_WAIT] = 30, [GAUGE_SECOND_SCORE] = 30, [GAUGE_KEPT] = 100
+};
+
+/* A difference that is surely smaller is none worth a word. The sign says which way is better. */
+static const double MATTERS[GAUGE_MAX] = {
+        [GAUGE_IN_TIME] = 0.02, [GAUGE_WAIT] = -3600, [GAUGE_SECOND_SCORE] = 0.2, [GAUGE_KEPT] = 0.02
+};
+
+typedef struct Piloting {
+        const Config *config;
+        Pilot *pilot;
+        int64_t from, ends; /* as asked; when the first control unit went live */
+        size_t unit_capacity;
+        Moments days[ARM_LIVE][GAUGE_MAX][DAYS_MAX]; /* from `from` on */
+} Piloting;
+
+static double mean_of(Moments m)
+{
+        return m.n > 0 ? m.sum / (double)m.n : NAN;
+}
+
+bool gauge_is_recorded(const Config *config, Gauge gauge)
+{
+        return gauge == GAUGE_KEPT ? config->pilot.left != NULL
+                                   : gauge == GAUGE_SECOND_SCORE || config->pilot.has_all_contacts;
+}
+
+double pilot_can_see(Gauge gauge, Moments before)
+{
+        const double normal_80 = 0.8416212335729143, variance = moments_variance(before);
+        return before.n / 2 >= LEAST[gauge] && variance > 0
+                       ? (NORMAL_95 + normal_80) * sqrt(8 * variance / (double)before.n)
+                       : NAN;
+}
+
+/* ---- units ------------------------------------------------------------------------------------------------------ */
+
+static int64_t middle_day(const PilotUnit *u)
+{
+        return (u->first_day + u->live_day) / 2;
+}
+
+/* The day with the most live customers from it on, less the others: a stray case of the catch-all makes no unit live. */
+static int64_t live_day_of(const FollowedDay *days, int count, int64_t otherwise)
+{
+        int64_t lead = 0, most = 0, day = otherwise;
+        for (int i = count - 1; i >= 0; i--) {
+                lead += 2 * days[i].live - days[i].customers;
+                if (lead > most) {
+                        most = lead;
+                        day = days[i].day;
+                }
+        }
+        return day;
+}
+
+/* By what its routes said of its customers, not by what they say today. */
+static void arm_find(Piloting *k, const FollowedDay *days, int count, PilotUnit *u)
+{
+        int64_t control = 0, live = 0; /* before it went live, if it did */
+        u->first_day = days[0].day;
+        u->live_day = live_day_of(days, count, k->pilot->until);
+        for (int i = 0; i < count && days[i].day < u->live_day; i++) {
+                control += days[i].control;
+                live += days[i].live;
+                u->customers_before += days[i].customers;
+        }
+        const bool is_live = u->live_day < k->pilot->until;
+        u->arm = live * STRAYS > u->customers_before                                   ? ARM_MIXED
+                 : control * STRAYS > u->customers_before || (control > 0 && !is_live) ? ARM_CONTROL
+                 : is_live                                                             ? ARM_LIVE
+                                                                                       : ARM_SHADOW;
+        if (u->arm == ARM_CONTROL)
+                k->ends = MIN_OF(k->ends, u->live_day);
+}
+
+/* All of a live unit's customers count, called or not: to pick those who were would pick the easy ones. */
+static void day_add(Piloting *k, const FollowedDay *d, PilotUnit *u)
+{
+        const bool is_since = d->day >= u->live_day;
+        PilotReturn *roi = &k->pilot->roi;
+        u->customers += d->customers;
+        for (Gauge g = 0; g < GAUGE_MAX; g++) {
+                const Moments m = { d->of[g].n, d->of[g].sum.number, d->of[g].squares.number };
+                moments_join(&u->sides[g][is_since], m);
+                if (!is_since)
+                        moments_join(&u->halves[g][d->day >= middle_day(u)], m);
+                if (u->arm < ARM_LIVE)
+                        moments_join(&k->days[u->arm][g][d->day - k->from], m);
+        }
+        const bool is_watched = !k->config->pilot.left || d->of[GAUGE_KEPT].n == d->ended; /* pilot.left may be newer */
+        if (u->arm != ARM_LIVE || !is_since || !is_watched)
+                return;
+        roi->customers += d->ended;
+        roi->minutes += d->minutes;
+        roi->untimed += d->untimed;
+        roi->value += d->value.number;
+        roi->kept += d->value_kept.number;
+}
+
+static void unit_add(Piloting *k, Text name, const FollowedDay *days, int count, Arena *arena)
+{
+        Pilot *p = k->pilot;
+        p->units = arena_grow(arena, p->units, p->unit_count, &k->unit_capacity, sizeof(PilotUnit));
+        PilotUnit *u = &p->units[p->unit_count++];
+        *u = (PilotUnit){ .name = name };
+        arm_find(k, days, count, u);
+        for (int i = 0; i < count; i++)
+                day_add(k, &days[i], u);
+        p->from = MIN_OF(p->from, u->first_day);
+        if (u->arm == ARM_LIVE && u->customers_before > 0)
+                p->live_day = MIN_OF(p->live_day, u->live_day);
+}
+
+static int units_read(Piloting *k, Store *store, WallTime now, Arena *arena)
+{
+        CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
+        Text name = TEXT("");
+        int r = 0;
+        for (; r >= 0; arena_reset(rows)) {
+                FollowedDay *days;
+                r = store_followed_days(store, name, k->from, k->pilot->until, now, rows, &days);
+                if (r > 0)
+                        unit_add(k, name, days, r, arena);
+                if (r >= 0)
+                        r = store_followed_unit(store, name, arena, &name);
+        }
+        return r == -ENOENT ? 0 : r;
+}
+
+/* ---- the difference in differences ------------------------------------------------------------------------------ */
+
+static Moments days_sum(const Piloting *k, Arm arm, Gauge g, int64_t from, int64_t until)
+{
+        Moments sum = { 0 };
+        for (int64_t day = from; day < until; day++)
+                moments_join(&sum, k->days[arm][g][day - k->from]);
+        return sum;
+}
+
+/* Sums over the units, each times its weight. */
+typedef struct Contrast {
+        PilotCell live[2], control[2];
+        double variance;          /* of the live side */
+        double weights[DAYS_MAX]; /* of one control customer of that day: units share them */
+        int64_t from, first_cut, last_cut, until;
+} Contrast;
+
+/* bounds: before lies between the first two, since between the last two. */
+static void contrast_add(const Piloting *k, Gauge g, const Moments *own, const int64_t *bounds, Contrast *c)
+{
+        const Moments control[2] = { days_sum(k, ARM_CONTROL, g, bounds[0], bounds[1]),
+                                     days_sum(k, ARM_CONTROL, g, bounds[1], bounds[2]) };
+        const int64_t at_least = k->config->reports.at_least;
+        const double weight = (double)own[1].n;
+        for (int side = 0; side < 2; side++)
+                if (own[side].n < at_least || control[side].n < at_least || control[side].n < LEAST[g])
+                        return;
+        for (int side = 0; side < 2; side++) {
+                c->live[side].n += own[side].n;
+                c->live[side].mean += weight * mean_of(own[side]);
+                c->control[side].mean += weight * mean_of(control[side]);
+                c->variance += weight * weight * moments_variance(own[side]) / (double)own[side].n;
+                for (int64_t day = bounds[side]; day < bounds[side + 1]; day++)
+                        c->weights[day - k->from] += (side ? -weight : weight) / (double)control[side].n;
+        }
+        c->from = MIN_OF(c->from, bounds[0]);
+        c->first_cut = MIN_OF(c->first_cut, bounds[1]);
+        c->last_cut = MAX_OF(c->last_cut, bounds[1]);
+        c->until = MAX_OF(c->until, bounds[2]);
+}
+
+static double control_variance(const Piloting *k, Gauge g, const Contrast *c, int64_t from, int64_t until)
+{
+        double squares = 0;
+        for (int64_t i = from - k->from; i < until - k->from; i++)
+                squares += (double)k->days[ARM_CONTROL][g][i].n * c->weights[i] * c->weights[i];
+        return squares * moments_variance(days_sum(k, ARM_CONTROL, g, from, until));
+}
+
+/* cells: become the four means of which it is the difference; NULL: the drift is asked for. */
+static Estimate difference_of(const Piloting *k, Gauge g, PilotCell (*cells)[2])
+{
+        const Pilot *p = k->pilot;
+        Contrast c = { .from = p->until, .first_cut = p->until };
+        for (const PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
+                if (u->arm == ARM_LIVE && cells)
+                        contrast_add(k, g, u->sides[g], (int64_t[]){ u->first_day, u->live_day, p->until }, &c);
+                else if (u->arm == ARM_LIVE)
+                        contrast_add(k, g, u->halves[g], (int64_t[]){ u->first_day, middle_day(u), u->live_day }, &c);
+        if (c.live[0].n < LEAST[g] || c.live[1].n < LEAST[g] || !gauge_is_recorded(k->config, g))
+                return (Estimate){ 0, NAN, NAN, NAN };
+        const double weight = (double)c.live[1].n;
+        c.control[0].n = days_sum(k, ARM_CONTROL, g, c.from, c.last_cut).n;
+        c.control[1].n = days_sum(k, ARM_CONTROL, g, c.first_cut, c.until).n;
+        c.variance +=
+                control_variance(k, g, &c, c.from, c.first_cut) + control_variance(k, g, &c, c.first_cut, c.until);
+        for (int side = 0; cells && side < 2; side++) {
+                cells[ARM_LIVE][side] = (PilotCell){ c.live[side].n, c.live[side].mean / weight };
+                cells[ARM_CONTROL][side] = (PilotCell){ c.control[side].n, c.control[side].mean / weight };
+        }
+        const double value = (c.live[1].mean - c.live[0].mean - c.control[1].mean + c.control[0].mean) / weight;
+        /* That all were alike so far is no certainty. */
+        const double half = c.variance > 0 ? NORMAL_95 * sqrt(c.variance) / weight : NAN;
+        return (Estimate){ c.live[1].n, value, value - half, value + half };
+}
+
+/* As they are, for when there is no difference to be told. */
+static void cells_fill(const Piloting *k, Gauge g, PilotCell (*cells)[2])
+{
+        const Pilot *p = k->pilot;
+        const int64_t bounds[] = { p->from, p->live_day, p->until };
+        for (int side = 0; side < 2; side++)
+                for (Arm arm = 0; arm <= ARM_LIVE; arm++) {
+                        Moments m =
+                                arm < ARM_LIVE ? days_sum(k, arm, g, bounds[side], bounds[side + 1]) : (Moments){ 0 };
+                        for (size_t i = 0; arm == ARM_LIVE && i < p->unit_count; i++)
+                                if (p->units[i].arm == ARM_LIVE)
+                                        moments_join(&m, p->units[i].sides[g][side]);
+                        if (!gauge_is_recorded(k->config, g) && (g == GAUGE_KEPT || arm != ARM_LIVE || side == 0))
+                                m.n = 0;
+                        cells[arm][side] = (PilotCell){ m.n, m.n >= k->config->reports.at_least ? mean_of(m) : NAN };
+                }
+}
+
+static Finding finding_of(Estimate e, double matters)
+{
+        if (e.low > 0 || e.high < 0)
+                return (e.value > 0) == (matters > 0) ? FINDING_BETTER : FINDING_WORSE;
+        return -e.low < fabs(matters) && e.high < fabs(matters) ? FINDING_SAME : FINDING_TOO_EARLY;
+}
+
+/* What waiting does not mend is not called too early. */
+static void effect_make(const Piloting *k, Gauge g, PilotEffect *e)
+{
+        int64_t units[ARM_MAX] = { 0 }, before = 0;
+        for (const PilotUnit *u = k->pilot->units; u < k->pilot->units + k->pilot->unit_count; u++) {
+                units[u->arm]++;
+                before += u->arm == ARM_LIVE ? u->customers_before : 0;
+        }
+        cells_fill(k, g, e->cells);
+        e->difference = difference_of(k, g, e->cells);
+        e->drift = difference_of(k, g, NULL);
+        e->finding = !gauge_is_recorded(k->config, g) ? FINDING_UNRECORDED
+                     : units[ARM_LIVE] == 0           ? FINDING_TOO_EARLY
+                     : units[ARM_CONTROL] == 0        ? FINDING_NO_CONTROL
+                     : before < LEAST[g]              ? FINDING_NO_BEFORE
+                                                      : finding_of(e->difference, MATTERS[g]);
+}
+
+/* ---- what it is worth ------------------------------------------------------------------------------------------- */
+
+static Estimate estimate_scaled(Estimate e, double times, double less)
+{
+        return (Estimate){ e.n, e.value * times - less, e.low * times - less, e.high * times - less };
+}
+
+/* From the share of customers kept, not from their money: one large account that leaves a control unit would decide that. */
+static void return_make(const Config *config, const PilotEffect *kept, PilotReturn *r)
+{
+        const PilotPlan *plan = &config->pilot;
+        const bool is_enough = r->customers >= config->reports.at_least, has_value = r->value > 0;
+        const double margin = (double)plan->margin / 100,
+                     hours = (double)(r->minutes + r->untimed * plan->minutes) / 60;
+        r->value = is_enough && has_value ? r->value : NAN;
+        r->kept = is_enough && has_value && plan->left ? r->kept : NAN;
+        r->cost = is_enough && plan->hourly_rate > 0 ? hours * (double)plan->hourly_rate : NAN;
+        r->break_even = ceil(r->cost / (margin * r->value / (double)r->customers));
+        r->anyway = r->kept - kept->difference.value * r->value;
+        r->gain = estimate_scaled(kept->difference, margin * r->value, 0);
+        r->net = estimate_scaled(r->gain, 1, r->cost);
+        r->finding = kept->finding < FINDING_TOO_EARLY                     ? kept->finding
+                     : plan->hourly_rate == 0 || (is_enough && !has_value) ? FINDING_UNRECORDED
+                                                                           : finding_of(r->net, 1);
+}
+
+int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, WallTime now, Arena *arena, Pilot *ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Piloting *k;
+        for (int64_t ends = until;; ends = k->ends, arena_reset(scratch)) {
+                *ret = (Pilot){ .from = ends, .until = ends, .live_day = ends, .has_ended = ends < until };
+                k = arena_new_of(scratch, Piloting);
+                k->config = config;
+                k->pilot = ret;
+                k->from = MAX_OF(from, until - DAYS_MAX);
+                k->ends = ends;
+                int r = units_read(k, store, now, arena);
+                if (r < 0)
+                        return r;
+                if (k->ends == ends || ret->has_ended)
+                        break;
+        }
+        for (Gauge g = 0; g < GAUGE_MAX; g++)
+                effect_make(k, g, &ret->effects[g]);
+        return_make(config, &ret->effects[GAUGE_KEPT], &ret->roi);
+        return 0;
+}

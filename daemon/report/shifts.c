@@ -1,0 +1,129 @@
+#include "report/shifts.h"
+
+#include <math.h>
+
+#include "core/rhythm.h"
+
+Text series_name(Text unit, Text cause, Arena *arena)
+{
+        return arena_join(arena, unit, TEXT(": "), cause);
+}
+
+bool series_of_name(const Config *config, Text name, Series *ret)
+{
+        for (size_t i = 0; i + 2 < name.len; i++) {
+                *ret = (Series){ { name.data, i }, text_from_offset(name, i + 2) };
+                if (memcmp(name.data + i, ": ", 2) == 0 && roster_has_unit(&config->roster, ret->unit) &&
+                    text_is_among(ret->cause, config->causes, config->cause_count))
+                        return true;
+        }
+        return false;
+}
+
+/* Days before the unit's first cause of any kind are not days without this one. Where a survey is exported once a week, a
+ * case belongs to the next day on which answers came. */
+static TallyList causes_merge(TallyList answers, TallyList cases, int64_t first_day, Arena *arena)
+{
+        Tally *days = arena_array(arena, Tally, answers.count);
+        size_t count = 0;
+        for (; count < answers.count && answers.items[count].day >= first_day; count++) {
+                Tally *t = &days[count];
+                *t = (Tally){ .day = answers.items[count].day, .answers = answers.items[count].answers };
+                const int64_t before = count + 1 < answers.count ? answers.items[count + 1].day : t->day - 1;
+                cases = tallies_until(cases, t->day);
+                for (size_t i = 0; i < cases.count && cases.items[i].day > before; i++)
+                        t->unhappy += MAX_OF(cases.items[i].unhappy, INT64_C(0));
+        }
+        return (TallyList){ days, count };
+}
+
+int series_load(Store *store, Series *s, Arena *arena)
+{
+        TallyList any, cases;
+        int r = store_tallies(store, TALLY_UNIT, s->unit, RHYTHM_DAYS, arena, &s->days);
+        if (r < 0 || !s->cause.data)
+                return r;
+        r = store_tallies(store, TALLY_CAUSE, series_name(s->unit, TEXT(""), arena), RHYTHM_DAYS, arena, &any);
+        if (r >= 0)
+                r = store_tallies(store, TALLY_CAUSE, series_name(s->unit, s->cause, arena), RHYTHM_DAYS, arena,
+                                  &cases);
+        if (r >= 0)
+                s->days = causes_merge(s->days, cases, any.count > 0 ? any.items[any.count - 1].day : INT64_MAX, arena);
+        return r;
+}
+
+int64_t series_last_day(const Series *s, int64_t today)
+{
+        return today - 1 - (s->cause.data ? CHART_CAUSE_DAYS : 0);
+}
+
+void series_chart(const Series *s, int64_t today, Chart *ret)
+{
+        (s->cause.data ? chart_make_of_counts : chart_make)(tallies_until(s->days, series_last_day(s, today)), ret);
+}
+
+/* ---- one shift -------------------------------------------------------------------------------------------------- */
+
+static ChartPoint point_of(TallyList days, int64_t first, int64_t last)
+{
+        ChartPoint p = { first, last };
+        days = tallies_until(days, last);
+        for (size_t i = 0; i < days.count && days.items[i].day >= first; i++) {
+                p.answers += days.items[i].answers;
+                p.unhappy += days.items[i].unhappy;
+        }
+        return p;
+}
+
+typedef struct ShiftWalk {
+        const Shift *shift;
+        ShiftSight *sight;
+} ShiftWalk;
+
+static int case_link(const Fact *f, void *userdata)
+{
+        const ShiftWalk *k = userdata;
+        if (!text_equal(f->unit, k->shift->unit) || (k->shift->cause.data && !text_equal(f->cause, k->shift->cause)))
+                return 0;
+        if (k->sight->case_count < SHIFT_CASES_MAX)
+                k->sight->cases[k->sight->case_count] = f->number;
+        k->sight->case_count++;
+        return 0;
+}
+
+int shift_see(Store *store, const Config *config, const Shift *shift, WallTime now, ShiftSight *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Series s = { shift->unit, shift->cause };
+        int r = series_load(store, &s, arena);
+        if (r < 0)
+                return r;
+        const int64_t first = shift->first_day, last = shift->last_day;
+        const int64_t known = series_last_day(&s, zone_day(config->zone, now));
+        *ret = (ShiftSight){ point_of(s.days, first - SHIFT_AROUND_DAYS, first - 1), point_of(s.days, first, last),
+                             point_of(s.days, last + 1, MIN_OF(last + SHIFT_AROUND_DAYS, known)) };
+        return store_facts(store, zone_day_begins(config->zone, first), zone_day_begins(config->zone, last + 1),
+                           case_link, &(ShiftWalk){ shift, ret });
+}
+
+static Text share_write(JsonWriter *w, const char *key, const ChartPoint *p, const Notation *notation, Arena *arena)
+{
+        const double share = p->answers >= CHART_POINT_ANSWERS ? chart_share(p) : NAN;
+        json_field_number(w, key, share);
+        return isnan(share) ? text_from(phrase(notation->language, PHRASE("too few to say")))
+                            : quantity_text(QUANTITY_SHARE, share, notation, arena);
+}
+
+void shift_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, const Notation *notation, Arena *arena)
+{
+        const Text before = share_write(w, "before", &sight->before, notation, arena);
+        const Text during = share_write(w, "during", &sight->during, notation, arena);
+        const Text after = share_write(w, "after", &sight->after, notation, arena);
+        const Text words = phrase_with(arena, notation->language,
+                                       PHRASE("Four weeks before: %before%. Then: %during%. The weeks after: %after%."),
+                                       { "before", before }, { "during", during }, { "after", after });
+        json_members(w, J_INTEGER("case", shift->case_number), J_TEXT("cause", shift->cause),
+                     J_TEXT("from", tally_day_text(arena, shift->first_day)),
+                     J_TEXT("to", tally_day_text(arena, shift->last_day)), J_TEXT("words", words),
+                     J_INTEGER("case_count", sight->case_count));
+}

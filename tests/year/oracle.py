@@ -1,0 +1,224 @@
+"""Every figure, interval and chart, worked out from the views with statsmodels, SciPy and pandas. It shares no code with the
+service. Each function gives the part of a verb's JSON answer that is numbers."""
+
+from __future__ import annotations
+
+import sqlite3
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from scipy import optimize, stats
+from statsmodels.duration.survfunc import SurvfuncRight
+from statsmodels.regression.linear_model import OLS
+from statsmodels.stats.proportion import proportion_confint
+from statsmodels.stats.weightstats import DescrStatsW
+
+Z, WEEK, DAY = stats.norm.ppf(0.975), 7 * 86400, pd.Timedelta(days=1)
+NEVER = 2 ** 31 - 1
+Json = dict[str, Any]
+
+
+def estimate(n: int, value: float = np.nan, low: float = np.nan, high: float = np.nan) -> Json:
+    return {"n": n, "value": value, "low": low, "high": high}
+
+
+def share(x: pd.Series) -> Json:
+    return estimate(len(x), x.mean(), *proportion_confint(x.sum(), len(x), method="wilson"))
+
+
+def mean(x: pd.Series) -> Json:
+    return estimate(len(x), x.mean(), *DescrStatsW(x).tconfint_mean())
+
+
+def total(x: pd.Series) -> Json:
+    return estimate(len(x), x.sum(), *(max(0, len(x) * bound) for bound in DescrStatsW(x).tconfint_mean()))
+
+
+def median(seconds: pd.Series, has_ended: pd.Series) -> Json:
+    """Where the curve, and each end of its band, first comes down to a half."""
+    curve = SurvfuncRight(seconds.to_numpy(), has_ended.to_numpy(int))
+    error = Z * np.nan_to_num(curve.surv_prob_se)
+    return estimate(len(seconds), *(next(iter(curve.surv_times[curve.surv_prob + off <= 0.5 + 1e-10]), np.nan) for off in (0, -error, error)))
+
+
+class Views:
+    def __init__(self, store: Path, now: int, zone: str, at_least: int) -> None:
+        db = sqlite3.connect(store)
+        self.facts, self.followed, self.days = (pd.read_sql(f"SELECT * FROM {view}", db, parse_dates=["day"]).fillna(np.nan)
+                                                for view in ("v_fact", "v_followed", "v_day"))
+        self.calls = pd.read_sql("SELECT customer, event, minutes, happened_at_us FROM v_case_event JOIN v_case ON number = case_number "
+                                 "WHERE event IN ('contact', 'attempt') AND case_number || ' ' || sequence NOT IN "
+                                 "(SELECT case_number || ' ' || undoes FROM v_case_event WHERE event = 'undo')", db)
+        db.close()
+        self.now, self.at_least = now * 10 ** 6, at_least
+        self.today = pd.Timestamp(now, unit="s", tz=zone).tz_localize(None).normalize()
+        f = self.facts
+        f["day"] = pd.to_datetime(f.asked_at_us, unit="us", utc=True).dt.tz_convert(zone).dt.tz_localize(None).dt.normalize()
+        f["week"], f["month"], f["year"] = (f.day - f.day.dt.weekday * DAY).dt.strftime("%F"), f.day.dt.strftime("%Y-%m"), f.day.dt.strftime("%Y")
+        self.promised = f[f["mode"].isin(("live", "too-old"))]
+
+    # ---- report
+
+    def figures(self, f: pd.DataFrame) -> Json:
+        reached = f.reached_at_us.notna()
+        excused = ~reached & (f.closed_at_us <= f.promised_at_us) & (f.outcome != "unreachable")
+        delayed = (f["mode"] == "too-old") | (f.our_delay_seconds > 15 * 60)
+        decided = ~excused & (reached | (f.promised_at_us < self.now))
+        in_time = f.reached_at_us <= f.promised_at_us
+        again = f[f.second_at_us > f.reached_at_us]
+        at_risk = f.outcome.isna() | f.outcome.isin(("partly", "declined", "unreachable", "forgotten"))
+        won, lost = f.outcome == "recovered", f.outcome == "lost"
+
+        def waits(x: pd.Series) -> Json:
+            return median(x, reached[x.index])
+
+        samples = {"in_time": (share, in_time[decided]), "in_time_own": (share, in_time[decided & ~delayed]),
+                   "wait": (waits, ((f.reached_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[~excused]),
+                   "working_wait": (waits, (f.worked_seconds - f.our_delay_seconds).clip(0).where(reached, NEVER)[decided & (reached | ~delayed)]),
+                   "recovery": (share, won[won | lost | (f.outcome == "partly")]),
+                   "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
+                   **{key: (total, (f.worth * counts)[won | lost | at_risk].dropna())
+                      for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
+        return {"cases": len(f), "excused": excused.sum(), "delayed": delayed.sum(),
+                **{key: how(x) if len(x) >= self.at_least else estimate(len(x)) for key, (how, x) in samples.items()}}
+
+    def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
+        """What is hidden has to be enough cases together, or the smallest other group is hidden with it."""
+        groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
+        for key in (key for group in groups[:1] for key in group if isinstance(group[key], dict)):
+            shown = [g for g in groups if g[key]["n"] >= self.at_least]
+            if shown and 0 < sum(g[key]["n"] for g in groups if g[key]["n"] < self.at_least) < self.at_least:
+                smallest = min(shown, key=lambda g: g[key]["n"])
+                smallest[key] = estimate(smallest[key]["n"])
+        return groups
+
+    def period(self, first: Any, last: Any) -> pd.DataFrame:
+        return self.promised[self.promised.day.between(first, last)]
+
+    def report(self, first: str, last: str, step: str) -> Json:
+        f = self.period(first, last)
+        causes = sorted((g for g in self.groups(f, "cause") if g["name"]), key=lambda g: -g["cost"]["value"])
+        return {"all": self.figures(f), "causes": causes, "costs": {"points": [g["cost"] for g in causes]},
+                "course": {"points": [g["in_time"] for g in self.groups(f, step)]}}
+
+    # ---- pilot and baseline
+
+    def gauges(self) -> dict[str, pd.DataFrame]:
+        f = self.followed
+        wait = ((f.reached_at_us - f.asked_at_us) / 1e6).fillna(WEEK).clip(upper=WEEK)
+        known = {"in_time": ((f.reached_at_us <= f.promised_at_us) * 1.0, f.promised_at_us), "wait": (wait, f.asked_at_us + WEEK * 10 ** 6),
+                 "second_score": (f.second_score, f.ends_at_us), "kept": (f.kept, f.ends_at_us)}
+        return {key: f.assign(y=y)[(at <= self.now) & y.notna()] for key, (y, at) in known.items()}
+
+    def starts(self) -> pd.Series:
+        return self.followed[self.followed["mode"] == "live"].groupby("unit").day.min()
+
+    def difference(self, f: pd.DataFrame, cuts: pd.Series, ends: Json, least: int) -> Json:
+        """A regression for each unit. Of one alone its robust error is the interval; several share control customers, so each
+        customer's weights in them are added up."""
+        control = f.unit.isin(self.followed[self.followed["mode"] == "control"].unit)
+        fits, sizes, weights, first = [], [], pd.Series(0.0, f.index), []
+        for unit, cut in cuts.items():
+            rows = f[((f.unit == unit) | control) & (f.day < ends.get(unit, self.today + DAY))]
+            live, since = (rows.unit == unit) * 1.0, (rows.day >= cut) * 1.0
+            if (live * since).sum() >= self.at_least and ((1 - live) * since).sum() >= least:
+                fits.append(OLS(rows.y.to_numpy(), np.column_stack([live * 0 + 1, live, since, live * since])).fit(cov_type="HC2"))
+                sizes.append((live * since).sum())
+                weights[rows.index] += sizes[-1] * fits[-1].model.pinv_wexog[3]
+                first.append(cut)
+        if sum(sizes) < least:
+            return {"difference": estimate(0)}
+        base, live, since, effect = np.average([fit.params for fit in fits], axis=0, weights=sizes)
+        used = f[weights != 0]
+        spread = used.groupby([used.unit.mask(control, ""), used.day >= used.unit.map(cuts).fillna(min(first))]).y.transform("var")
+        error = fits[0].bse[3] if len(fits) == 1 else np.sqrt((weights ** 2 * spread).sum()) / sum(sizes)
+        return {"difference": estimate(sum(sizes), effect, effect - Z * error, effect + Z * error),
+                "control": {"before": {"value": base}, "since": {"value": base + since}},
+                "live": {"before": {"value": base + live}, "since": {"value": base + live + since + effect}}}
+
+    def pilot(self, rate: float, minutes: float, margin: float) -> Json:
+        starts, gauges, first = self.starts(), self.gauges(), self.followed.day.min()
+        figures = []
+        for f, least in zip(gauges.values(), (30, 30, 30, 100)):
+            shadow = f[~f.unit.isin(self.followed[self.followed["mode"] != "shadow"].unit)]
+            sides = {"before": shadow.y[shadow.day < starts.min()], "since": shadow.y[shadow.day >= starts.min()]}
+            figures.append({**self.difference(f, starts, {}, least),
+                            "drift": self.difference(f, (first + (starts - first) / 2).dt.floor("D"), dict(starts), least)["difference"],
+                            "shadow": {side: {"n": len(y), "value": y.mean() if len(y) >= self.at_least else np.nan} for side, y in sides.items()}})
+        live, effect = gauges["kept"][lambda f: f.day >= f.unit.map(starts)], figures[-1]["difference"]
+        if live.empty:
+            return {"figures": figures, "roi": {"net": estimate(0)}}
+        kept, cost = live.value[live.kept == 1].sum(), (live.minutes + live.untimed * minutes).sum() / 60 * rate
+        gain = {key: effect[key] * live.value.sum() * margin for key in ("value", "low", "high")}
+        return {"figures": figures,
+                "roi": {"kept": {"n": len(live), "value": kept}, "anyway": {"value": kept - effect["value"] * live.value.sum()}, "gain": gain,
+                        "cost": {"value": cost}, "net": {key: each - cost for key, each in gain.items()},
+                        "break_even": {"value": np.ceil(cost / live.value.mean() / margin)}}}
+
+    def baseline(self) -> Json:
+        before = {key: (share if key in ("in_time", "kept") else mean, f[f.day < self.starts().min()]) for key, f in self.gauges().items()}
+        return {"figures": [{"all": how(f.y), "can_see": {"value": (Z + stats.norm.ppf(0.8)) * f.y.std() * np.sqrt(4 / (len(f) / 2))}}
+                            for how, f in before.values()],
+                "units": [{"name": unit, **{key: how(f.y[f.unit == unit]) for key, (how, f) in before.items()}}
+                          for unit in sorted(set(self.followed.unit))]}
+
+    # ---- chart
+
+    def series(self, unit: str, cause: str | None) -> pd.DataFrame:
+        """Causes are counted anew from the cases, not taken from the service's own counts."""
+        days = self.days[(self.days.kind == "unit") & (self.days.name == unit)].set_index("day")[["answers", "unhappy"]]
+        if not cause:
+            return days[days.index < self.today]
+        closed = self.promised[(self.promised.unit == unit) & self.promised.cause.notna()]
+        days = days.assign(unhappy=closed[closed.cause == cause].groupby("day").size()).fillna(0)
+        return days[(days.index >= closed.day.min()) & (days.index < self.today - 7 * DAY)]
+
+    def laney(self, unit: str, cause: str | None) -> Json:
+        points, gathered = [], np.zeros(2)
+        for day in self.series(unit, cause).sort_index(ascending=False).to_numpy():
+            gathered = gathered + day
+            if gathered[0] >= (100 if cause else 20):
+                points, gathered = [gathered, *points], np.zeros(2)
+        n, count = np.array(points[-61:]).T
+
+        def sigma(centre: float, size: Any) -> Any:
+            return (stats.poisson.std(centre * size) if cause else stats.binom.std(size, centre)) / size
+
+        def line(which: Any) -> tuple[float, float]:
+            centre = count[which].sum() / n[which].sum()
+            return centre, max(1, np.abs(np.diff(((count / n - centre) / sigma(centre, n))[which])).mean() / 1.128)
+
+        def limits(centre: float, reach: float) -> Any:
+            """So many sigmas; where counts are lopsided, as far as the likelihood ratio is as large."""
+            def beyond(x: float, size: float) -> float:
+                return 2 * size * (x * np.log(x / centre) + (centre - x if cause else (1 - x) * np.log((1 - x) / (1 - centre)))) - reach ** 2
+            return np.max([centre + reach * sigma(centre, n), 2 / n,
+                           [optimize.brentq(beyond, centre, 1 - 1e-9, args=(size,), xtol=1e-14) for size in n]], axis=0)
+
+        earlier = np.arange(len(n)) < len(n) - 1
+        centre, wider = line(earlier)
+        centre, wider = line(earlier & (count / n <= limits(centre, 4.5 * wider)))
+        letter = "u" if cause else "p"
+        return {"cause": cause, "kind": f"Laney {letter}'" if wider > 1 else letter,
+                "plot": {"centre": centre, "points": [{"n": size, "value": x, "high": high, "is_marked": x > high}
+                                                      for size, x, high in zip(n, count / n, limits(centre, 3 * wider))]}}
+
+    def xmr(self, unit: str) -> Json:
+        monday = self.today - self.today.weekday() * DAY
+        f = self.period(monday - 26 * 7 * DAY, monday - DAY)
+        x = pd.Series([group["wait"]["value"] for group in self.groups(f[f.unit == unit], "week")])
+        reach = 3 * x.diff().abs().mean() / 1.128
+        return {"kind": "XmR", "plot": {"centre": x.mean(), "points": [
+            {"value": each, "low": max(0, x.mean() - reach), "high": x.mean() + reach, "is_marked": abs(each - x.mean()) > reach} for each in x]}}
+
+    def chart(self, unit: str, causes: list[str]) -> Json:
+        of_cases = [self.xmr(unit), *(self.laney(unit, cause) for cause in causes)] if unit in set(self.promised.unit) else []
+        return {"charts": [self.laney(unit, None), *of_cases]}
+
+    def shift(self, unit: str, cause: str | None, days: tuple[str, str]) -> Json:
+        (first, last), series, f = map(pd.Timestamp, days), self.series(unit, cause), self.facts
+        spans = {"before": series[first - 28 * DAY:first - DAY], "during": series[first:last], "after": series[last + DAY:last + 28 * DAY]}
+        cases = f.number[(f.unit == unit) & f.day.between(first, last) & ((f.cause == cause) | (not cause))]
+        return {**{key: span.unhappy.sum() / span.answers.sum() for key, span in spans.items()}, "cases": [{"number": each} for each in cases]}
