@@ -36,6 +36,25 @@ static void pilot_read(Loader *l, const Setting *pilot, const Setting *reports)
                 setting_error(l, pilot, "pilot: reports.second_score has to say for how long customers are followed, 7 days or more");
 }
 
+static void wins_read(Loader *l, const Setting *reports, ReportPlan *plan)
+{
+        plan->rooms = setting_texts(l->arena, reports, "wins", &plan->room_count);
+        for (size_t i = 0; i < plan->room_count && !l->is_incomplete[SECTION_CHANNEL]; i++) {
+                const Channel *room = config_channel(l->config, plan->rooms[i]);
+                if (!room || !room->is_shared || room->needs_email || room->needs_phone)
+                        setting_error(l, setting_child(reports, "wins"),
+                                      "reports.wins: %s is no room, which is a chat or webhook with shared = true%s",
+                                      quoted(l, plan->rooms[i]),
+                                      room ? "" : loader_nearest(l, SECTION_CHANNEL, plan->rooms[i]));
+        }
+        plan->unnamed = setting_texts(l->arena, reports, "unnamed", &plan->unnamed_count);
+        for (size_t i = 0; i < plan->unnamed_count; i++) /* no error: an export without them must not be refused */
+                if (!roster_person_last(&l->config->roster, plan->unnamed[i], WALL_NEVER))
+                        setting_warning(l, setting_child(reports, "unnamed"),
+                                        "reports.unnamed: nobody in people.csv has the id %s",
+                                        quoted(l, plan->unnamed[i]));
+}
+
 void load_reports(Loader *l)
 {
         const Setting *reports = setting_get(l->tree->main, "reports"), *value = setting_get(reports, "value");
@@ -43,6 +62,7 @@ void load_reports(Loader *l)
         plan->at_least = setting_integer(reports, "at_least");
         plan->second_score = setting_span(reports, "second_score");
         plan->is_watched = setting_flag(reports, "watched");
+        wins_read(l, reports, plan);
         if (value)
                 value_read(l, value);
         pilot_read(l, setting_get(l->tree->main, "pilot"), reports);

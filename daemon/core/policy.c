@@ -151,6 +151,7 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_REOPENED] = "reopened",
         [MESSAGE_CLAIMED] = "claimed",
         [MESSAGE_CONTACTED] = "contacted",
+        [MESSAGE_WIN_UNDONE] = "win-undone",
         [MESSAGE_CLOSED] = "closed",
         [MESSAGE_TOO_OLD] = "too-old",
         [MESSAGE_LIST] = "list",

@@ -65,6 +65,7 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_COMMITMENT_DUE:
         case MESSAGE_COMMITMENT_SETTLED:
         case MESSAGE_DIGEST:
+        case MESSAGE_WIN_UNDONE:
         case MESSAGE_LINK:
         case MESSAGE_ANSWER:
         case MESSAGE_MAX:

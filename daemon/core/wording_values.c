@@ -427,6 +427,22 @@ const char *outcome_words(Outcome outcome)
         return words[outcome];
 }
 
+static void win_put(Values *v)
+{
+        enum {
+                NAMES_CHARACTERS = 100
+        };
+        const Credit *credit = v->facts->credit;
+        v->texts[WORDING_WIN] = v->texts[WORDING_OUTCOME];
+        v->texts[WORDING_CALLER] = v->texts[WORDING_OWNER];
+        if (!credit)
+                return;
+        v->texts[WORDING_CALLER] = credit->callers.data ? inside_text(v, credit->callers, NAMES_CHARACTERS)
+                                                        : say(v, PHRASE("a colleague"));
+        v->texts[WORDING_HELPERS] = inside_text(v, credit->helpers, NAMES_CHARACTERS);
+        v->texts[WORDING_FIXERS] = inside_text(v, credit->departments, NAMES_CHARACTERS);
+}
+
 static void outcome_put(Values *v)
 {
         Text given = v->facts->message == MESSAGE_CLOSED && v->facts->note.data ? v->facts->note : v->c->outcome;
@@ -435,7 +451,7 @@ static void outcome_put(Values *v)
                 return;
         v->texts[WORDING_OUTCOME] = say(v, outcome_words(outcome));
         if (outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY)
-                v->texts[WORDING_WIN] = v->texts[WORDING_OUTCOME];
+                win_put(v);
         v->texts[WORDING_CAUSE] = inside_text(v, v->c->cause, SHORT_CHARACTERS);
 }
 
@@ -521,7 +537,8 @@ static const bool IS_FOR_ROOMS[WORDING_MAX] = {
         [WORDING_OWNER] = true,     [WORDING_OWNER_FIRST] = true, [WORDING_WHO] = true,
         [WORDING_WHO_FIRST] = true, [WORDING_WIN] = true,         [WORDING_TO_GROUP] = true,
         [WORDING_HELD] = true,      [WORDING_OF_ALERTS] = true,   [WORDING_OF_UPDATES] = true,
-        [WORDING_COUNT] = true,
+        [WORDING_COUNT] = true,     [WORDING_CALLER] = true,      [WORDING_HELPERS] = true,
+        [WORDING_FIXERS] = true,
 };
 
 static void message_put(Values *v)
@@ -533,7 +550,8 @@ static void message_put(Values *v)
                        facts->message == MESSAGE_SHIFT || facts->message == MESSAGE_CHANGED || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
         Text note = facts->note, headline;
-        if ((facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_DIGEST) && is_ours && text_split(&note, '\n', &headline))
+        if ((facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_DIGEST) && is_ours &&
+            text_split(&note, '\n', &headline))
                 v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(v, note, NOTE_CHARACTERS);

@@ -326,6 +326,19 @@ static const char MAP_TEST[] =
         "{data:+message}:{*about.verdicts}{?#>1},{/} {count} {verdict}{/}"
         "{?about.unreadable}{?about.verdicts},{/} {about.unreadable} cannot be read{/}\n{/}";
 
+static const char STORY[] =
+        "{*data}{%.}{?@=story,counterpart}{?number}"
+        "{?@=counterpart}\n---- {?is_won}{=The same kind of case, won back}{;}{=The same kind of case, missed}{/}\n\n{/}"
+        "{customer}{?account}, {account}{/}: {ending} (#{number}, {year})\n"
+        "{~2}{answer}{?comment}{?answer}: {/}{comment}{/}{/}\n\n"
+        "{*steps}  {day:10} {time}  {~}{words}{?note} {note}{/}{/}\n{/}"
+        "{?left_out}  {=Steps left out: %left_out%.}\n{/}\n"
+        "{?numbers}{*numbers}{text} {title}{,}{/}.\n{/}{?cause}{=Cause: %cause%.}\n{/}"
+        "{?callers}{=Thanks to %callers%.}\n{/}{?helpers}{=With help from %helpers%.}\n{/}"
+        "{?departments}{=The fix came from %departments%.}\n{/}"
+        "{?may_quote}{;}{=Names are masked: the customer has not agreed to be named.}\n{/}"
+        "{/}{/}{/}{?counterpart}{;}\n{=No counterpart was found within %days% days.}\n{/}{/}";
+
 static const char RELOAD[] =
         "{*data}{?words}{words}\n{/}{?changes}{?end=loaded}{changes}\n{;}{?only_planned}{changes}\n{/}{/}{/}"
         "{?only_planned}{?change.needs_yes}So much at once looks like a file that was cut off or sorted wrongly.\n"
@@ -437,6 +450,7 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills says how far it has come\n",
         [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,
+        [VERB_STORY] = STORY,
         [VERB_TEST] = "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n{?words}{words}\n{/}{/}"
                       "{?stories}{passed} passed, {failed} failed{;}there are no stories in stories.d{/}\n{/}",
         [VERB_RELOAD] = RELOAD,

@@ -60,6 +60,7 @@ const char *delivery_type(const Delivery *d)
         case MESSAGE_HOW_IT_ENDED:
         case MESSAGE_COMMITMENT:
                 return "case.reminded";
+        case MESSAGE_WIN_UNDONE:
         case MESSAGE_JOINED:
         case MESSAGE_CLAIMED:
         case MESSAGE_COMMITMENT_SETTLED:
@@ -249,6 +250,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .follow_up =
                         is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence) : NULL,
                 .linked = d->about->linked,
+                .credit = d->about->credit,
                 .keeper_name = d->about->keeper_name,
                 .cover = d->about->config ? wording_cover(arena, &d->about->config->roster, d->about->reader,
                                                           delivery_cover(d), now)

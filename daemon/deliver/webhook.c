@@ -189,6 +189,11 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
                 put_response(w, about->response, is_shy);
         if (d->rung >= 0)
                 put_rung(w, d, arena);
+        if (about->credit) {
+                json_key(w, "credit");
+                json_object(w, J_TEXT("callers", about->credit->callers), J_TEXT("helpers", about->credit->helpers),
+                            J_TEXT("departments", about->credit->departments));
+        }
         const Cover cover = delivery_cover(d);
         if (cover.why != COVER_NONE) {
                 json_key(w, "taken_over");

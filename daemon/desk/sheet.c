@@ -13,6 +13,7 @@ static const Sheet SHEETS[] = {
         { "baseline", PAGE_BASELINE_HTML, "units", .is_served = true },
         { "chart", PAGE_CHART_HTML, "points", .is_served = true },
         { "pilot", PAGE_PILOT_HTML, "figures", .is_served = true },
+        { "story", PAGE_STORY_HTML },
         { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
         { "rehearse", PAGE_REHEARSAL_HTML, "people" },
 };

@@ -302,7 +302,8 @@ static void view_render(Rendering v, const char *view, const JsonValue *root)
 
 void view_put(Buffer *b, const char *view, const JsonValue *root)
 {
-        view_render((Rendering){ .b = b }, view, root);
+        const Text tag = json_text(json_get(json_get(root, TEXT("data")), TEXT("language")));
+        view_render((Rendering){ .b = b, .language = language_find(tag) }, view, root);
 }
 
 void view_put_html(Buffer *b, const char *view, const JsonValue *root, const Language *language)

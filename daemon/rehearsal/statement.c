@@ -402,6 +402,8 @@ static void act_read(World *w, const StoryLine *line, Act *act)
         act->by = is_owner ? c.owner : line->words[0];
         act->key = option_of(line, "key");
         act->note = option_of(line, "note");
+        act->credit = option_of(line, "credit");
+        act->may_quote = text_is(option_of(line, "may_quote"), "yes");
         act->cause = option_of(line, "cause");
         act->has_amount = text_number(option_of(line, "amount"), &act->amount);
         act->may_quote = text_is(option_of(line, "may_quote"), "yes");

@@ -340,6 +340,8 @@ static int act_decide(Work *w, Subject *s, CaseEvent event, Act *act)
         int r = asked_find(w, s, &event);
         if (r >= 0 && resolvers[event.kind])
                 r = resolvers[event.kind](w, s, act, &event);
+        if (r >= 0 && !act->reason)
+                r = work_win_tell(w, s, &event);
         if (r < 0 || act->reason)
                 return r;
         CaseOutcome outcome;

@@ -42,7 +42,8 @@ static const Channel *channel_next(const Work *w, const Person *reader, Message 
         for (size_t i = from > reader->channel_count ? 0 : from; i < reader->channel_count; i++) {
                 Text name = reader->channels[i];
                 const Channel *channel = config_channel(w->config, name);
-                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id) && (message != MESSAGE_DIGEST || channel->type == CHANNEL_EMAIL))
+                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id) &&
+                    (message != MESSAGE_DIGEST || channel->type == CHANNEL_EMAIL))
                         return channel;
         }
         return NULL;
@@ -92,6 +93,7 @@ static void about_add_case(const Work *w, const Subject *s, const Case *c, About
         about->c = copy;
         about->policy = policy;
         about->linked = s->linked;
+        about->credit = s->credit;
         about->owner_name = party_name(s->scene.owner);
         about->manager_name = manager_name(w, &s->scene);
         about->told_at = c->told_at;
@@ -353,8 +355,10 @@ static int tell_nowhere(Work *w, Delivery *row)
                 return r;
         ladder_wake(w, row);
         return recipient_trouble(w, row,
-                                 arena_textf(w->arena,
-                                             "\"" TEXT_F "\" cannot %s of theirs works", TEXT_ARG(row->recipient), row->message == MESSAGE_DIGEST ? "get their digest: no mail channel" : "be told of a case: no channel"));
+                                 arena_textf(w->arena, "\"" TEXT_F "\" cannot %s of theirs works",
+                                             TEXT_ARG(row->recipient),
+                                             row->message == MESSAGE_DIGEST ? "get their digest: no mail channel"
+                                                                            : "be told of a case: no channel"));
 }
 
 /* After an outage a thousand of them are late: people and receivers get them one after the other, the oldest first. */
@@ -460,6 +464,8 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
         if (r >= 0)
                 r = subject_link(w, s, c);
         if (r >= 0)
+                r = subject_credit(w, s, c, &row);
+        if (r >= 0)
                 work_send(w, s, c, &row);
         return r;
 }
@@ -480,6 +486,10 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
                 return c->state == CASE_OPEN && row->epoch != c->epoch &&
                        (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
                         !text_equal(row->recipient, c->owner));
+        if (row->message == MESSAGE_WIN_UNDONE)
+                return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED));
+        if (work_is_win(w, row) && !text_equal(row->note, c->outcome))
+                return true;
         bool is_plea = row->message == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
         bool is_news = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED || is_plea;
         if (row->epoch != c->epoch || (c->state != CASE_OPEN && !is_news))

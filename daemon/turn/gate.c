@@ -18,7 +18,7 @@ static ListKind gate_kind(const Work *w, const Subject *s, const Case *c, const 
                 return LIST_KIND_MAX;
         const Channel *channel = config_channel(w->config, row->channel);
         if (!roster_person(&w->config->roster, row->recipient, w->now))
-                return channel->is_shared && !list_is_of_morning(kind) ? kind : LIST_KIND_MAX;
+                return channel->is_shared && !list_is_of_morning(kind) && !work_is_win(w, row) ? kind : LIST_KIND_MAX;
         return channel->type == CHANNEL_PAGERDUTY && kind < LIST_OF_TOO_OLD ? LIST_KIND_MAX : kind;
 }
 

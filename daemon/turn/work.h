@@ -142,6 +142,7 @@ typedef struct Subject {
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
         const Linked *linked;     /* see subject_link() */
+        Credit *credit;           /* see subject_credit() */
         const AboutList *list;    /* of a list, which has nothing else but its memory */
 } Subject;
 
@@ -150,6 +151,11 @@ static inline const Case *subject_case(const Subject *s)
 {
         return s->c.number > 0 ? &s->c : NULL;
 }
+
+/* credit.c */
+int subject_credit(Work *w, Subject *s, const Case *c, const Delivery *row) MUST_CHECK; /* if this message thanks */
+int work_win_tell(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK; /* rooms hear of a win, and of its undoing */
+bool work_is_win(const Work *w, const Delivery *row);                      /* told to a room */
 
 /* subject.c */
 /* with_answer: what the customer said is wanted in any case; else subject_answer() reads it when it is, and most rungs

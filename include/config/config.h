@@ -182,6 +182,10 @@ typedef struct PilotPlan {
 typedef struct ReportPlan {
         const Text *readers; /* ids of persons who see all, as operators do */
         size_t reader_count;
+        const Text *unnamed; /* ids of persons who want no praise by name: see turn/credit.h */
+        size_t unnamed_count;
+        const Text *rooms; /* shared channels that hear of every win */
+        size_t room_count;
         int64_t at_least;  /* cases; of fewer nothing is said */
         FieldId value;     /* what an account is worth; FIELD_ID: none says it */
         Text currency;     /* its unit; may be absent */

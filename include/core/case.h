@@ -366,6 +366,12 @@ static inline bool case_is_overdue(const Case *c, WallTime now)
                c->window_ends_at.us < now.us;
 }
 
+/* Wholly or in part. */
+static inline bool case_is_won(const Case *c)
+{
+        return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED)) || text_is(c->outcome, outcome_text(OUTCOME_PARTLY));
+}
+
 static inline bool case_is_forgotten(const Case *c)
 {
         return wall_is_set(c->forgotten_at);

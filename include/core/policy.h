@@ -84,6 +84,7 @@ typedef enum Message {
         MESSAGE_THANKS, /* about no case: its occurrence is the number of a promoter */
         MESSAGE_SHIFT, /* to who has a unit's case */
         MESSAGE_DIGEST, /* about no case: its occurrence is the number of a digest */
+        MESSAGE_WIN_UNDONE, /* to a room that was told of a win */
         MESSAGE_MAX,
 } Message;
 

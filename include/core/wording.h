@@ -12,6 +12,11 @@
 #include "core/phrase.h"
 #include "core/quiet.h"
 
+/* Whom a win is owed to: names with commas between them. Absent: nobody who may be named. */
+typedef struct Credit {
+        Text callers, helpers, departments;
+} Credit;
+
 /* Everything a message can be about. Persons may be NULL. Texts absent where unknown. */
 typedef struct Facts {
         WallTime now;
@@ -47,6 +52,7 @@ typedef struct Facts {
         Text reader_id; /* for the command lines; absent: the owner's id where the owner is the reader, else no commands
                          */
         const Linked *linked; /* the nearest; NULL: none */
+        const Credit *credit; /* NULL: all is owed to the owner */
 } Facts;
 
 /* The names a template may use, in the order of the values that wording_values() gives. */

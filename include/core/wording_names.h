@@ -41,6 +41,9 @@
         X(LINKED, "linked", "who else is in touch with the customer or their company: a sentence")      \
         X(OUTCOME, "outcome", "how the case was closed: \"recovered\", \"no call wanted\"")             \
         X(WIN, "win", "the same, only if it is one to be proud of")                                     \
+        X(CALLER, "caller", "of a win: who reached the customer, or \"a colleague\"")                   \
+        X(HELPERS, "helpers", "of a win: who else has helped")                                          \
+        X(FIXERS, "fixers", "of a win: the departments whose fix it was")                               \
         X(CAUSE, "cause", "the root cause given at the close")                                          \
         X(PROMISED, "promised", "what was promised to the customer, in the words of who did")           \
         X(DUE, "due", "when that, or a planned call, is or was to be")                                  \

@@ -28,6 +28,7 @@ struct About {
         Response *response;   /* NULL: none */
         const Policy *policy; /* NULL without a case */
         const Linked *linked; /* the nearest other case; NULL: none */
+        const Credit *credit; /* of a win; NULL: it is none */
         Text owner_name;
         Text manager_name;
         Text keeper_name; /* whose the follow-up is that the message asks about */

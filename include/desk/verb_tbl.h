@@ -22,6 +22,8 @@
         X(WHEN, look, desk_when, 1, 1, "when NUMBER", "every step still to come, with its time and reason")            \
         X(EXPLAIN, look, desk_explain, 1, 1, "explain NUMBER",                                                         \
           "each span of the owner's working time that was counted")                                                    \
+        X(STORY, look, desk_story, 1, 1, "story NUMBER [--for PERSON] [--html]",                                       \
+          "one case to read aloud, beside one of its kind that was missed; --for: in their language and time")         \
         X(CONTACT, act, EVENT_CONTACT, 1, 1,                                                                           \
           "contact NUMBER --by PERSON [--channel phone|visit|email|chat]" GO_ON                                        \
           "[--result spoke|visited|customer-replied]" GO_ON "[--note TEXT] [--at TIME] [--minutes N] [--key KEY]",     \

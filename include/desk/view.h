@@ -20,5 +20,5 @@
 #include "base/json.h"
 #include "core/phrase.h"
 
-void view_put(Buffer *b, const char *view, const JsonValue *root);
+void view_put(Buffer *b, const char *view, const JsonValue *root); /* in its data.language, if it has one */
 void view_put_html(Buffer *b, const char *view, const JsonValue *root, const Language *language);

@@ -383,7 +383,8 @@ void promise_message(World *w, const Delivery *d)
         if (d->about->list)
                 promise_list(w, d);
         forecast_met(w, d);
-        bool is_news = d->message == MESSAGE_CONTACTED || d->message == MESSAGE_CLOSED;
+        bool is_news =
+                d->message == MESSAGE_CONTACTED || d->message == MESSAGE_CLOSED || d->message == MESSAGE_WIN_UNDONE;
         if (d->about->c && d->about->c->state == CASE_CONTACTED &&
             d->message == MESSAGE_JOINED) /* an answer from before the contact */
                 is_news = d->due_at.us >= d->about->c->contacted_at.us;
@@ -392,6 +393,9 @@ void promise_message(World *w, const Delivery *d)
                 fail(w, "L2: " TEXT_F " is told %s before its time", TEXT_ARG(d->recipient), message_text(d->message));
         if (!d->about->c)
                 return;
+        if (d->message == MESSAGE_CLOSED && d->about->channel->is_shared && text_is(d->note, "recovered") &&
+            (!text_is(d->about->c->outcome, "recovered") || !d->about->credit))
+                fail(w, "manners: a room hears of a win that is none, or is nobody's");
         Response *r = d->about->response;
         if (case_is_forgotten(d->about->c) &&
             (d->message != MESSAGE_CLOSED || (r && response_text(r, FIELD_CUSTOMER).data)))

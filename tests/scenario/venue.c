@@ -9,8 +9,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../../daemon/ctl/views.h"
+#include "../../daemon/desk/answers.h"
 #include "config/file.h"
 #include "desk/digest.h"
+#include "desk/sheet.h"
+#include "desk/view.h"
 
 /* The files of the company, and over them those of this configuration. */
 static void config_copy(World *w, Text name)
@@ -60,8 +64,34 @@ static void do_rate(World *w, StoryLine *line)
         check(w, store_end(store, store_digest_rate(store, last->row, last->reader, rating)), "rate");
 }
 
+/* From now on "it" is what closedloopctl story prints; with PAGES set its page is written into that folder. */
+static void do_story(World *w, StoryLine *line)
+{
+        Ask q;
+        const Text words[] = { TEXT("story"), line->stars[0], TEXT("--for"), option_of(line, "for") };
+        Buffer answer = buffer_in(w->arena), text = buffer_in(w->arena), page = buffer_in(w->arena);
+        JsonWriter json = json_writer(&answer);
+        const JsonValue *root;
+        ask_init(&q, NULL, w->arena);
+        must(ask_read(&q, words, words[3].data ? 4 : 2));
+        desk_story(&q, w->stage.turn, w->stage.now);
+        w->words = q.reason;
+        if (q.reason.data)
+                return;
+        ask_write(&q, w->stage.config, &json);
+        must(json_read_in(w->arena, buffer_text(&answer), &root) == JSON_FAULT_NONE);
+        view_put(&text, VIEWS[VERB_STORY], root);
+        w->words = text_trim(buffer_text(&text));
+        sheet_put_html(&page, sheet_find(words[0]), buffer_text(&q.data));
+        const char *folder = getenv("PAGES");
+        FILE *file = folder ? fopen(arena_textf(w->arena, "%s/story-%03d.html", folder, w->line).data, "we") : NULL;
+        if (file)
+                must(fputs(buffer_text(&page).data, file) >= 0 && fclose(file) == 0);
+}
+
 static const StoryStatement statements[] = {
         { "* finds the digest *", do_rate },
+        { "the story of case * is told", do_story },
         { "customer * is forgotten", do_forget },
         { "expect the disk has ...", do_expect_stored },
         { "expect no trace of ...", do_expect_erased },

@@ -295,7 +295,9 @@ static void messages_are_named_as_their_templates(void **state UNUSED)
                                              "handed-on",
                                              "list",
                                              "thanks",
-                                             "shift" };
+                                             "shift",
+                                             "digest",
+                                             "win-undone" };
         assert_int_equal(COUNT_OF(names), MESSAGE_MAX);
         for (Message message = 0; message < MESSAGE_MAX; message++) {
                 Message found = MESSAGE_MAX;

@@ -470,7 +470,8 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
-                  "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest");
+                  "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest",
+                  "win-undone");
         WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
         WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful");
 }
