@@ -204,7 +204,6 @@ static void collect_digests(CrossCheck *c)
                                 readers[plan->reader_count++] = reader;
                 }
         }
-        plan->unnamed = readers_collect(c, digest, "unnamed", NULL, &plan->unnamed_count);
         if (!setting_child(l->tree->main, "web"))
                 setting_warning(l, digest,
                                 "without web a digest has no links, and nobody can say whether it is useful");
@@ -344,6 +343,8 @@ void check_people(Loader *l)
         collect_signals(&c);
         collect_reports(&c);
         collect_digests(&c);
+        l->config->reports.unnamed = readers_collect(&c, setting_get(l->tree->main, "reports"), "unnamed", NULL,
+                                                     &l->config->reports.unnamed_count);
         collect_ladders(&c);
         for (size_t i = 0; i < persons; i++)
                 person_check(&c, i);

@@ -92,7 +92,6 @@ const Option OPTIONS[] = {
           .fallback = "\"director\"", .sentence = "which numbers they get" },
         { "digest.readers.unit", OPTION_TEXT, .sentence = "only the cases of this unit" },
         { "digest.readers.department", OPTION_TEXT, .sentence = "only the answers about this department" },
-        { "digest.unnamed", OPTION_TEXTS, .sentence = "people who do not want to be named in a digest" },
 
         { "drill", OPTION_GROUP,
           .sentence = "a made-up unhappy answer that tries the whole way, from Kafka to a person" },

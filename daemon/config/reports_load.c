@@ -47,12 +47,6 @@ static void wins_read(Loader *l, const Setting *reports, ReportPlan *plan)
                                       quoted(l, plan->rooms[i]),
                                       room ? "" : loader_nearest(l, SECTION_CHANNEL, plan->rooms[i]));
         }
-        plan->unnamed = setting_texts(l->arena, reports, "unnamed", &plan->unnamed_count);
-        for (size_t i = 0; i < plan->unnamed_count; i++) /* no error: an export without them must not be refused */
-                if (!roster_person_last(&l->config->roster, plan->unnamed[i], WALL_NEVER))
-                        setting_warning(l, setting_child(reports, "unnamed"),
-                                        "reports.unnamed: nobody in people.csv has the id %s",
-                                        quoted(l, plan->unnamed[i]));
 }
 
 void load_reports(Loader *l)

@@ -260,7 +260,7 @@ static void names_write(const Digesting *g, const char *title, NameList names, c
 /* Absent: they do not want to be named, or it is no person. */
 static Text colleague_text(const Digesting *g, Text id)
 {
-        const DigestPlan *plan = &g->config->digest;
+        const ReportPlan *plan = &g->config->reports;
         const Person *person = roster_person(&g->config->roster, id, g->now);
         return person && !text_is_among(id, plan->unnamed, plan->unnamed_count)
                        ? name_text(g, party_name((Party){ person }))

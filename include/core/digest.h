@@ -47,8 +47,6 @@ typedef struct DigestReader {
 typedef struct DigestPlan {
         const DigestReader *readers; /* each person once */
         size_t reader_count;
-        const Text *unnamed; /* ids of who does not want to be named */
-        size_t unnamed_count;
 } DigestPlan;
 const DigestReader *digest_reader(const DigestPlan *plan, Text id); /* NULL: they get none */
 
