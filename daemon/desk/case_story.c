@@ -14,8 +14,8 @@ enum {
         NEAR_DAYS = 90,      /* before and after, in which the counterpart is looked for */
         CANDIDATES_MAX = 16, /* the best may be forgotten, or the same customer's */
         STEPS_SHOWN = 10,    /* with these lengths, two cases fit on one sheet */
-        COMMENT_CHARACTERS = 500,
-        NOTE_CHARACTERS = 160,
+        COMMENT_CHARACTERS = 400,
+        NOTES_CHARACTERS = 560, /* of a case, which share them */
         NAME_CHARACTERS = 60,
         MESSAGES_MAX = 1000,
 };
@@ -237,7 +237,9 @@ static Text quote_of(const Tale *tale, Text text, size_t characters)
 static void steps_write(const Tale *tale, JsonWriter *w)
 {
         const Teller *t = tale->by;
-        size_t room = STEPS_SHOWN, left_out = 0;
+        size_t room = STEPS_SHOWN, left_out = 0, notes = 0;
+        for (size_t i = 0; i < tale->step_count && notes < STEPS_SHOWN; i++)
+                notes += tale->steps[i].note.len > 0;
         for (size_t i = 0; i < tale->step_count && room > 0; i++)
                 room -= tale->steps[i].is_key;
         json_field_open(w, "steps", '[');
@@ -250,7 +252,8 @@ static void steps_write(const Tale *tale, JsonWriter *w)
                 const Civil local = zone_local(t->eyes.zone, s->at);
                 json_object(w, J_TIME("at", s->at), J_TEXT("day", wording_day(t->q->arena, &t->eyes, s->at)),
                             J_TEXT("time", arena_textf(t->q->arena, "%02d:%02d", local.hour, local.minute)),
-                            J_TEXT("words", s->words), J_TEXT("note", quote_of(tale, s->note, NOTE_CHARACTERS)));
+                            J_TEXT("words", s->words),
+                            J_TEXT("note", quote_of(tale, s->note, NOTES_CHARACTERS / MAX_OF(notes, (size_t)2))));
         }
         json_close(w, ']');
         json_field_integer(w, "left_out", left_out);
