@@ -253,6 +253,7 @@ static const char EXPORT[] =
         "{?cases|beside|dead_letters}{;}Nothing.\n{/}"
         "{*cases}\n{*case}case {number}: {state}{?outcome}, {outcome}{/}{?cause}, cause {cause}{/}, owner {owner}\n{/}"
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{/}\n{%fields}    {@:20} {~}{.}{/}\n{/}{/}"
+        "{?second_at}their next score: {second_score} of 10, {second_at:time}\n{/}"
         "events\n{*events}  {at:time} {kind:8} {by}{?detail.result}: {detail.result}{/}"
         "{?detail.reference}, reference {detail.reference}{/}{?detail.amount}, amount {detail.amount}{/}\n"
         "{?detail.note}    {~}{detail.note}{/}\n{/}{/}"

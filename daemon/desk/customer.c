@@ -137,6 +137,17 @@ static int deliveries_find(Inquiry *n, const char *key, Delivery *newest, int co
         return r;
 }
 
+static int second_score_find(Inquiry *n, int64_t number)
+{
+        SecondScore second;
+        int r = store_second_score_of(turn_store(n->turn), number, &second);
+        if (r >= 0 && second.score.is_known) {
+                json_field_number(&n->q->json, "second_score", second.score.number);
+                json_field_time(&n->q->json, "second_at", second.at);
+        }
+        return r;
+}
+
 static int case_find(Inquiry *n, const Case *c)
 {
         JsonWriter *w = &n->q->json;
@@ -150,6 +161,8 @@ static int case_find(Inquiry *n, const Case *c)
                 json_object(w, J_INTEGER("number", c->number), J_TEXT("id", id_text(c->id, id)),
                             J_WORD("state", case_state_text(c->state)));
         int r = answers_find(n, c->number);
+        if (r >= 0 && n->is_export)
+                r = second_score_find(n, c->number);
         if (r >= 0)
                 r = events_find(n, c->number);
         if (r >= 0)

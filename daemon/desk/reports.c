@@ -92,14 +92,16 @@ static bool query_take(Reporting *p, WallTime now)
                grouping_take(p->q, scope, &p->query.scope);
 }
 
-/* As many whole months before it, or else as many days. */
+/* As many whole months before it, or else as many days; of a period that still runs only as many as it has had. */
 static FigureQuery query_before(FigureQuery query)
 {
         const int64_t from = zone_day(query.zone, query.from), until = zone_day(query.zone, query.until);
         const Civil a = civil_from_days(from), b = civil_from_days(until);
         const int month = MAX_OF(2 * (a.year * 12 + a.month) - (b.year * 12 + b.month) - 1, 1970 * 12);
         const int64_t first = a.day == 1 && b.day == 1 ? month_begins(month) : 2 * from - until;
-        query.until = query.from;
+        const int64_t tomorrow = zone_day(query.zone, query.now) + 1;
+        const int64_t end = tomorrow < until ? MIN_OF(first + tomorrow - from, from) : from;
+        query.until = zone_day_begins(query.zone, MAX_OF(end, INT64_C(1)));
         query.from = zone_day_begins(query.zone, MAX_OF(first, INT64_C(1)));
         query.by[0] = BY_NOTHING;
         query.with_all_waiting = false;

@@ -20,7 +20,7 @@ typedef struct GroupSet {
         size_t count, capacity;
         uint16_t slots[SLOTS]; /* by the hash of a name; 0: free */
         WallTime from, until;  /* the day of the case before, and its name in this grouping */
-        Text day_name;
+        char day_name[ISO8601_BYTES];
 } GroupSet;
 
 typedef struct WaitSample {
@@ -56,15 +56,15 @@ DEFINE_PARSE(Grouping, grouping)
 
 static Text time_name(Counting *k, GroupSet *set, Grouping by, WallTime at)
 {
-        if (!wall_before(at, set->from) && wall_before(at, set->until))
-                return set->day_name;
-        const Zone *zone = k->query->zone ? k->query->zone : k->config->zone;
-        const int64_t day = zone_day(zone, at);
-        set->from = zone_day_begins(zone, day);
-        set->until = zone_day_begins(zone, day + 1);
-        set->day_name = tally_day_text(k->arena, by == BY_WEEK ? day - civil_from_days(day).weekday : day);
-        set->day_name.len = by == BY_YEAR ? 4 : by == BY_MONTH ? 7 : 10;
-        return set->day_name;
+        if (wall_before(at, set->from) || !wall_before(at, set->until)) {
+                const Zone *zone = k->query->zone ? k->query->zone : k->config->zone;
+                const int64_t day = zone_day(zone, at),
+                              first = by == BY_WEEK ? day - civil_from_days(day).weekday : day;
+                set->from = zone_day_begins(zone, day);
+                set->until = zone_day_begins(zone, day + 1);
+                (void)wall_format((WallTime){ MAX_OF(first, INT64_C(0)) * SPAN_DAY.us + 1 }, set->day_name);
+        }
+        return (Text){ set->day_name, by == BY_YEAR ? 4 : by == BY_MONTH ? 7 : 10 };
 }
 
 static Text name_of(Counting *k, GroupSet *set, Grouping by, const Fact *f)
@@ -290,6 +290,9 @@ static void groups_hide(GroupSet *set, FigureId id, int64_t at_least)
         }
         if (smallest && hidden > 0 && hidden < at_least)
                 smallest->of[id].is_enough = false;
+        for (size_t i = 0; i < set->count && id == FIGURE_IN_TIME_OWN;
+             i++) /* where nothing was delayed it is the same */
+                set->items[i].of[id].is_enough &= set->items[i].of[FIGURE_IN_TIME].is_enough;
 }
 
 static void figure_hide(Counting *k, FigureId id)

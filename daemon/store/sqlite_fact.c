@@ -120,3 +120,8 @@ int store_facts_followed_up(Store *store, FactVisit visit, void *userdata)
 {
         return facts_walk(&(FactWalk){ store, .visit = visit, .userdata = userdata }, STATEMENT_FACTS_FOLLOWED_UP);
 }
+
+int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret)
+{
+        return row_find(store, STATEMENT_SECOND_SCORE_OF, VALUES(V_INTEGER(case_number)), NULL, ret);
+}

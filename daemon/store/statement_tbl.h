@@ -150,6 +150,7 @@
         X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
         X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
+        X(SECOND_SCORE_OF, TURN, "SELECT {second_score} FROM cases WHERE number = ?")                                  \
         X(SECOND_SCORE, TURN,                                                                                          \
           "UPDATE cases SET {second_score=} WHERE number IN (SELECT number FROM cases WHERE customer = ?3 "            \
           "AND source = ?4 ORDER BY number DESC LIMIT 16) AND asked_at >= ?5 AND asked_at < ?2 "                       \

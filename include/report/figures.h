@@ -98,7 +98,7 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
                  FigureTable *ret) MUST_CHECK;
 
 /* For who needs the cases one by one (store_facts()): what a case adds to a figure; false: it is not one of its n.
- * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far. */
+ * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far (working: infinite). */
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 
 /* {"n", "is_enough", "value", "low", "high", "part", "text": "87 %", "range": "81 % to 91 %"}; null what may not be said. */

@@ -714,6 +714,7 @@ typedef struct SecondScore {
 /* For the customer's newest cases that were asked since then, where it is the earliest after the contact or, without one,
  * after the window. It stands in their rows, but is no part of a Case. */
 int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second) MUST_CHECK;
+int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) MUST_CHECK;
 
 /* Its texts last until it returns. Below 0: the walk ends with that. */
 typedef int (*FactVisit)(const Fact *fact, void *userdata);

@@ -103,6 +103,10 @@ static void assert_replayed(const Case *c)
                 assert_int_equal(event.kind, events[i].event.kind);
         }
         assert_same_case(&replayed, c);
+        assert_int_equal(replayed.measure.mode, c->measure.mode);
+        assert_int_equal(replayed.measure.asked_at.us, c->measure.asked_at.us);
+        assert_int_equal(replayed.measure.promised_at.us, c->measure.promised_at.us);
+        assert_true(replayed.measure.amount.number == c->measure.amount.number);
 }
 
 static void every_case_of_an_older_store_is_there_with_its_events(void **state UNUSED)
