@@ -1,5 +1,6 @@
 /* desk.c - who answers which verb, and where that runs. */
 #include "answers.h"
+#include "desk/sheet.h"
 
 /* One of these. */
 typedef struct Answerer {
@@ -34,11 +35,17 @@ static void look_now(void *userdata)
         viewer_ask(q->desk->viewer, *q->desk->config, (Call){ .run = ask_run, .done = ask_done, .userdata = userdata });
 }
 
+/* A leader's page reads years of cases, and yields to every alert. */
+static bool takes_long(const Verb *verb)
+{
+        return verb && sheet_find((Text){ verb->usage, strcspn(verb->usage, " ") });
+}
+
 /* Whoever sees a message arrive and asks for it finds that it did. */
 void ask_look(Ask *q, AskRun run)
 {
         q->run = run;
-        q->is_quick = true;
+        q->is_quick = !takes_long(q->verb);
         if (committer_has_results(q->desk->committer))
                 committer_call(q->desk->committer, (Call){ .done = look_now, .userdata = q });
         else

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <math.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 
 #include "base/memory.h"
 #include "core/tally.h"
@@ -29,7 +30,7 @@ typedef struct WaitSample {
 } WaitSample;
 
 typedef struct WaitSamples {
-        WaitSample *items; /* malloc: an arena would keep each size that it has outgrown */
+        WaitSample *items; /* mapped: only what is filled takes memory, and unlike the heap it is given back */
         size_t count, capacity;
 } WaitSamples;
 
@@ -161,14 +162,16 @@ static void figures_add(Figures *to, const Fact *f, const double *values)
 
 static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool has_ended)
 {
-        if (waits->count == waits->capacity) {
-                const size_t capacity = waits->capacity + (1 << 16), bytes = capacity * sizeof(sample);
-                WaitSample *items =
-                        bytes > (size_t)memory_share(8, 1 << 20, 1 << 30) ? NULL : realloc(waits->items, bytes);
-                if (!items)
+        if (!waits->items) {
+                const size_t capacity = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(sample);
+                void *items = mmap(NULL, capacity * sizeof(sample), PROT_READ | PROT_WRITE,
+                                   MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+                if (items == MAP_FAILED)
                         return -E2BIG;
-                *waits = (WaitSamples){ items, waits->count, capacity };
+                *waits = (WaitSamples){ items, 0, capacity };
         }
+        if (waits->count == waits->capacity)
+                return -E2BIG;
         sample.key = (uint32_t)MIN_OF(seconds, (double)INT32_MAX) << 1 | !has_ended;
         waits->items[waits->count++] = sample;
         return 0;
@@ -361,6 +364,7 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
         if (r >= 0)
                 table_make(k, arena, ret);
         for (int i = 0; i < CLOCKS; i++)
-                free(k->waits[i].items);
+                if (k->waits[i].items)
+                        (void)munmap(k->waits[i].items, k->waits[i].capacity * sizeof(WaitSample));
         return MIN_OF(r, 0);
 }
