@@ -11,11 +11,11 @@ enum {
 };
 
 /* A clause and what it has to be. */
-typedef struct Fact Fact;
-struct Fact {
+typedef struct Premise Premise;
+struct Premise {
         const Node *clause;
         bool wanted;
-        const Fact *before;
+        const Premise *before;
 };
 
 /* What is still to be made true or false: child after child of a node, then the rest. */
@@ -37,7 +37,7 @@ static bool is_off(const FieldRange *range, double number)
         return range->is_known && (number < range->min || number > range->max);
 }
 
-static bool fact_allows(const Fact *fact, const Value *value)
+static bool fact_allows(const Premise *fact, const Value *value)
 {
         const Node *clause = fact->clause;
         bool is_there = value->type != VALUE_UNKNOWN;
@@ -48,25 +48,25 @@ static bool fact_allows(const Fact *fact, const Value *value)
 }
 
 /* Is there room in the newest fact's field for this value? */
-static bool value_is_possible(const Search *s, const Fact *newest, Value value)
+static bool value_is_possible(const Search *s, const Premise *newest, Value value)
 {
         FieldId field = newest->clause->field;
         if (value.type == VALUE_NUMBER && (!isfinite(value.number) || is_off(&s->ranges[field], value.number)))
                 return false;
-        for (const Fact *f = newest; f; f = f->before)
+        for (const Premise *f = newest; f; f = f->before)
                 if (f->clause->field == field && !fact_allows(f, &value))
                         return false;
         return true;
 }
 
-static bool number_is_possible(const Search *s, const Fact *newest, double number)
+static bool number_is_possible(const Search *s, const Premise *newest, double number)
 {
         return value_is_possible(s, newest, (Value){ .type = VALUE_NUMBER, .number = number });
 }
 
 /* A clause changes its result only at its own literals: so those, for numbers their neighbours on both sides, and one value
  * that no clause names stand for all. */
-static bool fact_is_possible(Search *s, const Fact *newest)
+static bool fact_is_possible(Search *s, const Premise *newest)
 {
         static const ValueType types[FIELD_TYPE_MAX] = { [FIELD_TYPE_TEXT] = VALUE_TEXT,
                                                          [FIELD_TYPE_NUMBER] = VALUE_NUMBER,
@@ -80,7 +80,7 @@ static bool fact_is_possible(Search *s, const Fact *newest)
                 return true;
         if (other.type == VALUE_FLAG)
                 return value_is_possible(s, newest, (Value){ .type = VALUE_FLAG, .flag = true });
-        for (const Fact *f = newest; f; f = f->before)
+        for (const Premise *f = newest; f; f = f->before)
                 for (size_t i = 0; f->clause->field == newest->clause->field && i < f->clause->literal_count; i++) {
                         const Value *literal = &f->clause->literals[i];
                         s->steps++;
@@ -94,7 +94,7 @@ static bool fact_is_possible(Search *s, const Fact *newest)
 }
 
 /* As deep as the expression has nodes: at most 512 times this small frame. */
-static bool goals_are_possible(Search *s, const Goal *goal, const Fact *facts)
+static bool goals_are_possible(Search *s, const Goal *goal, const Premise *facts)
 {
         while (goal && goal->count == 0)
                 goal = goal->rest;
@@ -104,7 +104,7 @@ static bool goals_are_possible(Search *s, const Goal *goal, const Fact *facts)
         bool wanted = goal->wanted != node->is_negated;
         Goal rest = { goal->nodes + 1, goal->count - 1, goal->wanted, goal->rest };
         if (node_is_clause(node)) {
-                Fact fact = { node, wanted, facts };
+                Premise fact = { node, wanted, facts };
                 return fact_is_possible(s, &fact) && goals_are_possible(s, &rest, &fact);
         }
         if ((node->kind == NODE_AND) == wanted)

@@ -35,6 +35,8 @@ bool page_view(Ask *q, Turn *turn, WallTime now, PageView *ret); /* false: it ha
 bool page_shows(const PageView *p, Text owner);
 Text page_time(const PageView *p, WallTime t);
 void page_case_write(const PageView *p, const Case *c); /* a line of a list */
+
+/* sheet.c */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */
 

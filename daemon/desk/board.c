@@ -11,24 +11,6 @@ enum {
         OPEN_MAX = 10000
 };
 
-bool desk_shows_all(const Config *config, Text id)
-{
-        return text_is_among(id, config->reports.readers, config->reports.reader_count) ||
-               text_is_among(id, config->operators, config->operator_count);
-}
-
-bool desk_has_board(const Config *config, Text id, WallTime now)
-{
-        const Roster *roster = &config->roster;
-        for (size_t i = 0; i < roster->person_count; i++)
-                if (text_equal(roster->persons[i].manager, id) || text_equal(roster->persons[i].director, id))
-                        return true;
-        for (size_t i = 0; i < roster->group_count; i++)
-                if (text_equal(roster->groups[i].manager, id) || text_equal(roster->groups[i].director, id))
-                        return true;
-        return desk_shows_all(config, id) && roster_person(roster, id, now) != NULL;
-}
-
 static void line_write(JsonWriter *w, const Figures *f, const Notation *notation)
 {
         json_members(w, J_TEXT("name", f->name), J_INTEGER("waiting", f->waiting), J_INTEGER("overdue", f->overdue));
