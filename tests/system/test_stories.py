@@ -93,7 +93,7 @@ def test_a_story_that_fails_refuses_a_reload_and_no_start(env: Env) -> None:
     checked = subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=False)
     assert checked.returncode == 78 and why in checked.stderr, checked
     kafka.produce(topic, [{"response_id": "real", "customer": {"id": "c"}, "account": {"territory": "UKI"}, "answers": {"nps": 2}}])
-    alert, = eventually(lambda: receivers.records("http"), "the first message that is sent at all")
+    alert, = eventually(lambda: list(receivers.records("http")), "the first message that is sent at all")
     case = json.loads(alert["body"])["data"]["case"]
     assert (case["number"], case["owner"]["id"]) == (1, "ana")
     assert daemon.stop() == 0
@@ -123,7 +123,7 @@ def test_stories_that_hang_or_crash_hold_up_no_alert(env: Env) -> None:
 
     asks = reloading()
     kafka.produce(topic, [{"response_id": "r-1", "customer": {"id": "c-1"}, "answers": {"nps": 2}}])
-    eventually(lambda: receivers.records("http"), "the alert has arrived")
+    eventually(lambda: list(receivers.records("http")), "the alert has arrived")
     assert asks.poll() is None
     os.kill(player(), signal.SIGKILL)
     assert "their process ended before they did" in asks.communicate()[1] and asks.returncode == 75
