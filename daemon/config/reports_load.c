@@ -33,7 +33,32 @@ static void pilot_read(Loader *l, const Setting *pilot, const Setting *reports)
         if (left && !config->pilot.left)
                 setting_error(l, left, "pilot.left: there is no rule %s", quoted(l, left->text));
         if (pilot && setting_span(reports, "second_score").us < 7 * SPAN_DAY.us)
-                setting_error(l, pilot, "pilot: reports.second_score has to say for how long customers are followed, 7 days or more");
+                setting_error(
+                        l, pilot,
+                        "pilot: reports.second_score has to say for how long customers are followed, 7 days or more");
+}
+
+static void confirm_read(Loader *l, const Setting *confirm)
+{
+        Config *config = l->config;
+        const Setting *name = setting_get(confirm, "source");
+        FieldId reached = FIELD_ID;
+        if (!name)
+                return;
+        const Source *source = config_source(config, name->text);
+        if (!config->kafka.events.data)
+                setting_error(l, confirm,
+                              "reports.confirm needs kafka.events: there the survey tool hears whom to ask");
+        if (!source && !l->is_incomplete[SECTION_SOURCE])
+                setting_error(l, name, "reports.confirm: unknown source %s%s", quoted(l, name->text),
+                              loader_nearest(l, SECTION_SOURCE, name->text));
+        if (source && (!source->place_of[FIELD_CUSTOMER] || !field_find(&config->fields, TEXT("reached"), &reached) ||
+                       !source->place_of[reached] || config->fields.fields[reached].type != FIELD_TYPE_FLAG))
+                setting_error(l, name, "reports.confirm: source %s needs the fields customer and reached, a flag",
+                              quoted(l, name->text));
+        config->reports.confirm.source = source;
+        config->reports.confirm.reached = reached;
+        config->reports.confirm.percent = setting_integer(confirm, "percent");
 }
 
 static void wins_read(Loader *l, const Setting *reports, ReportPlan *plan)
@@ -57,6 +82,7 @@ void load_reports(Loader *l)
         plan->second_score = setting_span(reports, "second_score");
         plan->is_watched = setting_flag(reports, "watched");
         wins_read(l, reports, plan);
+        confirm_read(l, setting_get(reports, "confirm"));
         if (value)
                 value_read(l, value);
         pilot_read(l, setting_get(l->tree->main, "pilot"), reports);

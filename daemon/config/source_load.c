@@ -184,6 +184,12 @@ static void range_widen(Loader *l, const FieldPlace *place)
         l->mapped_fields |= UINT64_C(1) << place->field;
 }
 
+static bool is_of_confirmations(const Loader *l, const Source *source)
+{
+        const Text name = setting_text(setting_get(setting_get(l->tree->main, "reports"), "confirm"), "source");
+        return name.data && text_equal(name, source->name);
+}
+
 static void places_read(Loader *l, const Setting *group, Source *source)
 {
         const Setting *fields = setting_get(group, "fields");
@@ -208,7 +214,7 @@ static void places_read(Loader *l, const Setting *group, Source *source)
         }
         if (!fields)
                 return;
-        if (!has_score)
+        if (!has_score && !is_of_confirmations(l, source))
                 setting_error(l, fields, "fields has no score; one of type \"number\" is needed, such as nps");
         fields_check(l, group, fields, source);
 }

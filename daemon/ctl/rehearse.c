@@ -140,7 +140,7 @@ static void record_take(void *userdata, const Record *record)
         for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++) {
                 const Config *config = x->plays[i]->stage.config;
                 const Source *source = config_source_of(config, record->place.topic);
-                if (source && source != config->acts)
+                if (source && source != config->acts && source != config->reports.confirm.source)
                         rehearsal_take(x->plays[i], source, &record->place, record->value);
         }
 }

@@ -210,6 +210,8 @@ static const char REPORT[] =
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
         CELL("recovery") CELL("kept") "\n{/}{?by=rep}without our delays; waits in working hours\n{/}{/}"
+        "{?all.sampled}\nContacts claimed: {all.claimed}. Customers asked: {all.sampled}.\n{by:17}claimed  asked  answered     confirmed\n"
+        "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
         "{?causes}\ncause              cases          cost\n"
         "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}{/}{/}";
 
@@ -257,6 +259,7 @@ static const char EXPORT[] =
         "events\n{*events}  {at:time} {kind:8} {by}{?detail.result}: {detail.result}{/}"
         "{?detail.reference}, reference {detail.reference}{/}{?detail.amount}, amount {detail.amount}{/}\n"
         "{?detail.note}    {~}{detail.note}{/}\n{/}{/}"
+        "{?confirmed}asked whether they were reached: {confirmed}\n{/}"
         "messages\n{*deliveries}" DELIVERY_LINE "{/}{/}"
         "{*beside}\n{what}\n{%row}    {@:20} {~}{.}{/}\n{/}{/}"
         "{*dead_letters}\ndead letter {dead_letter} (" PLACE ")\n"

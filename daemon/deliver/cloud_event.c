@@ -78,10 +78,11 @@ static void put_case(JsonWriter *w, const Case *c, WallTime now)
 }
 
 /* A restored backup gives the numbers of what was lost to other events: the time tells them apart. */
-static Text id_of_event(const CaseEvent *e, const Case *c, Arena *arena)
+static Text id_of_event(Text type, const CaseEvent *e, const Case *c, Arena *arena)
 {
         char id[ID_TEXT_BYTES];
-        return arena_textf(arena, TEXT_F "/%d/%lld", TEXT_ARG(id_text(c->id, id)), c->sequence, (long long)e->at.us);
+        return arena_textf(arena, TEXT_F "/%d/%lld%s", TEXT_ARG(id_text(c->id, id)), c->sequence, (long long)e->at.us,
+                           text_is(type, CLOUD_EVENT_SAMPLED) ? "/sampled" : "");
 }
 
 Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, Arena *arena)
@@ -89,7 +90,7 @@ Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, 
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
-        json_members(&w, J_WORD("specversion", "1.0"), J_TEXT("id", id_of_event(event, c, arena)),
+        json_members(&w, J_WORD("specversion", "1.0"), J_TEXT("id", id_of_event(type, event, c, arena)),
                      J_TEXT("source", source), J_TEXT("type", type),
                      J_TEXT("subject", arena_textf(arena, "%lld", (long long)c->number)),
                      J_TIME("time", case_event_done_at(event)), J_WORD("datacontenttype", "application/json"));

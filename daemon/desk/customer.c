@@ -170,8 +170,10 @@ static int case_find(Inquiry *n, const Case *c)
                                      &rows);
         if (r >= 0)
                 r = deliveries_find(n, "deliveries", rows, r);
+        if (r >= 0 && n->is_export && (r = store_confirmation(turn_store(n->turn), c->number)) > CONFIRMATION_ASKED)
+                json_field_text(w, "confirmed", r == CONFIRMATION_YES ? TEXT("yes") : TEXT("no"));
         json_close(w, '}');
-        return r;
+        return MIN_OF(r, 0);
 }
 
 static int cases_find(Inquiry *n)

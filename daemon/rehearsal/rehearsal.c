@@ -295,8 +295,10 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
         config->digest = (DigestPlan){ 0 };
         config->drill = (DrillPlan){ 0 };
         config->kafka.events = TEXT_NONE;
+        config->pilot = (PilotPlan){ 0 };
         config->signals = (SignalPlan){ 0 };
         config->reports.second_score = SPAN_ZERO;
+        config->reports.confirm.percent = 0;
         config->links_cases = false; /* which only adds words */
         r->stage = (Stage){ .arena = arena,
                             .config = config,

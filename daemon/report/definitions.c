@@ -27,6 +27,10 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
                 PHRASE("The same for cases closed as lost.") },
         [FIGURE_COST] = { "cost", QUANTITY_MONEY, PHRASE("lost or at risk"),
                 PHRASE("Both together. Causes are ranked by it.") },
+        /* in every grouping: a territory may be one person */
+        [FIGURE_CONFIRMED] = { "confirmed", QUANTITY_SHARE, PHRASE("confirmed by the customer"),
+                PHRASE("Of the customers who answered when asked, those who say that they were reached. Never shown of fewer than 20."),
+                .at_least = 20 },
 };
 /* clang-format on */
 
@@ -82,6 +86,8 @@ void fact_values(const Fact *f, WallTime now, double ret[static FIGURE_MAX])
                 ret[FIGURE_SECOND_SCORE] = f->second_score.number;
                 ret[FIGURE_SCORE_CHANGE] = f->score.is_known ? f->second_score.number - f->score.number : NAN;
         }
+        if (f->confirmation > CONFIRMATION_ASKED && wall_is_set(f->reached_at))
+                ret[FIGURE_CONFIRMED] = f->confirmation == CONFIRMATION_YES;
         if (f->worth.is_known)
                 money_value(f->outcome, f->worth.number, ret);
 }
@@ -116,7 +122,8 @@ void figures_write(JsonWriter *w, const Figures *figures, const Notation *notati
 {
         json_members(w, J_TEXT("name", figures->name), J_INTEGER("cases", figures->cases),
                      J_INTEGER("excused", figures->excused), J_INTEGER("delayed", figures->delayed),
-                     J_INTEGER("waiting", figures->waiting), J_INTEGER("overdue", figures->overdue));
+                     J_INTEGER("waiting", figures->waiting), J_INTEGER("overdue", figures->overdue),
+                     J_INTEGER("claimed", figures->claimed), J_INTEGER("sampled", figures->sampled));
         for (FigureId id = 0; id < FIGURE_MAX; id++) {
                 json_key(w, FIGURE_KINDS[id].key);
                 figure_write(w, figures, id, notation);

@@ -153,6 +153,8 @@ static int waiting_count(const Fact *fact, void *userdata)
 static void figures_add(Figures *to, const Fact *f, const double *values)
 {
         to->cases++;
+        to->claimed += wall_is_set(f->reached_at);
+        to->sampled += wall_is_set(f->reached_at) && f->confirmation != CONFIRMATION_NONE;
         to->excused += fact_is_excused(f);
         to->delayed += fact_is_delayed(f);
         for (int id = 0; id < FIGURE_MAX; id++)
@@ -300,7 +302,7 @@ static void groups_hide(GroupSet *set, FigureId id, int64_t at_least)
 
 static void figure_hide(Counting *k, FigureId id)
 {
-        const int64_t at_least = k->config->reports.at_least;
+        const int64_t at_least = MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
         Figure *all = &k->all.of[id];
         all->is_enough = all->moments.n >= at_least;
         if (k->scope.count > 0) {

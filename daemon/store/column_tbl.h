@@ -181,6 +181,9 @@ static const Column FACT[] = {
         { VIEW("second_score", "second_score"),
           MEANS = "likewise, of the customer's next answer after the contact; without one, after the window" },
         { VIEW_TIME("second_at", "second_at"), MEANS = "when that was given" },
+        { VIEW_TIME("sampled_at", "sampled_at"), MEANS = "when the survey tool was told to ask about the contact" },
+        { VIEW("confirmed", "CASE confirmation WHEN 2 THEN 0 WHEN 3 THEN 1 END"),
+          MEANS = "1: the customer says that they were reached; 0: that they were not" },
 };
 
 static const Column RESPONSE[] = {

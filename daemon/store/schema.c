@@ -12,6 +12,7 @@ _Static_assert(CASE_OPEN == 1 && CASE_CONTACTED == 2 && CASE_CLOSED == 3 && CASE
 _Static_assert(MODE_LIVE == 0 && MODE_SHADOW == 1 && MODE_TOO_OLD == 2 && MODE_UNIT == 3 && MODE_CONTROL == 4 &&
                        MODE_MAX == 5,
                "stored");
+_Static_assert(CONFIRMATION_ASKED == 1 && CONFIRMATION_NO == 2 && CONFIRMATION_YES == 3, "stored");
 _Static_assert(DELIVERY_PENDING == 0 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILED == 2 && DELIVERY_DROPPED == 3,
                "stored");
 _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LETTER_REPLAYED == 3 &&
@@ -521,6 +522,10 @@ const char *const schema_migrations[] = {
         " first_day INTEGER NOT NULL,"
         " last_day INTEGER NOT NULL,"
         " PRIMARY KEY (unit, case_number)) WITHOUT ROWID, STRICT;",
+
+        /* version 22 */
+        "ALTER TABLE cases ADD COLUMN sampled_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN confirmation INTEGER;",
 };
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

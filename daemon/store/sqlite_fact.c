@@ -50,7 +50,8 @@ static bool fact_read(Store *store, sqlite3_stmt *s, Fact *f)
         f->worked = real_of(s, i++);
         f->score = real_of(s, i++);
         f->second_score = real_of(s, i++);
-        f->second_at.us = sqlite3_column_int64(s, i);
+        f->second_at.us = sqlite3_column_int64(s, i++);
+        f->confirmation = (Confirmation)sqlite3_column_int64(s, i);
         f->rep = f->rep.data ? f->rep : f->owner;
         f->outcome = OUTCOME_MAX;
         return f->mode < MODE_MAX && (!outcome.data || outcome_parse(outcome, &f->outcome)) &&
@@ -104,6 +105,25 @@ int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit v
 {
         return facts_walk(&(FactWalk){ store, from, until, .visit = visit, .userdata = userdata },
                           STATEMENT_FACTS_WAITING);
+}
+
+int store_contact_sample(Store *store, int64_t number, WallTime now)
+{
+        return statement_run(store, STATEMENT_CONTACT_SAMPLE, NULL, VALUES(V_TIME(now), V_INTEGER(number)));
+}
+
+int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached)
+{
+        return statement_run(
+                store, STATEMENT_CONTACT_CONFIRM, NULL,
+                VALUES(V_INTEGER(was_reached ? CONFIRMATION_YES : CONFIRMATION_NO), V_TEXT(customer), V_TIME(said_at)));
+}
+
+int store_confirmation(Store *store, int64_t number)
+{
+        int64_t found;
+        int r = number_find(store, STATEMENT_CONFIRMATION, VALUES(V_INTEGER(number)), CONFIRMATION_NONE, &found);
+        return r < 0 ? r : (int)found;
 }
 
 int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second)

@@ -40,7 +40,7 @@
         "SELECT number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                            \
         "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, department, "         \
         "territory, rule, source, outcome, cause, coalesce(amount, value), our_delay, worked, score, second_score, " \
-        "second_at FROM cases WHERE " IS_FACT " AND "
+        "second_at, confirmation FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "(asked_at >= ?1 AND asked_at < ?2)"
 
 #define STORE_STATEMENTS(X)                                                                                            \
@@ -171,6 +171,12 @@
           "SELECT {followed_day} FROM followed WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day")  \
         X(THEIR_FOLLOWED, TURN,                                                                                        \
           "SELECT {followed} FROM followed WHERE case_number IN (SELECT number FROM cases WHERE customer = ?)")        \
+        X(CONTACT_SAMPLE, TURN, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?")                  \
+        X(CONTACT_CONFIRM, TURN,                                                                                       \
+          "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = "                                    \
+          "(SELECT max(number) FROM cases WHERE customer = ?2 AND sampled_at = "                                       \
+          "(SELECT max(sampled_at) FROM cases WHERE customer = ?2 AND sampled_at <= ?3))")                             \
+        X(CONFIRMATION, TURN, "SELECT confirmation FROM cases WHERE number = ?")                                       \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
         /* the same case first: in an old store another one may have the key, too */                                   \
@@ -190,7 +196,7 @@
         X(KAFKA_EVENT_ADD, TURN, "INSERT INTO kafka_event ({kafka_event}) VALUES ({kafka_event?})")                    \
         X(KAFKA_EVENTS, LIST,                                                                                          \
           "SELECT {kafka_event} FROM (SELECT * FROM kafka_event WHERE number > ? ORDER BY number LIMIT ?) "            \
-          "ORDER BY case_number, sequence")                                                                            \
+          "ORDER BY case_number, sequence, number")                                                                    \
         X(KAFKA_EVENTS_TRIM, TURN, "DELETE FROM kafka_event WHERE number <= ?")                                        \
         X(KAFKA_EVENTS_COUNT, TURN,                                                                                    \
           "SELECT (SELECT max(number) FROM kafka_event) - (SELECT min(number) FROM kafka_event) + 1")                  \

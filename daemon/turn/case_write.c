@@ -85,6 +85,8 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
         if (r >= 0 && w->config->kafka.events.data && !ret->next.is_drill)
                 r = event_publish(w, &s->c, event, ret);
         if (r >= 0)
+                r = work_sample(w, &s->c, &ret->next);
+        if (r >= 0)
                 r = owner_tally(w, &s->c, event, ret);
         if (r >= 0)
                 r = work_cause_tally(w, &s->c, &ret->next);

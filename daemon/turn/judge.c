@@ -98,6 +98,22 @@ Truth answer_is_complete(Response *r, Arena *scratch)
         return r->source->complete ? expr_eval(r->source->complete, r, scratch) : TRUTH_UNKNOWN;
 }
 
+Truth answer_confirms(const Config *config, Response *r)
+{
+        if (r->source != config->reports.confirm.source || !response_text(r, FIELD_CUSTOMER).data)
+                return TRUTH_UNKNOWN;
+        const Value *said = response_value(r, config->reports.confirm.reached);
+        return said->type != VALUE_FLAG ? TRUTH_UNKNOWN : said->flag ? TRUTH_TRUE : TRUTH_FALSE;
+}
+
+/* A confirmation needs no score. */
+static void verdict_find(Judge *judge, const Config *config, Response *r, Verdict *ret)
+{
+        rules_judge(&config->rules, r, judge->scratch, ret);
+        if (ret->kind == VERDICT_UNJUDGEABLE && answer_confirms(config, r) != TRUTH_UNKNOWN)
+                ret->kind = VERDICT_SATISFIED;
+}
+
 void judge_follow(Judge *judge, Growing *growing)
 {
         judge->growing = growing;
@@ -177,7 +193,7 @@ static TallyList tallies_of(const Config *config, const Verdict *verdict, Respon
                 [TALLY_SOURCE] = r->source->name,
                 [TALLY_TERRITORY] = territory ? territory->pattern : TEXT_NONE,
                 [TALLY_ACCOUNT] = is_key ? text_cut(response_text(r, FIELD_ACCOUNT), TALLY_NAME_BYTES_MAX) : TEXT_NONE,
-                [TALLY_UNIT] = verdict->kind == VERDICT_UNJUDGEABLE ||
+                [TALLY_UNIT] = verdict->kind == VERDICT_UNJUDGEABLE || r->source == config->reports.confirm.source ||
                                                (verdict->kind == VERDICT_NOTE && has_left(config, verdict))
                                        ? TEXT_NONE
                                        : party_unit(roster, route_party(&config->routes, roster, r, at, arena), at),
@@ -225,7 +241,7 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
         arena_reset(judge->scratch);
         *ret_reason = record_read(judge, config, source, place, value, &response);
         if (!*ret_reason)
-                rules_judge(&config->rules, &response, judge->scratch, &verdict);
+                verdict_find(judge, config, &response, &verdict);
         if (judge->looks > 0)
                 fit_watch(judge, config, source, place, &response, *ret_reason ? VERDICT_UNJUDGEABLE : verdict.kind,
                           *ret_reason);
@@ -233,7 +249,7 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                 return JUDGED_DEAD;
         const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
         if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL || is_awaited ||
-            is_promoter(&verdict, &response) || has_left(config, &verdict))
+            source == config->reports.confirm.source || is_promoter(&verdict, &response) || has_left(config, &verdict))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         ret_answer->may_be_second = is_awaited;
         if (config->signals.reader_count > 0 && judge->tally_memory)
@@ -382,7 +398,7 @@ static const char *verdict_write(Judge *judge, const Config *config, const Sourc
         Verdict verdict;
         Routed routed;
         bool is_too_old = now.us > wall_add(r->submitted, source->max_age).us;
-        rules_judge(&config->rules, r, judge->scratch, &verdict);
+        verdict_find(judge, config, r, &verdict);
         route_resolve(&config->routes, &config->roster, r, now, judge->scratch, &routed);
         json_field_text(w, "verdict", text_from(verdict_kind_text(verdict.kind)));
         json_field_text(w, "becomes", fate_text(judge, source, r, &verdict, &routed, is_too_old));

@@ -333,6 +333,8 @@ static int work_replayable(Work *w, Answer *answer)
         int r = work_grow(w, answer);
         if (r >= 0 && answer->may_be_second)
                 r = work_second_score(w, answer);
+        if (r >= 0)
+                r = work_confirm(w, answer);
         if (r >= 0 && answer->is_promoter && !answer->is_drill)
                 r = work_promoter(w, answer);
         if (r >= 0 && !answer->is_repeated && !answer->is_change)

@@ -439,6 +439,11 @@ int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party
 int work_follow_answer(Work *w, const Answer *answer) MUST_CHECK; /* any, also a satisfied one */
 int work_follow_event(Work *w, const Case *next, const CaseEvent *event) MUST_CHECK;
 
+/* ---- confirmation.c ---- */
+
+int work_sample(Work *w, const Case *before, const Case *c) MUST_CHECK; /* after any step */
+int work_confirm(Work *w, const Answer *answer) MUST_CHECK;             /* any answer */
+
 /* ---- measuring.c ---- */
 
 /* What the figures have to know of this moment goes into the event. */

@@ -191,6 +191,11 @@ typedef struct ReportPlan {
         Text currency;     /* its unit; may be absent */
         Span second_score; /* for so long after an answer the customer's next one is looked for; 0: it is not */
         bool is_watched;   /* status and metrics have the figures of the last days */
+        struct {
+                const Source *source; /* of the answers to "did we get in touch?"; NULL: nobody is asked */
+                FieldId reached;
+                int64_t percent; /* of the first contacts */
+        } confirm;
 } ReportPlan;
 
 /* The files with people, as a CRM exports them. */

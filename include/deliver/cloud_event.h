@@ -14,3 +14,6 @@ const char *cloud_event_type(const Case *before, const CaseEvent *event, const C
 
 /* c: as it stood after the event. Nothing that somebody wrote in their own words, and of the customer only the id. */
 Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, Arena *arena);
+
+/* The type of a second one about the same event: this customer is to be asked whether they were reached. */
+#define CLOUD_EVENT_SAMPLED "contact.sampled"

@@ -22,6 +22,7 @@ typedef enum FigureId {
         FIGURE_AT_RISK,
         FIGURE_LOST,
         FIGURE_COST, /* at risk and lost together: causes are ranked by it */
+        FIGURE_CONFIRMED, /* by the customers who were asked about the contact */
         FIGURE_MAX,
 } FigureId;
 
@@ -29,6 +30,7 @@ typedef struct FigureKind {
         const char *key; /* in JSON, CSV and metrics */
         Quantity quantity;
         const char *title, *definition; /* phrases */
+        int64_t at_least;               /* cases, however few the configuration allows */
 } FigureKind;
 extern const FigureKind FIGURE_KINDS[FIGURE_MAX];
 
@@ -80,6 +82,7 @@ typedef struct Figures {
         int64_t cases;
         int64_t excused; /* closed within the window as needing no call */
         int64_t delayed; /* by us */
+        int64_t claimed, sampled; /* were reached, it is said; of these, the customer was asked */
         int64_t waiting, overdue; /* now */
         Figure of[FIGURE_MAX];
 } Figures;

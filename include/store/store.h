@@ -695,6 +695,20 @@ int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_
 int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, WallTime now, Arena *arena,
                         FollowedDay **ret_rows) MUST_CHECK;
 
+/* "Did we get in touch?" Stored. */
+typedef enum Confirmation {
+        CONFIRMATION_NONE,
+        CONFIRMATION_ASKED,
+        CONFIRMATION_NO,
+        CONFIRMATION_YES,
+} Confirmation;
+
+/* The case's customer is asked now; what they have said before no longer counts. */
+int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
+/* For the case about which they were asked last by then, unless it has its answer. */
+int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
+int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that of the case */
+
 /* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
 typedef struct Fact {
         int64_t number;
@@ -705,6 +719,7 @@ typedef struct Fact {
         Outcome outcome; /* OUTCOME_MAX: it is not closed */
         Span our_delay;
         Real worth, worked, score, second_score;
+        Confirmation confirmation;
 } Fact;
 
 typedef struct SecondScore {

@@ -43,6 +43,9 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
 /* By its source's `complete`; unknown without one. */
 Truth answer_is_complete(Response *r, Arena *scratch);
 
+/* What its customer says to "did we get in touch?"; unknown of any other answer. */
+Truth answer_confirms(const Config *config, Response *r);
+
 /* Without a customer, of a source that only counts such answers: never a case. */
 bool answer_is_anonymous(Response *r);
 

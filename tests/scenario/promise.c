@@ -185,6 +185,27 @@ static void promise_offsets(World *w, Arena *arena)
                                      (long long)rows[i].next_offset);
 }
 
+/* A customer is asked right behind the event that it is about, and never in a shadow. Gives how many others there are. */
+static int samples_take(World *w, const CaseList *list, EventOut *rows, int count)
+{
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+                if (!text_is(rows[i].type, "contact.sampled")) {
+                        rows[kept++] = rows[i];
+                        continue;
+                }
+                bool is_right =
+                        i > 0 && rows[kept - 1].row == rows[i].row - 1 && rows[kept - 1].sequence == rows[i].sequence;
+                for (size_t j = 0; j < list->count; j++)
+                        is_right &= list->cases[j].number != rows[i].case_number ||
+                                    !case_mode_tells_nobody(list->cases[j].mode);
+                if (!is_right)
+                        fail(w, "the customer of case %lld is asked about no contact of ours",
+                             (long long)rows[i].case_number);
+        }
+        return kept;
+}
+
 /* For other systems: every event is to be published once, those of a case in their order. */
 static void promise_events(World *w, const CaseList *list)
 {
@@ -192,6 +213,7 @@ static void promise_events(World *w, const CaseList *list)
         int64_t expected = 0;
         int count = store_events_out(turn_store(w->stage.turn), 0, 100000, list->arena, &rows);
         check(w, MIN_OF(count, 0), "read what is to be published");
+        count = samples_take(w, list, rows, count);
         for (size_t i = 0; i < list->count; i++)
                 expected += list->cases[i].is_drill ? 0 : list->cases[i].sequence;
         if (count != (w->stage.config->kafka.events.data ? expected : 0))

@@ -37,6 +37,7 @@ REPS = {"North": ("ben", "eva"), "South": ("ana", "rui"), "West": ("tom", "lea")
 ANSWERS, UNHAPPY = 36, 0.17                                         # a unit and day
 KEPT, COMPETITOR = {"North": 0.70, "South": 0.74, "West": 0.80}, -0.10
 IN_TIME, LATE = {False: 0.25, True: 0.80}, {False: 0.20, True: 0.17}    # by whether the unit is live
+CONFIRMED = 0.9
 EFFECT = {"in_time": IN_TIME[True] - IN_TIME[False], "second_score": 1.0, "kept": 0.15}
 BAD_WEEK, BAD_MORE = moment("2025-10-06"), 4                        # North's invoices are wrong: so many more a day
 BAD_DAY = moment("2025-11-18")                                      # in South most are unhappy, for all kinds of reasons
@@ -68,6 +69,8 @@ def handling(dice: random.Random, at: int, unit: str, rep: str, who: dict[str, A
     if is_live and dice.random() < 0.2:
         yield act(wait // 2, "attempt", result="voicemail")
     yield act(wait, "contact", minutes=dice.choice((None, 20, 30, 45, 120)))
+    if is_live and wait % 3:    # would answer, if asked
+        yield record(at + wait + DAY, "did-we-call", customer=who["customer"], reached=wait % 100 < 100 * CONFIRMED)
     if is_live and dice.random() < 0.02:
         yield act(wait + 60, "undo")
         yield act(wait + 120, "contact")

@@ -61,6 +61,9 @@ class Views:
 
     # ---- report
 
+    def least(self, key: str) -> int:
+        return 20 if key == "confirmed" else self.at_least
+
     def figures(self, f: pd.DataFrame) -> Json:
         reached = f.reached_at_us.notna()
         excused = ~reached & (f.closed_at_us <= f.promised_at_us) & (f.outcome != "unreachable")
@@ -78,18 +81,20 @@ class Views:
                    "wait": (waits, ((f.reached_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[~excused]),
                    "working_wait": (waits, (f.worked_seconds - f.our_delay_seconds).clip(0).where(reached, NEVER)[decided & (reached | ~delayed)]),
                    "recovery": (share, won[won | lost | (f.outcome == "partly")]),
+                   "confirmed": (share, f.confirmed[reached].dropna() == 1),
                    "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
                    **{key: (total, (f.worth * counts)[won | lost | at_risk].dropna())
                       for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
         return {"cases": len(f), "excused": excused.sum(), "delayed": delayed.sum(),
-                **{key: how(x) if len(x) >= self.at_least else estimate(len(x)) for key, (how, x) in samples.items()}}
+                "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
+                **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in samples.items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
         """What is hidden has to be enough cases together, or the smallest other group is hidden with it."""
         groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
         for key in (key for group in groups[:1] for key in group if isinstance(group[key], dict)):
-            shown = [g for g in groups if g[key]["n"] >= self.at_least]
-            if shown and 0 < sum(g[key]["n"] for g in groups if g[key]["n"] < self.at_least) < self.at_least:
+            shown = [g for g in groups if g[key]["n"] >= self.least(key)]
+            if shown and 0 < sum(g[key]["n"] for g in groups if g[key]["n"] < self.least(key)) < self.least(key):
                 smallest = min(shown, key=lambda g: g[key]["n"])
                 smallest[key] = estimate(smallest[key]["n"])
         return groups
