@@ -227,7 +227,7 @@ static const char PILOT[] =
         "{?gain.range}  kept in the live units {kept.text:>18}\n  less kept anyway       {anyway.text:>18}\n"
         "  margin on the rest     {gain.text:>18}\n{/}{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
         "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it\n{/}{/}{/}"
-        "\n{*method}{~0}{.}{/}\n{/}{/}";
+        "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 
 static const char BASELINE[] =
         "{*data}{from} to {until}\n" CAUTIONS "\n{<35}{/}  95 % interval        n  a pilot sees\n"

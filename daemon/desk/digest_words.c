@@ -6,6 +6,7 @@
 #include "core/sink.h"
 #include "deliver/link.h"
 #include "digesting.h"
+#include "report/shifts.h"
 
 enum {
         NUMBERS = 3,
@@ -342,6 +343,38 @@ static void praise_write(const Digesting *g)
                     PHRASE("For a customer won back, or nine in ten reached in time."));
 }
 
+/* A cause is a common one if it went beyond its limit in none of the reader's units. */
+static int variation_write(const Digesting *g)
+{
+        enum {
+                UNITS_MAX = 50 /* among more, some chart is always beyond its limit by chance */
+        };
+        NameList common = { 0 }, special = { 0 };
+        size_t count = g->query.scope == BY_UNIT;
+        if (g->config->signals.reader_count == 0 || g->digest.kind == DIGEST_FIRST)
+                return 0;
+        const Text *units =
+                g->query.scope ? &g->query.name : units_under(g->config, g->query.under, g->now, g->arena, &count);
+        for (size_t i = 0; i < g->config->cause_count && count <= UNITS_MAX; i++) {
+                const Text cause = g->config->causes[i], said = name_text(g, say(g, cause.data));
+                Variation most = VARIATION_UNKNOWN, found;
+                for (size_t j = 0; j < count; j++) {
+                        int r = series_variation(turn_store(g->turn), (Series){ units[j], cause }, g->days[1],
+                                                 g->days[0], &found);
+                        if (r < 0)
+                                return r;
+                        if (found == VARIATION_SPECIAL)
+                                name_add(g, &special, series_name(name_text(g, units[j]), said, g->arena));
+                        most = MAX_OF(most, found);
+                }
+                name_add(g, &common, most == VARIATION_COMMON ? said : TEXT_NONE);
+        }
+        names_write(g, PHRASE("Special causes"), special, PHRASE("More often than chance explains."));
+        names_write(g, PHRASE("Common causes"), common,
+                    PHRASE("No more than usual: only a new way of working lowers them."));
+        return 0;
+}
+
 /* ---- for who runs the programme --------------------------------------------------------------------------------- */
 
 static void rules_write(const Digesting *g)
@@ -400,6 +433,8 @@ static int notes_write(const Digesting *g)
         json_field_open(g->json, "notes", '[');
         int r = g->won.count > 0 ? story_write(g, g->won.items) : 0;
         decision_write(g);
+        if (r >= 0 && g->role != ROLE_FINANCE && g->role != ROLE_SERVICE)
+                r = variation_write(g);
         if (g->role == ROLE_MANAGER)
                 praise_write(g);
         if (g->role == ROLE_PROGRAMME && r >= 0) {

@@ -129,7 +129,7 @@ static void method_write(const PilotSheet *s)
         json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units less the change in the control units over the same days. It assumes that both would have changed alike without the pilot.")));
         json_put_text(s->w, WORDS(s, PHRASE("A range holds the truth 95 times in 100, if the day to decide was fixed beforehand. It allows for chance among customers, not for what befell one unit alone.")));
         if (!isnan(r->gain.value))
-                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike. New orders and later years are not counted."),
+                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. New orders and later years are not counted."),
                                         { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },
                                         { "margin", amount_text(s, QUANTITY_SHARE, (double)plan->margin / 100) }));
         if (!isnan(r->cost))
@@ -212,6 +212,23 @@ static void effect_plot(const PilotSheet *s)
                    &s->notation);
 }
 
+/* An estimate to the last coin would look like a count. */
+static double two_digits(double amount)
+{
+        const double step = pow(10, floor(log10(fmax(fabs(amount), 10))) - 1);
+        return round(amount / step) * step;
+}
+
+/* What whoever reads "too early" asks next. */
+static Text outlook_text(const PilotSheet *s)
+{
+        const Pilot *p = &s->pilot;
+        const Text day = tally_day_text(s->arena, p->live_day + s->config->reports.second_score.us / SPAN_DAY.us);
+        if (p->live_day == p->until || p->roi.customers > 0 || p->effects[GAUGE_KEPT].finding != FINDING_TOO_EARLY)
+                return TEXT_NONE;
+        return SAY(s, PHRASE("Whether customers stay will not show before %day%."), { "day", day });
+}
+
 static void return_write(const PilotSheet *s)
 {
         const PilotReturn *r = &s->pilot.roi;
@@ -220,7 +237,7 @@ static void return_write(const PilotSheet *s)
                       r->finding == FINDING_BETTER  ? PHRASE("a gain of %range%")
                       : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
                                                     : FINDINGS[r->finding].words,
-                      QUANTITY_MONEY, r->net);
+                      QUANTITY_MONEY, (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
         amount_write(s, "kept", QUANTITY_MONEY, r->customers, r->kept);
         amount_write(s, "anyway", QUANTITY_MONEY, r->customers, r->anyway);
         estimate_write(s, "gain", QUANTITY_MONEY, r->gain, false);
@@ -248,7 +265,7 @@ void desk_pilot(Ask *q, Turn *turn, WallTime now)
                             J_TEXT("since", u->arm == ARM_LIVE ? tally_day_text(s.arena, u->live_day) : TEXT_NONE));
         }
         json_close(s.w, ']');
-        json_field_bool(s.w, "has_shadow", has_shadow);
+        json_members(s.w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", outlook_text(&s)));
         json_field_open(s.w, "figures", '[');
         for (Gauge g = 0; g < GAUGE_MAX; g++)
                 effect_write(&s, g);

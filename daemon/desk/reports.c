@@ -6,6 +6,7 @@
 #include "answers.h"
 #include "desk/sheet.h"
 #include "report/plot.h"
+#include "report/shifts.h"
 
 enum {
         OF_GROUPS,
@@ -154,6 +155,9 @@ static void answer_write(const Reporting *p)
         JsonWriter *w = &p->q->json;
         const FigureQuery *query = &p->query;
         FigureGroups causes = p->table.by[OF_CAUSES];
+        size_t units = 0;
+        if (p->config->signals.reader_count > 0)
+                (void)units_under(p->config, query->under, query->now, p->q->arena, &units);
         const int64_t last = MIN_OF(zone_day(query->zone, query->until) - 1, zone_day(query->zone, query->now));
         json_open(w, '{');
         json_members(w, J_TIME("at", query->now), J_INTEGER("at_us", query->now.us), J_TEXT("period", p->period),
@@ -164,6 +168,7 @@ static void answer_write(const Reporting *p)
                      J_WORD("by", grouping_text(query->by[OF_GROUPS])), J_TEXT("only", query->name),
                      J_TEXT("reader", p->reader.person ? p->reader.person->name : TEXT_NONE),
                      J_WORD("language", language_tag(p->reader.notation.language)),
+                     J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
                      J_INTEGER("at_least", p->config->reports.at_least));
         object_write(p, "all", &p->table.all);
         list_write(p, "groups", p->table.by[OF_GROUPS], query->by[OF_GROUPS] == BY_REP);

@@ -9,8 +9,7 @@
 
 enum {
         WEEKS = 26, /* of waits */
-        SHIFTS_SHOWN = 3,
-        UNITS_OFFERED_MAX = 1000
+        SHIFTS_SHOWN = 3
 };
 
 typedef struct Charting {
@@ -208,26 +207,17 @@ static int shifts_write(const Charting *k)
 
 /* ---- the verb --------------------------------------------------------------------------------------------------- */
 
-/* Those that the reader leads or has people in; the first is meant if none is named. False: the one named is none of them. */
+/* The reader's; the first is meant if none is named. False: the one named is none of them. */
 static bool units_write(Charting *k)
 {
-        const Roster *roster = &k->config->roster;
-        const Text under = k->reader.under;
-        Text *units = arena_array(k->q->arena, Text, UNITS_OFFERED_MAX);
-        size_t count = 0;
-        bool is_theirs = false;
+        size_t count;
+        const Text under = k->reader.under, *units = units_under(k->config, under, k->now, k->q->arena, &count);
+        k->unit = k->unit.data || count == 0 ? k->unit : units[0];
         json_field_open(&k->q->json, "units", '[');
-        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
-                if (p->unit.len == 0 || (under.data && !roster_is_under(roster, p->id, under, k->now) &&
-                                         !text_equal(config_unit(k->config, p->unit)->leader, under)))
-                        continue;
-                k->unit = k->unit.data ? k->unit : p->unit;
-                is_theirs |= text_equal(p->unit, k->unit);
-                if (count < UNITS_OFFERED_MAX && !text_is_among(p->unit, units, count))
-                        json_put_text(&k->q->json, units[count++] = p->unit);
-        }
+        for (size_t i = 0; i < count; i++)
+                json_put_text(&k->q->json, units[i]);
         json_close(&k->q->json, ']');
-        return is_theirs ||
+        return text_is_among(k->unit, units, count) ||
                ask_fail(k->q, EX_NOINPUT, "nobody %s has this unit", under.data ? "of theirs" : "in people.csv");
 }
 

@@ -5,6 +5,7 @@
 
 enum {
         DAYS_MAX = 3660,
+        STRAYS_IN_A_ROW = 2,
         STRAYS = 10 /* one in so many of a unit's customers may be in another mode than the unit */
 };
 
@@ -55,7 +56,7 @@ static int64_t middle_day(const PilotUnit *u)
 /* The day with the most live customers from it on, less the others: a stray case of the catch-all makes no unit live. */
 static int64_t live_day_of(const FollowedDay *days, int count, int64_t otherwise)
 {
-        int64_t lead = 0, most = 0, day = otherwise;
+        int64_t lead = 0, most = STRAYS_IN_A_ROW, day = otherwise;
         for (int i = count - 1; i >= 0; i--) {
                 lead += 2 * days[i].live - days[i].customers;
                 if (lead > most) {

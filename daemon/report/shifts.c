@@ -1,6 +1,7 @@
 #include "report/shifts.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 #include "core/rhythm.h"
 
@@ -60,6 +61,46 @@ int64_t series_last_day(const Series *s, int64_t today)
 void series_chart(const Series *s, int64_t today, Chart *ret)
 {
         (s->cause.data ? chart_make_of_counts : chart_make)(tallies_until(s->days, series_last_day(s, today)), ret);
+}
+
+int series_variation(Store *store, Series s, int64_t from, int64_t until, Variation *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        int r = series_load(store, &s, arena);
+        bool has_any = false;
+        for (size_t i = 0; i < s.days.count; i++)
+                has_any |= s.days.items[i].unhappy > 0;
+        *ret = VARIATION_UNKNOWN;
+        for (int64_t day = from + 1; day <= until && r >= 0 && *ret != VARIATION_SPECIAL; day++) {
+                Chart chart;
+                series_chart(&s, day, &chart);
+                if (chart.has_line && has_any && chart.points[0].last_day == series_last_day(&s, day))
+                        *ret = chart_is_above(&chart, 0) ? VARIATION_SPECIAL : VARIATION_COMMON;
+        }
+        return r;
+}
+
+static int unit_order(const void *a, const void *b)
+{
+        return text_compare(*(const Text *)a, *(const Text *)b);
+}
+
+Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, size_t *ret_count)
+{
+        const Roster *roster = &config->roster;
+        Text *units = arena_array(arena, Text, roster->person_count + 1);
+        size_t all = 0, count = 0;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++)
+                if (p->unit.len > 0 &&
+                    (!under.data || text_equal(config_unit(config, p->unit)->leader, under) ||
+                     (roster_person(roster, p->id, now) == p && roster_is_under(roster, p->id, under, now))))
+                        units[all++] = p->unit;
+        qsort(units, all, sizeof(Text), unit_order);
+        for (size_t i = 0; i < all; i++)
+                if (count == 0 || !text_equal(units[i], units[count - 1]))
+                        units[count++] = units[i];
+        *ret_count = count;
+        return units;
 }
 
 /* ---- one shift -------------------------------------------------------------------------------------------------- */

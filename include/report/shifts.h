@@ -19,6 +19,19 @@ int series_load(Store *store, Series *s, Arena *arena) MUST_CHECK;
 int64_t series_last_day(const Series *s, int64_t today); /* that can be judged */
 void series_chart(const Series *s, int64_t today, Chart *ret);
 
+/* In rising order of what it asks of a leader. */
+typedef enum Variation {
+        VARIATION_UNKNOWN, /* it has no limit yet, or has never occurred */
+        VARIATION_COMMON,
+        VARIATION_SPECIAL,
+} Variation;
+
+/* Of the days that were judged after the day `from` began, up to when `until` did. */
+int series_variation(Store *store, Series s, int64_t from, int64_t until, Variation *ret) MUST_CHECK;
+
+/* Those that this person leads or has people in; absent: all. */
+Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, size_t *ret_count);
+
 enum {
         SHIFT_AROUND_DAYS = 28,
         SHIFT_CASES_MAX = 50

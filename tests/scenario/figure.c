@@ -1,4 +1,7 @@
 /* figure.c - what a report says at this moment of a story. */
+#include "../../daemon/ctl/views.h"
+#include "desk/ask.h"
+#include "desk/view.h"
 #include "report/figures.h"
 #include "venue.h"
 
@@ -32,4 +35,22 @@ void do_expect_figure(World *w, StoryLine *line)
         said = !f->is_enough ? TEXT("hidden") : said.data ? said : TEXT("unknown");
         if (!text_equal(said, line->stars[1]) || n != f->estimate.n)
                 fail(w, "%s is " TEXT_F " of %lld", FIGURE_KINDS[id].key, TEXT_ARG(said), (long long)f->estimate.n);
+}
+
+void do_expect_verb(World *w, StoryLine *line)
+{
+        const Desk desk = { .config = &w->stage.config };
+        const JsonValue *root;
+        Buffer answer = buffer_in(w->arena), said = buffer_in(w->arena);
+        JsonWriter json = json_writer(&answer);
+        Ask q;
+        ask_init(&q, &desk, w->arena);
+        if (!ask_read(&q, line->stars, 1) || !verb_look(q.verb))
+                fail(w, "expected a verb that only looks");
+        verb_look(q.verb)(&q, w->stage.turn, w->stage.now);
+        ask_write(&q, w->stage.config, &json);
+        must(json_read_in(w->arena, buffer_text(&answer), &root) == JSON_FAULT_NONE);
+        view_put(&said, q.exit == 0 ? VIEWS[q.verb - VERBS] : "{reason}", root);
+        if (!memmem(said.data, said.len, line->stars[1].data, line->stars[1].len))
+                fail(w, "it says:\n" TEXT_F, TEXT_ARG(buffer_text(&said)));
 }

@@ -96,6 +96,7 @@ static const StoryStatement statements[] = {
         { "expect the disk has ...", do_expect_stored },
         { "expect no trace of ...", do_expect_erased },
         { "expect figure * is * of *", do_expect_figure },
+        { "expect closedloopctl * says *", do_expect_verb },
         { NULL },
 };
 

@@ -100,7 +100,8 @@ static void neither_a_shadow_nor_a_unit_that_is_half_live_is_a_control(void **st
 
 static void a_stray_live_case_does_not_end_a_control(void **state UNUSED)
 {
-        const Pilot p = PILOT(LIVE(500, 0.5, 0.9), CONTROL(500, 0.5), { "West", 9, MODE_LIVE, 3, 0.9 });
+        const Pilot p = PILOT(LIVE(500, 0.5, 0.9), CONTROL(500, 0.5), { "West", 9, MODE_LIVE, 3, 0.9 },
+                              { "West", 10, MODE_LIVE, 1, 0.9 });
         assert_true(!p.has_ended && p.KEPT.finding == FINDING_BETTER);
 }
 

@@ -1,0 +1,44 @@
+"""A pilot and a shift through the real daemon, from what a topic holds. tests/year has the numbers."""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from datetime import datetime, timezone
+from urllib.parse import urljoin
+
+from harness import PEOPLE, Env, eventually, instant_text, raw_line
+from test_page import Phone, token
+from test_signals import got, started
+
+
+def test_the_history_of_a_control_unit_is_its_baseline_and_a_shift_leads_to_its_cases(env: Env) -> None:
+    topic, records = env.topic(env.kafka(), **{"retention.ms": -1}), []
+    for ago in range(25, 0, -1):
+        at = int(time.time()) - ago * 86400
+        for i in range(20):     # two are unhappy each day, and give 8 three days later
+            nps, customer = (2, f"c-{ago}-{i}") if i < (15 if ago == 1 else 2) else (8, f"c-{ago + 3}-{19 - i}")
+            records.append(raw_line(json.dumps({
+                "response_id": f"r-{ago}-{i}", "submitted_at": instant_text(datetime.fromtimestamp(at, timezone.utc)), "customer": {"id": customer},
+                "account": {"territory": "UKI"}, "answers": {"nps": nps}}).encode(), at_ms=at * 1000))
+    env.kafka().produce_raw(topic, records)
+    daemon, receivers = started(env, {
+        "signals": {"tell": ["ines"]}, "time_zone": f"Etc/GMT{time.gmtime().tm_hour - 12:+d}", "pilot": {"hourly_rate": 60},
+        "reports": {"second_score": "10 days", "readers": ["ines"]}, "routes": ({"owner": "ana", "mode": "control"},)},
+        {"people.csv": [row | {"unit": "North" if row["id"] == "ana" else ""} for row in PEOPLE]}, topic)
+    url = eventually(lambda: got(receivers, "joe", "unit.shifted"), "the unit's manager hears")[0]["case"]["url"]
+    links = re.findall(r'<a href="([^"]+)">#\d+</a>', Phone(url).ask().text)
+    assert len(links) == 15 and "c-1-" in Phone(urljoin(url, links[0])).ask().text
+    assert not receivers.records("http", "/hook/ana")
+
+    north = daemon.ctl("baseline")["units"][0]
+    assert (north["second_score"]["n"], north["second_score"]["value"], north["in_time"]["value"]) == (32, 8, None), north
+    assert '"second_score": 8' in json.dumps(daemon.ctl("export", "--customer", "c-20-0"))
+
+    def served(who: str, page: str):
+        return Phone(urljoin(url, f"/report/{token(who)}?page={page}")).ask()
+
+    assert "?page=pilot" in served("ines", "report").text and "?page=pilot" not in served("joe", "report").text
+    assert "does not mean that nobody calls" in served("ines", "pilot").text and served("joe", "pilot").status == 404
+    assert "Then: 75 %" in served("joe", "chart&unit=North").text and "second_score.value" in served("ines", "baseline&csv").text
