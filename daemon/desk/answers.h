@@ -49,7 +49,3 @@ void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now);
 void event_write(JsonWriter *w, int32_t sequence, const CaseEvent *event);
 void delivery_write(JsonWriter *w, const Delivery *row);
 void place_write(JsonWriter *w, const ResponseRow *row); /* members: which answer it is, and where it stands in Kafka */
-
-Text page_case_token(const PageView *p, int64_t number); /* absent: the case is of nobody under its reader */
-/* Of a unit's case the member "shift": before and after, and the customers' cases. page may be NULL. */
-int case_shift_write(Ask *q, Turn *turn, const Case *c, const PageView *page, WallTime now) MUST_CHECK;

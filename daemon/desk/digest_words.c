@@ -359,7 +359,7 @@ static int variation_write(const Digesting *g)
                 const Text cause = g->config->causes[i], said = name_text(g, say(g, cause.data));
                 Variation most = VARIATION_UNKNOWN, found;
                 for (size_t j = 0; j < count; j++) {
-                        int r = series_variation(turn_store(g->turn), (Series){ units[j], cause }, g->days[1],
+                        int r = series_variation(turn_store(g->turn), (ChartSeries){ units[j], cause }, g->days[1],
                                                  g->days[0], &found);
                         if (r < 0)
                                 return r;

@@ -6,6 +6,7 @@
 
 #include "answers.h"
 #include "deliver/link.h"
+#include "report/shifts.h"
 
 enum {
         STORY_MAX = 50, /* events, the newest */
@@ -48,8 +49,10 @@ static Text token_of(const PageView *p, int64_t number, int32_t sequence)
         return link_token(p->config->web.key.value, &link, p->q->arena);
 }
 
-Text page_case_token(const PageView *p, int64_t number)
+/* Absent: the case is of nobody under the reader. */
+static Text token_if_theirs(const void *userdata, int64_t number)
 {
+        const PageView *p = userdata;
         Case c;
         if (store_case_load(turn_store(p->turn), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
             !page_shows(p, c.owner))
@@ -322,7 +325,9 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         if (r >= 0)
                 r = linked_write(p, c);
         if (r >= 0)
-                r = case_shift_write(p->q, p->turn, c, p, p->now);
+                r = case_shift_write(
+                        w, c,
+                        &(ShiftReader){ turn_store(p->turn), p->config, p->now, p->eyes.language, token_if_theirs, p });
         return r < 0 ? r : earlier_write(p, c);
 }
 

@@ -165,7 +165,7 @@ static bool pilot_take(Ask *q, Turn *turn, WallTime now, PilotSheet *s)
 
 /* ---- pilot ------------------------------------------------------------------------------------------------------ */
 
-static void finding_write(const PilotSheet *s, Finding finding, const char *words, Quantity quantity, Estimate e)
+static void finding_write(const PilotSheet *s, PilotFinding finding, const char *words, Quantity quantity, Estimate e)
 {
         const Text range = difference_text(s, quantity, e.low > 0 ? e.low : -e.high, e.low > 0 ? e.high : -e.low);
         json_members(s->w, J_WORD("finding", FINDINGS[finding].key),

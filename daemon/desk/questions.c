@@ -5,6 +5,7 @@
 #include "answers.h"
 #include "core/ladder.h"
 #include "deliver/webhook.h"
+#include "report/shifts.h"
 
 enum {
         LIMIT_DEFAULT = 50,
@@ -151,7 +152,9 @@ void desk_case(Ask *q, Turn *turn, WallTime now)
         json_open(&q->json, '{');
         json_key(&q->json, "case");
         case_write(&q->json, &c, customer_name(turn, &c, q->arena), now);
-        if (!linked_write(q, turn, &c, now) || !store_answered(q, turn, case_shift_write(q, turn, &c, NULL, now)))
+        if (!linked_write(q, turn, &c, now) ||
+            !store_answered(q, turn,
+                            case_shift_write(&q->json, &c, &(ShiftReader){ turn_store(turn), turn_config(turn), now })))
                 return;
         int count = store_events(turn_store(turn), c.number, page, q->arena, &events);
         if (!store_answered(q, turn, count))

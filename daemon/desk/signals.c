@@ -96,7 +96,7 @@ static int series_write(const Charting *k, Text cause, Chart *chart)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         PlotPoint points[COUNT_OF(chart->points)];
-        Series series = { k->unit, cause };
+        ChartSeries series = { k->unit, cause };
         int r = series_load(turn_store(k->turn), &series, arena);
         if (r < 0)
                 return r;
@@ -158,49 +158,16 @@ static int waits_write(const Charting *k)
         return 0;
 }
 
-/* ---- shifts ----------------------------------------------------------------------------------------------------- */
-
-/* page: its reader gets a link to each case; or NULL. */
-static int shift_show(const Charting *k, const Shift *shift, const PageView *page)
-{
-        JsonWriter *w = &k->q->json;
-        ShiftSight sight;
-        int r = shift_see(turn_store(k->turn), k->config, shift, k->now, &sight);
-        if (r < 0)
-                return r;
-        json_open(w, '{');
-        shift_write(w, shift, &sight, &k->reader.notation, k->q->arena);
-        json_field_open(w, "cases", '[');
-        for (size_t i = 0; i < MIN_OF(sight.case_count, (size_t)SHIFT_CASES_MAX); i++)
-                json_object(w, J_INTEGER("number", sight.cases[i]),
-                            J_TEXT("token", page ? page_case_token(page, sight.cases[i]) : TEXT_NONE));
-        json_close(w, ']');
-        json_close(w, '}');
-        return 0;
-}
-
-int case_shift_write(Ask *q, Turn *turn, const Case *c, const PageView *page, WallTime now)
-{
-        const Charting k = {
-                q, turn, turn_config(turn), { .notation.language = page ? page->eyes.language : NULL }, .now = now
-        };
-        Shift *shift;
-        int r = c->mode == MODE_UNIT ? store_shifts(turn_store(turn), c->unit, c->number, 1, q->arena, &shift) : 0;
-        if (r <= 0 || shift->case_number != c->number)
-                return MIN_OF(r, 0);
-        json_key(&q->json, "shift");
-        return shift_show(&k, shift, page);
-}
-
 static int shifts_write(const Charting *k)
 {
+        const ShiftReader reader = { turn_store(k->turn), k->config, k->now, k->reader.notation.language };
         Shift *shifts;
         int count = store_shifts(turn_store(k->turn), k->unit, INT64_MAX, SHIFTS_SHOWN, k->q->arena, &shifts),
             r = count;
         json_field_open(&k->q->json, "shifts", '[');
         for (int i = 0; i < count && r >= 0; i++)
                 if (shifts[i].last_day >= k->today - INT64_C(7) * WEEKS)
-                        r = shift_show(k, &shifts[i], NULL);
+                        r = shift_write(&k->q->json, &shifts[i], &reader);
         json_close(&k->q->json, ']');
         return r;
 }

@@ -236,7 +236,7 @@ static void cells_fill(const Piloting *k, Gauge g, PilotCell (*cells)[2])
                 }
 }
 
-static Finding finding_of(Estimate e, double matters)
+static PilotFinding finding_of(Estimate e, double matters)
 {
         if (e.low > 0 || e.high < 0)
                 return (e.value > 0) == (matters > 0) ? FINDING_BETTER : FINDING_WORSE;

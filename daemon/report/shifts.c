@@ -10,10 +10,10 @@ Text series_name(Text unit, Text cause, Arena *arena)
         return arena_join(arena, unit, TEXT(": "), cause);
 }
 
-bool series_of_name(const Config *config, Text name, Series *ret)
+bool series_of_name(const Config *config, Text name, ChartSeries *ret)
 {
         for (size_t i = 0; i + 2 < name.len; i++) {
-                *ret = (Series){ { name.data, i }, text_from_offset(name, i + 2) };
+                *ret = (ChartSeries){ { name.data, i }, text_from_offset(name, i + 2) };
                 if (memcmp(name.data + i, ": ", 2) == 0 && roster_has_unit(&config->roster, ret->unit) &&
                     text_is_among(ret->cause, config->causes, config->cause_count))
                         return true;
@@ -38,7 +38,7 @@ static TallyList causes_merge(TallyList answers, TallyList cases, int64_t first_
         return (TallyList){ days, count };
 }
 
-int series_load(Store *store, Series *s, Arena *arena)
+int series_load(Store *store, ChartSeries *s, Arena *arena)
 {
         TallyList any, cases;
         int r = store_tallies(store, TALLY_UNIT, s->unit, RHYTHM_DAYS, arena, &s->days);
@@ -53,17 +53,17 @@ int series_load(Store *store, Series *s, Arena *arena)
         return r;
 }
 
-int64_t series_last_day(const Series *s, int64_t today)
+int64_t series_last_day(const ChartSeries *s, int64_t today)
 {
         return today - 1 - (s->cause.data ? CHART_CAUSE_DAYS : 0);
 }
 
-void series_chart(const Series *s, int64_t today, Chart *ret)
+void series_chart(const ChartSeries *s, int64_t today, Chart *ret)
 {
         (s->cause.data ? chart_make_of_counts : chart_make)(tallies_until(s->days, series_last_day(s, today)), ret);
 }
 
-int series_variation(Store *store, Series s, int64_t from, int64_t until, Variation *ret)
+int series_variation(Store *store, ChartSeries s, int64_t from, int64_t until, Variation *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         int r = series_load(store, &s, arena);
@@ -105,6 +105,17 @@ Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, 
 
 /* ---- one shift -------------------------------------------------------------------------------------------------- */
 
+enum {
+        SHIFT_AROUND_DAYS = 28,
+        SHIFT_CASES_MAX = 50
+};
+
+typedef struct ShiftSight {
+        ChartPoint before, during, after;
+        int64_t cases[SHIFT_CASES_MAX]; /* the first of the customers' */
+        size_t case_count;              /* all of them */
+} ShiftSight;
+
 static ChartPoint point_of(TallyList days, int64_t first, int64_t last)
 {
         ChartPoint p = { first, last };
@@ -132,10 +143,10 @@ static int case_link(const Fact *f, void *userdata)
         return 0;
 }
 
-int shift_see(Store *store, const Config *config, const Shift *shift, WallTime now, ShiftSight *ret)
+static int shift_see(Store *store, const Config *config, const Shift *shift, WallTime now, ShiftSight *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        Series s = { shift->unit, shift->cause };
+        ChartSeries s = { shift->unit, shift->cause };
         int r = series_load(store, &s, arena);
         if (r < 0)
                 return r;
@@ -155,7 +166,8 @@ static Text share_write(JsonWriter *w, const char *key, const ChartPoint *p, con
                             : quantity_text(QUANTITY_SHARE, share, notation, arena);
 }
 
-void shift_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, const Notation *notation, Arena *arena)
+static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, const Notation *notation,
+                        Arena *arena)
 {
         const Text before = share_write(w, "before", &sight->before, notation, arena);
         const Text during = share_write(w, "during", &sight->during, notation, arena);
@@ -167,4 +179,36 @@ void shift_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, con
                      J_TEXT("from", tally_day_text(arena, shift->first_day)),
                      J_TEXT("to", tally_day_text(arena, shift->last_day)), J_TEXT("words", words),
                      J_INTEGER("case_count", sight->case_count));
+}
+
+int shift_write(JsonWriter *w, const Shift *shift, const ShiftReader *reader)
+{
+        CLEANUP(arena_freep) Arena *words = arena_new(1024);
+        ShiftSight sight;
+        int r = shift_see(reader->store, reader->config, shift, reader->now, &sight);
+        if (r < 0)
+                return r;
+        json_open(w, '{');
+        sight_write(w, shift, &sight, &(Notation){ reader->language }, words);
+        json_field_open(w, "cases", '[');
+        for (size_t i = 0; i < MIN_OF(sight.case_count, (size_t)SHIFT_CASES_MAX); i++)
+                json_object(
+                        w, J_INTEGER("number", sight.cases[i]),
+                        J_TEXT("token", reader->token ? reader->token(reader->userdata, sight.cases[i]) : TEXT_NONE));
+        json_close(w, ']');
+        json_close(w, '}');
+        return 0;
+}
+
+int case_shift_write(JsonWriter *w, const Case *c, const ShiftReader *reader)
+{
+        if (c->mode != MODE_UNIT)
+                return 0;
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Shift *shift;
+        int r = store_shifts(reader->store, c->unit, c->number, 1, arena, &shift);
+        if (r <= 0 || shift->case_number != c->number)
+                return MIN_OF(r, 0);
+        json_key(w, "shift");
+        return shift_write(w, shift, reader);
 }

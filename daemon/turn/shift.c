@@ -104,7 +104,7 @@ static int case_find(Work *w, Shift *shift)
         return MIN_OF(count, 0);
 }
 
-static int shift_begin(Work *w, SignalRow signal, const Series *series, const Chart *chart)
+static int shift_begin(Work *w, SignalRow signal, const ChartSeries *series, const Chart *chart)
 {
         const Party leader = work_unit_leader(w, series->unit);
         Shift shift = { 0, series->unit, series->cause, chart->points[0].first_day, chart->points[0].last_day };
@@ -124,7 +124,7 @@ static int shift_begin(Work *w, SignalRow signal, const Series *series, const Ch
 int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known)
 {
         const SignalRow signal = { round->kind, history.items[0].name, round->day };
-        Series series = { signal.name, .days = history };
+        ChartSeries series = { signal.name, .days = history };
         Chart chart;
         bool is_cause = signal.kind == TALLY_CAUSE && series_of_name(w->turn->config, signal.name, &series);
         int r = is_cause ? series_load(w->store, &series, w->arena) : 0;

@@ -45,7 +45,7 @@ static bool is_watched(const Work *w, TallyKind kind, Text name)
         if (kind == TALLY_UNIT)
                 return roster_has_unit(&config->roster, name);
         if (kind == TALLY_CAUSE)
-                return series_of_name(config, name, &(Series){ 0 });
+                return series_of_name(config, name, &(ChartSeries){ 0 });
         if (kind == TALLY_OWNER)
                 return roster_has(&config->roster, name, w->now);
         if (kind == TALLY_TERRITORY) {
@@ -178,7 +178,7 @@ static int kind_tell(Work *w, TallyKind kind)
         const Config *config = w->turn->config;
         SignalRow *rows;
         int count = store_signals_take(w->store, kind, w->arena, &rows), r = MIN_OF(count, 0);
-        Series one = { count == 1 ? rows[0].name : TEXT_NONE };
+        ChartSeries one = { count == 1 ? rows[0].name : TEXT_NONE };
         bool has_case =
                 count == 1 && (kind == TALLY_UNIT || (kind == TALLY_CAUSE && series_of_name(config, one.unit, &one)));
         Party leader = has_case ? work_unit_leader(w, one.unit) : (Party){ 0 };

@@ -19,7 +19,7 @@ typedef enum Arm {
         ARM_MAX,
 } Arm;
 
-typedef enum Finding {
+typedef enum PilotFinding {
         FINDING_UNRECORDED, /* where nobody is told */
         FINDING_NO_CONTROL,
         FINDING_NO_BEFORE,
@@ -28,7 +28,7 @@ typedef enum Finding {
         FINDING_BETTER,
         FINDING_WORSE,
         FINDING_MAX,
-} Finding;
+} PilotFinding;
 
 typedef struct PilotUnit {
         Text name;
@@ -48,7 +48,7 @@ typedef struct PilotEffect {
         PilotCell cells[ARM_MIXED][2]; /* before, since */
         Estimate difference;
         Estimate drift; /* the same between the halves of the time before, where there should be none */
-        Finding finding;
+        PilotFinding finding;
 } PilotEffect;
 
 /* Of the live units' customers who were followed to the end. */
@@ -57,7 +57,7 @@ typedef struct PilotReturn {
         double value, kept, anyway, cost;
         double break_even; /* so many of them have to stay because of it */
         Estimate gain, net;
-        Finding finding;
+        PilotFinding finding;
 } PilotReturn;
 
 typedef struct Pilot {

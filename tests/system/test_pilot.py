@@ -30,7 +30,7 @@ def test_the_history_of_a_control_unit_is_its_baseline_and_a_shift_leads_to_its_
     url = eventually(lambda: got(receivers, "joe", "unit.shifted"), "the unit's manager hears")[0]["case"]["url"]
     links = re.findall(r'<a href="([^"]+)">#\d+</a>', Phone(url).ask().text)
     assert len(links) == 15 and "c-1-" in Phone(urljoin(url, links[0])).ask().text
-    assert not receivers.records("http", "/hook/ana")
+    assert not list(receivers.records("http", "/hook/ana"))
 
     north = daemon.ctl("baseline")["units"][0]
     assert (north["second_score"]["n"], north["second_score"]["value"], north["in_time"]["value"]) == (32, 8, None), north
