@@ -25,6 +25,7 @@ typedef struct Piloting {
         int64_t from, ends; /* as asked; when the first control unit went live */
         size_t unit_capacity;
         Moments days[ARM_LIVE][GAUGE_MAX][DAYS_MAX]; /* from `from` on */
+        int64_t control_customers[DAYS_MAX];         /* likewise */
 } Piloting;
 
 static double mean_of(Moments m)
@@ -93,6 +94,7 @@ static void day_add(Piloting *k, const FollowedDay *d, PilotUnit *u)
         const bool is_since = d->day >= u->live_day;
         PilotReturn *roi = &k->pilot->roi;
         u->customers += d->customers;
+        k->control_customers[d->day - k->from] += u->arm == ARM_CONTROL ? d->customers : 0;
         for (Gauge g = 0; g < GAUGE_MAX; g++) {
                 const Moments m = { d->of[g].n, d->of[g].sum.number, d->of[g].squares.number };
                 moments_join(&u->sides[g][is_since], m);
@@ -246,11 +248,15 @@ static PilotFinding finding_of(Estimate e, double matters)
 /* What waiting does not mend is not called too early. */
 static void effect_make(const Piloting *k, Gauge g, PilotEffect *e)
 {
-        int64_t units[ARM_MAX] = { 0 }, before = 0;
+        int64_t units[ARM_MAX] = { 0 }, before = 0, control_before = 0, last_start = 0;
         for (const PilotUnit *u = k->pilot->units; u < k->pilot->units + k->pilot->unit_count; u++) {
                 units[u->arm]++;
                 before += u->arm == ARM_LIVE ? u->customers_before : 0;
+                last_start = u->arm == ARM_LIVE ? MAX_OF(last_start, u->live_day) : last_start;
         }
+        for (int64_t day = k->from; day < last_start; day++)
+                control_before += k->control_customers[day - k->from];
+        before = MIN_OF(before, control_before);
         cells_fill(k, g, e->cells);
         e->difference = difference_of(k, g, e->cells);
         e->drift = difference_of(k, g, NULL);

@@ -118,6 +118,12 @@ static void a_unit_that_was_getting_better_before_is_noticed(void **state UNUSED
         assert_true(p.KEPT.drift.low > 0);
 }
 
+static void a_control_without_a_time_before_is_not_merely_early(void **state UNUSED)
+{
+        assert_int_equal(PILOT(LIVE(500, 0.5, 0.9), { "West", 9, MODE_CONTROL, 500, 0.5 }).KEPT.finding,
+                         FINDING_NO_BEFORE);
+}
+
 static void of_too_few_nothing_is_said(void **state UNUSED)
 {
         const Pilot p = PILOT(LIVE(4, 0.5, 0.9), CONTROL(500, 0.5));
@@ -134,6 +140,7 @@ int main(void)
                 cmocka_unit_test(a_stray_live_case_does_not_end_a_control),
                 cmocka_unit_test(the_result_outlasts_the_rollout),
                 cmocka_unit_test(a_unit_that_was_getting_better_before_is_noticed),
+                cmocka_unit_test(a_control_without_a_time_before_is_not_merely_early),
                 cmocka_unit_test(of_too_few_nothing_is_said),
         };
         Text message;
