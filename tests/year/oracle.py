@@ -9,7 +9,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from scipy import optimize, stats
+from scipy import optimize, special, stats
 from statsmodels.duration.survfunc import SurvfuncRight
 from statsmodels.regression.linear_model import OLS
 from statsmodels.stats.proportion import proportion_confint
@@ -29,11 +29,13 @@ def share(x: pd.Series) -> Json:
 
 
 def mean(x: pd.Series) -> Json:
-    return estimate(len(x), x.mean(), *DescrStatsW(x).tconfint_mean())
+    """SciPy's own quantile of t is right to 1e-8 only; its distribution function is exact."""
+    half = optimize.brentq(lambda t: special.stdtr(len(x) - 1, t) - 0.975, 1, 20, xtol=1e-14) * DescrStatsW(x).std_mean
+    return estimate(len(x), x.mean(), x.mean() - half, x.mean() + half)
 
 
 def total(x: pd.Series) -> Json:
-    return estimate(len(x), x.sum(), *(max(0, len(x) * bound) for bound in DescrStatsW(x).tconfint_mean()))
+    return estimate(len(x), x.sum(), *(max(0, len(x) * mean(x)[end]) for end in ("low", "high")))
 
 
 def median(seconds: pd.Series, has_ended: pd.Series) -> Json:
