@@ -304,7 +304,8 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         const char *reason = reason_of(p, s, newest, count, &giver);
         json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver),
                      J_BOOL("has_postscript", has_postscript(newest, count)),
-                     J_BOOL("is_closed", c->state == CASE_CLOSED), J_BOOL("is_forgotten", case_is_forgotten(c)));
+                     J_BOOL("is_closed", c->state == CASE_CLOSED), J_BOOL("is_forgotten", case_is_forgotten(c)),
+                     J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
         promises_write(p, c);
         silence_write(p, s);
         colleagues_write(p);

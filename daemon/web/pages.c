@@ -112,7 +112,7 @@ static void see_other(Visit *v, Text where)
 
 static const char *const FIELDS[] = { "result",     "spoke-note",  "promise",   "due",  "when",     "help-note",
                                       "close-note", "reopen-note", "cause",     "to",   "sequence", "amount",
-                                      "reference",  "credit",      "may-quote", "from", "until" };
+                                      "reference",  "credit",      "may-quote", "from", "until",    "minutes" };
 
 /* What they have typed stays, where something is missing; and the form stays the same one, so that what of it was done is
  * not done twice. */
@@ -279,6 +279,7 @@ static void take_spoke(Visit *v)
         act_add(v, "contact");
         option_add(v, "--result", TEXT("spoke"));
         option_add(v, "--note", web_field(v->request, "spoke-note"));
+        option_add(v, "--minutes", web_field(v->request, "minutes"));
 }
 
 static void take_attempt(Visit *v)

@@ -106,8 +106,10 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
 
 
 def test_what_the_call_was_worth_and_who_helped_is_told_with_its_end(env: Env) -> None:
-    daemon, _, phone = opened(env)
-    assert "For the record" in phone.send(result="spoke").text
+    daemon, _, phone = opened(env, conf={"reports.second_score": "60 days", "pilot.hourly_rate": 60})
+    assert "how many minutes" in phone.ask().text
+    assert "For the record" in phone.send(result="spoke", minutes="20").text
+    assert [event["detail"]["minutes"] for event in daemon.ctl("case", 1)["events"] if event["kind"] == "contact"] == [20]
     end = {"result": "recovered", "reference": "SO-4711", "credit": "Ben", "may-quote": "yes"}
     wrong = phone.send(**end, amount="a lot")
     assert wrong.status == 422 and "as a number" in wrong.text and 'value="SO-4711"' in wrong.text
