@@ -1,12 +1,10 @@
 #include "rehearse.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sysexits.h>
-#include <unistd.h>
 
 #include "base/clock.h"
 #include "config/date.h"
@@ -140,6 +138,8 @@ static void record_take(void *userdata, const Record *record)
         for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++) {
                 const Config *config = x->plays[i]->stage.config;
                 const Source *source = config_source_of(config, record->place.topic);
+                if (!source && record->source) /* of a file */
+                        source = config_source(config, record->source->name);
                 if (source && source != config->acts && source != config->reports.confirm.source)
                         rehearsal_take(x->plays[i], source, &record->place, record->value);
         }
@@ -148,7 +148,8 @@ static void record_take(void *userdata, const Record *record)
 /* It has no time but the one that it names. */
 static void message_take(Rehearsing *x, const Source *source, Text value, int64_t number, Arena *scratch)
 {
-        Record record = { .place = { source->topic, 0, number, wall_add(x->now, SPAN_DAY), .is_undated = true },
+        Record record = { .source = source,
+                          .place = { source->topic, 0, number, wall_add(x->now, SPAN_DAY), .is_undated = true },
                           .value = value };
         const JsonValue *root;
         Response r;
@@ -182,7 +183,7 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
 
 static bool file_take(Rehearsing *x, const Source *source, const char *path)
 {
-        FILE *file = fopen(strcmp(path, "-") == 0 ? "/dev/stdin" : path, "re");
+        FILE *file = strcmp(path, "-") == 0 ? stdin : fopen(path, "re");
         if (file)
                 messages_read(x, source, file);
         int error = !file || ferror(file) ? errno : 0;

@@ -70,7 +70,7 @@ def test_two_policies_meet_the_same_luck_and_people_react_as_is_said(env: Env) -
     configured(env, "new", {})
     configured(env, "old", {"policies.d/one-day.conf": {"policy.ladder": (
         {"after": "0 minutes", "tell": ["owner"], "message": "alert"},
-        {"after": "window", "tell": ["director"], "message": "window-missed", "repeat": "1 day"})}})
+        {"after": "window", "tell": ["director"], "message": "window-missed", "repeat": "1 day"})}}, topic="renamed-since")
     given = "".join(json.dumps(answer(i, i / 10) | {"more": "x" * 5000}) + "\n" for i in range(2000))     # more than is read at once
     f = found(env, given, "--against", "old", "--react", 50, "--until", "2021-01-31")
     in_time, totals = f["totals"]["in_time"], f["totals"]
