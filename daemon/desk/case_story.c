@@ -346,7 +346,7 @@ static int tales_write(const Teller *t, const Case *c)
 void desk_story(Ask *q, Turn *turn, WallTime now)
 {
         const Config *config = turn_config(turn);
-        const Text id = ask_option(q, "for");
+        const Text id = text_is(q->door, "page") ? q->caller : ask_option(q, "for");
         const Person *reader = id.data ? roster_person(&config->roster, id, now) : NULL;
         const Reader eyes =
                 reader ? (Reader){ reader->zone, language_find(reader->language) } : (Reader){ config->zone };

@@ -32,7 +32,8 @@ void digest_fill(const Delivery *d, Turn *turn, WallTime now)
         JsonWriter w = json_writer(&data);
         const JsonValue *root;
         *d->about->digest = (AboutDigest){ 0 };
-        if (store_digest_load(turn_store(turn), d->occurrence, arena, &g.digest) < 0 ||
+        if (!digest_reader(&turn_config(turn)->digest, d->recipient) || /* handed out during a reload */
+            store_digest_load(turn_store(turn), d->occurrence, arena, &g.digest) < 0 ||
             digest_make(&g, RATING_NONE, &w) < 0)
                 return;
         must(json_read_in(arena, buffer_text(&data), &root) == JSON_FAULT_NONE);
@@ -57,23 +58,45 @@ static void digest_answer(Ask *q, Digesting *g, Rating tapped)
                 (void)!store_answered(q, g->turn, r);
 }
 
-void desk_page_of_digest(Ask *q, Turn *turn, WallTime now)
+/* The one that the link is of. False: the ask has failed. */
+static bool digest_find(Ask *q, Digesting *g)
 {
         PageView p;
         int64_t number = 0;
-        Rating tapped = RATING_NONE;
-        if (!page_view(q, turn, now, &p))
-                return;
-        Digesting g = { turn, q->arena, now, .links_until = p.until };
-        (void)rating_parse(q->operands[0], &tapped);
+        if (!page_view(q, g->turn, g->now, &p))
+                return false;
+        g->links_until = p.until;
         (void)text_integer(q->operands[1], &number);
-        int r = store_digest_load(turn_store(turn), number, q->arena, &g.digest);
-        if (r != -ENOENT && !store_answered(q, turn, r))
-                return;
-        if (r < 0 || !text_equal(g.digest.reader, q->caller) || !digest_reader(&p.config->digest, q->caller))
-                (void)ask_fail(q, EX_NOINPUT, "they have no such digest");
-        else
+        int r = store_digest_load(turn_store(g->turn), number, q->arena, &g->digest);
+        if (r != -ENOENT && !store_answered(q, g->turn, r))
+                return false;
+        return (r >= 0 && text_equal(g->digest.reader, q->caller) && digest_reader(&p.config->digest, q->caller)) ||
+               ask_fail(q, EX_NOINPUT, "they have no such digest");
+}
+
+void desk_page_of_digest(Ask *q, Turn *turn, WallTime now)
+{
+        Digesting g = { turn, q->arena, now };
+        Rating tapped = RATING_NONE;
+        (void)rating_parse(q->operands[0], &tapped);
+        if (digest_find(q, &g))
                 digest_answer(q, &g, tapped);
+}
+
+void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
+{
+        Digesting g = { turn, q->arena, now };
+        int64_t number = 0;
+        bool is_of_it = false;
+        if (!digest_find(q, &g) || !store_answered(q, turn, digest_choose(&g)))
+                return;
+        (void)text_integer(q->operands[0], &number);
+        for (size_t i = 0; i < g.won.count; i++)
+                is_of_it |= g.won.items[i].number == number && !g.won.items[i].is_forgotten;
+        if (is_of_it)
+                desk_story(q, turn, now);
+        else
+                (void)ask_fail(q, EX_NOINPUT, "this is no story of their digest");
 }
 
 void desk_digest_rate(Ask *q, Turn *turn, WallTime now UNUSED)

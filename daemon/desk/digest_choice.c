@@ -4,9 +4,9 @@
 
 #include "core/outside.h"
 #include "digesting.h"
+#include "turn/credit.h"
 
 enum {
-        EVENTS_MAX = 200, /* of a case, the newest */
         WORDS_CHARACTERS = 120
 };
 
@@ -64,12 +64,16 @@ static int tables_make(Digesting *g)
 
 /* ---- customers -------------------------------------------------------------------------------------------------- */
 
-/* Consent is recorded at the close, so closed ones come before others. */
+/* Consent is recorded at the close, so until it is read closed ones come before others. */
+static int voice_rank(const Voice *v)
+{
+        return 4 * v->may_quote + 2 * (v->words.data != NULL) + v->is_closed - v->is_forgotten;
+}
+
 static int voice_order(const void *a, const void *b)
 {
         const Voice *x = a, *y = b;
-        const int more =
-                (!!y->words.data + y->may_quote + y->is_closed) - (!!x->words.data + x->may_quote + x->is_closed);
+        const int more = voice_rank(y) - voice_rank(x);
         if (more != 0)
                 return more;
         if (x->worth > y->worth || x->worth < y->worth)
@@ -111,48 +115,49 @@ static int fact_offer(const Fact *f, void *userdata)
         return 0;
 }
 
-static bool is_undone(const EventRow *newest, int index)
+static Text quote_of(const Digesting *g, const Mask *mask, Text text, Arena *scratch)
 {
-        for (int i = 0; i < index; i++)
-                if (newest[i].event.kind == EVENT_UNDO && newest[i].event.undoes == newest[index].sequence)
-                        return true;
-        return false;
+        return text_is(text, WORDS_ERASED)
+                       ? TEXT_NONE
+                       : arena_text(g->arena,
+                                    outside_words(scratch, mask_apply(mask, text, scratch), WORDS_CHARACTERS));
 }
 
-static int words_read(const Digesting *g, Voice *v, Arena *scratch)
+/* Consent covers what they had said until the close. */
+static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *scratch)
 {
-        ResponseRow row;
-        const JsonValue *fields;
-        int r = store_response_of_case(turn_store(g->turn), v->number, scratch, &row);
-        if (r >= 0 && json_read_in(scratch, row.fields, &fields) == JSON_FAULT_NONE)
-                v->words = arena_text(g->arena, outside_words(scratch, json_text(json_get(fields, TEXT("comment"))),
-                                                              WORDS_CHARACTERS));
-        return r == -ENOENT ? 0 : r;
+        v->may_quote = deeds->close && deeds->close->may_quote;
+        const Mask mask = deeds_mask(deeds, g->config, !v->may_quote, scratch);
+        for (size_t i = 0; i < deeds->answer_count && !v->words.data; i++)
+                if (!v->may_quote || !wall_before(v->closed_at, deeds->answers[i].submitted))
+                        v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
+        if (deeds->close && v->may_quote)
+                v->ending = quote_of(g, &mask, deeds->close->note, scratch);
 }
 
-/* Consent covers what they had said until the close, and ends when they are forgotten. */
+/* Of a case that was opened again, since then. */
 static int voice_read(const Digesting *g, Voice *v)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        EventRow *newest;
-        const CaseEvent *last = NULL;
-        int count = store_events(turn_store(g->turn), v->number, (Page){ .limit = EVENTS_MAX }, scratch, &newest);
-        for (int i = count - 1; i >= 0; i--) {
-                const CaseEvent *e = &newest[i].event;
-                if (is_undone(newest, i))
+        Case c;
+        Deeds deeds;
+        int r = store_case_load(turn_store(g->turn), v->number, scratch, &c);
+        if (r >= 0)
+                r = turn_deeds(g->turn, &c, g->now, scratch, &deeds);
+        if (r < 0)
+                return r;
+        for (size_t i = deeds.act_count; i-- > 0 && !v->caller.data;) {
+                const CaseEvent *e = &deeds.acts[i].event;
+                if (e->kind != EVENT_CONTACT || wall_before(case_event_done_at(e), c.submitted_at))
                         continue;
-                if (e->kind == EVENT_CONTACT && !v->caller.data)
-                        v->caller = arena_text(g->arena, e->by);
-                if (e->kind == EVENT_CLOSE || e->kind == EVENT_FLAGGED || e->kind == EVENT_CHANGED ||
-                    e->kind == EVENT_FORGET)
-                        last = e;
+                v->caller = arena_text(g->arena, e->by);
+                v->asked_at = c.submitted_at;
+                v->reached_at = case_event_done_at(e);
         }
-        if (!v->is_closed || !last || last->kind != EVENT_CLOSE || !last->may_quote)
-                return MIN_OF(count, 0);
-        v->may_quote = true;
-        if (!text_is(last->note, WORDS_ERASED))
-                v->ending = arena_text(g->arena, outside_words(scratch, last->note, WORDS_CHARACTERS));
-        return words_read(g, v, scratch);
+        v->is_forgotten = case_is_forgotten(&c);
+        if (!v->is_forgotten)
+                words_take(g, &deeds, v, scratch);
+        return 0;
 }
 
 static int voices_read(const Digesting *g, Voices *voices)
@@ -206,6 +211,8 @@ int digest_choose(Digesting *g)
         const DigestReader *plan = digest_reader(&g->config->digest, g->reader->id) ?: &ANYBODY;
         g->role = plan->role;
         g->query = query_of(g, plan);
+        if (g->digest.kind == DIGEST_FIRST) /* what the programme has done, whatever they will follow later */
+                g->role = ROLE_DIRECTOR;
         g->rules = arena_array(g->arena, RuleCount, g->config->rules.count + 1);
         g->promise.due_at = g->now;
         int r = tables_make(g);

@@ -7,6 +7,7 @@
 #include "deliver/link.h"
 #include "digesting.h"
 #include "report/shifts.h"
+#include "turn/credit.h"
 
 enum {
         NUMBERS = 3,
@@ -96,7 +97,7 @@ static FigureGroups causes_of(const Digesting *g)
 
 static Text cause_text(const Digesting *g, const Figures *cause)
 {
-        return name_text(g, say(g, cause->name.data));
+        return name_text(g, cause->name);
 }
 
 static void cause_number_write(const Digesting *g, const Figures *cause)
@@ -181,13 +182,14 @@ static int customer_text(const Digesting *g, const Voice *v, Text *ret)
         return 0;
 }
 
+/* A mask knows only the names that came with the answer, and a mail cannot be taken back: masked words are for the page. */
 static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
 {
         Text who = TEXT_NONE;
         int r = customer_text(g, v, &who);
         who = both(g, say_with(g, sentence, { "customer", who }), " ",
                    v->may_quote ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
-        json_object(g->json, J_TEXT("words", v->words), J_TEXT("who", who));
+        json_object(g->json, J_TEXT(v->may_quote ? "words" : "masked", v->words), J_TEXT("who", who));
         return r;
 }
 
@@ -197,7 +199,7 @@ static int voices_write(const Digesting *g)
         json_field_open(g->json, "voices", '[');
         int r = g->unhappy.count > 0 ? voice_write(g, g->unhappy.items, PHRASE("Unhappy: %customer%.")) : 0;
         if (r >= 0 && g->won.count > 0)
-                r = voice_write(g, &g->won.items[g->won.items[1].words.data != NULL],
+                r = voice_write(g, &g->won.items[g->won.items[1].may_quote && g->won.items[1].words.data],
                                 PHRASE("Won back since: %customer%."));
         json_close(g->json, ']');
         return r;
@@ -240,7 +242,7 @@ static int name_order(const void *a, const void *b)
 }
 
 /* By the alphabet, which ranks nobody. */
-static void names_write(const Digesting *g, const char *title, NameList names, const char *why)
+static void names_write(const Digesting *g, const char *title, NameList names, Text why)
 {
         Buffer b = buffer_in(g->arena);
         Text first = TEXT_NONE;
@@ -254,18 +256,15 @@ static void names_write(const Digesting *g, const char *title, NameList names, c
                                               { "n", count_text(g, (int64_t)(names.count - i)) }));
                 buffer_putf(&b, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(names.items[i]));
         }
-        const Text all = both(g, buffer_text(&b), ". ", say(g, why));
-        note_write(g, (DigestNote){ title, first.data ? both(g, first, " ", say(g, why)) : all, .in_full = all });
+        const Text all = both(g, buffer_text(&b), ". ", why);
+        note_write(g, (DigestNote){ title, first.data ? both(g, first, " ", why) : all, .in_full = all });
 }
 
 /* Absent: they do not want to be named, or it is no person. */
 static Text colleague_text(const Digesting *g, Text id)
 {
-        const ReportPlan *plan = &g->config->reports;
-        const Person *person = roster_person(&g->config->roster, id, g->now);
-        return person && !text_is_among(id, plan->unnamed, plan->unnamed_count)
-                       ? name_text(g, party_name((Party){ person }))
-                       : TEXT_NONE;
+        const Text name = credit_name(g->config, id, g->now);
+        return name.data && roster_person(&g->config->roster, id, g->now) ? name_text(g, name) : TEXT_NONE;
 }
 
 static int story_write(const Digesting *g, const Voice *v)
@@ -279,10 +278,10 @@ static int story_write(const Digesting *g, const Voice *v)
                          { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
                          { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
                          { "end", day_text(g, v->closed_at) });
-        note_write(g, (DigestNote){ PHRASE("One story"),
-                                    both(g, story, " ",
-                                         v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending })
-                                                        : TEXT_NONE) });
+        const Text note = v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending }) : TEXT_NONE;
+        const Text url = url_of(g, "/story/", arena_textf(g->arena, "?%lld", (long long)v->number));
+        note_write(g,
+                   (DigestNote){ PHRASE("One story"), both(g, story, " ", note), v->is_forgotten ? TEXT_NONE : url });
         return r;
 }
 
@@ -340,7 +339,7 @@ static void praise_write(const Digesting *g)
                 if (!text_equal(g->won.items[i].caller, g->reader->id))
                         name_add(g, &names, colleague_text(g, g->won.items[i].caller));
         names_write(g, PHRASE("Worth a thank-you"), names,
-                    PHRASE("For a customer won back, or nine in ten reached in time."));
+                    say(g, PHRASE("For a customer won back, or nine in ten reached in time.")));
 }
 
 /* A cause is a common one if it went beyond its limit in none of the reader's units. */
@@ -356,7 +355,7 @@ static int variation_write(const Digesting *g)
         const Text *units =
                 g->query.scope ? &g->query.name : units_under(g->config, g->query.under, g->now, g->arena, &count);
         for (size_t i = 0; i < g->config->cause_count && count <= UNITS_MAX; i++) {
-                const Text cause = g->config->causes[i], said = name_text(g, say(g, cause.data));
+                const Text cause = g->config->causes[i], said = name_text(g, cause);
                 Variation most = VARIATION_UNKNOWN, found;
                 for (size_t j = 0; j < count; j++) {
                         int r = series_variation(turn_store(g->turn), (ChartSeries){ units[j], cause }, g->days[1],
@@ -369,9 +368,10 @@ static int variation_write(const Digesting *g)
                 }
                 name_add(g, &common, most == VARIATION_COMMON ? said : TEXT_NONE);
         }
-        names_write(g, PHRASE("Special causes"), special, PHRASE("More often than chance explains."));
+        names_write(g, PHRASE("Special causes"), special, say(g, PHRASE("More often than chance explains.")));
         names_write(g, PHRASE("Common causes"), common,
-                    PHRASE("No more than usual: only a new way of working lowers them."));
+                    both(g, say(g, PHRASE("No more than usual: only a new way of working lowers them.")), " ",
+                         say(g, PHRASE("The last seven days are not judged yet."))));
         return 0;
 }
 
@@ -391,7 +391,7 @@ static void rules_write(const Digesting *g)
                                           { "all", count_text(g, c->closed) }));
         }
         names_write(g, PHRASE("Rules to look at"), names,
-                    PHRASE("So many of their recent cases were closed as not a complaint."));
+                    say(g, PHRASE("So many of their recent cases were closed as not a complaint.")));
 }
 
 /* The last that they have said of their last few digests; RATING_MAX: nothing, but they have not had enough of them. */
@@ -422,9 +422,10 @@ static int ratings_write(const Digesting *g)
                 if (person && person != g->reader)
                         name_add(g, &names[rating], name_text(g, party_name((Party){ person })));
         }
-        names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL], PHRASE("Ask what is missing."));
+        names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL],
+                    say(g, PHRASE("Ask what is missing.")));
         names_write(g, PHRASE("Digests that may go unread"), names[RATING_NONE],
-                    PHRASE("No answer to the last three. Whether a mail is opened is not tracked."));
+                    say(g, PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")));
         return 0;
 }
 

@@ -18,8 +18,8 @@ typedef struct Voice {
         double worth;
         WallTime asked_at, reached_at, closed_at;
         Text caller; /* id of who reached them first */
-        bool may_quote;
-        Text words, ending; /* theirs, and the note of the close; absent without consent */
+        bool may_quote, is_forgotten;
+        Text words, ending; /* theirs, and the note of the close; without consent masked, and absent */
 } Voice;
 
 typedef struct Voices {

@@ -654,6 +654,12 @@ static void on_digest(void *userdata, WebRequest *r)
         visit_begin(userdata, r, &kind);
 }
 
+static void on_story(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { .run = desk_page_of_story, .view = PAGE(STORY) };
+        visit_begin(userdata, r, &kind);
+}
+
 static void on_board(void *userdata, WebRequest *r)
 {
         static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .rows = "territories" };
@@ -677,6 +683,7 @@ const WebRoute PAGE_ROUTES[] = {
         { "/me/", true, on_own },
         { "/list/", true, on_list },
         { "/digest/", true, on_digest },
+        { "/story/", true, on_story },
         { "/board/", true, on_board },
         { "/report/", true, on_report },
         { "/page.css", false, on_style },

@@ -10,6 +10,8 @@ void digest_fill(const Delivery *d, Turn *turn, WallTime now);
 
 /* As in page.h: of the digest operands[1]; operands[0]: the rating that was tapped in the mail. */
 void desk_page_of_digest(Ask *q, Turn *turn, WallTime now);
+/* Likewise the story of the case operands[0], if that is among the wins of the digest. */
+void desk_page_of_story(Ask *q, Turn *turn, WallTime now);
 /* q->caller gives their digest operands[1] the rating operands[0]. To be asked for by ask_work(). */
 void desk_digest_rate(Ask *q, Turn *turn, WallTime now);
 

@@ -6,14 +6,23 @@ import html
 import re
 import struct
 from datetime import date, timedelta
+from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from chats import browsed, page
 from harness import PEOPLE, Env, answers, eventually
 from test_page import Phone
 
-COMMENT = "<img src=x> Nobody called back after the installer left, and nobody has answered any of my three letters since then."
+COMMENT = "<img src=x> Nobody called back after the installer left, and nobody has answered my letters. Maria Silva"
 SCREEN_AND_A_HALF = 780 * 3 // 2
+
+
+def fetched(url: str) -> str:
+    try:
+        with urlopen(url) as answer:
+            return answer.read().decode()
+    except HTTPError as error:
+        return str(error.code)
 
 
 def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
@@ -36,7 +45,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     for number in range(1, 7):
         daemon.ctl("contact", number, "--by", "ana")
         daemon.ctl("close", number, "--by", "ana", "--outcome", "recovered" if number > 2 else "lost", "--cause", "billing",
-                   "--amount", 100, "--may-quote", "--note", COMMENT)
+                   "--amount", 100, "--note", COMMENT, *["--may-quote"] * (number > 2))
     until = date.today() + timedelta(days=2)
     shown = daemon.ctl("digest", "ines", "--until", until)
     report = daemon.ctl("report", "--from", shown["from"], "--until", until)
@@ -51,28 +60,32 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
 
     eventually(lambda: len(mails()) == 3, "each has their mail")
     text, markup = (mails()["ines"].get_body((kind,)).get_content() for kind in ("plain", "html"))
-    assert "revenue kept: 400" in text and COMMENT in text, text
+    assert "revenue kept: 400" in text and text.count(COMMENT) == 2, "one customer and our note, but not who has not agreed"
     assert '<td width="100%" height="10" bgcolor=' in markup and not re.search("<img|<svg|url\\(", markup), markup
     assert "Maria" not in mails()["ben"].get_body(("plain",)).get_content(), "he manages nobody"
 
     tapped = re.findall(r'href="([^"]+)\?not-useful"', markup)[0]
-    with urlopen(tapped + "?not-useful") as asked:
-        assert "One more tap" in asked.read().decode()
+    assert "One more tap" in fetched(tapped + "?not-useful")
     phone = Phone(tapped)
     seen = phone.ask().text
     assert "You said" not in seen and "<dd>400</dd>" in seen and html.escape(COMMENT) in seen, seen
-    for link in re.findall(r'href="(http[^"]+)"', seen):
-        urlopen(html.unescape(link)).close()
+    assert seen.count("my letters.") == 3 and seen.count("my letters. Maria") == 2, "without consent it is masked"
+    story, figures = map(html.unescape, re.findall(r'href="(http[^"]+)"', seen))
+    assert story in text and "Ana Lima reached them." in fetched(story) and "<dd>400</dd>" in fetched(figures)
+    bens = re.findall(r"/digest/([-\w]+)", mails()["ben"].get_body(("plain",)).get_content())[0]
+    assert fetched(re.sub(r"(?<=/story/)[-\w]+", bens, story)) == fetched(story.partition("?")[0] + "?1") == "404"
     assert phone.send(rating="so-so").status == 400
     assert "You said: Not useful" in phone.send(rating="not-useful").text
 
     file, picture = daemon.log.with_name("digest.html"), daemon.log.with_name("digest.png")
     file.write_text(markup, encoding="utf-8")
-    found = browsed({"pages": [tapped], "pictures": [{"url": file.as_uri(), "width": 360, "path": str(picture), "fullPage": True}]})
+    found = browsed({"pages": [tapped], "printed": [tapped],
+                     "pictures": [{"url": file.as_uri(), "width": 360, "path": str(picture), "fullPage": True}]})
     width, height = struct.unpack(">II", picture.read_bytes()[16:24])
-    assert not found["faults"] and width == 360 and height <= SCREEN_AND_A_HALF, (found, width, height)
+    assert not found["faults"] and found["sheets"] == [1] and width == 360 and height <= SCREEN_AND_A_HALF, (found, width, height)
 
     for i in range(6):
         daemon.ctl("forget", "--customer", f"c-{i}")
     seen = phone.ask().text
     assert "<dd>400</dd>" in seen and "Maria" not in seen and "installer" not in seen, seen
+    assert fetched(story) == "404"
