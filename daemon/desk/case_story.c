@@ -201,12 +201,8 @@ static int tale_read(Tale *tale)
 {
         const Teller *t = tale->by;
         const Deeds *deeds = &tale->deeds;
-        EventRow *first;
-        int r = store_events(turn_store(t->turn), tale->c.number,
-                             (Page){ .skip = (size_t)tale->c.sequence - 1, .limit = 1 }, t->q->arena, &first);
-        if (r > 0)
-                r = store_facts(turn_store(t->turn), wall_sub(first->event.submitted_at, SPAN_SECOND),
-                                wall_add(first->event.submitted_at, SPAN_SECOND), fact_take, tale);
+        const WallTime at = tale->c.measure.asked_at;
+        int r = store_facts(turn_store(t->turn), at, wall_add(at, SPAN_SECOND), fact_take, tale);
         if (r >= 0)
                 r = tale->fact.number > 0 ? turn_deeds(t->turn, &tale->c, t->now, t->q->arena, &tale->deeds) : -ENOENT;
         if (r < 0)
