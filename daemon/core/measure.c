@@ -1,5 +1,11 @@
 #include "core/measure.h"
 
+/* Some systems write their largest number for "not known": one such would drown every sum, for years. */
+static Real worth_of(double number)
+{
+        return number > -1e15 && number < 1e15 ? (Real){ number, true } : (Real){ 0 };
+}
+
 bool measure_begins(const Case *c, const CaseEvent *event)
 {
         bool starts = event->kind == EVENT_REOPEN || (event->kind == EVENT_FLAGGED && event->has_steps);
@@ -47,8 +53,7 @@ Measure measure_step(const Case *c, const CaseEvent *event, const Case *next)
         if (event->kind == EVENT_CONTACT && !wall_is_set(c->first_contact_at))
                 m.worked = event->measure.worked;
         if (event->kind == EVENT_CLOSE || next->state != CASE_CLOSED)
-                m.amount =
-                        event->kind == EVENT_CLOSE && event->has_amount ? (Real){ event->amount, true } : (Real){ 0 };
+                m.amount = event->kind == EVENT_CLOSE && event->has_amount ? worth_of(event->amount) : (Real){ 0 };
         return m;
 }
 
@@ -60,7 +65,7 @@ bool measure_may_keep(const Response *r, FieldId field)
 Real measure_value(Response *r, FieldId field)
 {
         const Value *value = measure_may_keep(r, field) ? response_value(r, field) : NULL;
-        return value && value->type == VALUE_NUMBER ? (Real){ value->number, true } : (Real){ 0 };
+        return value && value->type == VALUE_NUMBER ? worth_of(value->number) : (Real){ 0 };
 }
 
 Real measure_score(Response *r)
