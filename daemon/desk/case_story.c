@@ -41,7 +41,6 @@ typedef struct Tale {
         Fact fact;
         Deeds deeds;
         Mask mask;
-        bool has_consent;
         TaleStep *steps;
         size_t step_count, step_capacity;
 } Tale;
@@ -207,8 +206,7 @@ static int tale_read(Tale *tale)
                 r = tale->fact.number > 0 ? turn_deeds(t->turn, &tale->c, t->now, t->q->arena, &tale->deeds) : -ENOENT;
         if (r < 0)
                 return r;
-        tale->has_consent = deeds->close && deeds->close->may_quote;
-        tale->mask = deeds_mask(deeds, t->config, !tale->has_consent, t->q->arena);
+        tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted, PHRASE("They answered the survey."), TEXT_NONE, TEXT_NONE,
                          false);
@@ -286,11 +284,11 @@ static void customer_write(const Tale *tale, JsonWriter *w)
         }
         wording_values(&(Facts){ .now = t->now, .c = &tale->c, .response = r, .language = t->eyes.language }, arena,
                        values);
-        if (r && tale->has_consent) {
+        if (r && tale->deeds.may_quote) {
                 name = outside_name(arena, response_text(r, FIELD_NAME), NAME_CHARACTERS);
                 account = values[WORDING_ACCOUNT];
         }
-        json_members(w, J_BOOL("may_quote", tale->has_consent),
+        json_members(w, J_BOOL("may_quote", tale->deeds.may_quote),
                      J_TEXT("customer", name.data ? name
                                                   : arena_capital(arena, text_from(phrase(t->eyes.language,
                                                                                           PHRASE("a customer"))))),

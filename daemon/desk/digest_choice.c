@@ -123,14 +123,12 @@ static Text quote_of(const Digesting *g, const Mask *mask, Text text, Arena *scr
                                     outside_words(scratch, mask_apply(mask, text, scratch), WORDS_CHARACTERS));
 }
 
-/* Consent covers what they had said until the close. */
 static void words_take(const Digesting *g, const Deeds *deeds, Voice *v, Arena *scratch)
 {
-        v->may_quote = deeds->close && deeds->close->may_quote;
+        v->may_quote = deeds->may_quote;
         const Mask mask = deeds_mask(deeds, g->config, !v->may_quote, scratch);
         for (size_t i = 0; i < deeds->answer_count && !v->words.data; i++)
-                if (!v->may_quote || !wall_before(v->closed_at, deeds->answers[i].submitted))
-                        v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
+                v->words = quote_of(g, &mask, response_text(&deeds->answers[i], FIELD_COMMENT), scratch);
         if (deeds->close && v->may_quote)
                 v->ending = quote_of(g, &mask, deeds->close->note, scratch);
 }

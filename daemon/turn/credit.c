@@ -168,13 +168,26 @@ static int deeds_read(Work *w, const Case *c, Deeds *ret)
         return 0;
 }
 
+/* By the order of events: a comment that is changed later keeps the time of its answer. */
+static int consent_read(Work *w, const Case *c, Deeds *deeds)
+{
+        EventRow *newest;
+        if (!deeds->close || !deeds->close->may_quote)
+                return 0;
+        int count = store_events(w->store, c->number, (Page){ .limit = ACTS_MAX }, w->arena, &newest);
+        for (int i = 0; i < count && newest[i].event.kind != EVENT_FLAGGED && newest[i].event.kind != EVENT_CHANGED;
+             i++)
+                deeds->may_quote |= newest[i].event.kind == EVENT_CLOSE && newest[i].event.at.us == deeds->close->at.us;
+        return MIN_OF(count, 0);
+}
+
 int turn_deeds(Turn *turn, const Case *c, WallTime now, Arena *arena, Deeds *ret)
 {
         Work w = work_alone(turn, arena, now);
         int r = deeds_read(&w, c, ret);
         if (r >= 0)
                 ret->credit = credit_make(&w, c, ret, arena);
-        return r;
+        return r < 0 ? r : consent_read(&w, c, ret);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */

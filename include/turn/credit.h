@@ -14,6 +14,7 @@ typedef struct Deeds {
         const CaseEvent *close; /* by which it is closed; NULL: there is none */
         Response *answers;      /* likewise the newest first */
         size_t answer_count;
+        bool may_quote; /* they agreed at that close, and nothing of theirs has come since */
         Credit credit;
 } Deeds;
 
