@@ -36,6 +36,10 @@ bool page_shows(const PageView *p, Text owner);
 Text page_time(const PageView *p, WallTime t);
 void page_case_write(const PageView *p, const Case *c); /* a line of a list */
 
+/* case_story.c: with a counterpart only among the cases that its reader may see; NULL: all */
+typedef bool (*FactTest)(const Fact *f, const void *userdata);
+void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata);
+
 /* sheet.c */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */

@@ -27,6 +27,8 @@ typedef struct Teller {
         Reader eyes;
         Notation notation;
         WallTime now;
+        FactTest may_see;
+        const void *userdata;
 } Teller;
 
 typedef struct TaleStep {
@@ -88,6 +90,8 @@ static int candidate_look(const Fact *f, void *userdata)
         const WallTime now = s->of->by->now;
         if (f->mode != MODE_LIVE || !text_equal(f->rule, own->rule) || !text_equal(f->source, own->source) ||
             !(is_missed(own, now) ? f->outcome == OUTCOME_RECOVERED : is_missed(f, now)))
+                return 0;
+        if (s->of->by->may_see && !s->of->by->may_see(f, s->of->by->userdata))
                 return 0;
         const Candidate found = { f->number, likeness_of(own, f) };
         size_t at = s->count;
@@ -337,13 +341,14 @@ static int tales_write(const Teller *t, const Case *c)
         return 0;
 }
 
-void desk_story(Ask *q, Turn *turn, WallTime now)
+void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata)
 {
         const Config *config = turn_config(turn);
         const Text id = text_is(q->door, "page") ? q->caller : ask_option(q, "for");
         const Person *reader = id.data ? roster_person(&config->roster, id, now) : NULL;
         const Reader eyes =
                 reader ? (Reader){ reader->zone, language_find(reader->language) } : (Reader){ config->zone };
+        const Notation notation = { eyes.language, config->reports.currency };
         int64_t number;
         Case c;
         if (!ask_number(q, q->operands[0], &number) ||
@@ -354,9 +359,13 @@ void desk_story(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_DATAERR, "there is no story to tell: %s",
                                case_is_forgotten(&c) ? "the customer's data was erased" : "this case is no customer's");
         else if (r >= 0)
-                r = tales_write(&(Teller){ q, turn, config, eyes, { eyes.language, config->reports.currency }, now },
-                                &c);
+                r = tales_write(&(Teller){ q, turn, config, eyes, notation, now, may_see, userdata }, &c);
         if (r < 0)
                 (void)ask_fail(q, r == -ENOENT ? EX_NOINPUT : EX_IOERR, "%s",
                                r == -ENOENT ? "there is no such case" : store_error(turn_store(turn)));
+}
+
+void desk_story(Ask *q, Turn *turn, WallTime now)
+{
+        desk_story_among(q, turn, now, NULL, NULL);
 }

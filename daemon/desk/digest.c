@@ -94,7 +94,7 @@ void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
         for (size_t i = 0; i < g.won.count; i++)
                 is_of_it |= g.won.items[i].number == number && !g.won.items[i].is_forgotten;
         if (is_of_it)
-                desk_story(q, turn, now);
+                desk_story_among(q, turn, now, digest_covers, &g);
         else
                 (void)ask_fail(q, EX_NOINPUT, "this is no story of their digest");
 }

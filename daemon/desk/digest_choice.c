@@ -48,6 +48,11 @@ static bool is_theirs(const Digesting *g, const Fact *f, Text rep)
         return !q->under.data || roster_is_under(&g->config->roster, rep, q->under, g->now);
 }
 
+bool digest_covers(const Fact *f, const void *digesting)
+{
+        return is_theirs(digesting, f, f->rep);
+}
+
 static int tables_make(Digesting *g)
 {
         int r = 0;
@@ -100,7 +105,7 @@ static bool is_in_period(const Digesting *g, WallTime t)
 static int fact_offer(const Fact *f, void *userdata)
 {
         Digesting *g = userdata;
-        if (!is_theirs(g, f, f->rep))
+        if (!digest_covers(f, g))
                 return 0;
         const bool is_unhappy = f->outcome == OUTCOME_MAX || f->outcome == OUTCOME_PARTLY || f->outcome == OUTCOME_LOST;
         if (f->outcome == OUTCOME_RECOVERED && is_in_period(g, f->closed_at))

@@ -59,4 +59,5 @@ typedef struct Digesting {
 } Digesting;
 
 int digest_choose(Digesting *g) MUST_CHECK; /* -ENOENT: there is no such person */
+bool digest_covers(const Fact *f, const void *digesting); /* is this one of the cases that it is about? */
 int digest_write(Digesting *g, JsonWriter *w) MUST_CHECK; /* members of an open object */

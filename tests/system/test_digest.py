@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 import struct
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta, timezone
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
@@ -83,6 +83,12 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
                      "pictures": [{"url": file.as_uri(), "width": 360, "path": str(picture), "fullPage": True}]})
     width, height = struct.unpack(">II", picture.read_bytes()[16:24])
     assert not found["faults"] and found["sheets"] == [1] and width == 360 and height <= SCREEN_AND_A_HALF, (found, width, height)
+
+    missed = answers(7, at=datetime.now(timezone.utc) - timedelta(days=2))[-1]
+    kafka.produce(topic, [missed | {"answers": {"nps": 2, "reason": "Far away"}, "account": {}}])
+    eventually(lambda: "Far away" in fetched(story), "a case that was missed stands beside the story")
+    joes = fetched(re.findall(r"http\S+/story/\S+", mails()["joe"].get_body(("plain",)).get_content())[0])
+    assert "Ana Lima reached them." in joes and "Far away" not in joes, "it is of nobody under him"
 
     for i in range(6):
         daemon.ctl("forget", "--customer", f"c-{i}")
