@@ -10,7 +10,8 @@ static const char *const digest_kind_texts[DIGEST_KIND_MAX] = { "week", "month",
 DEFINE_TEXT(DigestKind, digest_kind)
 DEFINE_PARSE(DigestKind, digest_kind)
 
-static const char *const digest_role_texts[ROLE_MAX] = { "director", "manager", "finance", "operations", "service", "programme" };
+static const char *const digest_role_texts[ROLE_MAX] = { "director",   "manager", "finance",
+                                                         "operations", "service", "programme" };
 DEFINE_PARSE(DigestRole, digest_role)
 
 static const char *const rating_texts[RATING_MAX] = { "none", "useful", "not-useful" };

@@ -102,7 +102,8 @@ static bool is_withdrawn(const void *userdata, const Delivery *delivery)
 
 static bool names_without_case(const void *userdata UNUSED, const Delivery *delivery)
 {
-        return delivery->message == MESSAGE_LIST || delivery->message == MESSAGE_THANKS || delivery->message == MESSAGE_DIGEST;
+        return delivery->message == MESSAGE_LIST || delivery->message == MESSAGE_THANKS ||
+               delivery->message == MESSAGE_DIGEST;
 }
 
 /* ---- a test ----------------------------------------------------------------------------------------------------- */
@@ -327,11 +328,14 @@ void sender_stop(Sender *s)
         s->is_stopped = true;
 }
 
-int sender_new(sd_event *event, Channels *channels, Committer *committer, Viewer *viewer, Metrics *metrics, Sender **ret)
+int sender_new(sd_event *event, Channels *channels, Committer *committer, Viewer *viewer, Metrics *metrics,
+               Sender **ret)
 {
         Sender *s = calloc(1, sizeof(*s));
         must(s != NULL);
-        *s = (Sender){ .committer = committer, .viewer = viewer, .metrics = metrics, .channels = channels_ref(channels) };
+        *s = (Sender){
+                .committer = committer, .viewer = viewer, .metrics = metrics, .channels = channels_ref(channels)
+        };
         s->bytes_max = (size_t)memory_share(16, 1 << 20, 64 << 20);
         int r = sd_event_add_time(event, &s->patience, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_patience, s);
         if (r >= 0)

@@ -93,7 +93,8 @@ static int ask(const Text *words, size_t count, Arena *arena)
         if (q.exit == 0 && sheet_find(words[0]))
                 sheet_put_html(&html, sheet_find(words[0]), buffer_text(&q.data));
         w = json_writer(&all);
-        json_object(&w, J_RAW("answer", buffer_text(&answer)), J_TEXT("text", buffer_text(&text)), J_TEXT("html", buffer_text(&html)));
+        json_object(&w, J_RAW("answer", buffer_text(&answer)), J_TEXT("text", buffer_text(&text)),
+                    J_TEXT("html", buffer_text(&html)));
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&all)));
         (void)fflush(stdout);
         return r;
