@@ -28,9 +28,11 @@ const Verb REHEARSE = {
 static const char VIEW[] =
         "{from} to {until}{?begins_later} (no earlier answer was found){/}; nothing was sent\n"
         "{*answers}{~0}{read:+answer}; asking for a call: {flagged}{?joined}; of a customer who had a case: {joined}{/}"
-        "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}{?shadow}; shadow or control: {shadow}{/}"
+        "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}"
         "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be judged: {unjudgeable}{/}"
         "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
+        "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To see their load, "
+        "rehearse a copy in which these are live.{/}\n{/}{/}"
         "{~0}Assumed: {assumed.react} % of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
         "and every call reaches the customer (--react, --within).{/}\n\n"
         "{?is_compared}{<28}{/}         new         old   difference\n{/}"

@@ -85,6 +85,8 @@ def test_all_alerts_on_a_list_count_and_a_shadow_has_none(env: Env) -> None:
     f = found(env, [answer(i, 34, "FR" if i < 7 else "UKI") for i in range(607)], "--react", 100)
     assert (column(f, "alerts"), column(f, "messages"), f["answers"]["shadow"]) == ({"ana": 600}, {"ana": 2}, 7), f
     assert f["totals"]["in_time"]["value"] == 1 and f["begins_later"] and f["from"] == f["until"] == "2021-01-12"
+    for form in ([], ["--html"]):
+        assert [("Left out" in said(env, [answer(1, 34, where)], *form)) for where in ("FR", "UKI")] == [True, False]
 
 
 def test_what_cannot_be_rehearsed_is_said(env: Env) -> None:
