@@ -192,7 +192,7 @@ static void people_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old
 
 static void plots_write(JsonWriter *w, const Rehearsal *r, Arena *arena)
 {
-        PlotPoint *weeks = arena_array(arena, PlotPoint, r->week_count), hours[COUNT_OF(r->hours)];
+        PlotPoint *weeks = arena_array(arena, PlotPoint, r->week_count), hours[COUNT_OF(r->hours)] = { 0 };
         size_t peak = 0;
         for (size_t i = 0; i < r->week_count; i++)
                 weeks[i] = (PlotPoint){ week_name(r, i, arena), r->all.weeks ? (double)r->all.weeks[i] : 0 };

@@ -226,7 +226,7 @@ static void waits_sort(WaitSample *items, size_t count, int shift)
                         *here = *there;
                         *there = moved;
                 }
-                if (shift > 0 && ends[byte] - first > 1)
+                if (shift >= 8 && ends[byte] - first > 1)
                         waits_sort(items + first, ends[byte] - first, shift - 8);
         }
 }
