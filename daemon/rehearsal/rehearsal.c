@@ -81,6 +81,7 @@ static void act_add(Batch *batch, Act act)
 {
         Act *kept = arena_new_of(batch->arena, Act);
         *kept = act;
+        kept->is_played = true;
         batch_add(batch, INPUT_ACT)->act = kept;
 }
 

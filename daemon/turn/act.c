@@ -496,8 +496,9 @@ int work_act(Work *w, Act *act)
                 return r;
         act->reached_before = case_reached_at(&s.c);
         r = act_perform(w, &s, act);
-        if (r >= 0) {
+        if (r >= 0)
                 act->after = case_copy(w->batch->arena, &s.c);
+        if (r >= 0 && !act->is_played) {
                 act->customer = customer_words(w, &s);
                 CaseOutlook outlook;
                 r = work_forecast(w, &s, WALL_NEVER, 1, w->arena, &outlook);

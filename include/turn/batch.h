@@ -54,6 +54,7 @@ struct Act {
         /* Read from there; nobody waits for what comes of it. If it is refused the record is set aside; reason given:
          * it cannot be read. row given: judged again from the dead letter, for somebody who does wait. NULL: none. */
         const DeadLetterRow *record;
+        bool is_played; /* in a rehearsal: nobody reads customer or next_at, which are left out */
         void (*done)(void *userdata, Act *act); /* on the loop, once it is committed */
         void *userdata;
 
