@@ -248,8 +248,8 @@ static bool plays_run(Rehearsing *x)
         must(!x->plays[1] || pthread_create(&thread, NULL, play_beside, x->plays[1]) == 0);
         int error = rehearsal_play(x->plays[0]);
         must(!x->plays[1] || pthread_join(thread, &failed) == 0);
-        return (error >= 0 && !failed) ||
-               ask_fail(&x->q, EX_SOFTWARE, TEXT_F, TEXT_ARG(x->plays[error >= 0]->stage.fault));
+        const Rehearsal *broken = error < 0 ? x->plays[0] : failed;
+        return !broken || ask_fail(&x->q, EX_SOFTWARE, TEXT_F, TEXT_ARG(broken->stage.fault));
 }
 
 static void findings_print(Rehearsing *x, bool wants_json)

@@ -343,6 +343,10 @@ static const char STORY[] =
         "{?may_quote}{;}{=Names are masked: the customer has not agreed to be named.}\n{/}"
         "{/}{/}{/}{?counterpart}{;}\n{=No counterpart was found within %days% days.}\n{/}{/}";
 
+static const char TEST[] =
+        "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n{?words}{words}\n{/}{/}"
+        "{?stories}{passed} passed, {failed} failed{;}there are no stories in stories.d{/}\n{/}";
+
 static const char RELOAD[] =
         "{*data}{?words}{words}\n{/}{?changes}{?end=loaded}{changes}\n{;}{?only_planned}{changes}\n{/}{/}{/}"
         "{?only_planned}{?change.needs_yes}So much at once looks like a file that was cut off or sorted wrongly.\n"
@@ -455,8 +459,7 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,
         [VERB_STORY] = STORY,
-        [VERB_TEST] = "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n{?words}{words}\n{/}{/}"
-                      "{?stories}{passed} passed, {failed} failed{;}there are no stories in stories.d{/}\n{/}",
+        [VERB_TEST] = TEST,
         [VERB_RELOAD] = RELOAD,
         [VERB_MAIL] = "",
         [VERB_BACKUP] = "{*data}{?made}made and checked: {words}{;}no backup was made: {words}{/}\n{/}",

@@ -196,7 +196,7 @@ void desk_chart(Ask *q, Turn *turn, WallTime now)
                        .now = now, .today = zone_day(config->zone, now) };
         const Text limit = ask_option(q, "limit");
         int64_t shown = INT64_MAX;
-        Chart chart, of_cause;
+        Chart chart = { 0 }, of_cause;
         json_open(&q->json, '{');
         if (!sheet_reader(q, config, now, &k.reader) || !units_write(&k) || !is_configured(q, turn) ||
             (limit.data && !ask_number(q, limit, &shown)))

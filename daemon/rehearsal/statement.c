@@ -212,6 +212,7 @@ static WallTime submitted_of(World *w, const StoryLine *line)
 static const Source *source_of(World *w, Text name)
 {
         const Config *config = w->stage.config;
+        must(config->sources != NULL);
         const Source *source = !name.data && config->source_count == 1
                                        ? config->sources
                                        : config_source(config, name.data ? name : TEXT("relationship"));

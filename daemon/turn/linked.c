@@ -41,7 +41,7 @@ static int linked_find(Work *w, const Case *c, Linked **ret)
                            ? store_account_in_touch(w->store, c->account, since, ACCOUNTS_MAX, w->arena, &others)
                            : 0;
         if (owns < 0 || more < 0)
-                return MIN_OF(owns, more);
+                return owns < 0 ? owns : more;
         int count = 0;
         *ret = arena_array(w->arena, Linked, (size_t)owns + (size_t)more);
         for (int i = 0; i < owns; i++)
