@@ -133,7 +133,12 @@ static bool reload_is_possible(const Service *s)
 static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *userdata)
 {
         if (!reload_is_possible(s)) {
-                done(userdata, RELOAD_LATER, TEXT("the last reload is not done yet"), NULL);
+                CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+                const char *trouble = committer_trouble(s->committer, NULL);
+                done(userdata, RELOAD_LATER,
+                     arena_textf(scratch, "the last reload is not done yet%s%s", *trouble ? "; the store: " : "",
+                                 trouble),
+                     NULL);
                 return;
         }
         CLEANUP(report_freep) Report *report = report_new();
