@@ -270,3 +270,13 @@ bool character_is_capital(const char *at)
 {
         return uc_is_upper(character_at(at));
 }
+
+int text_order(const void *a, const void *b)
+{
+        return text_compare(*(const Text *)a, *(const Text *)b);
+}
+
+Text text_without_bom(Text text)
+{
+        return text_starts(text, TEXT("\xef\xbb\xbf")) ? text_from_offset(text, 3) : text;
+}

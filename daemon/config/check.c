@@ -12,7 +12,7 @@ typedef struct CrossCheck {
 static void person_must_be_reached(CrossCheck *c, Text id, const char *reason)
 {
         const Roster *roster = &c->l->config->roster;
-        for (size_t i = roster_first_row(c->l, id); i < roster->person_count; i++) {
+        for (size_t i = roster_first_row(roster, id); i < roster->person_count; i++) {
                 if (!text_equal(roster->persons[i].id, id))
                         break;
                 if (!c->reasons[i] && wall_before(c->l->now, roster->persons[i].until))

@@ -89,8 +89,7 @@ static unsigned first_foreign_line(Text content)
 bool file_is_text(Text name, Text *content, Report *report)
 {
         bool is_utf16 = text_starts(*content, TEXT("\xff\xfe")) || text_starts(*content, TEXT("\xfe\xff"));
-        if (text_starts(*content, TEXT("\xef\xbb\xbf")))
-                *content = text_from_offset(*content, 3);
+        *content = text_without_bom(*content);
         if (text_starts(*content, TEXT("PK\x03\x04")) || text_starts(*content, TEXT("\xd0\xcf\x11\xe0")))
                 report_error(report, name, 0, "this is a spreadsheet's own format; save it there as \"CSV UTF-8\"");
         else if (!text_is_utf8(*content))

@@ -347,8 +347,7 @@ const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, 
         IcsReader r = { .arena = arena, .zones = zone_cache_new(arena, NULL), .from = from, .until = until };
         Buffer kept = buffer_in(arena);
         r.worked_before = clock_worked();
-        if (text_starts(content, TEXT("\xEF\xBB\xBF")))
-                content = text_from_offset(content, 3);
+        content = text_without_bom(content);
         content = lines_unfold(content, arena);
         r.fault = text_is_utf8(content) ? lines_sift(content, &kept) : "it is not UTF-8";
         if (r.fault)

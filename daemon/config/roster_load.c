@@ -369,15 +369,9 @@ static void row_place(RosterRow *rows, size_t i, const Zone *zone, WallTime *ret
 
 /* ---- who is there ----------------------------------------------------------------------------------------------- */
 
-size_t roster_first_row(const Loader *l, Text id)
-{
-        const Roster *roster = &l->config->roster;
-        return FIRST_INDEX(roster->person_count, i, text_compare(roster->persons[i].id, id) >= 0);
-}
-
 bool roster_knows_person(const Loader *l, Text id)
 {
-        size_t first = roster_first_row(l, id);
+        size_t first = roster_first_row(&l->config->roster, id);
         return first < l->config->roster.person_count && text_equal(l->config->roster.persons[first].id, id);
 }
 
@@ -613,7 +607,7 @@ static const Zone *owner_zone(const Loader *l, Text owner)
         if (party_is_somebody(party))
                 return party_zone(party);
         if (roster_knows_person(l, owner))
-                return roster->persons[roster_first_row(l, owner)].zone;
+                return roster->persons[roster_first_row(roster, owner)].zone;
         return l->zone;
 }
 

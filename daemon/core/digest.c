@@ -49,9 +49,8 @@ WallTime digest_morning(const Person *reader, int64_t day)
 
 int64_t digest_owed(const Roster *roster, const Person *reader, DigestKind kind, int64_t today)
 {
-        const Person *first = reader; /* a later row, for other hours or another unit, makes nobody new */
-        while (first > roster->persons && text_equal(first[-1].id, reader->id))
-                first--;
+        /* a later row, for other hours or another unit, makes nobody new */
+        const Person *first = &roster->persons[roster_first_row(roster, reader->id)];
         const int64_t began = wall_is_set(first->from) ? zone_day(first->zone, first->from) : 0;
         if (kind != DIGEST_FIRST)
                 return digest_last_end(kind, today) > began ? digest_last_end(kind, today) : 0;

@@ -194,3 +194,8 @@ bool roster_is_under(const Roster *roster, Text id, Text leader, WallTime at)
         }
         return false;
 }
+
+size_t roster_first_row(const Roster *roster, Text id)
+{
+        return FIRST_INDEX(roster->person_count, i, text_compare(roster->persons[i].id, id) >= 0);
+}

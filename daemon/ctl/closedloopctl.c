@@ -4,7 +4,6 @@
 #include <openssl/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <sysexits.h>
 #include <time.h>
 #include <unistd.h>
@@ -252,9 +251,7 @@ static int test_here(const char *where, const Words *words, bool wants_json, Are
 {
         Ask q;
         ask_init(&q, NULL, arena);
-        struct stat info;
-        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
-        Text path = arena_textf(arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
+        Text path = config_main_path(where, arena);
         CLEANUP(report_freep) Report *report = report_new();
         CLEANUP(config_unrefp) Config *config = NULL;
         Buffer b = buffer_in(arena);

@@ -3,11 +3,9 @@
 #include <errno.h>
 #include <pthread.h>
 #include <stdio.h>
-#include <sys/stat.h>
 #include <sysexits.h>
 
 #include "base/clock.h"
-#include "config/date.h"
 #include "core/sink.h"
 #include "desk/map_test.h"
 #include "desk/sheet.h"
@@ -63,13 +61,6 @@ typedef struct Rehearsing {
 
 /* ---- what is asked for ------------------------------------------------------------------------------------------ */
 
-static bool day_take(Ask *q, const char *name, int64_t *ret)
-{
-        Text given = ask_option(q, name);
-        const char *fault = given.data ? date_parse(given, q->arena, ret) : NULL;
-        return !fault || ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", name, TEXT_ARG(given), fault);
-}
-
 static bool reaction_take(Ask *q, Reaction *ret)
 {
         Text percent = ask_option(q, "react"), within = ask_option(q, "within");
@@ -86,9 +77,7 @@ static bool reaction_take(Ask *q, Reaction *ret)
 
 static bool play_load(Rehearsing *x, const char *where, int64_t first_day, bool reads_kafka, Rehearsal **ret)
 {
-        struct stat info;
-        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
-        Text path = arena_textf(x->q.arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
+        Text path = config_main_path(where, x->q.arena);
         CLEANUP(report_freep) Report *report = report_new();
         Config *config;
         if (config_load_past(path.data, x->now, zone_day_begins(&ZONE_UTC, first_day), reads_kafka, report, &config) <
@@ -110,7 +99,7 @@ static bool plays_load(Rehearsing *x, const char *where)
         int64_t first = 0, last = today + 1;
         if (!where || !ask_option(q, "from").data)
                 return ask_misused(q, TEXT("-c and --from are needed"));
-        if (!day_take(q, "from", &first) || !day_take(q, "until", &last) || !reaction_take(q, &x->reaction))
+        if (!ask_day(q, "from", &first) || !ask_day(q, "until", &last) || !reaction_take(q, &x->reaction))
                 return false;
         if (last < first)
                 return ask_fail(q, EX_USAGE, "--from is %s",

@@ -4,6 +4,7 @@
 #include <sysexits.h>
 
 #include "base/clock.h"
+#include "config/date.h"
 
 void ask_init(Ask *q, const Desk *desk, Arena *arena)
 {
@@ -154,4 +155,11 @@ bool ask_since(Ask *q, WallTime *ret)
         if (!has_zone)
                 *ret = wall_sub(*ret, FIRST_ZONE);
         return true;
+}
+
+bool ask_day(Ask *q, const char *name, int64_t *ret)
+{
+        Text given = ask_option(q, name);
+        const char *fault = given.data ? date_parse(given, q->arena, ret) : NULL;
+        return !fault || ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", name, TEXT_ARG(given), fault);
 }

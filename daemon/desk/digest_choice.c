@@ -41,7 +41,7 @@ static FigureQuery query_of(const Digesting *g, const DigestReader *plan)
 static bool is_theirs(const Digesting *g, const Fact *f, Text rep)
 {
         const FigureQuery *q = &g->query;
-        if (f->mode != MODE_LIVE && f->mode != MODE_TOO_OLD)
+        if (!fact_was_promised(f))
                 return false;
         if (q->name.data)
                 return text_equal(q->name, q->scope == BY_UNIT ? f->unit : f->department);

@@ -236,11 +236,6 @@ static void name_add(const Digesting *g, NameList *names, Text name)
         names->items[names->count++] = name;
 }
 
-static int name_order(const void *a, const void *b)
-{
-        return text_compare(*(const Text *)a, *(const Text *)b);
-}
-
 /* By the alphabet, which ranks nobody. */
 static void names_write(const Digesting *g, const char *title, NameList names, Text why)
 {
@@ -248,7 +243,7 @@ static void names_write(const Digesting *g, const char *title, NameList names, T
         Text first = TEXT_NONE;
         if (names.count == 0)
                 return;
-        qsort(names.items, names.count, sizeof(Text), name_order);
+        qsort(names.items, names.count, sizeof(Text), text_order);
         for (size_t i = 0; i < names.count; i++) {
                 if (i == NAMES_MAX)
                         first = both(g, buffer_text(&b), ". ",

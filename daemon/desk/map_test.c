@@ -1,4 +1,5 @@
 /* map_test.c - messages, and what a configuration makes of them. */
+#include <sys/stat.h>
 #include <sysexits.h>
 
 #include "desk/map_test.h"
@@ -44,8 +45,7 @@ bool messages_next(Text *rest, Text *ret)
 
 Text messages_begin(Text input)
 {
-        if (text_starts(input, TEXT("\xef\xbb\xbf")))
-                input = text_from_offset(input, 3);
+        input = text_without_bom(input);
         Text inner = text_trim(input);
         return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
 }
@@ -116,4 +116,11 @@ void map_test(Ask *q, const Config *config, WallTime now)
         JsonWriter about = json_writer(&q->about);
         counts_write(counts, unreadable, &about);
         q->exit = unreadable == count ? EX_DATAERR : 0;
+}
+
+Text config_main_path(const char *where, Arena *arena)
+{
+        struct stat info;
+        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
+        return arena_textf(arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
 }

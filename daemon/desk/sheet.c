@@ -3,7 +3,6 @@
 #include <sysexits.h>
 
 #include "answers.h"
-#include "config/date.h"
 #include "core/sink.h"
 #include "desk/view.h"
 #include "templates.h"
@@ -137,13 +136,11 @@ bool sheet_reader(Ask *q, const Config *config, WallTime now, SheetReader *ret)
 
 static bool day_take(Ask *q, const char *option, const Zone *zone, int later, WallTime *at)
 {
-        int64_t day;
-        const Text said = ask_option(q, option);
-        if (!said.data)
+        int64_t day = 0;
+        if (!ask_option(q, option).data)
                 return true;
-        const char *fault = date_parse(said, q->arena, &day);
-        if (fault)
-                return ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", option, TEXT_ARG(said), fault);
+        if (!ask_day(q, option, &day))
+                return false;
         *at = zone_day_begins(zone, MAX_OF(day + later, INT64_C(1)));
         return true;
 }

@@ -112,10 +112,7 @@ static void calls_make(void *userdata, Batch *batch)
 
 static Burden *burden_of(const Rehearsal *r, const Person *p)
 {
-        const Person *persons = r->stage.config->roster.persons;
-        while (p > persons && text_equal(p[-1].id, p->id))
-                p--;
-        return &r->people[p - persons];
+        return &r->people[roster_first_row(&r->stage.config->roster, p->id)];
 }
 
 const Burden *rehearsal_burden(const Rehearsal *r, Text person)

@@ -34,6 +34,11 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
 };
 /* clang-format on */
 
+bool fact_was_promised(const Fact *f)
+{
+        return f->mode == MODE_LIVE || f->mode == MODE_TOO_OLD;
+}
+
 /* To close it once the window has passed does not take the miss away. */
 bool fact_is_excused(const Fact *f)
 {

@@ -137,7 +137,7 @@ static int waiting_count(const Fact *fact, void *userdata)
         Fact f = *fact;
         f.rep = f.owner;
         k->waiting_seen++;
-        if ((k->query->modes != 0 && !(k->query->modes >> f.mode & 1)) || !is_under(k, f.rep) || !is_in_scope(k, &f))
+        if (!is_under(k, f.rep) || !is_in_scope(k, &f))
                 return 0;
         const bool is_overdue = wall_before(f.waits_until, k->query->now);
         k->all.waiting++;
@@ -183,11 +183,10 @@ static int fact_count(const Fact *f, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
-        const unsigned modes = q->modes != 0 ? q->modes : 1U << MODE_LIVE | 1U << MODE_TOO_OLD;
         double values[FIGURE_MAX];
         WaitSample sample = { 0 };
         int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
-        if (!(modes >> f->mode & 1) || !is_under(k, f->rep))
+        if (!fact_was_promised(f) || !is_under(k, f->rep))
                 return r;
         fact_values(f, q->now, values);
         if (q->scope && q->sees_others) {

@@ -80,11 +80,6 @@ int series_variation(Store *store, ChartSeries s, int64_t from, int64_t until, V
         return r;
 }
 
-static int unit_order(const void *a, const void *b)
-{
-        return text_compare(*(const Text *)a, *(const Text *)b);
-}
-
 Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, size_t *ret_count)
 {
         const Roster *roster = &config->roster;
@@ -95,7 +90,7 @@ Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, 
                     (!under.data || text_equal(config_unit(config, p->unit)->leader, under) ||
                      (roster_person(roster, p->id, now) == p && roster_is_under(roster, p->id, under, now))))
                         units[all++] = p->unit;
-        qsort(units, all, sizeof(Text), unit_order);
+        qsort(units, all, sizeof(Text), text_order);
         for (size_t i = 0; i < all; i++)
                 if (count == 0 || !text_equal(units[i], units[count - 1]))
                         units[count++] = units[i];

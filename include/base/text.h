@@ -56,6 +56,8 @@ static inline Text text_from_offset(Text text, size_t offset)
 
 /* Byte order; for sorting and binary search. */
 int text_compare(Text a, Text b);
+int text_order(const void *a, const void *b); /* the same, for qsort() */
+Text text_without_bom(Text text);             /* the byte order mark, which some editors put first */
 
 /* ASCII, whatever the locale. */
 static inline bool char_is_digit(char c)

@@ -119,7 +119,6 @@ void parties_offer(const Loader *l, Suggestion *nearest, bool only_groups);
 void row_report(const RosterRow *row, bool is_warning, const char *format, ...) PRINTF_LIKE(3, 4);
 #define row_error(row, ...) row_report((row), false, __VA_ARGS__)
 
-size_t roster_first_row(const Loader *l, Text id);  /* of persons: the first that is not before this id */
 bool roster_knows_person(const Loader *l, Text id); /* in force at any time */
 
 /* Reports fields that no source gives; where is the setting, what is "when" or "owner". */

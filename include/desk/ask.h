@@ -71,5 +71,6 @@ Text ask_option(const Ask *q, const char *name); /* absent if it was not given; 
 /* One of the words that the usage names; the first of them if it was not given. False: it failed. */
 bool ask_choice(Ask *q, const char *name, Text *ret);
 bool ask_number(Ask *q, Text text, int64_t *ret); /* a positive number, or it fails */
+bool ask_day(Ask *q, const char *name, int64_t *ret); /* an option, as days since 1970; not given: *ret stays */
 /* --since: a time, or how long ago. Unset: not given. */
 bool ask_since(Ask *q, WallTime *ret);

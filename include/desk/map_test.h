@@ -12,3 +12,6 @@ const Source *ask_source(Ask *q, const Config *config, Text name); /* NULL: it h
 /* The messages of such a file: where they begin, behind an editor's mark and a list's bracket; the next one. */
 Text messages_begin(Text input);
 bool messages_next(Text *rest, Text *ret);
+
+/* What -c names: that file; of a folder, the main file in it. */
+Text config_main_path(const char *where, Arena *arena);

@@ -62,7 +62,6 @@ typedef struct FigureQuery {
         WallTime from, until; /* of the customer's answer, half-open; unset: no bound */
         WallTime now;
         const Zone *zone; /* of weeks, months and years; NULL: the company's */
-        unsigned modes;   /* bits by CaseMode; 0: those that were promised a call, live and too old */
         Text under;       /* only what is under this manager or director; absent: all */
         Grouping scope;   /* only the group of this grouping ... */
         Text name;        /* ... that has this name */
@@ -99,6 +98,8 @@ typedef struct FigureTable {
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,
                  FigureTable *ret) MUST_CHECK;
+
+bool fact_was_promised(const Fact *fact); /* a call: only these cases count */
 
 /* For who needs the cases one by one (store_facts()): what a case adds to a figure; false: it is not one of its n.
  * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far (working: infinite). */
