@@ -155,7 +155,7 @@ static const Column CASES[] = {
         { MEASURED("worked", worked) },
 };
 
-/* sqlite_fact.c reads the same by hand. */
+/* fact.c reads the same by hand. */
 static const Column FACT[] = {
         { VIEW("number", "number"), MEANS = "of the case" },
         { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_case, at asked_at" },

@@ -6,7 +6,7 @@
  * for. No foreign keys: every row is written in the transaction that writes what it refers to, by one program, and each
  * declared key would cost a look-up for each row. Times are microseconds since 1970, states and kinds the numbers of
  * their enums: those never change their meaning. */
-#include "sqlite.h"
+#include "backend.h"
 
 _Static_assert(CASE_OPEN == 1 && CASE_CONTACTED == 2 && CASE_CLOSED == 3 && CASE_STATE_MAX == 4, "stored");
 _Static_assert(MODE_LIVE == 0 && MODE_SHADOW == 1 && MODE_TOO_OLD == 2 && MODE_UNIT == 3 && MODE_CONTROL == 4 &&

@@ -4,7 +4,7 @@
  * VACUUM would mend the latter, and hold up all alerts for minutes. Instead each page's middle is blanked on its way from
  * the log into the file.
  * Source: "Database File Format" of SQLite, 1.6: B-tree pages, the unallocated region. */
-#include "sqlite.h"
+#include "backend.h"
 
 enum {
         PAGE_BYTES = 8192

@@ -34,7 +34,7 @@
 /* Not null: that would be a silence for every customer. */
 #define SILENCE_ERASED "customer = '" WORDS_ERASED "', reason = '" WORDS_ERASED "'"
 
-/* In the order of sqlite_fact.c. */
+/* In the order of fact.c. */
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 #define FACTS_WHERE                                                                                                  \
         "SELECT number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                            \

@@ -2,7 +2,7 @@
  * through them for whoever binds, reads, copies or writes a row. */
 #pragma once
 
-#include "sqlite.h"
+#include "backend.h"
 
 typedef enum ColumnKind {
         COLUMN_OF_VIEW, /* in the view only, which works it out */
@@ -12,7 +12,7 @@ typedef enum ColumnKind {
         COLUMN_INT32, /* also an enum */
         COLUMN_BOOL,
         COLUMN_REAL,
-        COLUMN_NAME,   /* a Text; the table has its number (sqlite_numbered.c) */
+        COLUMN_NAME,   /* a Text; the table has its number (numbered.c) */
         COLUMN_POLICY, /* likewise name and version, which follows it */
         COLUMN_TEXT,
         COLUMN_BYTES, /* a Text that is none */
@@ -91,7 +91,7 @@ int row_read(Store *store, sqlite3_stmt *s, const Table *t, Arena *arena, void *
 /* As an object; what is PERSONAL only if it is asked for. */
 void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w);
 
-/* Rows about a customer that belong to no case. A table with a PERSONAL column has a line in sqlite_forget.c, from which
+/* Rows about a customer that belong to no case. A table with a PERSONAL column has a line in forget.c, from which
  * export, forget and retention follow; tests/unit/test_schema.c sees to it. */
 typedef struct Beside {
         const char *what;

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "../../daemon/store/sqlite.h"
+#include "../../daemon/store/backend.h"
 
 /* ---- a store for each test -------------------------------------------------------------------------------------- */
 

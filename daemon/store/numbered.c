@@ -1,7 +1,7 @@
 /* Texts that repeat: policies (name and version), sources and topics. An answer's row and its two unique keys would
  * hold the same long names over and over: by number, an answer costs a tenth less. There are as many as the
  * configuration ever named, so a list is enough; what was found moves to its front. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

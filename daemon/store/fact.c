@@ -1,6 +1,6 @@
 /* Cases for figures, a million a second: nothing is copied, and there is no index for them, which each answer would pay
  * for. An id begins with the time of the first answer, so the index of ids says between which numbers a period lies. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

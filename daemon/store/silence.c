@@ -1,4 +1,4 @@
-#include "sqlite.h"
+#include "backend.h"
 
 int store_silence_add(Store *store, Silence *s)
 {

@@ -1,5 +1,5 @@
 /* The store is looked through while it is in use, one table with its indexes at a time. */
-#include "sqlite.h"
+#include "backend.h"
 
 enum {
         CHECK_PAGES_MAX = 32768 /* 256 MiB: a table of 320 MB took 0.2 s, and 2.3 s where nothing of it was in memory */

@@ -1,5 +1,5 @@
 /* Cases and what happened to them. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

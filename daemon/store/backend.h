@@ -1,4 +1,4 @@
-/* sqlite.h - what the files of the SQLite backend share; nobody else includes it (but for its unit tests).
+/* backend.h - what the files of the store share; nobody else includes it (but for its unit tests).
  * Every statement stands in statement_tbl.h, is prepared once at start and reset before a function returns: an open
  * SELECT would keep the checkpoint from finishing.
  * Errors:  negative errno, and the words in store->error. */
@@ -65,7 +65,7 @@ struct Store {
         char error[256];
 };
 
-/* ---- sqlite_statement.c ---- */
+/* ---- statement.c ---- */
 
 int store_prepare(Store *store) MUST_CHECK;
 /* The errno of a result code; keeps SQLite's words. */
@@ -139,7 +139,7 @@ void mark_real(sqlite3_stmt *s, int mark, Real real);
 void mark_text(sqlite3_stmt *s, int mark, Text text);        /* absent: NULL */
 void mark_bytes(sqlite3_stmt *s, int mark, Text bytes);
 
-/* ---- sqlite_numbered.c ---- */
+/* ---- numbered.c ---- */
 
 /* 0 stands for an absent name, and back. -ENOENT: unknown. */
 int number_of_policy(Store *store, Text name, int version, int64_t *ret) MUST_CHECK;
@@ -151,7 +151,7 @@ bool name_of_number(Store *store, int64_t number, Arena *arena, Text *ret);
 bool policy_of_number(Store *store, int64_t number, Arena *arena, Text *ret_name, int32_t *ret_version);
 void numbered_forget(Store *store);
 
-/* ---- sqlite_figures.c ---- */
+/* ---- figures.c ---- */
 
 int figures_load(Store *store) MUST_CHECK;
 int figures_save(Store *store) MUST_CHECK;

@@ -1,4 +1,4 @@
-#include "sqlite.h"
+#include "backend.h"
 
 int store_gate_load(Store *store, Arena *arena, GateRow *gate)
 {

@@ -1,6 +1,6 @@
 /* Room on the disk: a file beside the database that is given up when the disk is full, so that what people do can still
  * be recorded while somebody makes room. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

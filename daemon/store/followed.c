@@ -1,5 +1,5 @@
 /* The customers whom a pilot follows. */
-#include "sqlite.h"
+#include "backend.h"
 
 int store_followed(Store *store, Text customer, WallTime at, Arena *arena, Followed *ret)
 {

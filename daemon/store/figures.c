@@ -2,7 +2,7 @@
  * index (about 5 ms at 100,000 open cases, at every start and every second), so they are kept instead: added up by
  * every change, stored by its transaction in one row, gone with it when it is rolled back. Only `overdue` moves with
  * the clock: what has become overdue since the last look is counted in an index. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

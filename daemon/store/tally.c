@@ -1,5 +1,5 @@
 /* The counts of each day, and the signals that were found in them. */
-#include "sqlite.h"
+#include "backend.h"
 
 int store_tally_add(Store *store, const Tally *more)
 {

@@ -1,5 +1,5 @@
 /* How far Kafka was read, what of it was not, and what the process died of. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

@@ -1,5 +1,5 @@
 /* Who is away, and who has how much to do. */
-#include "sqlite.h"
+#include "backend.h"
 
 int store_absences(Store *store, Arena *arena, Absence **ret_rows)
 {

@@ -1,4 +1,4 @@
-#include "sqlite.h"
+#include "backend.h"
 
 _Static_assert(RUNG_OF_DIGESTS == -3, "as the statements have it");
 

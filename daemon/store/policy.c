@@ -1,5 +1,5 @@
 /* Policies, channels that are no more, and meta. */
-#include "sqlite.h"
+#include "backend.h"
 
 #include <errno.h>
 

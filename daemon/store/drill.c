@@ -1,4 +1,4 @@
-#include "sqlite.h"
+#include "backend.h"
 
 int store_drill_add(Store *store, DrillRow *row)
 {
