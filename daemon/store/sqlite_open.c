@@ -296,6 +296,22 @@ int store_hurry(Store *store)
         return code == SQLITE_OK ? 0 : store_failed(store, code);
 }
 
+bool store_is_shared(const Store *store UNUSED)
+{
+        return false;
+}
+
+StoreTurn store_turn(const Store *store UNUSED)
+{
+        return (StoreTurn){ 0 };
+}
+
+int store_peek(Store *store, StoreTurn *ret)
+{
+        *ret = store_turn(store);
+        return 0;
+}
+
 void store_interrupt(Store *reader)
 {
         sqlite3_interrupt(reader->db);

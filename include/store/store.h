@@ -8,6 +8,7 @@
  *          -EBUSY   another instance has this store             -EPROTO  written by a newer version
  *          -EPERM   it is somebody else's or open to others     -ENOTSUP its folder is on a network file system
  *          -ENXIO   its file was removed or replaced: only reading and a backup are of use
+ *          -ENOTCONN the database is away or read-only: try again
  *          -ENOENT and -EEXIST where a function says so are answers: nothing changed, the transaction goes on.
  *          store_error() has the words, without anything a customer wrote.
  * Called:  by one thread at a time, a store that writes from the turn's. Every call between store_begin() and
@@ -60,6 +61,19 @@ int store_commit(Store *store) MUST_CHECK;
 void store_rollback(Store *store);
 /* Commits what went well, and rolls back what ended with an error r, also that of store_begin(). Gives the error. */
 int store_end(Store *store, int r) MUST_CHECK;
+
+/* May other instances write to it? They take turns: from store_begin() to its end a writer has the store to itself. */
+bool store_is_shared(const Store *store);
+
+/* All zeros where the store is not shared. */
+typedef struct StoreTurn {
+        int64_t number;    /* grows with each commit, whoever makes it */
+        bool others_wrote; /* since the last commit of this connection; also if that was lost meanwhile */
+        WallTime now;      /* by the database's clock */
+} StoreTurn;
+StoreTurn store_turn(const Store *store); /* after store_begin() */
+/* The same outside transactions: waits for nobody and writes nothing. */
+int store_peek(Store *store, StoreTurn *ret) MUST_CHECK;
 
 /* Outside transactions. A trivial read for the watchdog, which also counts what has become overdue; a checkpoint when
  * there is nothing else to do. */
