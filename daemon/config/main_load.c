@@ -1,5 +1,6 @@
 /* The main file: where answers come from, where state is kept, who operates it. */
 #include <sys/un.h>
+#include <sys/utsname.h>
 
 #include "config/file.h"
 #include "config/loader.h"
@@ -105,25 +106,67 @@ static void kafka_read(Loader *l)
 
 /* ---- store ------------------------------------------------------------------------------------------------------ */
 
+/* In either form: "host=a password=x", "postgresql://user:x@a/db". */
+static bool conninfo_has_password(const char *conninfo)
+{
+        static const char KEY[] = "password";
+        for (const char *at = conninfo; (at = strstr(at, KEY));) {
+                at += strlen(KEY);
+                if (at[strspn(at, " \t\r\n")] == '=')
+                        return true;
+        }
+        const char *scheme = strstr(conninfo, "://"), *user = scheme ? scheme + strlen("://") : "";
+        const size_t bytes = strcspn(user, "@/");
+        return user[bytes] == '@' && memchr(user, ':', bytes);
+}
+
+static Text instance_read(Loader *l, const Setting *store)
+{
+        enum {
+                INSTANCE_BYTES_MAX = 64 /* as of a host's name */
+        };
+        const Setting *said = setting_get(store, "instance");
+        struct utsname host;
+        must(uname(&host) == 0);
+        Text name = arena_text(l->arena, said ? said->text : text_from(host.nodename));
+        if (name.len == 0 || name.len > INSTANCE_BYTES_MAX || !text_is_word(name, "._-"))
+                setting_error(l, said ? said : store, "store.instance %s is no name; at most %d of a-z A-Z 0-9 . _ -",
+                              quoted(l, name), INSTANCE_BYTES_MAX);
+        return name;
+}
+
+static void postgresql_read(Loader *l, const Setting *store, const Setting *conninfo)
+{
+        PostgresAccess *access = &l->config->postgresql;
+        Text folder = setting_text(store, "folder");
+        access->conninfo = arena_text(l->arena, conninfo->text);
+        if (conninfo_has_password(access->conninfo.data))
+                setting_error(l, conninfo,
+                              "store.postgresql holds a password; secrets do not stand in this file. Say "
+                              "store.password = { credential = \"db\"; }");
+        (void)secret_read(l, store, "password", &access->password);
+        access->instance = instance_read(l, store);
+        access->lease = setting_span(store, "lease");
+        l->config->sqlite_path = loader_path(l, arena_textf(l->arena, TEXT_F "/closedloop.db", TEXT_ARG(folder)));
+}
+
 static void store_read(Loader *l)
 {
-        const Setting *store = setting_get(l->tree->main, "store");
-        Setting *postgresql = setting_child(store, "postgresql");
-        const Setting *sqlite = setting_get(store, "sqlite");
-        Secret password;
-        (void)secret_read(l, store, "password", &password);
+        const Setting *store = setting_get(l->tree->main, "store"), *postgresql = setting_get(store, "postgresql");
         l->config->pauses_for_dead_letters = text_is(setting_text(store, "dead_letters_full"), "pause");
         l->config->dead_letter_bytes_max = setting_integer(store, "dead_letters");
-        l->config->ballast_bytes = setting_integer(store, "ballast");
-        l->config->sqlite_path = sqlite ? loader_path(l, sqlite->text) : TEXT_NONE;
-        if (!postgresql)
+        const Setting *sqlite = setting_get(store, "sqlite");
+        if (!postgresql) {
+                l->config->ballast_bytes = setting_integer(store, "ballast");
+                l->config->sqlite_path = sqlite ? loader_path(l, sqlite->text) : TEXT_NONE;
                 return;
+        }
+        postgresql_read(l, store, postgresql);
         if (sqlite && !sqlite->is_default)
-                setting_warning(l, postgresql, "PostgreSQL comes later; until then store.sqlite is used");
-        else
-                setting_error(l, postgresql, "PostgreSQL comes later and cannot keep the state yet; say store.sqlite");
-        /* It may hold a password in spite of what the manual says. */
-        postgresql->text = TEXT("***");
+                setting_error(l, postgresql,
+                              "store.postgresql stands in the place of store.sqlite; say only one of them");
+        else if (sqlite)
+                setting_child(store, "sqlite")->is_bad = true; /* -T does not print it */
 }
 
 /* ---- the rest --------------------------------------------------------------------------------------------------- */

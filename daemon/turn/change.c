@@ -325,7 +325,7 @@ int turn_start(Turn *turn, Config *config, WallTime now, Arena *arena, Text *ret
 {
         InForce files = { 0 };
         Change change;
-        (void)!in_force_read(text_from(store_path(turn->store)), arena, &files); /* nothing: there is nobody to miss */
+        (void)!in_force_read(in_force_place(turn->store, config), arena, &files); /* nothing: there is nobody to miss */
         Config before = config_before(config, &files, now, config->arena);
         int r = change_find(&before, config, turn->store, NULL, now, arena, &change);
         if (r < 0) {
@@ -333,7 +333,8 @@ int turn_start(Turn *turn, Config *config, WallTime now, Arena *arena, Text *ret
                 return r;
         }
         config_rescue(config, &before, &change, turn->store, now);
-        config->is_rescue_news = config->rescued.data && in_force_note(turn->store, config->rescued);
+        config->is_rescue_news =
+                config->rescued.data && in_force_note(in_force_place(turn->store, config), config->rescued);
         return turn_adopt(turn, config, now, arena, reterr_message);
 }
 

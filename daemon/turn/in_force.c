@@ -98,10 +98,16 @@ static int file_replace(Arena *arena, Text path, Text content)
         return r < 0 || rename(part.data, path.data) == 0 ? r : -errno;
 }
 
-bool in_force_note(Store *store, Text why)
+Text in_force_place(const Store *store, const Config *config)
+{
+        return store_is_shared(store) && config->postgresql.conninfo.data ? config->sqlite_path
+                                                                          : text_from(store_path(store));
+}
+
+bool in_force_note(Text store, Text why)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        Text file = file_in(arena, text_from(store_path(store)), REFUSED), noted;
+        Text file = file_in(arena, store, REFUSED), noted;
         if (file_read(arena, file.data, BYTES_MAX, &noted) >= 0 && text_equal(noted, why))
                 return false;
         (void)!file_replace(arena, file, why);
@@ -111,7 +117,7 @@ bool in_force_note(Store *store, Text why)
 int in_force_write(Store *store, const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        Text path = text_from(store_path(store));
+        Text path = in_force_place(store, config);
         Buffer policies = buffer_in(arena);
         if (path.len == 0) /* in memory */
                 return 0;

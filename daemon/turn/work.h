@@ -302,9 +302,10 @@ typedef struct InForce {
         Text lists[LIST_MAX];
         Text policies;
 } InForce;
+Text in_force_place(const Store *store, const Config *config); /* beside which file; empty: nowhere */
 int in_force_read(Text store, Arena *arena, InForce *ret) MUST_CHECK;         /* -ENOENT: there is nothing yet */
 /* A start goes on with what was in force. False: it did so for the same reason before, and operators know. */
-bool in_force_note(Store *store, Text why);
+bool in_force_note(Text store, Text why);
 int in_force_write(Store *store, const Config *config) MUST_CHECK;
 /* The policies that were changed without a new version, a line each; absent: none. One of store and files. */
 Text policies_changed(const Config *config, Store *store, const InForce *files, Arena *arena);

@@ -102,6 +102,14 @@ typedef struct KafkaConfig {
         Span stuck_after;   /* how long a partition may stand still though records wait in it; 0: for ever */
 } KafkaConfig;
 
+/* The store that several instances share. Each text ends with a NUL. */
+typedef struct PostgresAccess {
+        Text conninfo; /* holds no password; absent, like instance: the store is SQLite */
+        Secret password;
+        Text instance; /* this one's name */
+        Span lease;    /* an instance that was not seen for so long is gone */
+} PostgresAccess;
+
 /* The page where people answer, by links that are signed: see deliver/link.h. */
 typedef struct WebAccess {
         Text listen; /* "127.0.0.1:8080"; absent, like url: there is no page */
@@ -216,7 +224,8 @@ typedef struct Config {
         Span reaches_back; /* holidays and absences are known for so much more of the past than the service needs */
         const Zone *zone; /* of people, groups and sources that name none */
         KafkaConfig kafka;
-        Text sqlite_path;
+        Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
+        PostgresAccess postgresql;
         const Text *operators; /* ids of persons */
         size_t operator_count;
         Text metrics_listen; /* "127.0.0.1:9464"; absent: none */

@@ -16,10 +16,8 @@ import http.client
 import io
 import json
 import os
-import random
 import shutil
 import signal
-import socket
 import sqlite3
 import subprocess
 import time
@@ -30,6 +28,8 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Callable, Iterable, Optional, Union
 
+from patience import WAIT_SECONDS_MAX, eventually, free_port
+from postgres import Postgres
 from receivers import Receivers
 
 HERE = Path(__file__).resolve().parent
@@ -40,37 +40,11 @@ DAEMON = Path(os.environ.get("CLOSEDLOOPD", ROOT / "build" / "closedloopd")).abs
 CTL = Path(os.environ.get("CLOSEDLOOPCTL", DAEMON.with_name("closedloopctl"))).absolute()
 
 SOURCE = "survey"                       # the name of the default configuration's source
-WAIT_SECONDS_MAX = 60
 STOP_SECONDS_MAX = 30
 
 
 class Skipped(Exception):
     """This computer cannot run the test, for a reason that is not the program's."""
-
-
-def eventually(condition: Callable[[], Any], what: str, seconds_max: float = WAIT_SECONDS_MAX) -> Any:
-    """Polls until the condition is true, and returns what it gave."""
-    until = time.monotonic() + seconds_max
-    while not (result := condition()):
-        if time.monotonic() > until:
-            raise AssertionError(f"not within {seconds_max:g} s: {what}")
-        time.sleep(0.02)
-    return result
-
-
-def free_port() -> int:
-    """Outside the range of outgoing connections, so that it stays free while the daemon is down."""
-    low, high = map(int, Path("/proc/sys/net/ipv4/ip_local_port_range").read_text(encoding="ascii").split())
-    choices = [port for port in range(10000, 65000) if not low <= port <= high] or list(range(10000, 65000))
-    for port in random.sample(choices, 100):
-        with socket.socket() as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                probe.bind(("127.0.0.1", port))
-                return port
-            except OSError:
-                continue
-    raise RuntimeError("there is no free port")
 
 
 # --- answers
@@ -742,6 +716,23 @@ class Env:
         self.cleanup.callback(kafka.kill)
         return kafka.start(f"--join={first.folder}")
 
+    def postgres(self, **settings: Any) -> Postgres:
+        """Of this test alone, started. Its standby() and bouncer() belong into self.cleanup.enter_context()."""
+        return self.cleanup.enter_context(Postgres(self.folder / "postgres.txt", **settings)).start()
+
+    def instance(self, name: str, postgresql: str, kafka: Union[Kafka, str], topic: str, receivers: Optional[Receivers] = None,
+                 changes: Optional[dict[str, Any]] = None) -> Daemon:
+        """One of several daemons on one database, as on a machine of its own: its configuration is in etc-NAME, its files in
+        NAME, its log is NAME.log. Not started yet."""
+        own = self.folder / name
+        own.mkdir(exist_ok=True)
+        main = {"store.sqlite": None, "store.postgresql": postgresql, "store.instance": name, "store.folder": str(own),
+                "control.socket": str(self.folder / f"{name}.sock")} | (changes or {}).get("closedloopd.conf", {})
+        settings = self.config(kafka, topic, receivers, (changes or {}) | {"closedloopd.conf": main}, f"etc-{name}")
+        daemon = self.daemon_class(self.folder / f"etc-{name}" / "closedloopd.conf", settings, self.folder / f"{name}.log")
+        self.cleanup.callback(daemon.kill)
+        return daemon
+
     def topic(self, kafka: Kafka, partitions: int = 1, suffix: str = "answers", **settings: Any) -> str:
         """A topic that no other test uses."""
         return kafka.topic(f"{self.name.replace(':', '.')}-{suffix}", partitions, **settings)
@@ -758,13 +749,13 @@ class Env:
         return path.read_text(encoding="ascii").strip()
 
     def config(self, kafka: Union[Kafka, str], topic: str, receivers: Optional[Receivers] = None,
-               changes: Optional[dict[str, Any]] = None) -> dict[str, Any]:
+               changes: Optional[dict[str, Any]] = None, etc: str = "etc") -> dict[str, Any]:
         """Writes the configuration folder; see default_config and write_config. Returns the main file's settings."""
         self.secret()
         bootstrap = kafka if isinstance(kafka, str) else kafka.bootstrap
         hook_url = receivers.url("/hook") if receivers else "http://127.0.0.1:1/hook"
         files = default_config(self.folder, bootstrap, topic, hook_url)
-        write_config(self.folder / "etc", files, changes)
+        write_config(self.folder / etc, files, changes)
         main = (changes or {}).get("closedloopd.conf", {})
         return merged(files["closedloopd.conf"], main) if isinstance(main, dict) else {}
 
