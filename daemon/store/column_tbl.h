@@ -52,10 +52,13 @@ static const char *submitted_note_of(int number)
 #define MEANS .meaning
 
 #define UUID_PART(from, length) "substr(lower(hex(id)), " #from ", " #length ")"
-#define UUID                                                                                  \
+#define UUID_OF_PARTS                                                                         \
         UUID_PART(1, 8)                                                                       \
         " || '-' || " UUID_PART(9, 4) " || '-' || " UUID_PART(13, 4) " || '-' || " UUID_PART( \
                 17, 4) " || '-' || " UUID_PART(21, 12)
+#define UUID EITHER(UUID_OF_PARTS, "encode(id, 'hex')::uuid::text")
+#define DATE(day) \
+        EITHER("date(" day " * 86400, 'unixepoch')", "to_char((date '1970-01-01' + " day "::int)::timestamp, 'YYYY-MM-DD')")
 
 /* The case itself learns of it when a further rung falls due. */
 #define TOLD_AT                                                                                            \
@@ -100,7 +103,7 @@ static const Column CASES[] = {
           MEANS = "when the customer was reached for the first time in this case" },
         { VIEW("seconds_to_contact", "(contacted_at - submitted_at) / 1000000"),
           MEANS = "from the answer to the contact, nights and weekends included" },
-        { VIEW("is_in_time", "contacted_at <= window_ends_at"),
+        { VIEW("is_in_time", TYPED("contacted_at <= window_ends_at", "int")),
           MEANS = "1: reached within the window; null: not reached yet" },
         { OF(Case, attempts), .back = "attempts",
           MEANS = "attempts that did not reach the customer, since the case was last opened" },
@@ -214,7 +217,9 @@ static const Column RESPONSE[] = {
 };
 
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
-#define JSON(column, key) VIEW(column, "json_extract(detail, '$." key "')")
+#define JSON(column, key) VIEW(column, MEMBER("detail", key))
+#define INTEGER_IN(json, key) TYPED(MEMBER(json, key), "bigint")
+#define JSON_INTEGER(key) VIEW(key, INTEGER_IN("detail", key))
 static const Column CASE_EVENT[] = {
         { OF(EventRow, case_number), FIXED, MEANS = "whose event it is" },
         { OF(EventRow, sequence), FIXED, MEANS = "1, 2, ... within its case" },
@@ -223,7 +228,7 @@ static const Column CASE_EVENT[] = {
                   "due: the ladder, or a follow-up; anything else: what a person did" },
         { AS("at", EventRow, event.at), .shown = "recorded_at",
           MEANS = "when it was recorded: what the ladder goes by" },
-        { VIEW_TIME("happened_at", "coalesce(json_extract(detail, '$.happened'), at)"),
+        { VIEW_TIME("happened_at", "coalesce(" INTEGER_IN("detail", "happened") ", at)"),
           MEANS = "when it happened, as the person says" },
         { JSON("by_whom", "by"), MEANS = "id of the person; or survey, quarantine, clock, roster, administrator" },
         { JSON("door", "door"), MEANS = "of an act: how it was told: closedloopctl" },
@@ -231,24 +236,25 @@ static const Column CASE_EVENT[] = {
           MEANS = "who told it there, as the door knows them: a user of this machine, or uid N" },
         { AS("act_key", EventRow, event.key), PERSONAL,
           MEANS = "the sender's key of an act: the same key twice is one act" },
-        { VIEW_TIME("due_at", "json_extract(detail, '$.due')"),
+        { VIEW_TIME("due_at", INTEGER_IN("detail", "due")),
           MEANS = "of plan, appointment, commit and refer: when it is to be" },
         { JSON("keeper", "keeper"), MEANS = "of commit and refer: who has to do it" },
-        { JSON("keeps", "keeps"), MEANS = "of kept: the sequence of what was promised" },
-        { JSON("reached_in", "reached_in"), MEANS = "the case whose contact has spared the customer a second call" },
-        { JSON("undoes", "undoes"), MEANS = "of undo: the sequence of the act that was taken back" },
+        { JSON_INTEGER("keeps"), MEANS = "of kept: the sequence of what was promised" },
+        { JSON_INTEGER("reached_in"), MEANS = "the case whose contact has spared the customer a second call" },
+        { JSON_INTEGER("undoes"), MEANS = "of undo: the sequence of the act that was taken back" },
         { JSON("response_id", "response"), MEANS = "of flagged and changed: the answer" },
         { JSON("owner", "owner"), MEANS = "whom the case belongs to from then on, if it changed" },
         { JSON("channel", "channel"), MEANS = "of attempt and contact: phone, visit, email, chat" },
         { JSON("result", "result"), MEANS = "of attempt and contact: no-answer, voicemail, spoke, ..." },
-        { JSON("minutes", "minutes"), MEANS = "of attempt and contact: how much work it was, if that was said" },
+        { JSON_INTEGER("minutes"), MEANS = "of attempt and contact: how much work it was, if that was said" },
         { JSON("note", "note"), MEANS = "what the person wrote" },
         { JSON("outcome", "outcome"), MEANS = "of close" },
         { JSON("cause", "cause"), MEANS = "of close: root cause" },
-        { JSON("amount", "amount"), MEANS = "of close: money at stake or saved, in the company's currency" },
+        { VIEW("amount", TYPED(MEMBER("detail", "amount"), "float8")),
+          MEANS = "of close: money at stake or saved, in the company's currency" },
         { JSON("reference", "reference"), MEANS = "of close: ticket, order, credit note" },
         { JSON("credit", "credit"), MEANS = "of close: departments and people whose work helped" },
-        { VIEW("may_quote", "coalesce(json_extract(detail, '$.may_quote'), 0)"),
+        { VIEW("may_quote", "coalesce(" TYPED(MEMBER("detail", "may_quote"), "boolean::int") ", 0)"),
           MEANS = "of close: 1: the customer may be quoted" },
         { KEPT(COLUMN_EVENT, "detail", EventRow, event), PERSONAL,
           MEANS = "the whole event as JSON; a case's events replayed give the case" },
@@ -257,10 +263,10 @@ static const Column CASE_EVENT[] = {
 /* Undone acts do not count: commit and refer are 11 and 12, kept is 13, undo 7. */
 #define NOT_UNDONE(event)                                                                          \
         " AND NOT EXISTS (SELECT 1 FROM case_event u WHERE u.case_number = " event ".case_number " \
-        "AND u.kind = 7 AND json_extract(u.detail, '$.undoes') = " event ".sequence)"
+        "AND u.kind = 7 AND " INTEGER_IN("u.detail", "undoes") " = " event ".sequence)"
 #define KEPT_AT                                                                                          \
         "(SELECT max(k.at) FROM case_event k WHERE k.case_number = p.case_number AND k.kind = 13 AND "   \
-        "json_extract(k.detail, '$.keeps') = p.sequence" NOT_UNDONE("k") ")"
+        INTEGER_IN("k.detail", "keeps") " = p.sequence" NOT_UNDONE("k") ")"
 static const Column COMMITMENT[] = {
         { VIEW("case_number", "case_number"), MEANS = "of which case" },
         { VIEW("sequence", "sequence"), MEANS = "the event with which it was promised" },
@@ -268,7 +274,7 @@ static const Column COMMITMENT[] = {
         { JSON("by_whom", "by"), MEANS = "who told it" },
         { JSON("keeper", "keeper"), MEANS = "who has to do it: a person or a group" },
         { VIEW_TIME("promised_at", "at"), MEANS = "when it was told" },
-        { VIEW_TIME("due_at", "json_extract(detail, '$.due')"), MEANS = "by when" },
+        { VIEW_TIME("due_at", INTEGER_IN("detail", "due")), MEANS = "by when" },
         { VIEW_TIME("kept_at", KEPT_AT), MEANS = "when somebody said that it is done; null: not yet" },
 };
 
@@ -340,7 +346,7 @@ static const Column KAFKA_OFFSET[] = {
         { OF(OffsetRow, anchor_offset), .sql = "nullif(anchor_offset, -1)",
           MEANS = "the last record that was read; null: none yet" },
         { AS("anchor_at", OffsetRow, anchor_time), MEANS = "its time" },
-        { OF(OffsetRow, anchor_hash), .sql = "printf('%016x', anchor_hash)",
+        { OF(OffsetRow, anchor_hash), .sql = EITHER("printf('%016x', anchor_hash)", "lpad(to_hex(anchor_hash), 16, '0')"),
           MEANS = "its hash: tells at the start whether the topic is still the same" },
         { OF(OffsetRow, log),
           MEANS = "which log of that name it is: 0, and one more each time that the topic was made anew" },
@@ -416,7 +422,7 @@ static const Column DIGEST[] = {
         { KEPT(COLUMN_NUMBER, "number", Digest, row), MEANS = "counts them" },
         { OF(Digest, reader), OURS, MEANS = "the id of whose it is" },
         { OF(Digest, kind), WORD(digest_kind_text, DIGEST_KIND_MAX), MEANS = "week, month, first" },
-        { AS("end_day", Digest, end), .sql = "date(end_day * 86400, 'unixepoch')", MEANS = "the day after its last one" },
+        { AS("end_day", Digest, end), .sql = DATE("end_day"), MEANS = "the day after its last one" },
         { OF(Digest, is_asked_for), MEANS = "1: by `closedloopctl digest send`" },
         { OF(Digest, due_at), MEANS = "when it was to go" },
         { OF(Digest, rating), WORD(rating_text, RATING_MAX), MEANS = "what its reader has said: none, useful, not-useful" },
@@ -435,7 +441,7 @@ static const Column DRILL[] = {
 
 static const Column FOLLOWED[] = {
         { OF(Followed, unit), OURS, MEANS = "of whom the routes named for their unhappy answer; empty: none" },
-        { OF(Followed, day), .sql = "date(day * 86400, 'unixepoch')", MEANS = "of that answer, in time_zone" },
+        { OF(Followed, day), .sql = DATE("day"), MEANS = "of that answer, in time_zone" },
         { OF(Followed, case_number), MEANS = "which it opened or joined" },
         { OF(Followed, mode), WORD(case_mode_text, MODE_MAX), MEANS = "of that answer, as in v_case" },
         { KEPT(COLUMN_NAME, "source", Followed, source), MEANS = "where it came from" },
@@ -454,7 +460,8 @@ static const Column FOLLOWED[] = {
 /* ?1: now. */
 #define ONCE(at) " FILTER (WHERE " at " <= ?1)"
 #define WEEK_LATER "asked_at + 604800000000"
-#define WAITED "(CASE WHEN reached_at < " WEEK_LATER " THEN (reached_at - asked_at) / 1e6 ELSE 604800.0 END)"
+#define WAITED \
+        "(CASE WHEN reached_at < " WEEK_LATER " THEN (reached_at - asked_at) / " TYPED("1e6", "float8") " ELSE 604800.0 END)"
 static const Column FOLLOWED_DAY[] = {
         { OF(FollowedDay, day) },
         { AS("count(*)", FollowedDay, customers) },
@@ -473,8 +480,8 @@ static const Column FOLLOWED_DAY[] = {
         { AS("sum(kept)" ONCE("ends_at"), FollowedDay, of[GAUGE_KEPT].sum) },
         { AS("sum(kept)" ONCE("ends_at"), FollowedDay, of[GAUGE_KEPT].squares) },
         { AS("count(*)" ONCE("ends_at"), FollowedDay, ended) },
-        { AS("sum(minutes)" ONCE("ends_at"), FollowedDay, minutes) },
-        { AS("sum(untimed)" ONCE("ends_at"), FollowedDay, untimed) },
+        { AS(TYPED("sum(minutes)" ONCE("ends_at"), "bigint"), FollowedDay, minutes) },
+        { AS(TYPED("sum(untimed)" ONCE("ends_at"), "bigint"), FollowedDay, untimed) },
         { AS("sum(value)" ONCE("ends_at"), FollowedDay, value) },
         { AS("sum(value * kept)" ONCE("ends_at"), FollowedDay, value_kept) },
 };
@@ -482,7 +489,7 @@ static const Column FOLLOWED_DAY[] = {
 static const Column TALLY[] = {
         { OF(Tally, kind), WORD(tally_kind_text, TALLY_KIND_MAX), MEANS = "source, territory, account, rule, unit, owner, cause" },
         { OF(Tally, name), OURS, MEANS = "which; a territory as territories.csv has it, a key account as the company is called" },
-        { OF(Tally, day), .sql = "date(day * 86400, 'unixepoch')", MEANS = "in time_zone; of an answer, when it came into Kafka" },
+        { OF(Tally, day), .sql = DATE("day"), MEANS = "in time_zone; of an answer, when it came into Kafka" },
         { OF(Tally, answers), MEANS = "how many; of a rule those that it matched, of a unit those that could be judged" },
         { OF(Tally, unhappy), MEANS = "how many of them asked for a call; of a unit's cause, the live cases closed with it" },
         { OF(Tally, messages), MEANS = "of an owner: alerts and reminders for them" },
@@ -568,7 +575,7 @@ static const Column RESPONSE_ID[] = {
         { AS("number", ResponseKey, row) },
         { KEPT(COLUMN_NAME, "source", ResponseKey, source) },
         { AS("response_id", ResponseKey, id) },
-        { AS("CASE WHEN ?3 = 1 THEN fields ->> 'customer' END", ResponseKey, customer) },
+        { AS("CASE WHEN NOT " IS_OFF("?3") " THEN " MEMBER("fields", "customer") " END", ResponseKey, customer) },
         { OF(ResponseKey, recorded_at) },
 };
 
@@ -610,7 +617,7 @@ static const Column DEAD_LETTER_LINE[] = {
         { AS("partition", DeadLetterRow, place.partition) },
         { AS("record_offset", DeadLetterRow, place.offset) },
         { OF(DeadLetterRow, reason) },
-        { AS("coalesce(length(value), 0)", DeadLetterRow, value_bytes) },
+        { AS(TYPED("coalesce(length(value), 0)", "bigint"), DeadLetterRow, value_bytes) },
         { OF(DeadLetterRow, bytes) },
         { OF(DeadLetterRow, recorded_at) },
         { OF(DeadLetterRow, state) },

@@ -1,4 +1,4 @@
-/* schema.c - the tables of the SQLite backend, as ordered migrations. What people may build on are the views
+/* schema.c - the tables, as ordered migrations, for both databases. What people may build on are the views
  * (schema_view.c); these tables are ours to change.
  *
  * Lean, because each index and each text costs a microsecond an answer: numbers that the process hands out are the
@@ -28,7 +28,9 @@ _Static_assert(AGEING_ASKED == 0 && AGEING_PERSON == 1 && AGEING_COMMENTS == 2 &
 
 _Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIST_OF_THANKS == 4, "stored");
 
-/* One text a version; never changed once it was released. What a store lacks is applied in one transaction. */
+/* One text a version; never changed once it was released. What a store lacks is applied in one transaction.
+ * They are in SQLite's words, which schema_pgsql.c translates; EITHER() is for what it cannot. */
+/* clang-format off */
 const char *const schema_migrations[] = {
         /* version 1 */
         "CREATE TABLE meta (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID, STRICT;"
@@ -279,6 +281,7 @@ const char *const schema_migrations[] = {
 
         /* of whom a channel has no address any more; how it does as such has a table of its own now */
         "ALTER TABLE channel_state RENAME TO address_lost;"
+        IN_PGSQL("ALTER INDEX channel_state_pkey RENAME TO address_lost_pkey;")
         "CREATE TABLE channel_state ("
         " name TEXT PRIMARY KEY," /* of a channel, or of the host that several lead to */
         " failing_since INTEGER,"
@@ -390,7 +393,7 @@ const char *const schema_migrations[] = {
         " source TEXT NOT NULL,"
         " since INTEGER,"
         " PRIMARY KEY (number, kind)) WITHOUT ROWID, STRICT;"
-        "CREATE INDEX ageing_oldest ON ageing (kind, source, since);"
+        "CREATE INDEX ageing_oldest ON ageing (kind, source, since" IN_PGSQL(" NULLS FIRST") ");"
         "CREATE TABLE forgetting ("
         " one INTEGER PRIMARY KEY CHECK (one = 1),"
         " last_case INTEGER NOT NULL,"
@@ -527,5 +530,6 @@ const char *const schema_migrations[] = {
         "ALTER TABLE cases ADD COLUMN sampled_at INTEGER;"
         "ALTER TABLE cases ADD COLUMN confirmation INTEGER;",
 };
+/* clang-format on */
 
 const int schema_version = (int)COUNT_OF(schema_migrations);

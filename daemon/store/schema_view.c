@@ -20,12 +20,18 @@ static Text expression_of(const Table *t, const Column *c, Arena *arena)
 }
 
 /* Not by real numbers: they would round the last millisecond. */
-static void put_time(Buffer *b, Text us)
+static void put_time(Buffer *b, Dialect dialect, Text us)
 {
-        buffer_putf(b,
-                    "strftime('%%Y-%%m-%%dT%%H:%%M:%%S', (" TEXT_F ") / 1000000, 'unixepoch') || "
-                    "printf('.%%03dZ', (" TEXT_F ") / 1000 %% 1000)",
-                    TEXT_ARG(us), TEXT_ARG(us));
+        if (dialect == DIALECT_PGSQL) /* until the year 10000, like the other */
+                buffer_putf(b,
+                            "CASE WHEN " TEXT_F " < 253402300800000000 THEN to_char(timestamp 'epoch' + (" TEXT_F
+                            ") / 1000 * interval '1 ms', 'YYYY-MM-DD\"T\"HH24:MI:SS.MS\"Z\"') END",
+                            TEXT_ARG(us), TEXT_ARG(us));
+        else
+                buffer_putf(b,
+                            "strftime('%%Y-%%m-%%dT%%H:%%M:%%S', (" TEXT_F ") / 1000000, 'unixepoch') || "
+                            "printf('.%%03dZ', (" TEXT_F ") / 1000 %% 1000)",
+                            TEXT_ARG(us), TEXT_ARG(us));
 }
 
 static void put_words(Buffer *b, const Column *c, Text number)
@@ -43,12 +49,12 @@ static bool is_time(const Column *c)
         return c->is_time || c->kind == COLUMN_TIME;
 }
 
-static void put_column(Buffer *b, const Table *t, const Column *c, const char *comma)
+static void put_column(Buffer *b, Dialect dialect, const Table *t, const Column *c, const char *comma)
 {
         Text expression = expression_of(t, c, b->arena);
         buffer_putf(b, "%s  ", comma);
         if (is_time(c))
-                put_time(b, expression);
+                put_time(b, dialect, expression);
         else if (c->word_of)
                 put_words(b, c, expression);
         else
@@ -58,7 +64,7 @@ static void put_column(Buffer *b, const Table *t, const Column *c, const char *c
                 buffer_putf(b, ", " TEXT_F " AS \"%s_us\"\n", TEXT_ARG(expression), shown_name(c));
 }
 
-Text view_sql(const Table *t, Arena *arena)
+static Text view_in(Dialect dialect, const Table *t, Arena *arena)
 {
         const char *comma = " ";
         Buffer b = buffer_in(arena);
@@ -66,12 +72,40 @@ Text view_sql(const Table *t, Arena *arena)
         for (const Column *c = t->columns; c < t->columns + t->count; c++) {
                 if (!c->meaning)
                         continue;
-                put_column(&b, t, c, comma);
+                put_column(&b, dialect, t, c, comma);
                 comma = ",";
         }
         buffer_putf(&b, "FROM %s", t->name);
         if (t->where)
                 buffer_putf(&b, " WHERE %s", t->where);
+        return sql_in(dialect, buffer_text(&b).data, arena);
+}
+
+Text view_sql(const Table *t, Arena *arena)
+{
+        return view_in(DIALECT_SQLITE, t, arena);
+}
+
+Text pgsql_views_drop(Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (const Table *t = store_tables; t->name; t++)
+                if (t->view)
+                        buffer_putf(&b, "DROP VIEW IF EXISTS %s;\n", t->view);
+        return buffer_text(&b);
+}
+
+/* PostgreSQL does not keep a view's text; \d+ in psql shows these comments. */
+Text pgsql_views(Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (const Table *t = store_tables; t->name; t++)
+                if (t->view)
+                        buffer_putf(&b, "%s;\nCOMMENT ON VIEW %s IS $$%s$$;\n", view_in(DIALECT_PGSQL, t, arena).data,
+                                    t->view, t->meaning);
+        StoreViewColumn c;
+        for (size_t i = 0; store_view_column(i, &c); i++)
+                buffer_putf(&b, "COMMENT ON COLUMN %s.\"%s\" IS $$%s$$;\n", c.view, c.column, c.meaning);
         return buffer_text(&b);
 }
 

@@ -145,7 +145,7 @@ static int connect_file(const Opening *o)
 
 static int migrate_one(const Opening *o, int version)
 {
-        int r = run_sql(o, schema_migrations[version - 1]);
+        int r = run_sql(o, sql_in(DIALECT_SQLITE, schema_migrations[version - 1], o->arena).data);
         if (r < 0)
                 return r;
         return run_sql(o, arena_textf(o->arena, "PRAGMA user_version = %d; PRAGMA application_id = %d", version,

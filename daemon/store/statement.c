@@ -133,6 +133,7 @@ int store_prepare(Store *store)
                 sqlite3_stmt **s = &store->statements[i];
                 const char *text = store->is_reader && i == STATEMENT_BEGIN ? "BEGIN" : texts[i];
                 Text sql = table_statement(store->scratch, text, &store->tables[i], &store->binds[i]);
+                sql = sql_in(DIALECT_SQLITE, sql.data, store->scratch);
                 int code = sqlite3_prepare_v3(store->db, sql.data, -1, SQLITE_PREPARE_PERSISTENT, s, NULL);
                 if (code != SQLITE_OK)
                         return store_failed(store, code);

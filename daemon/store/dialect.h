@@ -1,0 +1,46 @@
+/* dialect.h - SQL is written once for both databases; where they cannot be told the same, the text has both wordings.
+ * Owns:    nothing; texts go to the arena, and end in a NUL. */
+#pragma once
+
+#include "base/arena.h"
+
+typedef enum Dialect {
+        DIALECT_SQLITE,
+        DIALECT_PGSQL,
+} Dialect;
+
+/* In a statement, a view or a migration; not within each other. */
+#define EITHER(sqlite, pgsql) "\001" sqlite "\002" pgsql "\003"
+#define IN_PGSQL(sql) EITHER("", sql)
+
+/* Where PostgreSQL cannot tell the type from the place, or would take 32 bits or decimals. Each mark, and each column that
+ * a statement finds, is then a bigint, a float8, a text or a bytea. */
+#define TYPED(sql, type) IN_PGSQL("(") sql IN_PGSQL(")::" type)
+
+/* A member of a JSON text. PostgreSQL reads no member of one that has \u0000 anywhere. */
+#define MEMBER(json, key)                                                                                   \
+        EITHER("json_extract(" json ", '$." key "')",                                                       \
+               "(replace(replace(" json ", E'\\\\\\\\', E'\\\\u005c'), E'\\\\u0000', E'\\\\ufffd')::json ->> '" key "')")
+
+/* As that database is told it. */
+Text sql_in(Dialect dialect, const char *sql, Arena *arena);
+
+/* ---- schema_pgsql.c ---- */
+
+/* schema_migrations[version - 1] for PostgreSQL: several statements. There are no sequences: turns take turns, so the next
+ * row's number is max(number) + 1, as in SQLite. */
+Text pgsql_migration(int version, Arena *arena);
+/* Drops the views, which has to come before migrations; makes them. */
+Text pgsql_views_drop(Arena *arena);
+Text pgsql_views(Arena *arena);
+
+/* A plan is made once, perhaps while its table is empty, and has to be right for millions of rows. With these it follows
+ * the indexes, as SQLite's does. */
+#define PGSQL_PLANNING(X)                          \
+        X("plan_cache_mode", "force_generic_plan") \
+        X("enable_seqscan", "off")                 \
+        X("enable_bitmapscan", "off")              \
+        X("enable_hashjoin", "off")                \
+        X("enable_mergejoin", "off")               \
+        X("max_parallel_workers_per_gather", "0")  \
+        X("jit", "off")
