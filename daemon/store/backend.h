@@ -4,7 +4,6 @@
  * Errors:  negative errno, and the words in store->error. */
 #pragma once
 
-#include <sqlite3.h>
 #include <stdatomic.h>
 
 #include "statement_tbl.h"
@@ -35,17 +34,11 @@ typedef struct Failure {
         char words[256];
 } Failure;
 
-/* How the database file is written to: see sqlite_wipe.c. */
-typedef struct Blanking {
-        sqlite3_io_methods methods; /* first: the file points here */
-        const sqlite3_io_methods *plain;
-} Blanking;
-
 typedef struct Table Table; /* table.h */
+typedef struct Driver Driver;
 
 struct Store {
-        sqlite3 *db;
-        sqlite3_stmt *statements[STATEMENT_MAX];
+        const Driver *driver;
         const Table *tables[STATEMENT_MAX]; /* of whose rows each speaks; NULL: none */
         char binds[STATEMENT_MAX];          /* which of their columns it writes, if any: '?', '=', '~' */
         StoreCounts figures;                /* with the transaction's changes; those that its table has */
@@ -57,26 +50,35 @@ struct Store {
         int64_t event_out_last; /* likewise */
         bool is_hurried; /* all is one transaction, which never ends */
         bool is_reader;
-        sqlite3 *copied;  /* a reader's: the moment that a copy is of lasts longer than a question */
-        int log_copied;   /* frames of the write-ahead log that were there when it was last brought into the file ... */
-        int log_frames;   /* ... and those behind them */
+        bool is_shared;
+        bool has_begun;
+        StoreTurn turn;
         Failure *failure; /* one for all connections */
-        Blanking blanking;
         char error[256];
+        /* sqlite.h */
+        struct sqlite3 *db;
+        struct sqlite3_stmt *statements[STATEMENT_MAX];
+        struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
+        int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */
+        int log_frames; /* ... and those behind them */
+        struct Blanking *blanking;
 };
 
-/* ---- statement.c ---- */
+/* ---- store.c ---- */
 
-int store_prepare(Store *store) MUST_CHECK;
-/* The errno of a result code; keeps SQLite's words. */
-int store_failed(Store *store, int code);
-/* The whole write-ahead log goes into the file and both onto the disk. */
-int log_to_file(Store *store) MUST_CHECK;
+/* writer: of whom it is a reader; NULL: it writes itself. */
+Store *store_new(const Driver *driver, const Store *writer);
+/* From now on store_failure() gives this error, with the words that store->error has. */
+void store_leave(Store *store, int error);
 /* Our own words for an error of ours; returns error. */
 int store_refuse(Store *store, int error, const char *format, ...) PRINTF_LIKE(3, 4);
 
 /* -EUCLEAN that we have found ourselves: as if SQLite had. */
 int store_damaged(Store *store, const char *format, ...) PRINTF_LIKE(2, 3);
+
+/* ---- statement.c ---- */
+
+extern const char *const statement_texts[STATEMENT_MAX];
 
 /* What is bound to the marks of a statement that no row is bound to: VALUES(V_INTEGER(number), V_TEXT(name)). */
 typedef struct BoundValue {
@@ -84,10 +86,13 @@ typedef struct BoundValue {
                 BOUND_END,
                 BOUND_INTEGER,
                 BOUND_TIME,
-                BOUND_TEXT
+                BOUND_REAL,
+                BOUND_TEXT,
+                BOUND_BYTES
         } kind;
         union {
                 int64_t integer;
+                Real real;
                 Text text;
         };
 } BoundValue;
@@ -114,8 +119,10 @@ typedef struct BoundValue {
         } /* absent: NULL; not copied */
 #define VALUES(...) ((const BoundValue[]){ __VA_ARGS__, { BOUND_END, { 0 } } })
 
-/* 1: a row is there; 0: the end; either way but the first the statement is reset. */
-int statement_step(Store *store, sqlite3_stmt *s) MUST_CHECK;
+enum {
+        MARKS_MAX = 96 /* of a statement */
+};
+
 /* row: of its table, or NULL; its columns come before the values, which may be NULL. */
 int statement_run(Store *store, StatementId id, const void *row, const BoundValue *values) MUST_CHECK;
 /* The same, and gives the number of rows that it has changed. */
@@ -132,12 +139,30 @@ int number_find(Store *store, StatementId id, const BoundValue *values, int64_t 
 #define V_LIMIT(limit) V_INTEGER((limit) > 0 ? MIN_OF((size_t)(limit), (size_t)STORE_LIST_MAX) : STORE_LIST_MAX)
 #define V_PAGE(page) V_INTEGER((page).limit > 0 ? (int64_t)(page).limit : -1), V_INTEGER((page).skip)
 
-/* For a mark of a statement, by its number from 1. */
-void mark_integer(sqlite3_stmt *s, int mark, int64_t value);
-void mark_number(sqlite3_stmt *s, int mark, int64_t number); /* 0: NULL */
-void mark_real(sqlite3_stmt *s, int mark, Real real);
-void mark_text(sqlite3_stmt *s, int mark, Text text);        /* absent: NULL */
-void mark_bytes(sqlite3_stmt *s, int mark, Text bytes);
+/* ---- what each database does in its own way ---- */
+
+typedef struct Cursor Cursor; /* the rows that a statement has found */
+
+struct Driver {
+        int (*begin)(Store *store);
+        int (*commit)(Store *store);
+        void (*rollback)(Store *store); /* also outside a transaction */
+        /* The number of rows that it has changed. ret_number, unless NULL: of the row that it has added. */
+        int (*change)(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number);
+        /* is_long: there may be more rows than memory. What goes wrong shows at the first step. */
+        Cursor *(*ask)(Store *store, StatementId id, const BoundValue *marks, bool is_long);
+        int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
+        void (*done)(Store *store, Cursor *cursor);
+        /* Of NULL: 0, unknown, absent. A text lasts until the next step. */
+        int64_t (*integer)(Cursor *cursor, int column);
+        Real (*real)(Cursor *cursor, int column);
+        Text (*text)(Cursor *cursor, int column);
+        /* As in store.h. */
+        int (*peek)(Store *store, StoreTurn *ret);
+        int (*open_reader)(const Store *store, Store *reader);
+        void (*interrupt)(Store *reader);
+        void (*close)(Store *store);
+};
 
 /* ---- numbered.c ---- */
 
@@ -170,14 +195,6 @@ typedef struct Opening {
 } Opening;
 /* Its schema is not one that this program knows. */
 int store_refuse_newer(const Opening *o, long long version);
-/* The first thing that it finds; absent: nothing. Gives SQLite's result code. */
-int sql_ask(sqlite3 *db, const char *sql, Arena *arena, Text *ret);
-
-/* "CLup": tells our file from another program's. */
-enum {
-        STORE_APPLICATION_ID = 0x434c7570
-};
-void store_library_configure(void); /* before the first connection */
 
 /* ---- sqlite_file.c ---- */
 
@@ -190,10 +207,6 @@ int store_folder_sync(const char *path) MUST_CHECK;
 /* statfs(2); tests put their own here. */
 struct statfs;
 extern int (*store_statfs)(const char *path, struct statfs *ret);
-
-/* ---- sqlite_wipe.c ---- */
-
-int blanking_start(Store *store) MUST_CHECK; /* gives SQLite's result code */
 
 /* ---- schema.c, schema_view.c ---- */
 

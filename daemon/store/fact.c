@@ -12,46 +12,40 @@ typedef struct FactWalk {
         void *userdata;
 } FactWalk;
 
-static Text text_of(sqlite3_stmt *s, int column)
+static Text text_of(const Driver *d, Cursor *s, int column)
 {
-        sqlite3_value *v = sqlite3_column_value(s, column);
-        const char *data = sqlite3_value_blob(v);
-        return data ? (Text){ data, (size_t)sqlite3_value_bytes(v) } : TEXT_NONE;
-}
-
-static Real real_of(sqlite3_stmt *s, int column)
-{
-        sqlite3_value *v = sqlite3_column_value(s, column);
-        return sqlite3_value_type(v) == SQLITE_NULL ? (Real){ 0 } : (Real){ sqlite3_value_double(v), true };
+        Text text = d->text(s, column);
+        return text.len > 0 ? text : TEXT_NONE;
 }
 
 /* The columns of FACTS_WHERE. False: this program cannot have written them. */
-static bool fact_read(Store *store, sqlite3_stmt *s, Fact *f)
+static bool fact_read(Store *store, Cursor *s, Fact *f)
 {
+        const Driver *d = store->driver;
         int i = 0;
-        f->number = sqlite3_column_int64(s, i++);
-        f->mode = (CaseMode)sqlite3_column_int64(s, i++);
-        f->asked_at.us = sqlite3_column_int64(s, i++);
-        f->promised_at.us = sqlite3_column_int64(s, i++);
-        f->reached_at.us = sqlite3_column_int64(s, i++);
-        f->closed_at.us = sqlite3_column_int64(s, i++);
-        f->waits_until.us = sqlite3_column_int64(s, i++);
-        f->owner = text_of(s, i++);
-        f->rep = text_of(s, i++);
-        f->unit = text_of(s, i++);
-        f->department = text_of(s, i++);
-        f->territory = text_of(s, i++);
-        f->rule = text_of(s, i++);
-        const int64_t source = sqlite3_column_int64(s, i++);
-        const Text outcome = text_of(s, i++);
-        f->cause = text_of(s, i++);
-        f->worth = real_of(s, i++);
-        f->our_delay.us = sqlite3_column_int64(s, i++);
-        f->worked = real_of(s, i++);
-        f->score = real_of(s, i++);
-        f->second_score = real_of(s, i++);
-        f->second_at.us = sqlite3_column_int64(s, i++);
-        f->confirmation = (Confirmation)sqlite3_column_int64(s, i);
+        f->number = d->integer(s, i++);
+        f->mode = (CaseMode)d->integer(s, i++);
+        f->asked_at.us = d->integer(s, i++);
+        f->promised_at.us = d->integer(s, i++);
+        f->reached_at.us = d->integer(s, i++);
+        f->closed_at.us = d->integer(s, i++);
+        f->waits_until.us = d->integer(s, i++);
+        f->owner = text_of(d, s, i++);
+        f->rep = text_of(d, s, i++);
+        f->unit = text_of(d, s, i++);
+        f->department = text_of(d, s, i++);
+        f->territory = text_of(d, s, i++);
+        f->rule = text_of(d, s, i++);
+        const int64_t source = d->integer(s, i++);
+        const Text outcome = text_of(d, s, i++);
+        f->cause = text_of(d, s, i++);
+        f->worth = d->real(s, i++);
+        f->our_delay.us = d->integer(s, i++);
+        f->worked = d->real(s, i++);
+        f->score = d->real(s, i++);
+        f->second_score = d->real(s, i++);
+        f->second_at.us = d->integer(s, i++);
+        f->confirmation = (Confirmation)d->integer(s, i);
         f->rep = f->rep.data ? f->rep : f->owner;
         f->outcome = OUTCOME_MAX;
         return f->mode < MODE_MAX && (!outcome.data || outcome_parse(outcome, &f->outcome)) &&
@@ -60,35 +54,40 @@ static bool fact_read(Store *store, sqlite3_stmt *s, Fact *f)
 
 static int facts_walk(const FactWalk *w, StatementId id)
 {
-        sqlite3_stmt *s = w->store->statements[id];
-        const int64_t marks[] = { w->from.us, wall_is_set(w->until) ? w->until.us : INT64_MAX, w->first, w->last };
-        for (int i = 0; i < (int)COUNT_OF(marks) && i < sqlite3_bind_parameter_count(s); i++)
-                mark_integer(s, i + 1, marks[i]);
+        const Driver *d = w->store->driver;
+        const int64_t until = wall_is_set(w->until) ? w->until.us : INT64_MAX;
+        bool has_numbers = id == STATEMENT_FACTS || id == STATEMENT_FACTS_WOKEN;
+        Cursor *s = d->ask(
+                w->store, id,
+                has_numbers ? VALUES(V_INTEGER(w->from.us), V_INTEGER(until), V_INTEGER(w->first), V_INTEGER(w->last))
+                            : VALUES(V_INTEGER(w->from.us), V_INTEGER(until)),
+                true);
         Fact fact;
         int r = 0;
-        while (r >= 0 && (r = statement_step(w->store, s)) > 0)
+        while (r >= 0 && (r = d->step(w->store, s)) > 0)
                 r = fact_read(w->store, s, &fact)
                             ? w->visit(&fact, w->userdata)
                             : store_refuse(w->store, -EUCLEAN, "case %lld cannot be read back", (long long)fact.number);
-        (void)sqlite3_reset(s);
+        d->done(w->store, s);
         return r;
 }
 
 static int numbers_find(FactWalk *w)
 {
-        sqlite3_stmt *s = w->store->statements[STATEMENT_FACT_NUMBERS];
+        const Driver *d = w->store->driver;
         const int64_t most = (INT64_C(1) << 48) - 1;
         const int64_t ms[] = { w->from.us / 1000, wall_is_set(w->until) ? MIN_OF(w->until.us / 1000 + 1, most) : most };
         char ids[2][6];
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < 2; i++)
                 for (int j = 0; j < 6; j++)
                         ids[i][j] = (char)(ms[i] >> (40 - 8 * j));
-                mark_bytes(s, i + 1, (Text){ ids[i], 6 });
-        }
-        int r = statement_step(w->store, s);
-        w->first = r > 0 ? sqlite3_column_int64(s, 0) : 0;
-        w->last = r > 0 ? sqlite3_column_int64(s, 1) : 0;
-        (void)sqlite3_reset(s);
+        Cursor *s =
+                d->ask(w->store, STATEMENT_FACT_NUMBERS,
+                       VALUES({ BOUND_BYTES, .text = { ids[0], 6 } }, { BOUND_BYTES, .text = { ids[1], 6 } }), false);
+        int r = d->step(w->store, s);
+        w->first = r > 0 ? d->integer(s, 0) : 0;
+        w->last = r > 0 ? d->integer(s, 1) : 0;
+        d->done(w->store, s);
         return r;
 }
 

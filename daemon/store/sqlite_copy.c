@@ -1,6 +1,6 @@
 /* A copy of the whole store while it is in use: of the moment at which it began, over a connection that nothing else uses.
  * What is written meanwhile stays in the log, which therefore grows until the copy is there. */
-#include "backend.h"
+#include "sqlite.h"
 
 #include <errno.h>
 #include <fcntl.h>

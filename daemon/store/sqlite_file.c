@@ -1,6 +1,6 @@
 /* The database file before SQLite opens it: whose it is, who may read it, what it lies on. Each refusal says what to
  * do. */
-#include "backend.h"
+#include "sqlite.h"
 
 #include <errno.h>
 #include <fcntl.h>

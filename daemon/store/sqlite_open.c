@@ -1,8 +1,7 @@
 /* Opening, migrating, checkpointing and closing. */
-#include "table.h"
+#include "sqlite.h"
 
 #include <errno.h>
-#include <stdlib.h>
 
 /* Before the first access: a page size is for ever. Nobody ever trusts what the file says about itself. EXTRA is FULL
  * (an alert may leave only after its case is on the disk) and syncs the folder when the journal of a new file is
@@ -237,21 +236,9 @@ static int store_start(const Opening *o)
         return r == -EIO ? store_file_refuse(o, r, o->store->error) : r < 0 ? refuse_damaged(o, o->store->error) : 0;
 }
 
-static Store *store_new(Failure *failure)
-{
-        Store *store = calloc(1, sizeof(*store));
-        must(store);
-        store->failure = failure;
-        store->scratch = arena_new(16384);
-        store->numbered_memory = arena_new(1024);
-        return store;
-}
-
 int store_open(const char *path, Arena *arena, Store **ret, Text *reterr_message)
 {
-        Failure *failure = calloc(1, sizeof(*failure));
-        must(failure);
-        CLEANUP(store_freep) Store *store = store_new(failure);
+        CLEANUP(store_freep) Store *store = store_new(&sqlite_driver, NULL);
         Opening o = { .path = path, .arena = arena, .message = reterr_message, .store = store };
         int r = store_start(&o);
         if (r < 0)
@@ -269,18 +256,12 @@ static int reader_open(const Store *store, sqlite3 **db)
         return code == SQLITE_OK ? sqlite3_exec(*db, READER_SETTINGS, NULL, NULL, NULL) : code;
 }
 
-int store_open_reader(Store *store, Store **ret)
+int sqlite_open_reader(const Store *store, Store *reader)
 {
-        CLEANUP(store_freep) Store *reader = store_new(store->failure);
-        reader->is_reader = true;
         int code = reader_open(store, &reader->db);
         if (code == SQLITE_OK)
                 code = reader_open(store, &reader->copied);
-        int r = code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
-        if (r < 0)
-                return store_refuse(store, r, "%s", reader->error);
-        *ret = steal(reader);
-        return 0;
+        return code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
 }
 
 int store_hurry(Store *store)
@@ -294,43 +275,4 @@ int store_hurry(Store *store)
                 NULL, NULL, NULL);
         store->is_hurried = true;
         return code == SQLITE_OK ? 0 : store_failed(store, code);
-}
-
-bool store_is_shared(const Store *store UNUSED)
-{
-        return false;
-}
-
-StoreTurn store_turn(const Store *store UNUSED)
-{
-        return (StoreTurn){ 0 };
-}
-
-int store_peek(Store *store, StoreTurn *ret)
-{
-        *ret = store_turn(store);
-        return 0;
-}
-
-void store_interrupt(Store *reader)
-{
-        sqlite3_interrupt(reader->db);
-}
-
-Store *store_free(Store *store)
-{
-        if (!store)
-                return NULL;
-        for (size_t i = 0; i < STATEMENT_MAX; i++)
-                (void)sqlite3_finalize(store->statements[i]);
-        (void)sqlite3_close(store->copied);
-        if (store->db && atomic_load(&store->failure->error) != 0)
-                (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
-        (void)sqlite3_close(store->db); /* the writer's is the last: it brings the log into the file and removes it */
-        (void)arena_free(store->scratch);
-        (void)arena_free(store->numbered_memory);
-        if (!store->is_reader)
-                free(store->failure);
-        free(store);
-        return NULL;
 }

@@ -1,5 +1,5 @@
 /* A copy of the store made by a backup: is it whole, and how it takes the store's place. */
-#include "backend.h"
+#include "sqlite.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -4,7 +4,15 @@
  * VACUUM would mend the latter, and hold up all alerts for minutes. Instead each page's middle is blanked on its way from
  * the log into the file.
  * Source: "Database File Format" of SQLite, 1.6: B-tree pages, the unallocated region. */
-#include "backend.h"
+#include "sqlite.h"
+
+#include <stdlib.h>
+
+/* How the database file is written to. */
+typedef struct Blanking {
+        sqlite3_io_methods methods; /* first: the file points here */
+        const sqlite3_io_methods *plain;
+} Blanking;
 
 enum {
         PAGE_BYTES = 8192
@@ -49,16 +57,18 @@ int blanking_start(Store *store)
         (void)sqlite3_file_control(store->db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
         if (!file || !file->pMethods || !fits.data)
                 return code;
-        store->blanking = (Blanking){ *file->pMethods, file->pMethods };
-        store->blanking.methods.xWrite = page_write;
-        file->pMethods = &store->blanking.methods;
+        store->blanking = malloc(sizeof(Blanking));
+        must(store->blanking);
+        *store->blanking = (Blanking){ *file->pMethods, file->pMethods };
+        store->blanking->methods.xWrite = page_write;
+        file->pMethods = &store->blanking->methods;
         return SQLITE_OK;
 }
 
 int store_wipe(Store *store)
 {
         int r = store_failure(store);
-        if (r < 0 || store->is_hurried)
+        if (r < 0 || store->is_hurried || store->is_shared)
                 return r;
         int code = sqlite3_wal_checkpoint_v2(store->db, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
         if (code != SQLITE_OK)

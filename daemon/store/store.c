@@ -1,5 +1,96 @@
 /* What does not depend on the backend. */
-#include "store/store.h"
+#include "backend.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+Store *store_new(const Driver *driver, const Store *writer)
+{
+        Store *store = calloc(1, sizeof(*store));
+        must(store);
+        store->driver = driver;
+        store->is_reader = writer != NULL;
+        store->failure = writer ? writer->failure : calloc(1, sizeof(Failure));
+        must(store->failure);
+        store->scratch = arena_new(16384);
+        store->numbered_memory = arena_new(1024);
+        return store;
+}
+
+int store_open_reader(Store *store, Store **ret)
+{
+        CLEANUP(store_freep) Store *reader = store_new(store->driver, store);
+        int r = store->driver->open_reader(store, reader);
+        if (r < 0)
+                return store_refuse(store, r, "%s", reader->error);
+        *ret = steal(reader);
+        return 0;
+}
+
+void store_interrupt(Store *reader)
+{
+        reader->driver->interrupt(reader);
+}
+
+Store *store_free(Store *store)
+{
+        if (!store)
+                return NULL;
+        store->driver->close(store);
+        (void)arena_free(store->scratch);
+        (void)arena_free(store->numbered_memory);
+        if (!store->is_reader)
+                free(store->failure);
+        free(store);
+        return NULL;
+}
+
+/* ---- errors ------------------------------------------------------------------------------------------------------ */
+
+/* After a failed sync the system may have dropped what it could not write, and the next one seems to succeed; in a
+ * damaged file every write can destroy more. So nothing is written any more, not even the log at the end: a start reads
+ * what the disk really has. */
+void store_leave(Store *store, int error)
+{
+        Failure *f = store->failure;
+        if (atomic_exchange(&f->is_claimed, true))
+                return;
+        memcpy(f->words, store->error, sizeof(f->words));
+        atomic_store(&f->error, error);
+}
+
+int store_damaged(Store *store, const char *format, ...)
+{
+        va_list args;
+        va_start(args, format);
+        (void)vsnprintf(store->error, sizeof(store->error), format, args);
+        va_end(args);
+        store_leave(store, -EUCLEAN);
+        return -EUCLEAN;
+}
+
+int store_failure(Store *store)
+{
+        int error = atomic_load(&store->failure->error);
+        return error < 0 ? store_refuse(store, error, "%s", store->failure->words) : 0;
+}
+
+int store_refuse(Store *store, int error, const char *format, ...)
+{
+        va_list args;
+        va_start(args, format);
+        (void)vsnprintf(store->error, sizeof(store->error), format, args);
+        va_end(args);
+        return error;
+}
+
+const char *store_error(const Store *store)
+{
+        return store->error;
+}
+
+/* ---- rows -------------------------------------------------------------------------------------------------------- */
 
 const char *gap_why_text(GapWhy why)
 {

@@ -71,80 +71,68 @@ static Text json_of(Store *store, const Column *c, const void *row)
         return buffer_text(&buffer);
 }
 
-static int numbered_bind(Store *store, sqlite3_stmt *s, int mark, const Column *c, const void *row)
+static int number_of(Store *store, const Column *c, const void *row, int64_t *ret)
 {
         const Text *name = (const void *)((const char *)row + c->offset);
-        int64_t number;
-        int r = c->kind == COLUMN_NAME ? number_for_name(store, *name, &number)
-                                       : number_of_policy(store, *name, ((const Case *)row)->policy_version, &number);
-        if (r >= 0)
-                mark_integer(s, mark, number);
-        return r;
+        return c->kind == COLUMN_NAME ? number_for_name(store, *name, ret)
+                                      : number_of_policy(store, *name, ((const Case *)row)->policy_version, ret);
 }
 
 /* Nine in ten of them are here for each unhappy answer: no call a column. */
-int row_bind(Store *store, sqlite3_stmt *s, const Table *t, char how, const void *row, int *next)
+int row_bind(Store *store, const Table *t, char how, const void *row, BoundValue marks[static MARKS_MAX])
 {
-        int r = 0;
+        int r = 0, count = 0;
+        must(t->count < MARKS_MAX);
         arena_reset(store->scratch);
         for (const Column *c = t->columns, *end = c + t->count; c < end && r >= 0; c++) {
                 const void *at = (const char *)row + c->offset;
                 if (!is_named(c, how))
                         continue;
-                int mark = (*next)++;
+                BoundValue *mark = &marks[count++];
                 switch (c->kind) {
                 case COLUMN_OF_VIEW:
                         break;
                 case COLUMN_INTEGER:
-                        mark_integer(s, mark, *(const int64_t *)at);
+                        *mark = (BoundValue){ BOUND_INTEGER, .integer = *(const int64_t *)at };
                         break;
                 case COLUMN_NUMBER:
                 case COLUMN_TIME:
-                        mark_number(s, mark, *(const int64_t *)at);
+                        *mark = (BoundValue){ BOUND_TIME, .integer = *(const int64_t *)at };
                         break;
                 case COLUMN_INT32:
-                        mark_integer(s, mark, *(const int32_t *)at);
+                        *mark = (BoundValue){ BOUND_INTEGER, .integer = *(const int32_t *)at };
                         break;
                 case COLUMN_BOOL:
-                        mark_integer(s, mark, *(const bool *)at);
+                        *mark = (BoundValue){ BOUND_INTEGER, .integer = *(const bool *)at };
                         break;
                 case COLUMN_REAL:
-                        mark_real(s, mark, *(const Real *)at);
+                        *mark = (BoundValue){ BOUND_REAL, .real = *(const Real *)at };
                         break;
                 case COLUMN_NAME:
                 case COLUMN_POLICY:
-                        r = numbered_bind(store, s, mark, c, row);
+                        mark->kind = BOUND_INTEGER;
+                        r = number_of(store, c, row, &mark->integer);
                         break;
                 case COLUMN_TEXT:
-                        mark_text(s, mark, *(const Text *)at);
+                        *mark = (BoundValue){ BOUND_TEXT, .text = *(const Text *)at };
                         break;
                 case COLUMN_BYTES:
-                        mark_bytes(s, mark, *(const Text *)at);
+                        *mark = (BoundValue){ BOUND_BYTES, .text = *(const Text *)at };
                         break;
                 case COLUMN_ID:
-                        mark_bytes(s, mark, (Text){ at, sizeof(CaseId) });
+                        *mark = (BoundValue){ BOUND_BYTES, .text = (Text){ at, sizeof(CaseId) } };
                         break;
                 case COLUMN_STEPS:
                 case COLUMN_FOLLOW_UPS:
                 case COLUMN_EVENT:
-                        mark_text(s, mark, json_of(store, c, row));
+                        *mark = (BoundValue){ BOUND_TEXT, .text = json_of(store, c, row) };
                         break;
                 }
         }
-        return r;
+        return r < 0 ? r : count;
 }
 
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
-
-static Text column_text(sqlite3_stmt *s, int column)
-{
-        if (sqlite3_column_type(s, column) == SQLITE_NULL)
-                return TEXT_NONE;
-        const char *data = sqlite3_column_blob(s, column);
-        size_t len = (size_t)sqlite3_column_bytes(s, column);
-        must(data || len == 0);                       /* no memory */
-        return data ? (Text){ data, len } : TEXT(""); /* an empty blob has no address */
-}
 
 static bool json_take(Arena *arena, const Column *c, Text text, void *row)
 {
@@ -161,11 +149,11 @@ static bool json_take(Arena *arena, const Column *c, Text text, void *row)
 }
 
 /* False: a value that this program cannot have written. */
-static bool column_read(Store *store, sqlite3_stmt *s, int column, const Column *c, Arena *arena, void *row)
+static bool column_read(Store *store, Cursor *s, int column, const Column *c, Arena *arena, void *row)
 {
         void *at = (char *)row + c->offset;
-        int64_t number = c->kind < COLUMN_TEXT ? sqlite3_column_int64(s, column) : 0; /* of NULL: 0 */
-        Text text = c->kind < COLUMN_TEXT ? TEXT_NONE : column_text(s, column);
+        int64_t number = c->kind < COLUMN_TEXT ? store->driver->integer(s, column) : 0; /* of NULL: 0 */
+        Text text = c->kind < COLUMN_TEXT ? TEXT_NONE : store->driver->text(s, column);
         switch (c->kind) {
         case COLUMN_OF_VIEW:
                 return true;
@@ -181,7 +169,7 @@ static bool column_read(Store *store, sqlite3_stmt *s, int column, const Column 
                 *(bool *)at = number == 1;
                 return number == 0 || number == 1;
         case COLUMN_REAL:
-                *(Real *)at = (Real){ sqlite3_column_double(s, column), sqlite3_column_type(s, column) != SQLITE_NULL };
+                *(Real *)at = store->driver->real(s, column);
                 return true;
         case COLUMN_NAME:
                 return name_of_number(store, number, arena, at);
@@ -203,13 +191,13 @@ static bool column_read(Store *store, sqlite3_stmt *s, int column, const Column 
         return false;
 }
 
-int row_read(Store *store, sqlite3_stmt *s, const Table *t, Arena *arena, void *ret)
+int row_read(Store *store, Cursor *s, const Table *t, Arena *arena, void *ret)
 {
         int column = 0;
         for (const Column *c = t->columns, *end = c + t->count; c < end; c++)
                 if (c->kind != COLUMN_OF_VIEW && !column_read(store, s, column++, c, arena, ret))
                         return store_refuse(store, -EUCLEAN, "%s %lld cannot be read back", t->row,
-                                            (long long)sqlite3_column_int64(s, 0));
+                                            (long long)store->driver->integer(s, 0));
         return 0;
 }
 

@@ -82,11 +82,10 @@ extern const Table store_tables[]; /* cases first; the last one has no name */
  * *ret_table: that table, of which its rows are; NULL: none. *ret_how: the sign behind the last one. */
 Text table_statement(Arena *arena, const char *sql, const Table **ret_table, char *ret_how);
 
-/* Binds what stands for the marks of "{TABLE?}" and the like; the next mark is number *next. -ENOENT: a policy that is not
- * kept. */
-int row_bind(Store *store, sqlite3_stmt *s, const Table *t, char how, const void *row, int *next) MUST_CHECK;
+/* What stands for the marks of "{TABLE?}" and the like, and how many they are. -ENOENT: a policy that is not kept. */
+int row_bind(Store *store, const Table *t, char how, const void *row, BoundValue marks[static MARKS_MAX]) MUST_CHECK;
 /* The columns of "{TABLE}", into zeros. -EUCLEAN: this program cannot have written them. */
-int row_read(Store *store, sqlite3_stmt *s, const Table *t, Arena *arena, void *ret) MUST_CHECK;
+int row_read(Store *store, Cursor *s, const Table *t, Arena *arena, void *ret) MUST_CHECK;
 
 /* As an object; what is PERSONAL only if it is asked for. */
 void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w);

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "../../daemon/store/backend.h"
+#include "../../daemon/store/sqlite.h"
 
 /* ---- a store for each test -------------------------------------------------------------------------------------- */
 

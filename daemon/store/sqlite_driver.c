@@ -1,0 +1,289 @@
+/* Statements and transactions, as SQLite has them. A cursor is the prepared statement itself. */
+#include "sqlite.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* ---- errors ----------------------------------------------------------------------------------------------------- */
+
+static int constraint_errno(int extended)
+{
+        bool is_unique = extended == SQLITE_CONSTRAINT_UNIQUE || extended == SQLITE_CONSTRAINT_PRIMARYKEY ||
+                         extended == SQLITE_CONSTRAINT_ROWID;
+        return is_unique ? -EEXIST : -EINVAL;
+}
+
+static int code_errno(int extended)
+{
+        switch (extended & 0xff) {
+        case SQLITE_FULL:
+                return -ENOSPC;
+        case SQLITE_CORRUPT:
+        case SQLITE_NOTADB:
+        case SQLITE_ERROR: /* a statement that does not fit: the tables are not as this program has made them */
+                return -EUCLEAN;
+        case SQLITE_BUSY:
+        case SQLITE_LOCKED:
+                return -EBUSY;
+        case SQLITE_CONSTRAINT:
+                return constraint_errno(extended);
+        case SQLITE_NOMEM:
+                return -ENOMEM;
+        case SQLITE_READONLY:
+                return -EROFS;
+        case SQLITE_TOOBIG:
+                return -E2BIG;
+        case SQLITE_INTERRUPT:
+                return -ECANCELED;
+        default: /* IOERR, CANTOPEN, and what should not happen */
+                return -EIO;
+        }
+}
+
+/* A user's share of a disk: nothing was written, as on a full disk. */
+static bool share_is_full(Store *store)
+{
+        static const int files[] = { SQLITE_FCNTL_FILE_POINTER, SQLITE_FCNTL_JOURNAL_POINTER };
+        bool is_full = false;
+        for (size_t i = 0; i < COUNT_OF(files); i++) {
+                sqlite3_file *file = NULL;
+                int last = 0;
+                if (sqlite3_file_control(store->db, "main", files[i], &file) == SQLITE_OK && file && file->pMethods &&
+                    file->pMethods->xFileControl(file, SQLITE_FCNTL_LAST_ERRNO, &last) == SQLITE_OK)
+                        is_full |= last == EDQUOT;
+        }
+        return is_full;
+}
+
+int store_failed(Store *store, int code)
+{
+        int error = code_errno(code);
+        (void)snprintf(store->error, sizeof(store->error), "%s",
+                       store->db ? sqlite3_errmsg(store->db) : sqlite3_errstr(code));
+        if (code == SQLITE_IOERR_WRITE && share_is_full(store))
+                error = -ENOSPC;
+        if (error == -EIO || error == -EUCLEAN)
+                store_leave(store, error);
+        return error;
+}
+
+Text store_library(Arena *arena)
+{
+        return arena_textf(arena, "SQLite %s", sqlite3_libversion());
+}
+
+const char *store_path(const Store *store)
+{
+        const char *path = store->db ? sqlite3_db_filename(store->db, "main") : NULL;
+        return path ? path : "";
+}
+
+/* ---- statements ------------------------------------------------------------------------------------------------- */
+
+int store_prepare(Store *store)
+{
+        for (int i = 0; i < STATEMENT_MAX; i++) {
+                sqlite3_stmt **s = &store->statements[i];
+                const char *text = store->is_reader && i == STATEMENT_BEGIN ? "BEGIN" : statement_texts[i];
+                Text sql = table_statement(store->scratch, text, &store->tables[i], &store->binds[i]);
+                sql = sql_in(DIALECT_SQLITE, sql.data, store->scratch);
+                int code = sqlite3_prepare_v3(store->db, sql.data, -1, SQLITE_PREPARE_PERSISTENT, s, NULL);
+                if (code != SQLITE_OK)
+                        return store_failed(store, code);
+                if (store->is_reader && !sqlite3_stmt_readonly(*s)) {
+                        (void)sqlite3_finalize(*s);
+                        *s = NULL;
+                }
+        }
+        return 0;
+}
+
+static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
+{
+        switch (v->kind) {
+        case BOUND_INTEGER:
+                return sqlite3_bind_int64(s, mark, v->integer);
+        case BOUND_TIME:
+                return v->integer != 0 ? sqlite3_bind_int64(s, mark, v->integer) : sqlite3_bind_null(s, mark);
+        case BOUND_REAL:
+                return v->real.is_known ? sqlite3_bind_double(s, mark, v->real.number) : sqlite3_bind_null(s, mark);
+        case BOUND_TEXT:
+                return sqlite3_bind_text64(s, mark, v->text.data, v->text.len, SQLITE_STATIC, SQLITE_UTF8);
+        case BOUND_BYTES:
+                return sqlite3_bind_blob64(s, mark, v->text.data, v->text.len, SQLITE_STATIC);
+        case BOUND_END:
+                break;
+        }
+        return SQLITE_MISUSE;
+}
+
+/* Only a mark too many, a text of over 1 GB or no memory can fail here. */
+static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long UNUSED)
+{
+        sqlite3_stmt *s = store->statements[id];
+        for (int i = 0; marks && marks[i].kind != BOUND_END; i++)
+                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+        return (Cursor *)s;
+}
+
+static int step(Store *store, Cursor *cursor)
+{
+        int code = sqlite3_step((sqlite3_stmt *)cursor);
+        return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : store_failed(store, code);
+}
+
+static void done(Store *store UNUSED, Cursor *cursor)
+{
+        (void)sqlite3_reset((sqlite3_stmt *)cursor); /* repeats the error of the step, which has been seen */
+}
+
+static int run(Store *store, StatementId id, const BoundValue *marks)
+{
+        Cursor *cursor = ask(store, id, marks, false);
+        int r = step(store, cursor);
+        done(store, cursor);
+        must(r <= 0);
+        return r;
+}
+
+static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
+{
+        int r = run(store, id, marks);
+        if (r >= 0)
+                r = sqlite3_changes(store->db);
+        if (r > 0 && ret_number)
+                *ret_number = sqlite3_last_insert_rowid(store->db);
+        return r;
+}
+
+static int64_t integer_of(Cursor *cursor, int column)
+{
+        return sqlite3_column_int64((sqlite3_stmt *)cursor, column);
+}
+
+static Real real_of(Cursor *cursor, int column)
+{
+        sqlite3_value *v = sqlite3_column_value((sqlite3_stmt *)cursor, column);
+        return sqlite3_value_type(v) == SQLITE_NULL ? (Real){ 0 } : (Real){ sqlite3_value_double(v), true };
+}
+
+static Text text_of(Cursor *cursor, int column)
+{
+        sqlite3_value *v = sqlite3_column_value((sqlite3_stmt *)cursor, column);
+        if (sqlite3_value_type(v) == SQLITE_NULL)
+                return TEXT_NONE;
+        const char *data = sqlite3_value_blob(v);
+        size_t len = (size_t)sqlite3_value_bytes(v);
+        must(data || len == 0);                       /* no memory */
+        return data ? (Text){ data, len } : TEXT(""); /* an empty blob has no address */
+}
+
+/* ---- transactions ------------------------------------------------------------------------------------------------ */
+
+/* What is written to a file that has lost its name is gone when the process ends. */
+static int file_is_in_place(Store *store)
+{
+        int has_moved = 0;
+        (void)sqlite3_file_control(store->db, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
+        return has_moved ? store_refuse(store, -ENXIO,
+                                        "its file was removed, moved or replaced. Before anything else: "
+                                        "closedloopctl backup FILE saves what is in it; then stop the service and "
+                                        "restore that")
+                         : 0;
+}
+
+static int begin(Store *store)
+{
+        int r = store->is_reader ? 0 : file_is_in_place(store);
+        return r < 0 ? r : run(store, STATEMENT_BEGIN, NULL);
+}
+
+/* The write-ahead log goes into the file when nothing else is to be done (from 8 MB on), at the latest at four times
+ * that: what a start has to read back after a crash stays small. As long as somebody reads what was before, the rest of
+ * it stays in the log, which grows meanwhile. */
+enum {
+        LOG_FRAMES_IDLE = 1000,
+        LOG_FRAMES_MAX = 4 * LOG_FRAMES_IDLE
+};
+
+int log_to_file(Store *store)
+{
+        int code = sqlite3_wal_checkpoint_v2(store->db, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
+        if (code != SQLITE_OK)
+                return store_failed(store, code);
+        store->log_copied += store->log_frames;
+        store->log_frames = 0;
+        return 0;
+}
+
+int store_checkpoint(Store *store)
+{
+        int r = store_failure(store);
+        return r < 0 || store->log_frames < LOG_FRAMES_IDLE ? r : log_to_file(store);
+}
+
+/* The commit stands, so a full disk is the next one's matter; but after a failed sync the process must go, before
+ * another sync seems to succeed: the log still has everything. */
+static int log_keep_short(Store *store)
+{
+        int r = store->log_frames < LOG_FRAMES_MAX ? 0 : log_to_file(store);
+        return r == -ENOSPC || r == -ENOMEM ? 0 : r;
+}
+
+static int commit(Store *store)
+{
+        int r = run(store, STATEMENT_COMMIT, NULL);
+        if (r < 0)
+                return r;
+        store->stored = store->figures; /* whatever becomes of the log */
+        return log_keep_short(store);
+}
+
+/* Some errors (disk full, no memory) have ended the transaction already. */
+static void rollback(Store *store)
+{
+        if (!sqlite3_get_autocommit(store->db))
+                (void)run(store, STATEMENT_ROLLBACK, NULL);
+}
+
+/* ---- the connection ---------------------------------------------------------------------------------------------- */
+
+static int peek(Store *store, StoreTurn *ret)
+{
+        *ret = (StoreTurn){ 0 };
+        return file_is_in_place(store);
+}
+
+static void interrupt(Store *reader)
+{
+        sqlite3_interrupt(reader->db);
+}
+
+static void disconnect(Store *store)
+{
+        for (size_t i = 0; i < STATEMENT_MAX; i++)
+                (void)sqlite3_finalize(store->statements[i]);
+        (void)sqlite3_close(store->copied);
+        if (store->db && atomic_load(&store->failure->error) != 0)
+                (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+        (void)sqlite3_close(store->db); /* the writer's is the last: it brings the log into the file and removes it */
+        free(store->blanking);
+}
+
+const Driver sqlite_driver = {
+        .begin = begin,
+        .commit = commit,
+        .rollback = rollback,
+        .change = change,
+        .ask = ask,
+        .step = step,
+        .done = done,
+        .integer = integer_of,
+        .real = real_of,
+        .text = text_of,
+        .peek = peek,
+        .open_reader = sqlite_open_reader,
+        .interrupt = interrupt,
+        .close = disconnect,
+};
