@@ -339,6 +339,7 @@ void load_channels(Loader *l)
                 channels[count].name = setting_text(group, "name");
                 if (setting_get(group, "type"))
                         channel_read(l, group, &channels[count]);
+                l->config->has_pager |= channels[count].type == CHANNEL_PAGERDUTY;
         }
         qsort(channels, count, sizeof(Channel), channel_order);
         l->config->channel_count = count;

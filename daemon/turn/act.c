@@ -136,6 +136,8 @@ static int asked_find(Work *w, Subject *s, const CaseEvent *event)
         if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || s->c.state != CASE_OPEN ||
             s->c.mode != MODE_LIVE)
                 return 0;
+        if (s->c.epoch == 1 && s->c.level == 0 && !w->config->has_pager) /* most cases: only the owner was asked */
+                return 0;
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = s->c.number, .limit = ASKED_ROWS_MAX };
         int count = store_deliveries(w->store, &filter, w->arena, &rows);
@@ -487,7 +489,7 @@ int work_act(Work *w, Act *act)
 {
         Subject s;
         act_clear(act);
-        int r = subject_load(w, act->case_number, true, &s);
+        int r = subject_load(w, act->case_number, !act->is_played, &s);
         if (r == -ENOENT) {
                 act->reason = "there is no such case";
                 return 0;

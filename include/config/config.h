@@ -249,6 +249,7 @@ typedef struct Config {
         const Source *sources;
         size_t source_count;
         Span quarantine; /* 0: none */
+        bool has_pager;   /* among the channels */
         bool links_cases; /* of one customer, of one account */
         const Source *acts; /* kafka.acts: a topic that is read like a source's, and tells what people did; NULL: none */
         RuleSet rules;
