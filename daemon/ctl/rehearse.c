@@ -137,7 +137,7 @@ static void record_take(void *userdata, const Record *record)
 }
 
 /* It has no time but the one that it names. */
-static void message_take(Rehearsing *x, const Source *source, Text value, int64_t number, Arena *scratch)
+static Record message_date(const Rehearsing *x, const Source *source, Text value, int64_t number, Arena *scratch)
 {
         Record record = { .source = source,
                           .place = { source->topic, 0, number, wall_add(x->now, SPAN_DAY), .is_undated = true },
@@ -151,25 +151,51 @@ static void message_take(Rehearsing *x, const Source *source, Text value, int64_
                 record.place.record_time = r.submitted;
                 record.place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
         }
-        record_take(x, &record);
+        return record;
 }
 
-/* Piece by piece: it may be a pipe, and larger than the memory. */
+typedef struct FilePiece {
+        Rehearsing *x;
+        char *bytes;
+        Record *records;
+        size_t count, capacity;
+} FilePiece;
+
+static void *piece_take(void *userdata)
+{
+        FilePiece *piece = userdata;
+        for (size_t i = 0; i < piece->count; i++)
+                record_take(piece->x, &piece->records[i]);
+        piece->count = 0;
+        return NULL;
+}
+
+/* Piece by piece: it may be a pipe, and larger than the memory. One is judged while the next is read. */
 static void messages_read(Rehearsing *x, const Source *source, FILE *file)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
-        char *piece = arena_alloc(x->q.arena, PIECE_BYTES);
-        Text rest = { piece, 0 }, message;
+        CLEANUP(arena_freep) Arena *memory = arena_new(64 * 1024);
+        FilePiece next = { x, arena_alloc(memory, PIECE_BYTES) }, dated = { x, arena_alloc(memory, PIECE_BYTES) };
+        Text rest = TEXT(""), message;
         int64_t number = 0;
         for (bool is_last = false; !is_last;) {
-                memmove(piece, rest.data, rest.len);
-                rest = (Text){ piece, rest.len + fread(piece + rest.len, 1, PIECE_BYTES - rest.len, file) };
+                pthread_t thread;
+                must(pthread_create(&thread, NULL, piece_take, &dated) == 0);
+                memcpy(next.bytes, rest.data, rest.len);
+                rest = (Text){ next.bytes, rest.len + fread(next.bytes + rest.len, 1, PIECE_BYTES - rest.len, file) };
                 is_last = rest.len < PIECE_BYTES;
                 if (number == 0)
                         rest = messages_begin(rest);
-                while ((is_last || rest.len > PIECE_BYTES / 2) && messages_next(&rest, &message))
-                        message_take(x, source, message, number++, scratch);
+                while ((is_last || rest.len > PIECE_BYTES / 2) && messages_next(&rest, &message)) {
+                        next.records = arena_grow(memory, next.records, next.count, &next.capacity, sizeof(Record));
+                        next.records[next.count++] = message_date(x, source, message, number++, scratch);
+                }
+                must(pthread_join(thread, NULL) == 0);
+                const FilePiece empty = dated;
+                dated = next;
+                next = empty;
         }
+        (void)piece_take(&dated);
 }
 
 static bool file_take(Rehearsing *x, const Source *source, const char *path)

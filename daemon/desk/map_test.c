@@ -7,10 +7,15 @@
 /* Where the first value of the text ends; 0: it does not, or a line ends in the middle of a string. */
 static size_t value_end(Text text)
 {
+        static const bool MATTERS[256] = {
+                ['\n'] = 1, ['\\'] = 1, ['"'] = 1, ['{'] = 1, ['}'] = 1, ['['] = 1, [']'] = 1
+        };
         size_t depth = 0;
         bool is_string = false;
         for (size_t i = 0; i < text.len; i++) {
                 char c = text.data[i];
+                if (!MATTERS[(uint8_t)c])
+                        continue;
                 if (is_string && c == '\n')
                         return 0;
                 if (is_string && c == '\\')

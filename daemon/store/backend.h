@@ -37,6 +37,14 @@ typedef struct Failure {
 typedef struct Table Table; /* table.h */
 typedef struct Driver Driver;
 
+typedef struct RecentCase {
+        Arena *memory; /* NULL: none */
+        Case c;
+} RecentCase;
+enum {
+        RECENT_CASES = 4096
+};
+
 struct Store {
         const Driver *driver;
         const Table *tables[STATEMENT_MAX]; /* of whose rows each speaks; NULL: none */
@@ -49,6 +57,7 @@ struct Store {
         int64_t case_next; /* 0: not known */
         int64_t event_out_last; /* likewise */
         bool is_hurried; /* all is one transaction, which never ends */
+        RecentCase *recent; /* then: by their numbers, round and round */
         bool is_reader;
         bool is_shared;
         bool has_begun;

@@ -5,6 +5,18 @@
 
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
 
+/* Where nothing is rolled back and nobody else writes, a case is what was written last. */
+static void case_remember(Store *store, const Case *c)
+{
+        if (!store->recent)
+                return;
+        RecentCase *slot = &store->recent[(uint64_t)c->number % RECENT_CASES];
+        if (!slot->memory)
+                slot->memory = arena_new(1024);
+        arena_reset(slot->memory);
+        slot->c = case_copy(slot->memory, c);
+}
+
 int store_case_next(Store *store, int64_t *ret)
 {
         int r = store->case_next != 0 ? 0 : number_find(store, STATEMENT_CASE_NEXT, NULL, 1, &store->case_next);
@@ -20,6 +32,7 @@ int store_case_add(Store *store, const Case *c)
         if (store->case_next > 0)
                 store->case_next = MAX_OF(store->case_next, c->number + 1);
         figures_count_case(&store->figures, 1, c);
+        case_remember(store, c);
         return 0;
 }
 
@@ -39,12 +52,13 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                 return r;
         figures_count_case(&store->figures, -1, before);
         figures_count_case(&store->figures, 1, c);
+        case_remember(store, c);
         return 0;
 }
 
 int store_event_add(Store *store, const EventRow *row)
 {
-        return statement_run(store, STATEMENT_EVENT_ADD, row, NULL);
+        return store->is_hurried ? 0 : statement_run(store, STATEMENT_EVENT_ADD, row, NULL);
 }
 
 /* No number is used again, though its transaction was rolled back or nothing is left in the table: who publishes goes by
@@ -67,6 +81,11 @@ int store_events_out_trim(Store *store, int64_t up_to)
 
 int store_case_load(Store *store, int64_t number, Arena *arena, Case *ret)
 {
+        const RecentCase *slot = store->recent ? &store->recent[(uint64_t)number % RECENT_CASES] : NULL;
+        if (slot && slot->memory && slot->c.number == number) {
+                *ret = case_copy(arena, &slot->c);
+                return 0;
+        }
         return row_find(store, STATEMENT_CASE_LOAD, VALUES(V_INTEGER(number)), arena, ret);
 }
 

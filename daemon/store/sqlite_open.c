@@ -2,6 +2,7 @@
 #include "sqlite.h"
 
 #include <errno.h>
+#include <stdlib.h>
 
 /* Before the first access: a page size is for ever. Nobody ever trusts what the file says about itself. EXTRA is FULL
  * (an alert may leave only after its case is on the disk) and syncs the folder when the journal of a new file is
@@ -274,5 +275,6 @@ int store_hurry(Store *store)
                 "PRAGMA cell_size_check = OFF; PRAGMA secure_delete = OFF; BEGIN",
                 NULL, NULL, NULL);
         store->is_hurried = true;
+        store->recent = calloc(RECENT_CASES, sizeof(RecentCase));
         return code == SQLITE_OK ? 0 : store_failed(store, code);
 }

@@ -32,7 +32,8 @@ int store_open(const char *path, Arena *arena, Store **ret, Text *reterr_message
 Store *store_free(Store *store); /* checkpoints and closes */
 DEFINE_CLEANUP(Store, store_free)
 
-/* Of one in memory that is thrown away after the first error: from now on nothing can be rolled back. */
+/* Of one in memory that is thrown away after the first error: from now on nothing can be rolled back, and no
+ * event is kept. So it is not for acts that look back (undo, "not mine", a key), nor for words that say who did what. */
 int store_hurry(Store *store) MUST_CHECK;
 
 /* Another connection to the same store, for a thread that only reads: what was committed when its store_begin() came,
