@@ -513,6 +513,17 @@ static const Column CHANNEL_STATE[] = {
         { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
 };
 
+static const Column INSTANCE[] = {
+        { OF(InstanceRow, id) },            { OF(InstanceRow, seat) },         { OF(InstanceRow, name), OURS },
+        { OF(InstanceRow, version), OURS }, { OF(InstanceRow, config), OURS }, { OF(InstanceRow, state), OURS },
+        { OF(InstanceRow, started_at) },    { OF(InstanceRow, seen_at) },      { OF(InstanceRow, expires_at) },
+        { OF(InstanceRow, heard) },
+};
+
+static const Column LEASE[] = { { OF(LeaseRow, name), OURS }, { OF(LeaseRow, instance) } };
+
+static const Column NEWS[] = { { OF(NewsRow, sequence) }, { OF(NewsRow, instance) }, { OF(NewsRow, items), OURS } };
+
 static const Column FIGURE[] = {
         { AS("cases_open", StoreCounts, cases[CASE_OPEN]) },
         { AS("cases_contacted", StoreCounts, cases[CASE_CONTACTED]) },
@@ -664,6 +675,9 @@ const Table store_tables[] = {
         { TABLE(SHIFT, "shift", Shift, "shift") },
         { TABLE(SIGNAL, "signal", SignalRow, "signal") },
         { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
+        { TABLE(INSTANCE, "instance", InstanceRow, "instance") },
+        { TABLE(LEASE, "lease", LeaseRow, "lease") },
+        { TABLE(NEWS, "news", NewsRow, "news") },
         { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },
         { TABLE(KAFKA_EVENT, "kafka_event", EventOut, "event") },

@@ -529,6 +529,27 @@ const char *const schema_migrations[] = {
         /* version 22 */
         "ALTER TABLE cases ADD COLUMN sampled_at INTEGER;"
         "ALTER TABLE cases ADD COLUMN confirmation INTEGER;",
+
+        /* version 23 */
+        /* empty unless the store is shared, and of no use in a copy */
+        "CREATE TABLE instance ("
+        " id INTEGER PRIMARY KEY,"
+        " seat INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " version TEXT NOT NULL,"
+        " config TEXT,"
+        " state TEXT,"
+        " started_at INTEGER NOT NULL,"
+        " seen_at INTEGER NOT NULL,"
+        " expires_at INTEGER NOT NULL,"
+        " heard INTEGER NOT NULL) STRICT;"
+        "CREATE TABLE lease ("
+        " name TEXT PRIMARY KEY,"
+        " instance INTEGER NOT NULL) WITHOUT ROWID, STRICT;"
+        "CREATE TABLE news ("
+        " sequence INTEGER PRIMARY KEY,"
+        " instance INTEGER NOT NULL,"
+        " items TEXT NOT NULL) STRICT;",
 };
 /* clang-format on */
 

@@ -334,6 +334,20 @@
         X(ADDRESSES_TRY, LIST,                                                                                         \
           "DELETE FROM address_lost WHERE " ANY_OR("channel", "?1") " AND " ANY_OR("recipient", "?2"))                 \
         X(ADDRESSES_LOST, LIST, "SELECT {address_lost} FROM address_lost ORDER BY channel, recipient")                 \
+        /* instances */                                                                                                \
+        X(INSTANCE_SAVE, TURN,                                                                                         \
+          "INSERT INTO instance ({instance}) VALUES ({instance?}) ON CONFLICT (id) DO UPDATE SET "                     \
+          "config = excluded.config, state = excluded.state, seen_at = excluded.seen_at, "                             \
+          "expires_at = excluded.expires_at, heard = excluded.heard")                                                  \
+        X(INSTANCE_REMOVE, TURN, "DELETE FROM instance WHERE id = ?")                                                  \
+        X(INSTANCES, LIST, "SELECT {instance} FROM instance ORDER BY name, started_at")                                \
+        X(LEASE_ADD, TURN, "INSERT INTO lease ({lease}) VALUES ({lease?})")                                            \
+        X(LEASE_REMOVE, TURN, "DELETE FROM lease WHERE name = ?")                                                      \
+        X(LEASES_END, LIST, "DELETE FROM lease WHERE instance = ?")                                                    \
+        X(LEASES, LIST, "SELECT {lease} FROM lease ORDER BY name")                                                     \
+        X(NEWS_ADD, TURN, "INSERT INTO news ({news}) VALUES ({news?})")                                                \
+        X(NEWS, TURN, "SELECT {news} FROM news WHERE sequence >= ? ORDER BY sequence LIMIT ?")                         \
+        X(NEWS_TRIM, TURN, "DELETE FROM news WHERE sequence < ?")                                                      \
         /* silences */                                                                                                 \
         X(SILENCE_ADD, TURN, "INSERT INTO silence ({silence}) VALUES ({silence?})")                                    \
         X(SILENCE_SAVE, TURN, "UPDATE silence SET {silence=} WHERE number = ?")                                        \

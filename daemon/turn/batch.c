@@ -106,3 +106,13 @@ int act_refuse(const Batch *batch, Act *act, const char *format, ...)
         va_end(args);
         return 0;
 }
+
+const char *duty_text(Duty duty)
+{
+        static const char *const texts[DUTY_MAX] = {
+                [DUTY_MAILBOX] = "mailbox",           [DUTY_TELEGRAM] = "telegram", [DUTY_EVENTS] = "events",
+                [DUTY_DEAD_LETTERS] = "dead-letters", [DUTY_ABSENCES] = "absences",
+        };
+        must(duty < DUTY_MAX);
+        return texts[duty];
+}

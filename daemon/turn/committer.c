@@ -31,6 +31,10 @@ struct Committer {
         bool is_low, is_hanging; /* the store's disk; the turn thread waits for it, and has for some time */
         MonoTime lent_at;        /* when the thread got its batch */
         char trouble[384];
+        bool is_shared; /* the store */
+        Presence presence;
+        Arena *presence_memory;
+        Tenure tenure;
         sd_event_source *due, *company, *retry;
 };
 
@@ -39,6 +43,12 @@ struct Committer {
 static void batch_lend(Committer *c, Batch *batch)
 {
         c->lent_at = clock_mono();
+        batch->presence = c->presence;
+        batch->presence.config = batch->presence.state = TEXT_NONE;
+        if (c->is_shared && batch->error == 0) { /* one that is tried for days does not grow */
+                batch->presence.config = arena_text(batch->arena, c->presence.config);
+                batch->presence.state = arena_text(batch->arena, c->presence.state);
+        }
         turn_thread_submit(c->thread, batch);
 }
 
@@ -303,6 +313,7 @@ static void batch_done(Committer *c, Batch *batch)
                 c->trouble[0] = '\0';
         }
         c->lent_answers = batch->is_urgent ? c->lent_answers : 0;
+        c->tenure = batch->tenure;
         c->ops->committed(c->userdata, batch);
         urgent_done(batch);
         due_arm(c, batch);
@@ -461,6 +472,28 @@ bool committer_is_settled(const Committer *c)
         return turn_thread_is_idle(c->thread) && !c->older && batch_is_empty(c->gather);
 }
 
+/* ---- among other instances -------------------------------------------------------------------------------------- */
+
+bool committer_has_duty(Committer *c, Duty duty)
+{
+        c->presence.duties |= 1U << duty;
+        return !c->is_shared || ((c->tenure.duties & 1U << duty) && mono_before(clock_boot(), c->tenure.until));
+}
+
+void committer_resign(Committer *c, Duty duty)
+{
+        c->presence.duties &= ~(1U << duty);
+        c->tenure.duties &= ~(1U << duty);
+}
+
+void committer_describe(Committer *c, Text config_hash, Text state)
+{
+        (void)arena_free(c->presence_memory);
+        c->presence_memory = arena_new(1024);
+        c->presence.config = arena_text(c->presence_memory, config_hash);
+        c->presence.state = arena_text(c->presence_memory, state);
+}
+
 /* ---- its life --------------------------------------------------------------------------------------------------- */
 
 static int timers_add(Committer *c)
@@ -481,6 +514,7 @@ int committer_new(sd_event *event, Turn *turn, const Config *config, const Commi
         *c = (Committer){ .event = sd_event_ref(event), .ops = ops, .userdata = userdata };
         c->config = config_ref(config);
         c->gather = batch_new(config);
+        c->is_shared = store_is_shared(turn_store(turn));
         c->wants_turn = true; /* what fell due while nobody looked */
         int r = timers_add(c);
         if (r >= 0)
@@ -508,6 +542,7 @@ Committer *committer_free(Committer *c)
         sd_event_source **sources[] = { &c->due, &c->company, &c->retry };
         for (size_t i = 0; i < COUNT_OF(sources); i++)
                 *sources[i] = sd_event_source_disable_unref(*sources[i]);
+        (void)arena_free(c->presence_memory);
         (void)batch_free(c->gather);
         (void)batch_free(c->older);
         (void)batch_free(c->failed);

@@ -155,6 +155,32 @@ typedef struct TurnFigures {
         const Settled *settled;
 } TurnFigures;
 
+/* Work that only one of the instances may do at a time. */
+typedef enum Duty {
+        DUTY_MAILBOX,
+        DUTY_TELEGRAM,
+        DUTY_EVENTS,
+        DUTY_DEAD_LETTERS,
+        DUTY_ABSENCES,
+        DUTY_MAX,
+} Duty;
+
+const char *duty_text(Duty duty); /* the name of its lease */
+
+/* What the loop has to say to the other instances. */
+typedef struct Presence {
+        Text config, state; /* see InstanceRow */
+        unsigned duties;    /* that it would do, a bit each */
+        bool is_stopping;   /* it sends nothing more */
+        bool is_leaving;    /* what it has not finished is theirs from now on */
+} Presence;
+
+/* What it may do. */
+typedef struct Tenure {
+        MonoTime until;  /* by clock_boot(); unless it is renewed, nothing is sent and no duty done from then on */
+        unsigned duties; /* a bit each */
+} Tenure;
+
 typedef struct Batch Batch;
 struct Batch {
         Arena *arena;
@@ -176,8 +202,10 @@ struct Batch {
         bool wants_probe;
         bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
                          */
+        Presence presence;
 
         /* out */
+        Tenure tenure;
         int error; /* 0, or what the store said: nothing of it has happened */
         Text error_text;
         bool calls_ran; /* also when the rest could not be stored: they read, or say themselves what they could not do

@@ -59,6 +59,13 @@ bool committer_is_changing(const Committer *committer); /* that has not left yet
 /* What was read is forgotten, up to the offsets that are stored. */
 void committer_forget_records(Committer *committer);
 
+/* Is it this instance's now? Always, where the store is not shared. To ask is to apply for it: one that is free, or
+ * becomes so, is ours a tenth of a second later. So ask before each piece of the work, and again soon after a no. */
+bool committer_has_duty(Committer *committer, Duty duty);
+void committer_resign(Committer *committer, Duty duty); /* until it is asked for again */
+/* For this instance's row, see InstanceRow; copied. Another hash is stored at once, the state with the next renewal. */
+void committer_describe(Committer *committer, Text config_hash, Text state);
+
 /* From now on everything leaves at once. */
 void committer_finish(Committer *committer);
 bool committer_is_settled(const Committer *committer); /* nothing waits, nothing is out */
