@@ -225,7 +225,8 @@ static const char PILOT[] =
         SIDES("live") SIDES("control") SIDES("shadow") "{/}"
         "{*roi}\nafter its cost: {words}{?finding=too-early}{?net.range} ({net.range}){/}{/}\n"
         "{?gain.range}  kept in the live units {kept.text:>18}\n  less kept anyway       {anyway.text:>18}\n"
-        "  margin on the rest     {gain.text:>18}\n{/}{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
+        "  margin on the rest     {gain.text:>18}\n{?won.text}  won, only in the range {won.text:>18}\n{/}{/}"
+        "{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
         "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it\n{/}{/}{/}"
         "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 

@@ -129,9 +129,12 @@ static void method_write(const PilotSheet *s)
         json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units less the change in the control units over the same days. It assumes that both would have changed alike without the pilot.")));
         json_put_text(s->w, WORDS(s, PHRASE("A range holds the truth 95 times in 100, if the day to decide was fixed beforehand. It allows for chance among customers, not for what befell one unit alone.")));
         if (!isnan(r->gain.value))
-                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. New orders and later years are not counted."),
+                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. Later years are not counted."),
                                         { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },
                                         { "margin", amount_text(s, QUANTITY_SHARE, (double)plan->margin / 100) }));
+        if (!isnan(r->gain.value + r->won))
+                json_put_text(s->w, SAY(s, PHRASE("Reps report %won% of new business with %n% of them. Anything from none to all of it might have come anyway, so its margin raises only the upper end of the range."),
+                                        { "won", amount_text(s, QUANTITY_MONEY, r->won) }, { "n", count_text(s, r->buyers) }));
         if (!isnan(r->cost))
                 json_put_text(s->w, SAY(s, PHRASE("The cost is %recorded% recorded minutes, and %minutes% for each of %calls% calls without any, at %rate% an hour. Refunds and running the service are not counted."),
                                         { "recorded", count_text(s, r->minutes) }, { "minutes", count_text(s, plan->minutes) },
@@ -240,6 +243,7 @@ static void return_write(const PilotSheet *s)
                       QUANTITY_MONEY, (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
         amount_write(s, "kept", QUANTITY_MONEY, r->customers, r->kept);
         amount_write(s, "anyway", QUANTITY_MONEY, r->customers, r->anyway);
+        amount_write(s, "won", QUANTITY_MONEY, r->buyers, r->won);
         estimate_write(s, "gain", QUANTITY_MONEY, r->gain, false);
         amount_write(s, "cost", QUANTITY_MONEY, r->customers, r->cost);
         estimate_write(s, "net", QUANTITY_MONEY, r->net, false);
@@ -278,29 +282,20 @@ void desk_pilot(Ask *q, Turn *turn, WallTime now)
 
 /* ---- baseline --------------------------------------------------------------------------------------------------- */
 
-static bool is_shown(const PilotSheet *s, Gauge g, Moments m)
-{
-        return gauge_is_recorded(s->config, g) && m.n >= s->config->reports.at_least;
-}
-
-static void level_write(const PilotSheet *s, const char *key, Gauge g, Moments m)
+static void level_write(const PilotSheet *s, const char *key, Gauge g, Moments m, bool is_shown)
 {
         const Quantity quantity = GAUGES[g].quantity;
         const Estimate e = quantity == QUANTITY_SHARE ? estimate_share((int64_t)m.sum, m.n) : estimate_mean(m);
-        estimate_write(s, key, quantity, is_shown(s, g, m) ? e : (Estimate){ m.n, NAN, NAN, NAN }, false);
+        estimate_write(s, key, quantity, is_shown ? e : (Estimate){ m.n, NAN, NAN, NAN }, false);
 }
 
-/* Of the units that are shown: so none is given away by subtraction. */
 static void whole_write(const PilotSheet *s, Gauge g)
 {
-        Moments all = { 0 };
-        for (size_t i = 0; i < s->pilot.unit_count; i++)
-                if (is_shown(s, g, s->pilot.units[i].sides[g][0]))
-                        moments_join(&all, s->pilot.units[i].sides[g][0]);
+        const Moments all = s->pilot.before[g];
         json_open(s->w, '{');
         gauge_write(s, g);
         json_field_bool(s->w, "is_recorded", gauge_is_recorded(s->config, g));
-        level_write(s, "all", g, all);
+        level_write(s, "all", g, all, all.n > 0);
         estimate_write(s, "can_see", GAUGES[g].quantity, (Estimate){ all.n, pilot_can_see(g, all), NAN, NAN }, true);
         json_close(s->w, '}');
 }
@@ -310,8 +305,7 @@ void desk_baseline(Ask *q, Turn *turn, WallTime now)
         PilotSheet s;
         Pilot *p = &s.pilot;
         if (!pilot_take(q, turn, now, &s) ||
-            (p->live_day < p->until &&
-             !store_answered(q, turn, pilot_make(turn_store(turn), s.config, p->from, p->live_day, now, s.arena, p))))
+            !store_answered(q, turn, pilot_baseline(turn_store(turn), s.config, now, s.arena, p)))
                 return;
         json_open(s.w, '{');
         head_write(&s);
@@ -325,7 +319,7 @@ void desk_baseline(Ask *q, Turn *turn, WallTime now)
                 json_members(s.w, J_TEXT("name", p->units[i].name),
                              J_INTEGER("customers", p->units[i].customers_before));
                 for (Gauge g = 0; g < GAUGE_MAX; g++)
-                        level_write(&s, GAUGES[g].key, g, p->units[i].sides[g][0]);
+                        level_write(&s, GAUGES[g].key, g, p->units[i].sides[g][0], p->units[i].is_shown[g]);
                 json_close(s.w, '}');
         }
         json_close(s.w, ']');

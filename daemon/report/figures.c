@@ -162,6 +162,14 @@ static void figures_add(Figures *to, const Fact *f, const double *values)
                         moments_add(&to->of[id].moments, values[id]);
 }
 
+static void group_count(const Counting *k, Figures *group, Grouping by, const Fact *f, const double *values)
+{
+        if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
+            (!group->unit.data || text_compare(f->unit, group->unit) < 0))
+                group->unit = arena_text(k->arena, f->unit);
+        figures_add(group, f, values);
+}
+
 static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool has_ended)
 {
         if (!waits->items) {
@@ -191,14 +199,14 @@ static int fact_count(const Fact *f, void *userdata)
         fact_values(f, q->now, values);
         if (q->scope && q->sees_others) {
                 uint16_t group = group_find(&k->scope, name_of(k, &k->scope, q->scope, f), k->arena);
-                figures_add(&k->scope.items[group], f, values);
+                group_count(k, &k->scope.items[group], q->scope, f, values);
         }
         if (!is_in_scope(k, f))
                 return r;
         figures_add(&k->all, f, values);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
                 sample.groups[i] = group_of(k, i, f);
-                figures_add(&k->by[i].items[sample.groups[i]], f, values);
+                group_count(k, &k->by[i].items[sample.groups[i]], q->by[i], f, values);
         }
         for (int i = 0; i < CLOCKS && r >= 0; i++)
                 if (!isnan(values[FIGURE_WAIT + i]))
@@ -278,22 +286,39 @@ static int cost_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
 }
 
-/* The whole less what is shown gives what is hidden, all of it together: that must be enough cases, too. */
-static void groups_hide(GroupSet *set, FigureId id, int64_t at_least)
+/* The whole less what is shown gives what is hidden, all of it together: that must be enough cases, too. And a whole that
+ * is hidden must not be the sum of what is shown. */
+static void parts_hide(GroupSet *set, const Figures *whole, FigureId id, int64_t at_least)
 {
         Figures *smallest = NULL;
         int64_t hidden = 0;
         for (size_t i = 0; i < set->count; i++) {
                 Figures *g = &set->items[i];
                 const int64_t n = g->of[id].moments.n, least = smallest ? smallest->of[id].moments.n : INT64_MAX;
+                if (whole && text_compare(text_cut(g->unit, TALLY_NAME_BYTES_MAX), whole->name) != 0)
+                        continue;
                 g->of[id].is_enough = n >= at_least;
                 if (n < at_least)
                         hidden += n;
                 else if (!smallest || n < least || (n == least && name_order(g, smallest) < 0))
                         smallest = g;
         }
-        if (smallest && hidden > 0 && hidden < at_least)
+        if (smallest && hidden < at_least && (hidden > 0 || (whole && !whole->of[id].is_enough)))
                 smallest->of[id].is_enough = false;
+}
+
+/* Unit by unit, since their figures can be asked for, too; groups that lie in none are all in the nameless one. */
+static void groups_hide(GroupSet *set, FigureId id, int64_t at_least)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(2 * sizeof(GroupSet));
+        GroupSet *units = arena_new_of(arena, GroupSet);
+        for (size_t i = 0; i < set->count; i++) {
+                uint16_t unit = group_find(units, set->items[i].unit, arena);
+                units->items[unit].of[id].moments.n += set->items[i].of[id].moments.n;
+        }
+        parts_hide(units, NULL, id, at_least);
+        for (size_t i = 0; i < units->count; i++)
+                parts_hide(set, &units->items[i], id, at_least);
         for (size_t i = 0; i < set->count && id == FIGURE_IN_TIME_OWN;
              i++) /* where nothing was delayed it is the same */
                 set->items[i].of[id].is_enough &= set->items[i].of[FIGURE_IN_TIME].is_enough;
@@ -322,6 +347,7 @@ static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
                 if (set->items[i].cases == 0 && (set->items[i].waiting == 0 || by >= BY_WEEK))
                         continue;
                 groups.items[groups.count] = set->items[i];
+                groups.items[groups.count].unit = arena_text(arena, set->items[i].unit);
                 groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
         }
         qsort(groups.items, groups.count, sizeof(Figures), by == BY_CAUSE ? cost_order : name_order);

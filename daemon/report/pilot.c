@@ -111,6 +111,8 @@ static void day_add(Piloting *k, const FollowedDay *d, PilotUnit *u)
         roi->untimed += d->untimed;
         roi->value += d->value.number;
         roi->kept += d->value_kept.number;
+        roi->buyers += d->buyers;
+        roi->won += d->won.number;
 }
 
 static void unit_add(Piloting *k, Text name, const FollowedDay *days, int count, Arena *arena)
@@ -287,6 +289,8 @@ static void return_make(const Config *config, const PilotEffect *kept, PilotRetu
         r->break_even = ceil(r->cost / (margin * r->value / (double)r->customers));
         r->anyway = r->kept - kept->difference.value * r->value;
         r->gain = estimate_scaled(kept->difference, margin * r->value, 0);
+        r->won = r->buyers >= config->reports.at_least ? r->won : NAN;
+        r->gain.high += isnan(r->won) ? 0 : margin * r->won;
         r->net = estimate_scaled(r->gain, 1, r->cost);
         r->finding = kept->finding < FINDING_TOO_EARLY                     ? kept->finding
                      : plan->hourly_rate == 0 || (is_enough && !has_value) ? FINDING_UNRECORDED
@@ -313,5 +317,46 @@ int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, 
         for (Gauge g = 0; g < GAUGE_MAX; g++)
                 effect_make(k, g, &ret->effects[g]);
         return_make(config, &ret->effects[GAUGE_KEPT], &ret->roi);
+        return 0;
+}
+
+/* ---- before ----------------------------------------------------------------------------------------------------- */
+
+/* The pilot shows an arm's sum: that less the units that are shown must be enough customers, too. */
+static void arm_show(Pilot *p, Arm arm, Gauge g, int64_t at_least)
+{
+        PilotUnit *smallest = NULL;
+        Moments all = { 0 };
+        int64_t hidden = 0;
+        for (PilotUnit *u = p->units; u < p->units + p->unit_count; u++) {
+                const Moments m = u->sides[g][0];
+                if (u->arm != arm)
+                        continue;
+                moments_join(&all, m);
+                u->is_shown[g] = m.n >= at_least;
+                if (m.n < at_least)
+                        hidden += m.n;
+                else if (!smallest || m.n < smallest->sides[g][0].n)
+                        smallest = u;
+        }
+        if (smallest && hidden > 0 && hidden < at_least)
+                smallest->is_shown[g] = false;
+        if (all.n >= at_least)
+                moments_join(&p->before[g], all);
+}
+
+int pilot_baseline(Store *store, const Config *config, WallTime now, Arena *arena, Pilot *pilot)
+{
+        const Pilot later = *pilot;
+        int r = later.live_day < later.until ? pilot_make(store, config, later.from, later.live_day, now, arena, pilot)
+                                             : 0;
+        if (r < 0)
+                return r;
+        for (size_t i = 0, j = 0; i < pilot->unit_count && j < later.unit_count; j++) /* both are in the same order */
+                if (text_equal(pilot->units[i].name, later.units[j].name))
+                        pilot->units[i++].arm = later.units[j].arm;
+        for (Gauge g = 0; g < GAUGE_MAX; g++)
+                for (Arm arm = 0; arm < ARM_MAX && gauge_is_recorded(config, g); arm++)
+                        arm_show(pilot, arm, g, config->reports.at_least);
         return 0;
 }

@@ -484,6 +484,8 @@ static const Column FOLLOWED_DAY[] = {
         { AS(TYPED("sum(untimed)" ONCE("ends_at"), "bigint"), FollowedDay, untimed) },
         { AS("sum(value)" ONCE("ends_at"), FollowedDay, value) },
         { AS("sum(value * kept)" ONCE("ends_at"), FollowedDay, value_kept) },
+        { AS("count(more)" ONCE("ends_at"), FollowedDay, buyers) },
+        { AS("sum(more)" ONCE("ends_at"), FollowedDay, won) },
 };
 
 static const Column TALLY[] = {

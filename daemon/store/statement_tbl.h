@@ -191,7 +191,11 @@
         X(FOLLOWED_LOSE, TURN, "UPDATE followed SET ends_at = NULL WHERE case_number = ? AND ends_at > ?")             \
         X(FOLLOWED_UNIT, LIST, "SELECT unit AS {text} FROM followed WHERE unit > ? ORDER BY unit LIMIT 1")             \
         X(FOLLOWED_DAYS, LIST,                                                                                         \
-          "SELECT {followed_day} FROM followed WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day")  \
+          "SELECT {followed_day} FROM (SELECT f.*, c.amount - f.value AS more FROM followed AS f LEFT JOIN cases AS "  \
+          "c "                                                                                                         \
+          "ON f.mode = 0 AND f.kept = 1 AND c.number = f.case_number AND c.outcome = 'recovered' "                     \
+          "AND c.amount > f.value AND c.closed_at BETWEEN f.asked_at AND f.ends_at) AS followed "                      \
+          "WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day")                                      \
         X(THEIR_FOLLOWED, TURN,                                                                                        \
           "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE customer = ?"))    \
         X(CONTACT_SAMPLE, TURN, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?")                  \

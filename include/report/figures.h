@@ -78,6 +78,7 @@ typedef struct Figure {
 
 typedef struct Figures {
         Text name; /* of the group; absent: those without one, or all */
+        Text unit; /* of a rep or a territory; of several the first by name */
         int64_t cases;
         int64_t excused; /* closed within the window as needing no call */
         int64_t delayed; /* by us */

@@ -37,6 +37,7 @@ typedef struct PilotUnit {
         int64_t customers, customers_before;
         Moments halves[GAUGE_MAX][2]; /* of the time before live_day */
         Moments sides[GAUGE_MAX][2];  /* before it, and since */
+        bool is_shown[GAUGE_MAX];     /* in a baseline */
 } PilotUnit;
 
 typedef struct PilotCell {
@@ -55,6 +56,8 @@ typedef struct PilotEffect {
 typedef struct PilotReturn {
         int64_t customers, minutes, untimed;
         double value, kept, anyway, cost;
+        int64_t buyers;
+        double won; /* from them, as reps say; nothing shows how much would have come anyway, so it is only in gain.high */
         double break_even; /* so many of them have to stay because of it */
         Estimate gain, net;
         PilotFinding finding;
@@ -68,6 +71,7 @@ typedef struct Pilot {
         size_t unit_count;
         PilotEffect effects[GAUGE_MAX];
         PilotReturn roi;
+        Moments before[GAUGE_MAX]; /* of a baseline: all units together, but for an arm that has too few */
 } Pilot;
 
 int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, WallTime now, Arena *arena,
@@ -76,3 +80,6 @@ int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, 
 bool gauge_is_recorded(const Config *config, Gauge gauge); /* also where nobody is told */
 /* The least difference that a pilot would find four times in five, if it is as long as this time before and half are live. */
 double pilot_can_see(Gauge gauge, Moments before);
+
+/* Of a pilot that was made, only the time before its first live day stays. */
+int pilot_baseline(Store *store, const Config *config, WallTime now, Arena *arena, Pilot *pilot) MUST_CHECK;

@@ -734,6 +734,8 @@ typedef struct FollowedDay {
         int64_t ended; /* were followed to the end; the rest is of these */
         int64_t minutes, untimed;
         Real value, value_kept;
+        int64_t buyers; /* stayed, and their case was recovered with an amount above their value ... */
+        Real won;       /* ... by so much */
 } FollowedDay;
 
 /* Their last one that began then or before. -ENOENT: there is none. */

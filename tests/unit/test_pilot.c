@@ -25,6 +25,7 @@ typedef struct Cohort {
 
 static Store *store;
 static Arena *arena;
+static Pilot baseline; /* of the last pilot */
 
 #define PILOT(...) pilot_of((const Cohort[]){ __VA_ARGS__, { 0 } })
 static Pilot pilot_of(const Cohort *c)
@@ -48,6 +49,8 @@ static Pilot pilot_of(const Cohort *c)
                         assert_int_equal(store_followed_put(store, &f), 0);
                 }
         assert_int_equal(pilot_make(store, &CONFIG, 0, 100, then, arena, &pilot), 0);
+        baseline = pilot;
+        assert_int_equal(pilot_baseline(store, &CONFIG, then, arena, &baseline), 0);
         store_rollback(store);
         return pilot;
 }
@@ -130,6 +133,16 @@ static void of_too_few_nothing_is_said(void **state UNUSED)
         assert_true(isnan(p.KEPT.cells[ARM_LIVE][1].mean) && isnan(p.roi.kept) && isnan(p.roi.break_even));
 }
 
+static void the_control_less_the_baseline_gives_no_small_unit_away(void **state UNUSED)
+{
+        (void)PILOT(LIVE(100, 0.8, 0.8), CONTROL(200, 0.8), { "Isle", 1, MODE_SHADOW, 2, 0.5 },
+                    { "Isle", 9, MODE_CONTROL, 2, 0.5 });
+        assert_int_equal(baseline.unit_count, 3);
+        for (size_t i = 0; i < baseline.unit_count; i++)
+                assert_int_equal(baseline.units[i].is_shown[GAUGE_KEPT], text_is(baseline.units[i].name, "North"));
+        assert_int_equal(baseline.before[GAUGE_KEPT].n, 302);
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
@@ -142,6 +155,7 @@ int main(void)
                 cmocka_unit_test(a_unit_that_was_getting_better_before_is_noticed),
                 cmocka_unit_test(a_control_without_a_time_before_is_not_merely_early),
                 cmocka_unit_test(of_too_few_nothing_is_said),
+                cmocka_unit_test(the_control_less_the_baseline_gives_no_small_unit_away),
         };
         Text message;
         srand48(1);

@@ -76,7 +76,8 @@ def handling(dice: random.Random, at: int, unit: str, rep: str, who: dict[str, A
         yield act(wait + 120, "contact")
     if is_live:
         outcome = dice.choice(("recovered",) * 4 + ("partly",) if stays else ("lost", "lost", "partly", "recovered"))
-        yield act(wait + dice.randrange(HOUR, 2 * DAY), "close", outcome=outcome, cause=cause, amount=who["value"], may_quote=dice.random() < 0.3)
+        amount = who["value"] + (1000 if wait % 20 == 0 else 0)     # some buy more
+        yield act(wait + dice.randrange(HOUR, 2 * DAY), "close", outcome=outcome, cause=cause, amount=amount, may_quote=dice.random() < 0.3)
 
 
 def customer(dice: random.Random, at: int, unit: str, cause: str | None) -> Iterator[Line]:

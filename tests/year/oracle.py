@@ -92,14 +92,20 @@ class Views:
                 **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in samples.items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
-        """What is hidden has to be enough cases together, or the smallest other group is hidden with it."""
-        groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
-        for key in (key for group in groups[:1] for key in group if isinstance(group[key], dict)):
-            shown = [g for g in groups if g[key]["n"] >= self.least(key)]
-            if shown and 0 < sum(g[key]["n"] for g in groups if g[key]["n"] < self.least(key)) < self.least(key):
-                smallest = min(shown, key=lambda g: g[key]["n"])
-                smallest[key] = estimate(smallest[key]["n"])
-        return groups
+        """What is hidden has to be enough cases together, or the smallest other group is hidden with it; so also within a unit."""
+        def hidden(n: pd.Series, least: int, whole_is: bool = False) -> set[str]:
+            few, enough = n[n < least], n[n >= least]
+            return {*few.index, *([enough.idxmin()] if len(enough) and few.sum() < least and (few.sum() or whole_is) else [])}
+
+        names = f[by].fillna("~")
+        groups = {name: {"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(names)}
+        units = f.unit.fillna("~").groupby(names).min() if by in ("rep", "territory") else pd.Series("~", list(groups))
+        for key in [key for group in list(groups.values())[:1] for key in group if isinstance(group[key], dict)]:
+            n = pd.Series({name: group[key]["n"] for name, group in groups.items()}).groupby(units)
+            for unit, parts in n:
+                for name in hidden(parts, self.least(key), unit in hidden(n.sum(), self.least(key))):
+                    groups[name][key] = estimate(parts[name])
+        return list(groups.values())
 
     def period(self, first: Any, last: Any) -> pd.DataFrame:
         return self.promised[self.promised.day.between(first, last)]
@@ -159,8 +165,12 @@ class Views:
             return {"figures": figures, "roi": {"net": estimate(0)}}
         kept, cost = live.value[live.kept == 1].sum(), (live.minutes + live.untimed * minutes).sum() / 60 * rate
         gain = {key: effect[key] * live.value.sum() * margin for key in ("value", "low", "high")}
+        closes = live[live.kept == 1].merge(self.facts[self.facts.outcome == "recovered"], left_on="case_number", right_on="number", suffixes=("", "_"))
+        more = (closes.worth - closes.value)[closes.closed_at_us.between(closes.asked_at_us, closes.ends_at_us)].loc[lambda x: x > 0]
+        won = more.sum() if len(more) >= self.at_least else np.nan
+        gain["high"] += np.nan_to_num(won) * margin
         return {"figures": figures,
-                "roi": {"kept": {"n": len(live), "value": kept}, "anyway": {"value": kept - effect["value"] * live.value.sum()}, "gain": gain,
+                "roi": {"won": {"n": len(more), "value": won}, "kept": {"n": len(live), "value": kept}, "anyway": {"value": kept - effect["value"] * live.value.sum()}, "gain": gain,
                         "cost": {"value": cost}, "net": {key: each - cost for key, each in gain.items()},
                         "break_even": {"value": np.ceil(cost / live.value.mean() / margin)}}}
 
