@@ -10,6 +10,7 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sysexits.h>
+#include <systemd/sd-daemon.h>
 #include <unistd.h>
 
 #include "base/clock.h"
@@ -235,23 +236,49 @@ static int backup_restore(const Config *config, const char *backup)
         return backup_say(r, message);
 }
 
-static int turn_make(Config *config, Arena *arena, Turn **ret)
+static int turn_open(Config *config, Arena *arena, Turn **ret, Text *message)
 {
         CLEANUP(store_freep) Store *store = NULL;
         CLEANUP(turn_freep) Turn *turn = NULL;
-        Text message = TEXT("could not open the store");
-        int r = store_open(config->sqlite_path.data, arena, &store, &message);
+        const PostgresAccess *shared = &config->postgresql;
+        *message = TEXT("could not open the store");
+        int r = shared->conninfo.data
+                        ? store_open_shared(shared->conninfo.data, shared->password.value.data, arena, &store, message)
+                        : store_open(config->sqlite_path.data, arena, &store, message);
         if (r >= 0)
-                r = turn_new(store, arena, &turn, &message);
+                r = turn_new(store, arena, &turn, message);
         if (r < 0)
-                return fail(r, message);
+                return r;
         store = NULL; /* the turn's now */
-        message = TEXT_NONE;
-        r = turn_start(turn, config, clock_wall(), arena, &message);
+        *message = TEXT_NONE;
+        r = turn_start(turn, config, clock_wall(), arena, message);
         if (r < 0)
-                return fail(r, message);
+                return r;
         *ret = steal(turn);
         return 0;
+}
+
+/* A database that is away is waited for, however long. No signal is caught yet: each ends the process. */
+static int turn_make(Config *config, Arena *arena, Turn **ret)
+{
+        enum {
+                AGAIN_US = 500 * 1000
+        };
+        Text message;
+        uint64_t said = 0;
+        int r;
+        while ((r = turn_open(config, arena, ret, &message)) == -ENOTCONN) {
+                if (said != text_hash(message))
+                        notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(message));
+                said = text_hash(message);
+                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(message),
+                                 (long long)SPAN_HOUR.us);
+                arena_reset(arena);
+                (void)usleep(AGAIN_US);
+        }
+        if (r >= 0 && said != 0)
+                notice_log_plain(NOTICE_STORE_AGAIN, ABOUT_NOTHING);
+        return r < 0 ? fail(r, message) : 0;
 }
 
 /* librdkafka's fetch buffers are used again instead of being mapped, zeroed and given back each time; where there is

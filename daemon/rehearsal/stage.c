@@ -21,7 +21,9 @@ int stage_start(Stage *s, const char *path)
 {
         Store *store = !path && s->turn ? turn_store_steal(s->turn) : NULL; /* it cannot be opened again */
         service_kill(s);
-        int r = store ? 0 : store_open(path ? path : ":memory:", s->arena, &store, &s->fault);
+        int r = store          ? 0
+                : s->is_shared ? store_open_shared(path, NULL, s->arena, &store, &s->fault)
+                               : store_open(path ? path : ":memory:", s->arena, &store, &s->fault);
         if (r >= 0)
                 r = turn_new(store, s->arena, &s->turn, &s->fault);
         if (r < 0) {

@@ -226,6 +226,7 @@ void world_start(World *w)
         w->stage.hooks = (StageHooks){ on_prepare, on_send, on_answer, on_review };
         w->stage.userdata = w;
         w->stage.outbox_room = OUTBOX_ROOM;
+        w->stage.is_shared = w->venue->is_shared;
         w->stage.config = w->venue->config(w, w->config_name);
         stage_check(w, stage_start(&w->stage, w->venue->store));
         topics_make(w);

@@ -25,6 +25,7 @@ typedef struct NumberedList {
         Numbered *items; /* the one used last is the first */
         size_t count, capacity;
         bool is_read;
+        bool may_lack; /* what others have added since */
 } NumberedList;
 
 /* What makes the process leave; the files stay as they are from then on. */
@@ -33,6 +34,11 @@ typedef struct Failure {
         atomic_int error;       /* -EIO, -EUCLEAN; 0 */
         char words[256];
 } Failure;
+
+typedef struct Tickets {
+        int64_t *items;
+        size_t count, capacity;
+} Tickets;
 
 typedef struct Table Table; /* table.h */
 typedef struct Driver Driver;
@@ -54,6 +60,7 @@ struct Store {
         Arena *scratch;                     /* JSON on its way into a row; reset with each row */
         Arena *numbered_memory;
         NumberedList policies, names;
+        int numbered_error; /* why they could not be read, the last time that one was looked for */
         int64_t case_next; /* 0: not known */
         int64_t event_out_last; /* likewise */
         bool is_hurried; /* all is one transaction, which never ends */
@@ -62,8 +69,12 @@ struct Store {
         bool is_shared;
         bool has_begun;
         StoreTurn turn;
+        int64_t doubt;               /* store_doubt() */
+        Tickets committed_after_all; /* one for each answer to a commit that was lost */
+        WallTime probed_at;          /* of a shared one: its next turn counts what is overdue by then */
         Failure *failure; /* one for all connections */
         char error[256];
+        struct Pgsql *pgsql; /* pgsql.h */
         /* sqlite.h */
         struct sqlite3 *db;
         struct sqlite3_stmt *statements[STATEMENT_MAX];
@@ -158,6 +169,9 @@ struct Driver {
         void (*rollback)(Store *store); /* also outside a transaction */
         /* The number of rows that it has changed. ret_number, unless NULL: of the row that it has added. */
         int (*change)(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number);
+        /* The same without waiting, where that pays; else NULL. An error comes from a later call, at the latest from commit;
+         * so does -ESTALE if it was to change one row, and has not. */
+        int (*defer)(Store *store, StatementId id, const BoundValue *marks, bool changes_one);
         /* is_long: there may be more rows than memory. What goes wrong shows at the first step. */
         Cursor *(*ask)(Store *store, StatementId id, const BoundValue *marks, bool is_long);
         int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
@@ -183,7 +197,10 @@ int policy_add(Store *store, const Policy *policy, WallTime now) MUST_CHECK;
 /* False: this number was never given. Without an arena a name lasts as long as the transaction. */
 bool name_of_number(Store *store, int64_t number, Arena *arena, Text *ret);
 bool policy_of_number(Store *store, int64_t number, Arena *arena, Text *ret_name, int32_t *ret_version);
+/* The error for a row that could not be read, be it for that. */
+int row_unreadable(Store *store, const char *row, int64_t number);
 void numbered_forget(Store *store);
+void numbered_doubt(Store *store); /* others have written */
 
 /* ---- figures.c ---- */
 

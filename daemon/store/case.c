@@ -63,16 +63,26 @@ int store_event_add(Store *store, const EventRow *row)
 
 /* No number is used again, though its transaction was rolled back or nothing is left in the table: who publishes goes by
  * them. */
-int store_event_out_add(Store *store, EventOut *row)
+static int event_out_last_load(Store *store)
 {
         int64_t *last = &store->event_out_last;
-        int r = *last != 0 ? 0 : number_find(store, STATEMENT_KAFKA_EVENT_LAST, NULL, 0, last);
-        row->row = ++*last;
-        return r < 0 ? r : statement_run(store, STATEMENT_KAFKA_EVENT_ADD, row, NULL);
+        return *last != 0 ? 0 : number_find(store, STATEMENT_KAFKA_EVENT_LAST, NULL, 0, last);
+}
+
+int store_event_out_add(Store *store, EventOut *row)
+{
+        int r = event_out_last_load(store);
+        if (r < 0)
+                return r;
+        row->row = ++store->event_out_last;
+        return statement_run(store, STATEMENT_KAFKA_EVENT_ADD, row, NULL);
 }
 
 int store_events_out_trim(Store *store, int64_t up_to)
 {
+        int r = event_out_last_load(store);
+        if (r < 0)
+                return r;
         store->event_out_last = MAX_OF(store->event_out_last, up_to);
         return statement_run(store, STATEMENT_KAFKA_EVENTS_TRIM, NULL, VALUES(V_INTEGER(up_to)));
 }

@@ -65,9 +65,8 @@ static int facts_walk(const FactWalk *w, StatementId id)
         Fact fact;
         int r = 0;
         while (r >= 0 && (r = d->step(w->store, s)) > 0)
-                r = fact_read(w->store, s, &fact)
-                            ? w->visit(&fact, w->userdata)
-                            : store_refuse(w->store, -EUCLEAN, "case %lld cannot be read back", (long long)fact.number);
+                r = fact_read(w->store, s, &fact) ? w->visit(&fact, w->userdata)
+                                                  : row_unreadable(w->store, "case", fact.number);
         d->done(w->store, s);
         return r;
 }

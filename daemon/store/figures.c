@@ -59,7 +59,7 @@ int figures_move(Store *store, WallTime now)
 
 int store_counts(Store *store, WallTime now, StoreCounts *ret)
 {
-        int r = store->is_reader ? figures_load(store) : 0;
+        int r = store->is_reader || (store->is_shared && !store->has_begun) ? figures_load(store) : 0;
         if (r >= 0)
                 r = figures_move(store, now);
         if (r < 0)

@@ -11,23 +11,29 @@ void numbered_forget(Store *store)
         store->policies = store->names = (NumberedList){ 0 };
 }
 
+/* A number never changes its meaning, so what is known stays; but each reading anew takes memory. */
+void numbered_doubt(Store *store)
+{
+        enum {
+                BYTES_MAX = 1 << 18
+        };
+        if (arena_bytes(store->numbered_memory) > BYTES_MAX)
+                numbered_forget(store);
+        store->policies.may_lack = store->names.may_lack = true;
+}
+
 static int list_read(Store *store, NumberedList *list)
 {
         StatementId id = list == &store->policies ? STATEMENT_POLICIES : STATEMENT_NAMES;
-        int r = list->is_read ? 0 : rows_find(store, id, NULL, store->numbered_memory, &list->items);
-        if (r < 0 || list->is_read)
-                return r;
-        list->count = list->capacity = (size_t)r;
-        list->is_read = true;
-        return 0;
+        int r = rows_find(store, id, NULL, store->numbered_memory, &list->items);
+        if (r >= 0)
+                *list = (NumberedList){ list->items, (size_t)r, (size_t)r, .is_read = true };
+        return MIN_OF(r, 0);
 }
 
 /* By its number; 0: by text and version. */
-static int numbered_find(Store *store, NumberedList *list, Numbered wanted, const Numbered **ret)
+static const Numbered *list_find(NumberedList *list, Numbered wanted)
 {
-        int r = list_read(store, list);
-        if (r < 0)
-                return r;
         for (size_t i = 0; i < list->count; i++) {
                 Numbered found = list->items[i];
                 if (wanted.number != 0 ? found.number != wanted.number
@@ -35,10 +41,27 @@ static int numbered_find(Store *store, NumberedList *list, Numbered wanted, cons
                         continue;
                 list->items[i] = list->items[0];
                 list->items[0] = found;
-                *ret = list->items;
-                return 0;
+                return list->items;
         }
-        return -ENOENT;
+        return NULL;
+}
+
+static int numbered_find(Store *store, NumberedList *list, Numbered wanted, const Numbered **ret)
+{
+        store->numbered_error = 0;
+        *ret = list_find(list, wanted);
+        if (!*ret && (!list->is_read || list->may_lack || (store->is_shared && !store->has_begun))) {
+                store->numbered_error = list_read(store, list);
+                *ret = list_find(list, wanted);
+        }
+        return *ret ? 0 : store->numbered_error < 0 ? store->numbered_error : -ENOENT;
+}
+
+int row_unreadable(Store *store, const char *row, int64_t number)
+{
+        return store->numbered_error < 0
+                       ? store->numbered_error
+                       : store_refuse(store, -EUCLEAN, "%s %lld cannot be read back", row, (long long)number);
 }
 
 /* A statement that adds one and gives its number. */

@@ -19,9 +19,9 @@ int store_absences_save(Store *store, AbsenceList all)
                 r = statement_run(store, STATEMENT_ABSENCE_ADD, &all.items[i], NULL);
         if (r >= 0)
                 r = store_absences_version(store, &version);
+        arena_reset(store->scratch);
         return r < 0 ? r
-                     : statement_run(store, STATEMENT_META_SET, NULL,
-                                     VALUES(V_TEXT(TEXT("absences")), V_INTEGER(version + 1)));
+                     : store_meta_set(store, "absences", arena_textf(store->scratch, "%lld", (long long)version + 1));
 }
 
 int store_owner_after(Store *store, Text owner, Arena *arena, Text *ret)

@@ -36,7 +36,11 @@ int statement_change(Store *store, StatementId id, const void *row, const BoundV
 
 int statement_run(Store *store, StatementId id, const void *row, const BoundValue *values)
 {
-        int r = statement_change(store, id, row, values);
+        const Driver *d = store->driver;
+        BoundValue marks[MARKS_MAX];
+        int r = marks_make(store, id, row, values, marks);
+        if (r >= 0)
+                r = d->defer ? d->defer(store, id, marks, false) : d->change(store, id, marks, NULL);
         return MIN_OF(r, 0);
 }
 

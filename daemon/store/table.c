@@ -196,8 +196,7 @@ int row_read(Store *store, Cursor *s, const Table *t, Arena *arena, void *ret)
         int column = 0;
         for (const Column *c = t->columns, *end = c + t->count; c < end; c++)
                 if (c->kind != COLUMN_OF_VIEW && !column_read(store, s, column++, c, arena, ret))
-                        return store_refuse(store, -EUCLEAN, "%s %lld cannot be read back", t->row,
-                                            (long long)store->driver->integer(s, 0));
+                        return row_unreadable(store, t->row, store->driver->integer(s, 0));
         return 0;
 }
 

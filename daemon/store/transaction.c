@@ -1,6 +1,21 @@
 /* Transactions, and what of the store's memory stands and falls with them. */
 #include "backend.h"
 
+/* The driver has brought the figures. */
+static int shared_begin(Store *store)
+{
+        const WallTime probed_at = store->probed_at;
+        if (store->turn.others_wrote) {
+                store->case_next = 0;
+                numbered_doubt(store);
+        }
+        store->probed_at = WALL_NONE;
+        int r = wall_is_set(probed_at) ? figures_move(store, probed_at) : 0;
+        if (r < 0)
+                store_rollback(store);
+        return r;
+}
+
 int store_begin(Store *store)
 {
         if (store->is_hurried)
@@ -12,7 +27,7 @@ int store_begin(Store *store)
         if (r >= 0)
                 r = store->driver->begin(store);
         store->has_begun = r >= 0;
-        return r;
+        return r >= 0 && store->is_shared ? shared_begin(store) : r;
 }
 
 int store_commit(Store *store)
@@ -51,6 +66,19 @@ int store_end(Store *store, int r)
         return r;
 }
 
+int64_t store_doubt(const Store *store)
+{
+        return store->doubt;
+}
+
+bool store_was_committed(const Store *store, int64_t ticket)
+{
+        for (size_t i = 0; i < store->committed_after_all.count; i++)
+                if (store->committed_after_all.items[i] == ticket)
+                        return true;
+        return false;
+}
+
 bool store_is_shared(const Store *store)
 {
         return store->is_shared;
@@ -69,6 +97,7 @@ int store_peek(Store *store, StoreTurn *ret)
 int store_probe(Store *store, WallTime now)
 {
         StoreTurn turn;
-        int r = figures_move(store, now);
+        store->probed_at = now;
+        int r = store->is_shared ? 0 : figures_move(store, now);
         return r < 0 ? r : store_peek(store, &turn);
 }

@@ -12,6 +12,7 @@ enum {
         RESULTS_US = 25 * 1000 /* ... and how long: from 40 alerts a second on, the next one takes them along */
 };
 static const uint64_t RETRY_US = 5 * 1000000;
+static const uint64_t RECONNECT_US = 100 * 1000; /* the store has pauses of its own, which grow */
 static const uint64_t AT_ONCE_US = 1000;
 
 struct Committer {
@@ -392,7 +393,7 @@ static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
         if (batch->is_urgent)
                 (void)batch_free(batch);
         else
-                batch_retry(c, batch, RETRY_US);
+                batch_retry(c, batch, batch->error == -ENOTCONN ? RECONNECT_US : RETRY_US);
 }
 
 static void on_returned(void *userdata, Batch *batch)

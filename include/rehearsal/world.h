@@ -125,6 +125,7 @@ typedef struct Venue {
         Config *(*config)(World *w, Text name); /* as of w->stage.now */
         const StoryStatement *statements;       /* that only this venue knows, up to one without a pattern */
         const char *store;                      /* its path; NULL: in memory */
+        bool is_shared;                         /* see Stage */
         const char *place;                      /* where config() finds its files */
         bool restarts_everywhere;
         bool shows; /* `show it` does */

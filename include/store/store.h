@@ -10,6 +10,7 @@
  *          -ENXIO   its file was removed or replaced: only reading and a backup are of use
  *          -ENOTCONN the database is away or read-only: try again
  *          -ENOENT and -EEXIST where a function says so are answers: nothing changed, the transaction goes on.
+ *          Where the store is shared, the error of a write may come from a later call, at the latest from the commit.
  *          store_error() has the words, without anything a customer wrote.
  * Called:  by one thread at a time, a store that writes from the turn's. Every call between store_begin() and
  *          store_commit(), but for the ones that say otherwise.
@@ -29,6 +30,8 @@ typedef struct Store Store;
 /* ":memory:" for tests. Creates the file (mode 0600) and its folder's entry, migrates in order, takes the store for
  * this process alone. On failure *reterr_message says what an administrator should know and do; it lives in arena. */
 int store_open(const char *path, Arena *arena, Store **ret, Text *reterr_message) MUST_CHECK;
+/* The same in PostgreSQL, beside other instances. password: NULL for none. -ENOTSUP: its settings will not do. */
+int store_open_shared(const char *conninfo, const char *password, Arena *arena, Store **ret, Text *reterr_message) MUST_CHECK;
 Store *store_free(Store *store); /* checkpoints and closes */
 DEFINE_CLEANUP(Store, store_free)
 
@@ -63,12 +66,17 @@ void store_rollback(Store *store);
 /* Commits what went well, and rolls back what ended with an error r, also that of store_begin(). Gives the error. */
 int store_end(Store *store, int r) MUST_CHECK;
 
+/* A ticket, if the last transaction's commit has failed and may have been made all the same; else 0. Whether it was is known
+ * from the next store_begin() on that succeeds. */
+int64_t store_doubt(const Store *store);
+bool store_was_committed(const Store *store, int64_t ticket);
+
 /* May other instances write to it? They take turns: from store_begin() to its end a writer has the store to itself. */
 bool store_is_shared(const Store *store);
 
 /* All zeros where the store is not shared. */
 typedef struct StoreTurn {
-        int64_t number;    /* grows with each commit, whoever makes it */
+        int64_t number;    /* grows with each commit that has written, whoever makes it */
         bool others_wrote; /* since the last commit of this connection; also if that was lost meanwhile */
         WallTime now;      /* by the database's clock */
 } StoreTurn;

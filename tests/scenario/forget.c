@@ -2,6 +2,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "../unit/postgres_sample.h"
 #include "turn/forget.h"
 #include "venue.h"
 
@@ -30,10 +31,21 @@ static bool file_has(World *w, const char *suffix, Text wanted)
         return memmem(b.data, b.len, wanted.data, wanted.len) != NULL;
 }
 
+/* PostgreSQL's files are its own matter: there the rows are searched, in which bytes stand as hex. */
+static bool store_has(World *w, Text wanted)
+{
+        if (!w->venue->is_shared)
+                return file_has(w, "", wanted) || file_has(w, "-wal", wanted);
+        return postgres_ask("SELECT bool_or(query_to_xml(format('SELECT 1 FROM %I AS t WHERE strpos(t::text, %L) + "
+                            "strpos(t::text, %L) > 0', tablename, $1::text, encode(convert_to($1, 'UTF8'), 'hex')), "
+                            "false, true, '')::text <> '') FROM pg_tables WHERE schemaname = 'public'",
+                            arena_text(w->arena, wanted).data);
+}
+
 static void disk_expect(World *w, const StoryLine *line, bool is_there)
 {
         for (size_t i = 0; i < line->rest_count; i++)
-                if ((file_has(w, "", line->rest[i]) || file_has(w, "-wal", line->rest[i])) != is_there)
+                if (store_has(w, line->rest[i]) != is_there)
                         fail(w, "expected \"" TEXT_F "\" %sto be on the disk", TEXT_ARG(line->rest[i]),
                              is_there ? "" : "not ");
 }

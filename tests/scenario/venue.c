@@ -1,7 +1,9 @@
 /* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
  * README in this folder has the language, daemon/rehearsal/statement.c speaks it.
  *
- *     scenario [--restart-everywhere] FILE...        closes with "N passed, N failed" */
+ *     scenario [--restart-everywhere] FILE...        closes with "N passed, N failed"
+ *
+ * Under tests/system/postgres.py they are played on that database. */
 #include "venue.h"
 
 #include <libgen.h>
@@ -11,6 +13,7 @@
 
 #include "../../daemon/ctl/views.h"
 #include "../../daemon/desk/answers.h"
+#include "../unit/postgres_sample.h"
 #include "config/file.h"
 #include "desk/digest.h"
 #include "desk/sheet.h"
@@ -108,7 +111,10 @@ static bool file_play(Venue venue, const char *file)
         char folder[] = "/tmp/closedloop-scenario-XXXXXX";
         venue.place = mkdtemp(folder);
         must(venue.place != NULL);
-        venue.store = arena_textf(arena, "%s/closedloop.db", folder).data;
+        venue.is_shared = postgres_conninfo() != NULL;
+        if (venue.is_shared)
+                postgres_empty();
+        venue.store = venue.is_shared ? postgres_conninfo() : arena_textf(arena, "%s/closedloop.db", folder).data;
         int r = file_read(arena, file, 64 << 20, &story);
         if (r < 0)
                 printf("%s: could not be read: %s\n", file, strerror(-r));

@@ -1,4 +1,5 @@
-/* store_sample.h - for tests of the store: a store in memory or in a folder of its own, and rows to put into it.
+/* store_sample.h - for tests of the store: a store in memory or in a folder of its own, or else in the PostgreSQL
+ * that the test runs under, and rows to put into it.
  * Owns:    the arena, the store and the folder of the running test; made and taken away around each. */
 #pragma once
 
@@ -13,6 +14,7 @@
 #include <unistd.h>
 
 #include "../../daemon/store/sqlite.h"
+#include "postgres_sample.h"
 
 /* ---- a store for each test -------------------------------------------------------------------------------------- */
 
@@ -32,7 +34,8 @@ static UNUSED WallTime noon_plus(int64_t seconds)
 static UNUSED int open_at(const char *where)
 {
         Text message = TEXT_NONE;
-        int r = store_open(where, arena, &store, &message);
+        int r = postgres_conninfo() ? store_open_shared(postgres_conninfo(), NULL, arena, &store, &message)
+                                    : store_open(where, arena, &store, &message);
         if (r < 0)
                 print_message(TEXT_F "\n", TEXT_ARG(message));
         return r;
@@ -41,6 +44,8 @@ static UNUSED int open_at(const char *where)
 static UNUSED int make_folder(void **state UNUSED)
 {
         arena = arena_new(1 << 16);
+        if (postgres_conninfo())
+                postgres_empty();
         (void)snprintf(folder, sizeof(folder), "%s/test_store.XXXXXX", folder_in);
         if (!mkdtemp(folder))
                 return -1;
@@ -76,6 +81,8 @@ static UNUSED void commit(void)
 static UNUSED int make_memory(void **state UNUSED)
 {
         arena = arena_new(1 << 16);
+        if (postgres_conninfo())
+                postgres_empty();
         if (open_at(":memory:") < 0)
                 return -1;
         begin();
@@ -174,6 +181,12 @@ static UNUSED StoreCounts counts_at(WallTime now)
 static UNUSED int64_t query(const char *sql)
 {
         sqlite3_stmt *s;
+        if (postgres_conninfo()) {
+                CLEANUP(pgsql_result_freep) PGresult *found = NULL;
+                assert_int_equal(pgsql_read(store, &(Query){ .sql = sql }, NULL, &found), 0);
+                assert_true(PQntuples(found) > 0);
+                return pgsql_integer(found, 0, 0);
+        }
         assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
         assert_int_equal(sqlite3_step(s), SQLITE_ROW);
         int64_t value = sqlite3_column_int64(s, 0);

@@ -1,0 +1,105 @@
+/* pgsql.h - what the files that speak to PostgreSQL share.
+ * Statements are queued, and travel together when an answer is needed (libpq's pipeline mode). The first error of a
+ * transaction is given to everybody who waits, until pgsql_end(). A connection is made whenever there is none.
+ * Errors:  as in backend.h. */
+#pragma once
+
+#include <libpq-fe.h>
+
+#include "table.h"
+
+/* Prepared when it is first sent on a connection; not behind a pooler, where no session is ours. */
+typedef struct Query {
+        const char *name; /* NULL: it is sent once */
+        const char *sql;
+        int64_t prepared_on; /* which connection */
+} Query;
+
+typedef struct Request {
+        Query *query;
+        PGresult **ret_result; /* has to be there until pgsql_wait(); NULL: nobody wants it */
+        bool changes_one;      /* if it does not: -ESTALE */
+        bool only_prepares;
+} Request;
+
+typedef struct Pgsql {
+        Arena *memory, *scratch;
+        const char *conninfo, *password;
+        PGconn *connection;
+        int64_t connections, round_trips; /* so far */
+        bool is_pooled;
+        MonoTime again_at; /* no connection is tried before */
+        Span pause, patience;
+        atomic_bool is_interrupted;
+        Request *requests; /* whose answers have not been read */
+        size_t request_count;
+        bool is_open; /* a transaction, though its connection may be gone */
+        int error;    /* with these words, and PostgreSQL's code if it gave one */
+        char words[256], code[6];
+        Query queries[STATEMENT_MAX], settings;
+        int walks; /* cursors that are open at the server */
+        /* pgsql_turn.c */
+        Query lock, look, pass;
+        bool has_written;
+        int64_t seen, seen_on; /* the turn of the last commit, and its connection */
+        int64_t writer;        /* random */
+        int64_t tickets, ticket_committed;
+} Pgsql;
+
+static inline void pgsql_result_freep(PGresult **result)
+{
+        PQclear(*result);
+}
+
+/* Who has the turn and says nothing for so long is cut off; twice as long an answer is waited for. Tests put their own. */
+extern Span pgsql_stall;
+
+/* ---- pgsql_value.c ---- */
+
+typedef struct Parameters {
+        int count;
+        Oid types[MARKS_MAX];
+        const char *values[MARKS_MAX];
+        int lengths[MARKS_MAX], formats[MARKS_MAX];
+        uint64_t numbers[MARKS_MAX];
+} Parameters;
+void pgsql_parameters(const BoundValue *marks, Arena *arena, Parameters *ret);
+
+/* Any bytes as a text that PostgreSQL takes, and back; nearly always the text itself. */
+Text pgsql_escape(Text text, Arena *arena);
+Text pgsql_unescape(Text text, Arena *arena);
+
+/* As a Driver gives them. */
+int64_t pgsql_integer(const PGresult *result, int row, int column);
+Real pgsql_real(const PGresult *result, int row, int column);
+Text pgsql_text(const PGresult *result, int row, int column, Arena *arena);
+
+/* ---- pgsql_wire.c ---- */
+
+void pgsql_new(Store *store, const char *conninfo, const char *password);
+void pgsql_free(Store *store);
+void pgsql_disconnect(Pgsql *pg);
+void pgsql_send(Store *store, Request request, const BoundValue *marks);
+void pgsql_say(Store *store, const char *sql, const BoundValue *marks, PGresult **ret_result); /* one statement */
+int pgsql_wait(Store *store) MUST_CHECK; /* for all that was sent */
+/* Both, for what only reads. */
+int pgsql_read(Store *store, Query *query, const BoundValue *marks, PGresult **ret) MUST_CHECK;
+void pgsql_start(Store *store, bool writes); /* a transaction; nothing is waited for */
+void pgsql_end(Store *store);                /* rolls back what is left of it */
+Span pgsql_patience(const Store *store);     /* the usual one */
+
+/* ---- pgsql_turn.c ---- */
+
+#define PGSQL_LOCK "SELECT 1 FROM turn FOR UPDATE"
+extern const char pgsql_turn_tables[];
+void pgsql_turn_init(Pgsql *pg);
+int pgsql_begin(Store *store) MUST_CHECK;
+int pgsql_commit(Store *store) MUST_CHECK;
+int pgsql_peek(Store *store, StoreTurn *ret) MUST_CHECK;
+/* After pgsql_end(): was it only that a lock could not be had in time? If its holder has stalled, that is cut off. */
+bool pgsql_make_way(Store *store);
+
+/* ---- pgsql_driver.c ---- */
+
+extern const Driver pgsql_driver;
+void pgsql_attach(Store *store, const char *conninfo, const char *password); /* connects later */

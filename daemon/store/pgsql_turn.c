@@ -1,0 +1,215 @@
+/* Turns take turns: a writer locks the one row of `turn`, and has the store to itself until it commits.
+ *
+ * Each commit writes its ticket into its writer's row. Whoever has the lock again knows that their last transaction is
+ * over, and reads there whether it was committed. The offsets would tell that of answers only, not of acts; a transaction's
+ * own number may be given out again after a crash. */
+#include "pgsql.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <sys/random.h>
+
+#include "base/clock.h"
+
+enum {
+        LOCK_TRIES_MAX = 12, /* each waits a sixth of pgsql_stall */
+        DOUBT_US = 1000000,  /* so long a commit tries to find out what has become of it */
+        DOUBT_PAUSE_MS = 50,
+};
+
+const char pgsql_turn_tables[] =
+        "CREATE TABLE IF NOT EXISTS turn (one bigint PRIMARY KEY CHECK (one = 1), number bigint NOT NULL, "
+        "last_event bigint NOT NULL, schema_version bigint NOT NULL, views_hash bigint NOT NULL) "
+        "WITH (vacuum_truncate = off);"
+        "CREATE TABLE IF NOT EXISTS turn_writer (writer bigint PRIMARY KEY, ticket bigint NOT NULL, "
+        "at timestamptz NOT NULL) WITH (fillfactor = 50, vacuum_truncate = off);"
+        "INSERT INTO turn SELECT 1, 0, 0, 0, 0 WHERE NOT EXISTS (SELECT FROM turn);";
+
+/* Not in the statement that locks: that sees other tables, and the clock, as they were before it had to wait. */
+static const char LOOK[] = "SELECT number, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, last_event, "
+                           "(SELECT ticket FROM turn_writer WHERE writer = $1), "
+                           "current_setting('synchronous_commit') = 'off' FROM turn";
+enum {
+        LOOK_NUMBER,
+        LOOK_NOW,
+        LOOK_LAST_EVENT,
+        LOOK_TICKET,
+        LOOK_IS_UNSAFE
+};
+
+static const char PASS[] =
+        "WITH passed AS (UPDATE turn SET number = number + 1, last_event = greatest(last_event, $3)) "
+        "INSERT INTO turn_writer VALUES ($1, $2, now()) "
+        "ON CONFLICT (writer) DO UPDATE SET ticket = excluded.ticket, at = excluded.at";
+static const char WRITERS_TRIM[] = "DELETE FROM turn_writer WHERE at < now() - interval '400 days'";
+
+/* The server's own timeout does not run in the middle of a pipeline, nor while it cannot get rid of its answers. */
+static const char CUT_OFF[] =
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
+        "WHERE backend_xid = (SELECT xmax FROM turn) AND usename = current_user "
+        "AND wait_event_type = 'Client' AND state_change < clock_timestamp() - $1 * interval '1 us'";
+
+void pgsql_turn_init(Pgsql *pg)
+{
+        pg->lock = (Query){ "TURN_LOCK", PGSQL_LOCK };
+        pg->look = (Query){ "TURN_LOOK", LOOK };
+        pg->pass = (Query){ "TURN_PASS", PASS };
+        must(getrandom(&pg->writer, sizeof(pg->writer), 0) == sizeof(pg->writer));
+}
+
+static int look_take(Store *store, PGresult **ret_look, StoreTurn *ret)
+{
+        Pgsql *pg = store->pgsql;
+        int r = pgsql_read(store, &pg->look, VALUES(V_INTEGER(pg->writer)), ret_look);
+        if (r < 0)
+                return r;
+        if (PQntuples(*ret_look) != 1)
+                return store_refuse(store, -ENOTSUP, "the row of the table \"turn\" is missing");
+        if (!store->is_reader && pgsql_integer(*ret_look, 0, LOOK_IS_UNSAFE)) {
+                pgsql_disconnect(pg); /* what is set for a role counts from its next session on */
+                return store_refuse(store, -ENOTSUP,
+                                    "synchronous_commit is off, so PostgreSQL may forget a case whose alert has left. "
+                                    "Turn it on: ALTER ROLE ... SET synchronous_commit = on");
+        }
+        ret->number = pgsql_integer(*ret_look, 0, LOOK_NUMBER);
+        ret->now.us = pgsql_integer(*ret_look, 0, LOOK_NOW);
+        ret->others_wrote = ret->number != pg->seen || pg->seen_on != pg->connections;
+        return 0;
+}
+
+int pgsql_peek(Store *store, StoreTurn *ret)
+{
+        CLEANUP(pgsql_result_freep) PGresult *look = NULL;
+        return look_take(store, &look, ret);
+}
+
+/* What this process has in hand speaks of rows that are gone, and whose numbers will be given to others. */
+static int ticket_check(Store *store, int64_t ticket)
+{
+        Pgsql *pg = store->pgsql;
+        if (ticket < pg->ticket_committed) {
+                (void)store_refuse(
+                        store, -EIO,
+                        "PostgreSQL has lost what it had committed: a standby that was not synchronous has taken over, "
+                        "or a backup was restored. A start reads again from Kafka what is missing");
+                store_leave(store, -EIO);
+                return -EIO;
+        }
+        if (ticket > pg->ticket_committed) {
+                Tickets *found = &store->committed_after_all;
+                found->items = arena_grow(pg->memory, found->items, found->count, &found->capacity, sizeof(int64_t));
+                found->items[found->count++] = pg->ticket_committed = ticket;
+        }
+        return 0;
+}
+
+/* One round trip. The figures come along, in case that others have changed them. */
+static int turn_take(Store *store)
+{
+        Pgsql *pg = store->pgsql;
+        const Driver *d = store->driver;
+        CLEANUP(pgsql_result_freep) PGresult *look = NULL;
+        pgsql_send(store, (Request){ &pg->lock }, NULL);
+        Cursor *figures = d->ask(store, STATEMENT_FIGURES_LOAD, NULL, false);
+        int r = look_take(store, &look, &store->turn);
+        if (r >= 0)
+                r = ticket_check(store, pgsql_integer(look, 0, LOOK_TICKET));
+        if (r >= 0 && store->turn.others_wrote && (r = d->step(store, figures)) > 0) {
+                r = row_read(store, figures, store->tables[STATEMENT_FIGURES_LOAD], NULL, &store->figures);
+                store->stored = store->figures;
+                store->event_out_last = pgsql_integer(look, 0, LOOK_LAST_EVENT);
+        }
+        d->done(store, figures);
+        return r;
+}
+
+bool pgsql_make_way(Store *store)
+{
+        if (strcmp(store->pgsql->code, "55P03") != 0)
+                return false;
+        store->pgsql->code[0] = '\0';
+        return pgsql_read(store, &(Query){ .sql = CUT_OFF }, VALUES(V_INTEGER(pgsql_stall.us)), NULL) != -ENOTCONN;
+}
+
+int pgsql_begin(Store *store)
+{
+        store->doubt = 0;
+        for (int i = 0; i < LOCK_TRIES_MAX; i++) {
+                pgsql_start(store, !store->is_reader);
+                int r = store->is_reader ? pgsql_peek(store, &store->turn) : turn_take(store);
+                if (r >= 0)
+                        return 0;
+                pgsql_end(store);
+                if (store->is_reader || !pgsql_make_way(store))
+                        return r;
+        }
+        return store_refuse(store, -ENOTCONN,
+                            "another session of PostgreSQL keeps the table \"turn\" locked; pg_stat_activity says what "
+                            "it waits for");
+}
+
+/* The answer to COMMIT did not come. */
+static int doubt_resolve(Store *store, int64_t ticket)
+{
+        const MonoTime since = clock_mono();
+        int r;
+        while ((r = pgsql_begin(store)) == -ENOTCONN && mono_since(clock_mono(), since).us < DOUBT_US)
+                (void)poll(NULL, 0, DOUBT_PAUSE_MS);
+        pgsql_end(store);
+        if (r >= 0)
+                return store_was_committed(store, ticket)
+                               ? 0
+                               : store_refuse(store, -ENOTCONN, "PostgreSQL has not committed it");
+        store->doubt = ticket;
+        return r == -EIO ? r
+                         : store_refuse(store, -ENOTCONN,
+                                        "PostgreSQL went away while it committed: it is not known yet whether this was "
+                                        "recorded");
+}
+
+static bool has_expectations(const Pgsql *pg)
+{
+        for (size_t i = 0; i < pg->request_count; i++)
+                if (pg->requests[i].changes_one)
+                        return true;
+        return false;
+}
+
+static int written_commit(Store *store)
+{
+        Pgsql *pg = store->pgsql;
+        const int64_t ticket = ++pg->tickets;
+        CLEANUP(pgsql_result_freep) PGresult *passed = NULL;
+        if (pg->ticket_committed == 0)
+                pgsql_say(store, WRITERS_TRIM, NULL, NULL);
+        pgsql_send(store, (Request){ &pg->pass, &passed },
+                   VALUES(V_INTEGER(pg->writer), V_INTEGER(ticket), V_INTEGER(store->event_out_last)));
+        int r = pg->error < 0 || has_expectations(pg) ? pgsql_wait(store) : 0;
+        if (r < 0)
+                return r;
+        pgsql_say(store, "COMMIT", NULL, NULL);
+        r = pgsql_wait(store);
+        if (r < 0 && !passed && pg->code[0] &&
+            strncmp(pg->code, "08", 2) != 0) /* refused before, and not by a pooler */
+                return r;
+        pgsql_end(store);
+        if (r < 0)
+                return doubt_resolve(store, ticket);
+        pg->ticket_committed = ticket;
+        pg->patience = pgsql_patience(store);
+        return 0;
+}
+
+/* A turn that has written nothing is no news to the others, and waits for no disk. */
+int pgsql_commit(Store *store)
+{
+        Pgsql *pg = store->pgsql;
+        const int64_t number = store->turn.number + pg->has_written, connection = pg->connections;
+        int r = pg->has_written ? written_commit(store) : pgsql_wait(store);
+        pgsql_end(store);
+        if (r >= 0) {
+                pg->seen = number;
+                pg->seen_on = connection;
+        }
+        return r;
+}
