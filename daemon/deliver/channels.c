@@ -76,6 +76,7 @@ static Way *way_new(Channels *t, Text name, bool is_host)
                 .is_host = is_host,
                 .senders = { .kind = LINE_SEND },
                 .fetchers = { .kind = LINE_FETCH },
+                .parked = { .kind = LINE_LEASE },
                 .share = is_host ? HOST_SHARE_FIRST : SHARE_FIRST,
                 .limit = HOST_OUT_MAX,
                 .end = &way->first,
@@ -88,7 +89,7 @@ static Way *way_new(Channels *t, Text name, bool is_host)
 }
 
 /* A channel that is in no file has one of its own kind, which never breaks. */
-static Way *host_named(Channels *t, Text name)
+Way *host_named(Channels *t, Text name)
 {
         Way *host = *slot_of(t, name);
         return host ? host : way_new(t, name, true);
@@ -131,6 +132,8 @@ Channels *channels_new(void)
         must(t != NULL && pthread_mutex_init(&t->mutex, NULL) == 0);
         t->references = 1;
         t->senders.kind = LINE_SEND;
+        t->leased.kind = LINE_LEASE;
+        t->changed.kind = LINE_NEWS;
         t->returned_end = &t->returned;
         slots_grow(t);
         return t;
@@ -176,6 +179,8 @@ Channels *channels_unref(Channels *t)
 static void host_clear(Way *host)
 {
         host->channels = NULL;
+        while (line_take(&host->parked))
+                continue;
         host->senders = (Line){ .kind = LINE_SEND };
         host->fetchers = (Line){ .kind = LINE_FETCH };
         host->load = host->out = host->waiting = 0;
@@ -268,13 +273,16 @@ TroubleNews channels_trouble(Channels *table, Text channel, WallTime now, Text *
                 way->has_told = true;
                 way->told_at = now;
         }
+        line_put(&t->changed, lane);
+        line_put(&t->changed, way);
         *ret_name = way->name;
         return is_known ? TROUBLE_KNOWN : way->is_host ? TROUBLE_OF_HOST : TROUBLE_OF_CHANNEL;
 }
 
 /* Its trouble is over. Its name, if the store has a row of it. */
-static Text way_relieve(Way *way, WallTime *since)
+static Text way_relieve(Channels *t, Way *way, WallTime *since)
 {
+        line_put(&t->changed, way);
         bool was_kept = way->is_kept;
         if (way->has_told)
                 *since = wall_earlier(*since, way->is_host ? way->told_at : way->troubled_since);
@@ -286,10 +294,10 @@ Text channels_relief(Channels *table, Text channel, HealthNews which, WallTime *
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         Way *lane = way_named(t, channel);
-        Text name = way_relieve(which == HEALTH_HOST_WORKS ? lane->host : lane, since);
+        Text name = way_relieve(t, which == HEALTH_HOST_WORKS ? lane->host : lane, since);
         for (Way *other = lane->host->channels; which == HEALTH_HOST_WORKS && other && !name.data;
              other = other->sibling)
-                name = way_relieve(other, since);
+                name = way_relieve(t, other, since);
         return name;
 }
 
@@ -298,6 +306,7 @@ ChannelRow channels_row(Channels *table, Text channel, bool is_host, Arena *aren
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         Way *lane = way_named(t, channel), *way = is_host ? lane->host : lane;
         way->is_kept = true;
+        line_put(&t->changed, way);
         return (ChannelRow){
                 .name = way->name,
                 .failing_since = way->failing_since,

@@ -98,6 +98,22 @@ void way_schedule(Channels *t, Way *way)
         t->visits++;
         bool is_tried = way->is_host && way->is_broken && way->load == 0 && !way->is_idle;
         heap_set(t, way, !way->is_host ? lane_due_at(way) : is_tried ? way->blocked_until : WALL_NEVER);
+        line_put(&t->changed, way);
+}
+
+/* Of the first. What is for a host that another instance has is put by as it comes up, until that is free again: so a
+ * host changes hands at no cost, however many channels it has. */
+static WallTime first_due_at(Channels *t, WallTime now)
+{
+        while (t->due_count > 0) {
+                Way *way = t->due[0];
+                if (way->due_at.us > now.us || !(way->is_host ? way : way->host)->is_elsewhere)
+                        return way->due_at;
+                heap_remove(t, way);
+                if (!way->is_host)
+                        line_put(&way->host->parked, way);
+        }
+        return WALL_NEVER;
 }
 
 void host_schedule_all(Channels *t, Way *host)
@@ -170,7 +186,7 @@ static bool host_errand(Way *host, WallTime now, Errand *ret)
 bool channels_errand(Channels *table, WallTime now, size_t room, Errand *ret)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
-        while (room > 0 && t->due_count > 0 && t->due[0]->due_at.us <= now.us) {
+        while (room > 0 && first_due_at(t, now).us <= now.us) {
                 Way *way = t->due[0];
                 heap_remove(t, way);
                 if (way->is_host ? host_errand(way, now, ret) : lane_errand(t, way, now, room, ret))
@@ -211,6 +227,12 @@ void channels_errand_done(Channels *table, const Errand *errand, size_t found, W
         way_schedule(t, lane->host);
 }
 
+void channels_pass_over(Channels *table, WallTime now)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        (void)first_due_at(t, now);
+}
+
 WallTime channels_wake_at(Channels *table, size_t room)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
@@ -229,6 +251,7 @@ void channels_look_again(Channels *table)
         for (size_t i = 0; i < t->way_count; i++) {
                 Way *way = t->ways[i];
                 way->fetch_at = way->is_host ? WALL_NEVER : WALL_NONE;
+                way->known_as = 0;
                 way->wakes |= way->woken_in == t->turns && t->turns > 0;
                 way_schedule(t, way);
         }
@@ -240,6 +263,8 @@ bool channels_has_room(Channels *table, Text channel, WallTime now)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         const Way *lane = way_named(t, channel);
+        if (t->is_shared && (lane->host->is_elsewhere || lane->fetch_at.us <= now.us))
+                return false; /* nor does it overtake what another instance has left in the store */
         return !lane->is_broken && !lane->host->is_broken && lane->blocked_until.us <= now.us && way_room(lane) > 0 &&
                way_room(lane->host) > 0;
 }
@@ -301,5 +326,6 @@ WallTime channels_late_at(Channels *table, const Channel *channel, WallTime now)
                 lane->late_count = 0;
         }
         lane->late_count++;
+        line_put(&t->changed, lane);
         return wall_later(next, now);
 }

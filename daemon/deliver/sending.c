@@ -79,6 +79,14 @@ void channels_add(Channels *table, Delivery *list)
         }
 }
 
+void channels_return(Channels *table, Delivery *d)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        Way *lane = way_of(t, d->about->channel);
+        lane_append(t, lane, d);
+        lane_return(t, lane);
+}
+
 static Delivery *host_send(Channels *t, Way *host)
 {
         Way *lane = has_place(host) ? line_take(&host->senders) : NULL;

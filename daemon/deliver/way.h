@@ -1,6 +1,6 @@
 /* way.h - an entry of the table of hosts and channels: a way out. For the files of the table only:
  * channels.c finds, aims and shows them, breaker.c learns from results, errands.c says what the turn has to do,
- * sending.c is the way of the messages over the loop. */
+ * sending.c is the way of the messages over the loop, sharing.c keeps the tables of several instances alike. */
 #pragma once
 
 #include <pthread.h>
@@ -13,6 +13,8 @@ typedef struct Way Way;
 typedef enum LineKind {
         LINE_SEND,  /* channels of a host, and hosts: something can be sent */
         LINE_FETCH, /* channels of a host that has enough: more of theirs is due */
+        LINE_LEASE, /* hosts that an instance has; channels that have something for one that is elsewhere */
+        LINE_NEWS,  /* it may have changed since other instances were told */
         LINE_KIND_MAX,
 } LineKind;
 
@@ -64,6 +66,11 @@ struct Way {
         WallTime failing_since;
         FateKind fate;
         char *detail;
+
+        /* among instances */
+        bool is_here, is_elsewhere; /* of a host; both for a moment, after one was taken for dead */
+        Line parked;
+        uint64_t known_as; /* a hash of what the others know of it */
 };
 
 struct Channels {
@@ -82,6 +89,8 @@ struct Channels {
         Delivery *returned, **returned_end;
         size_t out, waiting, out_bytes;
         unsigned seconds; /* for the age of what waits */
+        bool is_shared;
+        Line leased, changed;
 };
 
 enum {
@@ -94,6 +103,7 @@ enum {
 
 /* channels.c */
 Way *way_named(Channels *t, Text name);
+Way *host_named(Channels *t, Text name);
 Way *way_of(Channels *t, const Channel *channel);
 void line_put(Line *line, Way *way);
 Way *line_take(Line *line);

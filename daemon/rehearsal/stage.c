@@ -8,41 +8,102 @@ enum {
         TURNS_AT_ONCE_MAX = 2000
 };
 
-static void service_kill(Stage *s)
+static bool is_working(const StageInstance *instance)
 {
+        return instance->turn && !instance->is_stalled;
+}
+
+void stage_switch(Stage *s, size_t instance)
+{
+        for (size_t i = 0; i < STAGE_INSTANCES_MAX && !is_working(&s->instances[instance % STAGE_INSTANCES_MAX]); i++)
+                instance++;
+        s->instances[s->instance].wake_at = s->wake_at;
+        s->instance = instance % STAGE_INSTANCES_MAX;
+        s->turn = s->instances[s->instance].turn;
+        s->wake_at = s->instances[s->instance].wake_at;
+}
+
+static void flights_end(Stage *s, size_t instance, WallTime until)
+{
+        size_t kept = 0;
+        for (size_t i = 0; i < s->flight_count; i++)
+                if (s->flights[i].instance != instance || wall_before(until, s->flights[i].answer_at))
+                        s->flights[kept++] = s->flights[i];
+                else
+                        (void)delivery_free(s->flights[i].delivery);
+        s->flight_count = kept;
+}
+
+void stage_instance_kill(Stage *s, size_t instance)
+{
+        Turn *turn = s->instances[instance].turn;
         s->batch = batch_free(s->batch);
         s->last = batch_free(s->last);
-        while (s->flight_count > 0)
-                (void)delivery_free(s->flights[--s->flight_count].delivery);
-        s->turn = turn_free(s->turn);
+        flights_end(s, instance, WALL_NEVER);
+        if (turn && s->store)
+                (void)turn_store_steal(turn);
+        s->instances[instance] = (StageInstance){ turn_free(turn) };
+        stage_switch(s, s->instance);
+}
+
+static void service_kill(Stage *s)
+{
+        for (size_t i = 0; i < STAGE_INSTANCES_MAX; i++)
+                stage_instance_kill(s, i);
+}
+
+int stage_instance_start(Stage *s, size_t instance)
+{
+        Store *store = s->store;
+        int r = store          ? 0
+                : s->is_shared ? store_open_shared(s->path, NULL, s->arena, &store, &s->fault)
+                               : store_open(s->path ? s->path : ":memory:", s->arena, &store, &s->fault);
+        if (r >= 0 && !store_is_shared(store))
+                s->store = store;
+        if (r >= 0)
+                r = turn_new(store, s->arena, &s->instances[instance].turn, &s->fault);
+        if (r < 0) {
+                (void)store_free(s->store ? NULL : store);
+                return r;
+        }
+        stage_switch(s, instance);
+        s->wake_at = s->now;
+        r = s->path ? turn_start(s->turn, s->config, s->now, s->arena, &s->fault)
+                    : turn_adopt(s->turn, s->config, s->now, s->arena, &s->fault);
+        if (s->instance_count > 0)
+                turn_join(s->turn, arena_textf(s->arena, "%zu", instance + 1), (int64_t)instance, s->lease);
+        return r;
 }
 
 int stage_start(Stage *s, const char *path)
 {
-        Store *store = !path && s->turn ? turn_store_steal(s->turn) : NULL; /* it cannot be opened again */
+        int r = 0;
         service_kill(s);
-        int r = store          ? 0
-                : s->is_shared ? store_open_shared(path, NULL, s->arena, &store, &s->fault)
-                               : store_open(path ? path : ":memory:", s->arena, &store, &s->fault);
-        if (r >= 0)
-                r = turn_new(store, s->arena, &s->turn, &s->fault);
-        if (r < 0) {
-                (void)store_free(store);
-                return r;
-        }
+        s->path = path;
+        if (path) /* else it cannot be opened again */
+                s->store = store_free(s->store);
         if (!s->judge) {
                 s->judge = judge_new();
                 judge_count(s->judge);
         }
-        judge_follow(s->judge, turn_growing(s->turn));
-        s->wake_at = s->now;
-        return path ? turn_start(s->turn, s->config, s->now, s->arena, &s->fault)
-                    : turn_adopt(s->turn, s->config, s->now, s->arena, &s->fault);
+        for (size_t i = 0; i < MAX_OF(s->instance_count, (size_t)1) && r >= 0; i++)
+                r = stage_instance_start(s, i);
+        return r;
+}
+
+int stage_adopt(Stage *s, const Config *config, Text *reterr_message)
+{
+        int r = 0;
+        for (size_t i = 0; i < STAGE_INSTANCES_MAX && r >= 0; i++)
+                if (s->instances[i].turn)
+                        r = turn_adopt(s->instances[i].turn, config, s->now, s->arena, reterr_message);
+        return r;
 }
 
 void stage_end(Stage *s)
 {
         service_kill(s);
+        s->store = store_free(s->store);
         s->judge = judge_free(s->judge);
         s->config = config_unref(s->config);
 }
@@ -58,6 +119,8 @@ Judged stage_record(Stage *s, const Source *source, const Place *place, Text val
 {
         Answer answer;
         const char *reason = NULL;
+        (void)!turn_listen(s->turn, s->now); /* what fails here fails the turn, too */
+        judge_follow(s->judge, turn_growing(s->turn));
         Judged judged = judge_record(s->judge, s->config, source, place, value, s->now, &answer, &reason);
         if (answer.memory)
                 batch_add(stage_batch(s), INPUT_ANSWER)->answer = answer;
@@ -75,7 +138,7 @@ static void results_add(Stage *s, Batch *batch)
         for (size_t i = 0; i < s->flight_count; i++) {
                 ChannelNews news;
                 Delivery *d = s->flights[i].delivery;
-                if (wall_before(s->now, s->flights[i].answer_at))
+                if (s->flights[i].instance != s->instance || wall_before(s->now, s->flights[i].answer_at))
                         continue;
                 d->fate = (Fate){ .kind = FATE_ACCEPTED, .code = 200, .detail = "accepted" };
                 if (s->hooks.answer)
@@ -83,17 +146,6 @@ static void results_add(Stage *s, Batch *batch)
                 channels_learn(turn_channels(s->turn), d, s->now, &news);
                 batch_add(batch, INPUT_RESULT)->sent = d;
         }
-}
-
-static void flights_end(Stage *s)
-{
-        size_t kept = 0;
-        for (size_t i = 0; i < s->flight_count; i++)
-                if (wall_before(s->now, s->flights[i].answer_at))
-                        s->flights[kept++] = s->flights[i];
-                else
-                        (void)delivery_free(s->flights[i].delivery);
-        s->flight_count = kept;
 }
 
 static void flights_begin(Stage *s, Batch *batch)
@@ -104,17 +156,20 @@ static void flights_begin(Stage *s, Batch *batch)
                 batch->deliveries = d->next;
                 s->flights =
                         arena_grow(s->arena, s->flights, s->flight_count, &s->flight_capacity, sizeof(StageFlight));
-                s->flights[s->flight_count++] = (StageFlight){ d, answer_at };
+                s->flights[s->flight_count++] = (StageFlight){ d, answer_at, s->instance };
         }
 }
 
 int stage_turn(Stage *s)
 {
+        StageInstance *me = &s->instances[s->instance];
+        const bool only_listens = me->listens && !s->batch && wall_before(s->now, s->wake_at);
         Batch *batch = stage_batch(s);
+        batch->presence = me->presence;
         (void)batch_free(s->last);
         s->last = steal(s->batch);
         batch->now = s->now;
-        batch->deliveries_wanted = s->outbox_room;
+        batch->deliveries_wanted = me->presence.is_stopping ? 0 : s->outbox_room;
         batch->bytes_wanted = INT64_MAX;
         results_add(s, batch);
         judge_tallies_move(s->judge, batch);
@@ -126,32 +181,55 @@ int stage_turn(Stage *s)
                                        TEXT_ARG(batch->error_text));
                 return batch->error;
         }
-        flights_end(s);
+        flights_end(s, s->instance, s->now);
         flights_begin(s, batch);
         s->wake_at = batch->has_more ? s->now : batch->wake_at;
+        me->tenure = batch->tenure;
+        me->listens = false;
+        if (only_listens && batch->commit_took.us == 0)
+                return 0;
+        for (size_t i = 0; i < s->instance_count; i++)
+                s->instances[i].listens = i != s->instance;
         if (s->hooks.review)
                 s->hooks.review(s->userdata, batch);
         return 0;
 }
 
-static WallTime next_moment(const Stage *s)
+static WallTime instance_moment(const Stage *s, size_t instance)
 {
-        WallTime next = s->batch ? s->now : s->wake_at;
+        const StageInstance *one = &s->instances[instance];
+        WallTime next = one->listens ? s->now : instance == s->instance ? s->wake_at : one->wake_at;
         for (size_t i = 0; i < s->flight_count; i++)
-                next = wall_earlier(next, s->flights[i].answer_at);
+                if (s->flights[i].instance == instance)
+                        next = wall_earlier(next, s->flights[i].answer_at);
+        return is_working(one) ? wall_later(next, s->now) : WALL_NEVER;
+}
+
+/* Of several at one moment, it is the next one's turn. */
+static WallTime next_moment(const Stage *s, size_t *ret_instance)
+{
+        WallTime next = s->batch ? s->now : instance_moment(s, s->instance);
+        *ret_instance = s->instance;
+        for (size_t i = s->instance_count; !s->batch && i-- > 1;) {
+                const size_t other = (s->instance + i) % s->instance_count;
+                if (!wall_before(next, instance_moment(s, other)))
+                        next = instance_moment(s, *ret_instance = other);
+        }
         return next;
 }
 
 int stage_advance(Stage *s, WallTime until, bool also_then)
 {
         int turns = 0;
-        for (WallTime next; (next = next_moment(s)).us < until.us || (also_then && next.us == until.us);) {
+        size_t instance;
+        for (WallTime next; (next = next_moment(s, &instance)).us < until.us || (also_then && next.us == until.us);) {
                 turns = next.us <= s->now.us ? turns + 1 : 0;
                 if (turns == TURNS_AT_ONCE_MAX) {
                         s->fault = TEXT("the turns do not come to rest at one moment");
                         return -ELOOP;
                 }
                 s->now = wall_later(s->now, next);
+                stage_switch(s, instance);
                 int r = stage_turn(s);
                 if (r < 0)
                         return r;

@@ -152,7 +152,7 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
         check(w, turn_change(w->stage.turn, config, w->stage.now, w->arena, &change), "find out what a reload changes");
         int r = change_check(&change, is_meant, w->arena, &message);
         if (r >= 0)
-                r = turn_adopt(w->stage.turn, config, w->stage.now, w->arena, &message);
+                r = stage_adopt(&w->stage, config, &message);
         if (r < 0) {
                 (void)config_unref(config);
                 if (!refusal.data || !memmem(message.data, message.len, refusal.data, refusal.len))
@@ -968,8 +968,12 @@ static void lines_play(World *w, Text story)
                 world_spend(w);
                 if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "at ..."))
                         misspelt(w, "a story begins with its time: at Fri 2026-11-20 17:00 Europe/Berlin");
+                if (w->has_started)
+                        stage_switch(&w->stage, w->has_instances
+                                                        ? w->instance
+                                                        : w->instance++ % MAX_OF(w->stage.instance_count, (size_t)1));
                 statement_run(w, &line);
-                if (w->venue->restarts_everywhere)
+                if (w->venue->restarts_everywhere && !w->has_instances)
                         world_restart(w);
         }
         refusal_check(w, NULL);

@@ -78,7 +78,7 @@ static void told_add(World *w, const Delivery *d)
         bool is_repeated = false;
         for (size_t i = 0; i < w->told_count; i++)
                 is_repeated |= text_equal(w->told[i].key, key);
-        if (is_repeated)
+        if (is_repeated && !(w->stalled & 1U << w->stage.instance))
                 fail(w, "S4: " TEXT_F " has been told %s twice on " TEXT_F, TEXT_ARG(d->recipient),
                      message_text(d->message), TEXT_ARG(d->channel));
         Wording wording = delivery_wording(d, w->stage.now, w->arena);
@@ -94,13 +94,15 @@ static void told_add(World *w, const Delivery *d)
                                            .words = arena_join(w->arena, wording.title, TEXT("\n"), wording.body),
                                            /* a story about a policy need not know on which day it is played */
                                            .is_expected = d->about->digest && !d->about->digest->head.data,
+                                           .instance = w->stage.instance,
                                            .key = key };
 }
 
 static void on_answer(void *userdata, Delivery *d)
 {
         World *w = userdata;
-        const Behaviour *b = behaviour_of(w, d->channel);
+        static const Behaviour CUT_OFF = { .fate = FATE_TEMPORARY, .is_silent = true };
+        const Behaviour *b = w->cut_off & 1U << w->stage.instance ? &CUT_OFF : behaviour_of(w, d->channel);
         bool is_accepted = b->fate == FATE_ACCEPTED;
         d->fate = (Fate){ .kind = b->fate, .code = is_accepted ? 200 : 500 };
         d->fate.is_of_target = b->fate == FATE_TEMPORARY || d->about->channel->type != CHANNEL_EMAIL;
@@ -227,6 +229,8 @@ void world_start(World *w)
         w->stage.userdata = w;
         w->stage.outbox_room = OUTBOX_ROOM;
         w->stage.is_shared = w->venue->is_shared;
+        w->stage.instance_count = w->venue->instances;
+        w->stage.lease = span_times(SPAN_DAY, 100000); /* or most turns of a week would only renew it */
         w->stage.config = w->venue->config(w, w->config_name);
         stage_check(w, stage_start(&w->stage, w->venue->store));
         topics_make(w);

@@ -27,8 +27,9 @@ struct Sender {
         Channels *channels;
         Committer *committer;
         Viewer *viewer;
-        Delivery *digests;    /* that wait for their words; the viewer has the first */
-        bool digest_is_stale; /* a customer was forgotten since it began with that */
+        Delivery *digests;       /* that wait for their words; the viewer has the first */
+        bool digest_is_stale;    /* a customer was forgotten since it began with that */
+        size_t digests_recalled; /* the first so many */
         Metrics *metrics;
         Notifier *notifier;
         size_t bytes_max; /* of answers and messages in memory, wherever: above it no more are read */
@@ -98,6 +99,11 @@ static void deliveries_return(Sender *s)
 static bool is_withdrawn(const void *userdata, const Delivery *delivery)
 {
         return batch_withdraws(userdata, delivery);
+}
+
+static bool is_any(const void *userdata UNUSED, const Delivery *delivery UNUSED)
+{
+        return true;
 }
 
 static bool names_without_case(const void *userdata UNUSED, const Delivery *delivery)
@@ -191,7 +197,8 @@ static void on_sent(void *userdata, Delivery *d)
 static void sender_send(Sender *s)
 {
         Delivery *d;
-        while (!s->is_stopped && notifier_has_room(s->notifier) && (d = channels_send(s->channels, s->bytes_max)))
+        while (!s->is_stopped && committer_may_send(s->committer) && notifier_has_room(s->notifier) &&
+               (d = channels_send(s->channels, s->bytes_max)))
                 if (!notifier_send(s->notifier, d, clock_wall()))
                         on_sent(s, d);
 }
@@ -210,7 +217,12 @@ static void digest_done(void *userdata)
 {
         Sender *s = userdata;
         Delivery *d = s->digests;
-        if (!s->digest_is_stale) {
+        if (s->digests_recalled > 0) {
+                s->digests_recalled--;
+                s->digests = steal(d->next);
+                channels_return(s->channels, d);
+                deliveries_return(s);
+        } else if (!s->digest_is_stale) {
                 s->digests = steal(d->next);
                 channels_add(s->channels, d);
                 sender_send(s);
@@ -242,6 +254,10 @@ static void digests_take(Sender *s, Batch *batch)
                 *at = steal(d->next);
                 *end = d;
         }
+        if (batch->recalls)
+                s->digests_recalled = 0;
+        for (const Delivery *d = s->digests; d && batch->recalls; d = d->next)
+                s->digests_recalled++;
         if (!is_asked)
                 digest_ask(s);
 }
@@ -266,6 +282,10 @@ void sender_take(Sender *s, Batch *batch)
                 if (batch->inputs[i].kind == INPUT_RESULT)
                         channels_settle(s->channels, batch->inputs[i].sent);
         deliveries_settle(s, outdated, FATE_UNTRIED);
+        if (batch->recalls) {
+                deliveries_settle(s, channels_withdraw(s->channels, is_any, NULL), FATE_UNTRIED);
+                deliveries_settle(s, channels_returned(s->channels), FATE_UNTRIED);
+        }
         sender_send(s);
         deliveries_return(s);
 }

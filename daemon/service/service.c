@@ -236,7 +236,11 @@ static bool is_quiet(Service *s)
 static void stop_check(Service *s)
 {
         committer_submit(s->committer);
-        if (is_settled(s) || s->stop_at.us <= clock_mono().us)
+        if (!is_settled(s) && mono_before(clock_mono(), s->stop_at))
+                return;
+        if (committer_leave(s->committer))
+                s->stop_at = mono_add(clock_mono(), THREAD_PATIENCE);
+        else
                 (void)sd_event_exit(s->event, 0);
 }
 
@@ -509,6 +513,17 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         return r;
 }
 
+/* Two that run on one machine cannot have one socket. */
+static void others_join(Turn *turn, const Config *config, Arena *arena)
+{
+        const PostgresAccess *access = &config->postgresql;
+        const int64_t boot = clock_boot_id() ?: clock_boot().us;
+        Text seat = arena_textf(arena, TEXT_F " %lld " TEXT_F, TEXT_ARG(access->instance), (long long)boot,
+                                TEXT_ARG(config->control_socket));
+        if (store_is_shared(turn_store(turn)))
+                turn_join(turn, access->instance, (int64_t)(text_hash(seat) >> 1), access->lease);
+}
+
 int service_new(const char *config_path, const Config *config, Turn *turn, Arena *arena, Service **ret,
                 Text *reterr_message)
 {
@@ -521,6 +536,7 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         s->metrics = metrics_new();
         s->started_at = s->reloaded_at = clock_wall();
         s->channels = channels_ref(turn_channels(turn));
+        others_join(turn, config, arena);
         int r = sd_event_new(&s->event);
         if (r >= 0)
                 r = signals_add(s);

@@ -1,48 +1,6 @@
 /* absences.c - who is away: what the files say, what feeds have said, and what people tell. */
 #include "work.h"
 
-/* Of a feed that is no longer subscribed to, nothing counts. */
-static bool counts(const Config *config, const Absence *a)
-{
-        bool is_known = !a->origin.data;
-        for (size_t i = 0; i < config->absence_feed_count; i++)
-                is_known |= text_equal(a->origin, config->absence_feeds[i].name);
-        return is_known;
-}
-
-int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret)
-{
-        Absence *rows;
-        AbsenceList all = { 0 };
-        int count = store_absences(store, arena, &rows);
-        if (count < 0)
-                return count;
-        for (int i = 0; i < count; i++)
-                if (counts(config, &rows[i]))
-                        absences_add(&all, &rows[i], arena);
-        for (size_t i = 0; i < config->absences.count; i++)
-                absences_add(&all, &config->absences.items[i], arena);
-        absences_sort(&all, &config->roster);
-        *ret = all;
-        return 0;
-}
-
-int turn_absences_refresh(Turn *turn)
-{
-        int64_t version;
-        int r = store_absences_version(turn->store, &version);
-        if (r < 0 || version == turn->absence_version)
-                return r;
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        r = absences_read(turn->store, turn->config, arena, &turn->absences);
-        if (r < 0)
-                return r;
-        (void)arena_free(turn->absence_memory);
-        turn->absence_memory = steal(arena);
-        turn->absence_version = version;
-        return 0;
-}
-
 Staff turn_staff(Turn *turn, WallTime now)
 {
         Work w = work_alone(turn, NULL, now);
@@ -73,7 +31,7 @@ static int absences_exchange(Turn *turn, const Absence *which, AbsenceList with,
         for (int i = 0; i < count; i++)
                 if (is_replaced(&rows[i], which))
                         same += replaced++ < with.count && is_same(&rows[i], &with.items[replaced - 1]);
-                else if (counts(turn->config, &rows[i]) && wall_since(now, rows[i].until).us < 14 * SPAN_DAY.us)
+                else if (absence_counts(turn->config, &rows[i]) && wall_since(now, rows[i].until).us < 14 * SPAN_DAY.us)
                         absences_add(&all, &rows[i], turn->scratch);
         if (count < 0 || (same == replaced && same == with.count))
                 return MIN_OF(count, 0);
@@ -86,11 +44,13 @@ static int absences_exchange(Turn *turn, const Absence *which, AbsenceList with,
 int turn_absences_replace(Turn *turn, const Absence *which, AbsenceList with, WallTime now)
 {
         arena_reset(turn->scratch);
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = absences_exchange(turn, which, with, now);
-        if (r > 0)
+        if (r > 0) {
                 turn_roster_ask(turn);
-        r = store_end(turn->store, r);
+                news_stale(turn, STALE_ABSENCES);
+        }
+        r = turn_end(turn, r);
         return r < 0 ? r : turn_absences_refresh(turn);
 }

@@ -173,7 +173,9 @@ static int round_step(Work *w, int *left)
                 f->is_in_round = false;
                 f->is_in_files = true;
                 f->next_round_at = wall_add(w->now, SPAN_DAY);
+                news_say(w->turn, &(NewsItem){ NEWS_AGED, { f->next_round_at.us } });
         }
+        news_stale(w->turn, STALE_FORGETTING);
         return store_forgetting_save(w->store, &f->row);
 }
 

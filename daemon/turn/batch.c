@@ -57,7 +57,15 @@ size_t batch_room(const Batch *batch)
         return is_full ? 0 : batch->deliveries_wanted - batch->delivery_count;
 }
 
-static bool is_same_message(const Delivery *a, const Delivery *b)
+void batch_withdraw(Batch *batch, Withdrawal withdrawal)
+{
+        batch->withdrawals = arena_grow(batch->arena, batch->withdrawals, batch->withdrawal_count,
+                                        &batch->withdrawal_capacity, sizeof(Withdrawal));
+        withdrawal.accepted.recipient = arena_text(batch->arena, withdrawal.accepted.recipient);
+        batch->withdrawals[batch->withdrawal_count++] = withdrawal;
+}
+
+static bool is_same_message(const MessageKey *a, const Delivery *b)
 {
         return a->epoch == b->epoch && a->rung == b->rung && a->occurrence == b->occurrence && a->row != b->row &&
                text_equal(a->recipient, b->recipient);
@@ -68,8 +76,8 @@ static bool is_withdrawn(const Batch *batch, const Delivery *d)
         for (size_t i = 0; i < batch->withdrawal_count && (d->about->c || d->about->list); i++) {
                 const Withdrawal *x = &batch->withdrawals[i];
                 if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
-                    (x->accepted ? is_same_message(x->accepted, d)
-                                 : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
+                    (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
+                                         : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
                         return true;
         }
         return false;

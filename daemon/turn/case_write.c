@@ -96,6 +96,8 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
                 r = outcome_follow(w, s, event, ret);
         if (r < 0)
                 return r;
+        if (ret->next.is_held && instance_others_send(w->turn->instance))
+                news_say(w->turn, &(NewsItem){ NEWS_HELD, { ret->next.number } });
         if (ret->next.is_held)
                 number_set_add(&w->turn->held, ret->next.number);
         else

@@ -13,6 +13,7 @@ enum {
 };
 static const uint64_t RETRY_US = 5 * 1000000;
 static const uint64_t RECONNECT_US = 100 * 1000; /* the store has pauses of its own, which grow */
+static const uint64_t LISTEN_US = 90 * 1000; /* for news from other instances, when there is no turn */
 static const uint64_t AT_ONCE_US = 1000;
 
 struct Committer {
@@ -33,10 +34,11 @@ struct Committer {
         MonoTime lent_at;        /* when the thread got its batch */
         char trouble[384];
         bool is_shared; /* the store */
+        bool is_behind; /* as the last batch said */
         Presence presence;
         Arena *presence_memory;
         Tenure tenure;
-        sd_event_source *due, *company, *retry;
+        sd_event_source *due, *company, *retry, *listen;
 };
 
 /* ---- to the store ----------------------------------------------------------------------------------------------- */
@@ -66,6 +68,7 @@ static void gather_submit(Committer *c)
         Batch *batch = c->gather;
         c->ops->offsets(c->userdata, batch);
         c->gather = batch_new(c->config);
+        c->is_behind = batch->is_behind;
         c->wants_turn = false;
         c->results = 0;
         batch_submit(c, batch);
@@ -219,6 +222,18 @@ static int on_due(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *us
         return 0;
 }
 
+/* With a batch of its own: the offsets of satisfied answers would make a commit of it. */
+static int on_listen(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
+{
+        Committer *c = userdata;
+        if (!turn_thread_is_idle(c->thread) || c->failed || c->is_finishing)
+                return 0;
+        Batch *batch = batch_new(c->config);
+        batch->is_behind = c->is_behind;
+        batch_submit(c, batch);
+        return 0;
+}
+
 static int on_company(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
         Committer *c = userdata;
@@ -306,6 +321,20 @@ static void low_follow(Committer *c, const Batch *batch)
         }
 }
 
+static void instances_follow(Committer *c, const Batch *batch)
+{
+        if (!c->is_shared)
+                return;
+        c->tenure = batch->tenure;
+        c->tenure.duties &= c->presence.duties;
+        if (batch->figures.taken_over.data)
+                notice_log(NOTICE_INSTANCE_GONE, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->figures.taken_over));
+        if (batch->figures.has_rejoined)
+                notice_log_plain(NOTICE_INSTANCE_BACK, ABOUT_NOTHING);
+        (void)sd_event_source_set_time_relative(c->listen, LISTEN_US);
+        (void)sd_event_source_set_enabled(c->listen, SD_EVENT_ONESHOT);
+}
+
 static void batch_done(Committer *c, Batch *batch)
 {
         low_follow(c, batch);
@@ -314,7 +343,7 @@ static void batch_done(Committer *c, Batch *batch)
                 c->trouble[0] = '\0';
         }
         c->lent_answers = batch->is_urgent ? c->lent_answers : 0;
-        c->tenure = batch->tenure;
+        instances_follow(c, batch);
         c->ops->committed(c->userdata, batch);
         urgent_done(batch);
         due_arm(c, batch);
@@ -465,7 +494,18 @@ size_t committer_answers(const Committer *c)
 
 void committer_finish(Committer *c)
 {
-        c->is_finishing = true;
+        c->is_finishing = c->presence.is_stopping = true;
+        c->wants_turn |= c->is_shared;
+}
+
+bool committer_leave(Committer *c)
+{
+        if (!c->is_shared || c->presence.is_leaving)
+                return false;
+        c->presence.is_leaving = true;
+        c->presence.duties = c->tenure.duties = 0;
+        committer_wake(c);
+        return true;
 }
 
 bool committer_is_settled(const Committer *c)
@@ -475,10 +515,15 @@ bool committer_is_settled(const Committer *c)
 
 /* ---- among other instances -------------------------------------------------------------------------------------- */
 
+bool committer_may_send(const Committer *c)
+{
+        return !c->is_shared || mono_before(clock_boot(), c->tenure.until);
+}
+
 bool committer_has_duty(Committer *c, Duty duty)
 {
         c->presence.duties |= 1U << duty;
-        return !c->is_shared || ((c->tenure.duties & 1U << duty) && mono_before(clock_boot(), c->tenure.until));
+        return !c->is_shared || ((c->tenure.duties & 1U << duty) && committer_may_send(c));
 }
 
 void committer_resign(Committer *c, Duty duty)
@@ -504,6 +549,8 @@ static int timers_add(Committer *c)
                 r = sd_event_add_time(c->event, &c->company, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_company, c);
         if (r >= 0)
                 r = sd_event_add_time(c->event, &c->retry, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_retry, c);
+        if (r >= 0)
+                r = sd_event_add_time(c->event, &c->listen, CLOCK_MONOTONIC, UINT64_MAX, 10000, on_listen, c);
         return r;
 }
 
@@ -540,7 +587,7 @@ Committer *committer_free(Committer *c)
         if (!c)
                 return NULL;
         must(!c->thread);
-        sd_event_source **sources[] = { &c->due, &c->company, &c->retry };
+        sd_event_source **sources[] = { &c->due, &c->company, &c->retry, &c->listen };
         for (size_t i = 0; i < COUNT_OF(sources); i++)
                 *sources[i] = sd_event_source_disable_unref(*sources[i]);
         (void)arena_free(c->presence_memory);

@@ -183,13 +183,6 @@ void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row)
 
 /* ---- operators -------------------------------------------------------------------------------------------------- */
 
-static void trouble_note(Turn *turn, Text trouble)
-{
-        turn->troubled =
-                arena_grow(turn->memory, turn->troubled, turn->troubled_count, &turn->troubled_capacity, sizeof(Text));
-        turn->troubled[turn->troubled_count++] = arena_text(turn->memory, trouble);
-}
-
 static int tell_nowhere(Work *w, Delivery *row);
 
 int work_tell_apart(Work *w, Delivery *row)
@@ -221,10 +214,10 @@ int turn_send_link(Turn *turn, Text person, WallTime now)
                 .message = MESSAGE_LINK,
                 .due_at = now,
         };
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = work_tell_apart(&w, &row);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 static int operator_tell(Work *w, Text recipient, Text text)
@@ -259,27 +252,20 @@ int work_tell_signal(Work *w, const Person *reader, WallTime at, Text text)
         return work_tell_apart(w, &row);
 }
 
+/* False: it was known. */
+static bool recipient_note(Work *w, const Delivery *row, bool is_troubled)
+{
+        Text trouble = arena_textf(w->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
+        bool is_news = troubled_set(w->turn, trouble, is_troubled);
+        if (is_news)
+                news_say(w->turn, &(NewsItem){ NEWS_TROUBLED, { is_troubled }, trouble });
+        return is_news;
+}
+
 /* Somebody cannot be reached over a channel that works: once until they can. */
 static int recipient_trouble(Work *w, const Delivery *row, Text text)
 {
-        Text trouble = arena_textf(w->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
-        if (text_is_among(trouble, w->turn->troubled, w->turn->troubled_count))
-                return 0;
-        trouble_note(w->turn, trouble);
-        return work_tell_operators(w, text);
-}
-
-static void recipient_works(Work *w, const Delivery *row)
-{
-        Turn *turn = w->turn;
-        if (turn->troubled_count == 0)
-                return;
-        Text trouble = arena_textf(w->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
-        size_t kept = 0;
-        for (size_t i = 0; i < turn->troubled_count; i++)
-                if (!text_equal(turn->troubled[i], trouble))
-                        turn->troubled[kept++] = turn->troubled[i];
-        turn->troubled_count = kept;
+        return recipient_note(w, row, true) ? work_tell_operators(w, text) : 0;
 }
 
 static int channel_save(Work *w, Text channel, bool is_host)
@@ -529,14 +515,12 @@ static int fall_over(Work *w, Delivery *row)
 
 int work_withdraw(Work *w, Withdrawal withdrawal)
 {
-        Batch *batch = w->batch;
-        if (w->turn->out.count + w->sent_count == 0)
+        if (w->turn->out.count + w->sent_count == 0 && !instance_others_send(w->turn->instance))
                 return 0;
-        batch->withdrawals = arena_grow(batch->arena, batch->withdrawals, batch->withdrawal_count,
-                                        &batch->withdrawal_capacity, sizeof(Withdrawal));
-        Withdrawal *new = &batch->withdrawals[batch->withdrawal_count++];
-        *new = withdrawal;
-        return store_delivery_last(w->store, &new->up_to);
+        int r = store_delivery_last(w->store, &withdrawal.up_to);
+        batch_withdraw(w->batch, withdrawal);
+        news_withdraw(w->turn, &withdrawal);
+        return r;
 }
 
 /* Also a change that cannot be made: its message was deleted, or is too old. Nobody misses it. */
@@ -551,17 +535,20 @@ static int result_withdrawn(Work *w, Delivery *row)
 static int result_accepted(Work *w, Delivery *row, const Delivery *sent)
 {
         delivery_end(row, DELIVERY_ACCEPTED, w->now);
-        recipient_works(w, row);
+        if (w->turn->troubled_count > 0)
+                (void)recipient_note(w, row, false);
         int r = store_delivery_save(w->store, row);
         if (r >= 0)
                 r = work_catch_up(w, sent, row);
-        if (r >= 0 && sent->was_kept && sent->about->reader && sent->about->reader->channel_count > 1) {
+        const bool is_late = instance_is_late(w->turn->instance, row->row);
+        if (r >= 0 && (sent->was_kept || is_late) && sent->about->reader && sent->about->reader->channel_count > 1) {
+                const MessageKey key = { sent->row, sent->epoch, sent->rung, sent->occurrence, sent->recipient };
                 r = store_delivery_drop_others(w->store, row, w->now);
                 if (r >= 0)
-                        r = work_withdraw(w, (Withdrawal){ .case_number = row->case_number, .accepted = sent });
+                        r = work_withdraw(w, (Withdrawal){ .case_number = row->case_number, .accepted = key });
         }
         const Case *c = sent->about->c;
-        bool may_be_held = number_set_has(&w->turn->held, row->case_number) || (c && c->is_held);
+        bool may_be_held = number_set_has(&w->turn->held, row->case_number) || (c && c->is_held) || is_late;
         if (r >= 0 && (may_be_held || row->message == MESSAGE_LIST))
                 r = fate_pass_on(w, row);
         return r;
@@ -599,10 +586,12 @@ static int result_gone(Work *w, Delivery *row, bool has_ended)
         if (r < 0)
                 return r;
         Turn *turn = w->turn;
-        turn->disabled = arena_grow(turn->memory, turn->disabled, turn->disabled_count, &turn->disabled_capacity,
-                                    sizeof(LostAddress));
+        Arena *memory = turn->disabled_memory;
+        news_stale(turn, STALE_ADDRESSES);
+        turn->disabled =
+                arena_grow(memory, turn->disabled, turn->disabled_count, &turn->disabled_capacity, sizeof(LostAddress));
         turn->disabled[turn->disabled_count++] =
-                (LostAddress){ arena_text(turn->memory, row->channel), arena_text(turn->memory, row->recipient) };
+                (LostAddress){ arena_text(memory, row->channel), arena_text(memory, row->recipient) };
         return work_fail(w, row, false, has_ended);
 }
 
@@ -709,7 +698,7 @@ static int result_news(Work *w, const Delivery *sent)
 static int result_row(Work *w, const Delivery *sent, Delivery *ret)
 {
         *ret = *sent;
-        int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED
+        int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED || instance_is_late(w->turn->instance, sent->row)
                         ? store_delivery_load(w->store, sent->row, w->arena, ret)
                         : 0;
         ret->id = sent->id;
@@ -727,6 +716,23 @@ static int result_row(Work *w, const Delivery *sent, Delivery *ret)
         return r;
 }
 
+/* Others have taken the message over meanwhile. Only that it has arrived is still true, and not of a list that has grown. */
+static int result_late(Work *w, const Delivery *sent)
+{
+        Delivery row;
+        ListCounts counts;
+        const AboutList *list = sent->about->list;
+        if (sent->fate.kind != FATE_ACCEPTED)
+                return 0;
+        int r = result_row(w, sent, &row);
+        if (r >= 0 && list)
+                r = store_list_counts(w->store, sent->occurrence, &counts);
+        if (r < 0 || row.state == DELIVERY_ACCEPTED || (list && counts.entries != list->counts.entries))
+                return r;
+        news_stale(w->turn, STALE_LANES);
+        return result_accepted(w, &row, sent);
+}
+
 int work_result(Work *w, const Delivery *sent)
 {
         Delivery row;
@@ -734,6 +740,8 @@ int work_result(Work *w, const Delivery *sent)
         int r = result_news(w, sent);
         if (r < 0 || delivery_is_untried(sent))
                 return r;
+        if (instance_is_late(w->turn->instance, sent->row))
+                return result_late(w, sent);
         if (sent->fate.kind == FATE_WITHDRAWN) {
                 r = store_delivery_load(w->store, sent->row, w->arena, &row);
                 if (r >= 0 && sent->fate.detail[0])
@@ -810,10 +818,10 @@ int turn_answer(Turn *turn, int64_t case_number, Text person, ChannelType type, 
 {
         arena_reset(turn->scratch);
         const Work w = work_alone(turn, turn->scratch, now);
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = answer_add(&w, roster_person(&turn->config->roster, person, now), case_number, type, key, words);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 /* The newest mail that has left for them. */
@@ -847,8 +855,8 @@ int turn_bounce(Turn *turn, int64_t case_number, Text person, Text detail, WallT
 {
         arena_reset(turn->scratch);
         Work w = work_alone(turn, turn->scratch, now);
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = bounce_take(&w, case_number, person, detail);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }

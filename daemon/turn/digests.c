@@ -108,8 +108,8 @@ int turn_digest_send(Turn *turn, Digest *digest, WallTime now)
         Work w = work_alone(turn, turn->scratch, now);
         digest->is_asked_for = true;
         digest->due_at = now;
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = digest_decide(&w, digest);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }

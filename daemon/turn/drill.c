@@ -69,13 +69,13 @@ int turn_drill(Turn *turn, WallTime now, Arena *arena, DrillRow *ret)
         Work w = work_alone(turn, arena, now);
         if (!turn->config->drill.source)
                 return -ENOENT;
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = drill_last(&w, ret);
         if (r >= 0 && !is_under_way(ret))
                 r = drill_add(&w, now, ret);
         turn->drill_at = WALL_NONE;
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 /* ---- its record ------------------------------------------------------------------------------------------------- */
@@ -146,8 +146,10 @@ static int record_await(Work *w, DrillRow *d, bool is_time_over)
 {
         if (is_time_over)
                 return drill_fail(w, d, TEXT("its answer did not come back from Kafka"));
-        if (w->turn->drill_written != d->row)
-                w->batch->figures.drill_key = drill_key(w, d, w->batch->arena);
+        if (w->turn->drill_written == d->row)
+                return 0;
+        w->batch->figures.drill_key = drill_key(w, d, w->batch->arena);
+        news_say(w->turn, &(NewsItem){ NEWS_DRILL, { d->row } });
         w->turn->drill_written = d->row;
         return 0;
 }

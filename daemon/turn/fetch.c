@@ -111,17 +111,3 @@ int work_fetch(Work *w)
         }
         return r;
 }
-
-/* What was put off when the process ended waits for somebody to say that its channel works: so all of it is tried
- * again.
- */
-int channels_load_pending(Turn *turn)
-{
-        Text *names;
-        int count = store_delivery_channels(turn->store, turn->memory, &names);
-        for (int i = 0; i < count; i++) {
-                channels_expect(turn->channels, names[i], WALL_NONE);
-                channels_wake(turn->channels, names[i], HEALTH_CHANNEL_WORKS, WALL_NONE);
-        }
-        return MIN_OF(count, 0);
-}

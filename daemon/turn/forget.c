@@ -124,12 +124,13 @@ int turn_letters_find(Turn *turn, Text customer, Arena *arena, FoundLetters *let
 int turn_forget(Turn *turn, Text customer, WallTime now, Arena *arena, FoundLetters *letters)
 {
         Forgetting *f = &turn->forgetting;
-        ForgettingRow row = f->row;
         must(customer.len > 0);
         const Work w = work_alone(turn, arena, now);
         now = work_now_at_least(&w); /* or what they say until a wrong clock's time would never be heard */
+        int r = turn_begin(turn);
+        ForgettingRow row = f->row;
         row.asked_at = wall_later(row.asked_at, now);
-        int r = store_begin(turn->store);
+        news_stale(turn, STALE_CUSTOMER);
         if (r >= 0)
                 r = store_forgetting_save(turn->store, &row);
         if (r >= 0)
@@ -138,7 +139,7 @@ int turn_forget(Turn *turn, Text customer, WallTime now, Arena *arena, FoundLett
                 r = store_dead_letter_erase(turn->store, letters->items[i].row.row);
         if (r >= 0)
                 r = store_customer_forget(turn->store, customer, customer_mark(turn->reply_key, customer, arena), now);
-        r = store_end(turn->store, r);
+        r = turn_end(turn, r);
         if (r < 0)
                 return r;
         f->row = row;

@@ -24,6 +24,16 @@ enum {
 static const uint64_t FIELDS_TOLD = BIT(FIELD_NPS) | BIT(FIELD_CSAT) | BIT(FIELD_CES) | BIT(FIELD_COMMENT) |
                                     BIT(FIELD_CONTACT_ME) | BIT(FIELD_PHONE) | BIT(FIELD_EMAIL);
 
+/* The next record about it may be read by any instance. */
+static void growing_note(const Work *w, const Source *source, Text id, WallTime from, Span lasts)
+{
+        if (!id.data || lasts.us == 0)
+                return;
+        const uint32_t mark = growing_mark(source, id);
+        growing_mark_add(w->turn->growing, mark, wall_add(from, lasts));
+        news_say(w->turn, &(NewsItem){ NEWS_GROWING, { mark, wall_add(from, lasts).us / SPAN_DAY.us } });
+}
+
 /* ---- while it waits --------------------------------------------------------------------------------------------- */
 
 static bool must_wait(const Work *w, Response *r)
@@ -46,7 +56,7 @@ static int row_replace(Work *w, ResponseRow *row, Place had)
 {
         const Source *source = config_source(w->config, row->source);
         if (source)
-                growing_add(w->turn->growing, source, row->id, w->now);
+                growing_note(w, source, row->id, w->now, source_grows_for(source));
         int r = store_response_remove(w->store, row->row);
         row->row = 0;
         if (r >= 0)
@@ -95,7 +105,7 @@ static int row_settle(Work *w, ResponseRow *row, Arena *memory)
         answer.rules_trail = buffer_text(&trail);
         WallTime read_at = wall_later(row->recorded_at, wall_sub(w->now, r->source->settle_at_most));
         answer.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), read_at);
-        growing_add(w->turn->growing, r->source, r->id, row->recorded_at);
+        growing_note(w, r->source, r->id, row->recorded_at, source_grows_for(r->source));
         row->row = 0;
         row->settles_at = WALL_NONE;
         row->is_withdrawn = false;
@@ -301,6 +311,11 @@ static int first_take(Work *w, Answer *answer)
 
 int work_grow(Work *w, Answer *answer)
 {
+        if (w->turn->instance && answer->rule) { /* as its own judge has done */
+                growing_note(w, answer->source, answer->response->id, w->now, source_grows_for(answer->source));
+                growing_note(w, answer->source, response_text(answer->response, FIELD_CUSTOMER), w->now,
+                             w->config->reports.second_score);
+        }
         if (source_grows_for(answer->source).us == 0)
                 return answer->rule ? work_answer(w, answer) : 0;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);

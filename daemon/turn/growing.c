@@ -10,6 +10,7 @@ enum {
 
 struct Growing {
         atomic_bool is_whole;
+        atomic_llong known_until;
         atomic_ushort last_days[1 << PLACE_BITS]; /* since 1970 */
 };
 
@@ -17,6 +18,7 @@ Growing *growing_new(void)
 {
         Growing *g = calloc(1, sizeof(*g));
         must(g != NULL);
+        growing_set_known(g, WALL_NEVER);
         return g;
 }
 
@@ -29,6 +31,11 @@ Growing *growing_free(Growing *g)
 void growing_set_whole(Growing *g, bool is_whole)
 {
         atomic_store(&g->is_whole, is_whole);
+}
+
+void growing_set_known(Growing *g, WallTime until)
+{
+        atomic_store(&g->known_until, until.us);
 }
 
 static uint16_t day_of(WallTime t)
@@ -49,7 +56,18 @@ void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at)
 
 void growing_add_until(Growing *g, const Source *source, Text id, WallTime until)
 {
+        growing_mark_add(g, growing_mark(source, id), until);
+}
+
+uint32_t growing_mark(const Source *source, Text id)
+{
         uint64_t hash = text_hash(source->name) + text_hash(id);
+        return (uint32_t)(hash ^ hash >> 32);
+}
+
+void growing_mark_add(Growing *g, uint32_t mark, WallTime until)
+{
+        uint64_t hash = mark;
         uint16_t last = day_of(until);
         for (int i = 0; i < PROBES; i++) {
                 atomic_ushort *place = &g->last_days[place_next(&hash)];
@@ -61,9 +79,9 @@ void growing_add_until(Growing *g, const Source *source, Text id, WallTime until
 
 bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at)
 {
-        if (!atomic_load(&g->is_whole))
+        if (!atomic_load(&g->is_whole) || at.us > atomic_load(&g->known_until))
                 return true;
-        uint64_t hash = text_hash(source->name) + text_hash(id);
+        uint64_t hash = growing_mark(source, id);
         for (int i = 0; i < PROBES; i++)
                 if (atomic_load(&g->last_days[place_next(&hash)]) < day_of(at))
                         return false;

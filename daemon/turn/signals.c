@@ -229,7 +229,7 @@ static int round_begin(Work *w, Round *round)
         Span waited = wall_since(w->now, round->waits_since);
         if (looked == today)
                 round_rest(w, round, today);
-        else if (w->batch->is_behind && waited.us < BEHIND_HOURS_MAX * SPAN_HOUR.us)
+        else if (work_is_behind(w) && waited.us < BEHIND_HOURS_MAX * SPAN_HOUR.us)
                 round->at = wall_add(w->now, waited.us < SPAN_MINUTE.us ? SPAN_SECOND : SPAN_MINUTE);
         else
                 *round = (Round){ .day = today, .first_day = MIN_OF(looked, today - 1) };

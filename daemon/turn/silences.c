@@ -12,15 +12,6 @@ static WallTime silence_next_at(const Silence *s)
         return s->state == SILENCE_RUNS ? s->remind_at : s->state == SILENCE_REMINDED ? s->until : WALL_NONE;
 }
 
-int silences_load(Turn *turn)
-{
-        arena_reset(turn->silence_memory);
-        int count = store_silences(turn->store, false, turn->silence_memory, &turn->silences.items);
-        turn->silences.count = (size_t)MAX_OF(count, 0);
-        turn->knows_silences = count >= 0;
-        return MIN_OF(count, 0);
-}
-
 size_t turn_silence_count(const Turn *turn)
 {
         return turn->silences.count;
@@ -101,6 +92,7 @@ int work_silences(Work *w)
                 if (r >= 0 && s->state == SILENCE_ENDING)
                         r = silence_release(w, s, &room);
         }
+        news_stale(w->turn, STALE_SILENCES);
         return r < 0 ? r : silences_load(w->turn);
 }
 
@@ -204,9 +196,10 @@ int turn_silence(Turn *turn, Silence *s, WallTime now, Arena *arena, const char 
                 return 0;
         }
         *ret_refusal = NULL;
+        int r = turn_begin(turn);
         turn->knows_silences = false;
-        int r = store_begin(turn->store);
+        news_stale(turn, STALE_SILENCES);
         if (r >= 0)
                 r = s->number == 0 ? silence_begin(&w, s, ret_refusal) : silence_change(&w, s, ret_refusal);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }

@@ -234,13 +234,7 @@ bool work_is_out(const Work *w, int64_t row)
         for (size_t i = 0; i < w->sent_count; i++)
                 if (w->sent[i] == row)
                         return true;
-        return number_set_has(&w->turn->out, row);
-}
-
-void turn_roster_ask(Turn *turn)
-{
-        turn->roster_at = WALL_NONE;
-        turn->roster_after = (CasePlace){ 0 };
+        return number_set_has(&w->turn->out, row) || instance_is_out(w->turn->instance, row);
 }
 
 int work_number_get(Work *w, const char *key, int64_t *ret)

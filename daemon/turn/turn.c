@@ -14,25 +14,6 @@ enum {
         SCRATCH_BYTES = 256 * 1024
 };
 
-static int disabled_load(Turn *turn)
-{
-        int count = store_addresses_lost(turn->store, turn->memory, &turn->disabled);
-        turn->disabled_count = turn->disabled_capacity = (size_t)MAX_OF(count, 0);
-        return MIN_OF(count, 0);
-}
-
-/* What the store keeps of channels. Their table is everybody's: it is for the turn that writes to set it right. */
-static int channels_load_kept(Turn *turn)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        ChannelRow *troubled;
-        channels_forget_told(turn->channels);
-        int count = store_channels(turn->store, arena, &troubled);
-        for (int i = 0; i < count; i++)
-                channels_remember(turn->channels, &troubled[i]);
-        return count < 0 ? count : disabled_load(turn);
-}
-
 #define REPLY_KEY "reply_key"
 #define INSTALLATION "installation"
 
@@ -62,10 +43,13 @@ static int random_word_make(Turn *turn, const char *name, size_t count)
         Buffer hex = buffer_in(turn->memory);
         for (size_t i = 0; i < count; i++)
                 buffer_putf(&hex, "%02x", bytes[i]);
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
+        Text theirs = TEXT_NONE; /* of an instance that starts at the same moment */
         if (r >= 0)
+                r = store_meta_get(turn->store, name, turn->memory, &theirs);
+        if (r >= 0 && !theirs.data)
                 r = store_meta_set(turn->store, name, buffer_text(&hex));
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
@@ -87,7 +71,7 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         if (r >= 0)
                 r = turn_ageing_load(turn);
         if (r >= 0)
-                r = channels_load_pending(turn);
+                r = channels_load_pending(turn, true);
         if (r >= 0)
                 r = random_word_make(turn, REPLY_KEY, 24);
         if (r >= 0)
@@ -150,6 +134,8 @@ Turn *turn_free(Turn *turn)
         (void)store_free(turn->store);
         (void)config_unref(turn->config);
         (void)channels_unref(turn->channels);
+        (void)instance_free(turn->instance);
+        (void)arena_free(turn->disabled_memory);
         (void)growing_free(turn->growing);
         number_set_done(&turn->out);
         number_set_done(&turn->held);
@@ -224,12 +210,12 @@ static int troubles_forget(Turn *turn, const Config *config)
 
 static int policies_commit(Turn *turn, const Config *config, WallTime now, Arena *arena, Text *reterr_message)
 {
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = policies_keep(turn, config, now, arena, reterr_message);
         if (r >= 0)
                 r = troubles_forget(turn, config);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Text *reterr_message)
@@ -253,9 +239,7 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn->absence_version = -1;
         (void)!turn_absences_refresh(turn); /* else with the next turn */
         turn->signals = (Round){ 0 };
-        growing_set_whole(turn->growing, false); /* its sources may say other times */
-        turn->growing_before = INT64_MAX;
-        turn->settles_at = turn->growing_since = WALL_NONE;
+        turn_growing_ask(turn); /* its sources may say other times */
         turn_ageing_ask(turn);
         turn_roster_ask(turn);
         if (!config->rescued.data) /* if it cannot be written, somebody is asked once more than needed */
@@ -265,10 +249,11 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
 
 int turn_enable_channel(Turn *turn, Text channel, Text recipient)
 {
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = store_addresses_try(turn->store, channel, recipient);
-        r = store_end(turn->store, r);
+        news_stale(turn, STALE_ADDRESSES);
+        r = turn_end(turn, r);
         return r < 0 ? r : disabled_load(turn);
 }
 
@@ -297,10 +282,10 @@ static int retry_save(Turn *turn, int64_t delivery, WallTime now)
 int turn_retry(Turn *turn, int64_t delivery, WallTime now)
 {
         arena_reset(turn->scratch);
-        int r = store_begin(turn->store);
+        int r = turn_begin(turn);
         if (r >= 0)
                 r = retry_save(turn, delivery, now);
-        return store_end(turn->store, r);
+        return turn_end(turn, r);
 }
 
 /* How far Kafka was written and read. */
@@ -475,9 +460,19 @@ static int work_due_cases(Work *w)
         return is_crowd ? 0 : store_next_due(w->store, w->now, &turn->due_at);
 }
 
+/* No longer out once this is committed, and still due. */
+static void returned_expect(Work *w)
+{
+        for (size_t i = 0; i < w->batch->input_count; i++) {
+                const Delivery *sent = w->batch->inputs[i].kind == INPUT_RESULT ? w->batch->inputs[i].sent : NULL;
+                if (sent && (delivery_is_untried(sent) || instance_is_late(w->turn->instance, sent->row)))
+                        channels_expect(w->turn->channels, sent->channel, w->now);
+        }
+}
+
 static int work_all(Work *w)
 {
-        int r = store_begin(w->store);
+        int r = work_begin(w);
         if (r >= 0 && !w->turn->knows_silences)
                 r = silences_load(w->turn);
         if (r >= 0)
@@ -512,19 +507,13 @@ static int work_all(Work *w)
                 r = work_fetch(w);
         if (r >= 0)
                 r = work_woken(w); /* by what could not be sent anywhere */
-        if (r >= 0)
-                r = store_commit(w->store);
-        return r;
+        returned_expect(w);
+        return r < 0 ? r : work_commit(w);
 }
 
 static void work_committed(Work *w)
 {
         Turn *turn = w->turn;
-        for (size_t i = 0; i < w->batch->input_count; i++) {
-                const Input *input = &w->batch->inputs[i];
-                if (input->kind == INPUT_RESULT && delivery_is_untried(input->sent)) /* no longer out, still due */
-                        channels_expect(turn->channels, input->sent->channel, w->now);
-        }
         turn->told_low = turn->is_low;
         turn->clock_shift = SPAN_ZERO;
         turn->clock_says = DOUBT_SAME;
@@ -573,16 +562,13 @@ static void work_undo(Work *w, int error, ArenaMark start)
         channels_look_again(w->turn->channels);
         batch->figures = (TurnFigures){ 0 };
         batch->has_more = false;
-        w->turn->due_at = w->turn->settles_at = WALL_NONE;
-        w->turn->due_after = (CasePlace){ 0 };
+        turn_due_ask(w->turn);
+        news_undo(w->turn);
         w->turn->clock_saved_at = WALL_NONE;
         w->turn->knows_silences = false;
-        w->turn->drill_at = WALL_NONE;
-        w->turn->drill_written = 0;
         w->turn->digests = (DigestRound){ 0 };
         w->turn->signals = (Round){ 0 };
         w->turn->troubled_count = 0;
-        w->turn->has_sweeps = true;
         turn_roster_ask(w->turn);
         (void)channels_load_kept(w->turn);
         (void)!turn_ageing_load(w->turn);
@@ -602,7 +588,7 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
                         return true;
         if (batch->is_urgent)
                 return false;
-        if (watches_wake_at(turn).us <= batch->now.us)
+        if (wall_earlier(watches_wake_at(turn), instance_wake_at(turn->instance, batch)).us <= batch->now.us)
                 return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
                turn->has_sweeps || turn->due_at.us <= batch->now.us || turn->settles_at.us <= batch->now.us ||
@@ -669,6 +655,8 @@ void turn_run(Turn *turn, Batch *batch)
         batch->error = batch->wants_probe ? store_probe(turn->store, batch->now) : 0;
         batch->error_text = TEXT_NONE;
         room_look(turn, batch);
+        if (batch->error == 0 && turn->instance && (batch_is_empty(batch) || !batch_writes(batch, turn)))
+                batch->error = turn_listen(turn, batch->now);
         if (batch->error == 0 && batch_writes(batch, turn))
                 turn_transact(turn, batch);
         if (batch->error != 0 && !batch->error_text.data)
@@ -683,6 +671,8 @@ void turn_run(Turn *turn, Batch *batch)
         batch->wake_at = wall_earlier(batch->wake_at, turn->settles_at);
         batch->wake_at = wall_earlier(batch->wake_at, watches_wake_at(turn));
         batch->wake_at = wall_earlier(batch->wake_at, wall_earlier(wipe_at, turn_ageing_at(turn, batch->now)));
+        batch->wake_at = wall_earlier(batch->wake_at, instance_wake_at(turn->instance, batch));
+        news_pass_on(turn, batch);
         if (turn->has_sweeps)
                 batch->wake_at = batch->now;
         batch->is_low = turn->is_low;

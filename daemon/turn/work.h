@@ -52,15 +52,21 @@ typedef struct DigestRound {
         size_t done;
 } DigestRound;
 
+typedef struct Instance Instance;
+
+/* Whoever changes something here that other instances go by, too, tells them: see news.c. The rounds need not: each
+ * instance makes its own, and finds done what another has done. */
 struct Turn {
         Store *store;
-        Arena *memory;  /* old policies, disabled channels, troubled channels; small, lives as long as the turn */
+        Instance *instance; /* NULL: nobody shares the store */
+        Arena *memory;  /* old policies, troubled channels; small, lives as long as the turn */
         Arena *scratch; /* of the turn under way */
         Config *config;
         NumberSet out;  /* deliveries that the loop has */
         NumberSet held; /* cases whose ladder waits for the owner's alert */
         OldPolicy *old_policies;
         LostAddress *disabled;
+        Arena *disabled_memory;
         size_t disabled_count, disabled_capacity;
         Channels *channels;
         SilenceList silences; /* that are not over */
@@ -187,9 +193,8 @@ bool work_owner_is_gone(const Work *w, Text owner);
 /* Lives as long as the batch's Config, or as the turn: a delivery, which holds the former, may point to it. */
 const Policy *work_policy(Work *w, Text name, int version);
 void work_wake(Work *w, int64_t case_number);
-/* Is this delivery with the loop, or on its way there with this turn? */
+/* Is this delivery with the loop, that of any instance, or on its way there with this turn? */
 bool work_is_out(const Work *w, int64_t row);
-void turn_roster_ask(Turn *turn);
 /* A number that is kept under this name; *ret stays as it is where there is none. */
 int work_number_get(Work *w, const char *key, int64_t *ret) MUST_CHECK;
 int work_number_set(Work *w, const char *key, int64_t number) MUST_CHECK;
@@ -268,7 +273,65 @@ int work_roster(Work *w) MUST_CHECK;
 struct Change;
 int work_roster_plan(Work *w, const Config *before, Arena *arena, struct Change *change) MUST_CHECK;
 
-/* absences.c */
+/* news.c. Instances of other versions listen: new values go to the end. */
+typedef enum Stale { /* what has to be read again */
+        STALE_MEMBERS = 1 << 0,
+        STALE_WORK = 1 << 1,  /* whatever is due */
+        STALE_LANES = 1 << 2, /* messages that wait on the loop */
+        STALE_TOLD = 1 << 3,  /* to operators, of channels */
+        STALE_ADDRESSES = 1 << 4,
+        STALE_ABSENCES = 1 << 5,
+        STALE_SILENCES = 1 << 6,
+        STALE_FORGETTING = 1 << 7,
+        STALE_CUSTOMER = 1 << 8, /* one is being forgotten */
+        STALE_GROWING = 1 << 9,
+        STALE_ALL = 0xffff,
+} Stale;
+typedef enum NewsKind {
+        NEWS_WITHDRAWN,
+        NEWS_HELD,     /* a case */
+        NEWS_GROWING,  /* a mark, and its last day */
+        NEWS_TROUBLED, /* whether it is; which */
+        NEWS_DRILL,    /* the one that is being written */
+        NEWS_AGED,     /* when the next round is due */
+} NewsKind;
+typedef struct NewsItem {
+        NewsKind kind;
+        int64_t numbers[7];
+        Text text; /* nothing of a customer */
+} NewsItem;
+/* In the place of store_begin() and store_end(), for whatever goes by the turn's memory or changes it. */
+int turn_begin(Turn *turn) MUST_CHECK;
+int turn_end(Turn *turn, int r) MUST_CHECK;
+int work_begin(Work *w) MUST_CHECK;
+int work_commit(Work *w) MUST_CHECK;
+void news_undo(Turn *turn);
+/* To the others, with the transaction under way. */
+void news_stale(Turn *turn, Stale what);
+void news_say(Turn *turn, const NewsItem *item);
+void news_withdraw(Turn *turn, const Withdrawal *withdrawal);
+void news_pass_on(Turn *turn, Batch *batch); /* what the loop has to know of all that was heard */
+
+/* instance.c; each takes NULL */
+Instance *instance_free(Instance *me);
+bool instance_others_send(const Instance *me);
+bool instance_is_out(const Instance *me, int64_t row);  /* with another */
+bool instance_is_late(const Instance *me, int64_t row); /* it was taken for dead while it had this message */
+WallTime instance_wake_at(const Instance *me, const Batch *batch);
+Tenure instance_tenure(const Instance *me);
+bool work_is_behind(const Work *w); /* any of them, in reading Kafka */
+
+/* kept.c */
+int kept_read(Turn *turn, unsigned stale) MUST_CHECK;
+int silences_load(Turn *turn) MUST_CHECK;
+int disabled_load(Turn *turn);
+int channels_load_kept(Turn *turn);
+int channels_load_pending(Turn *turn, bool is_start) MUST_CHECK;
+bool troubled_set(Turn *turn, Text trouble, bool is_told); /* false: it was so already */
+void turn_roster_ask(Turn *turn);
+void turn_growing_ask(Turn *turn);
+void turn_due_ask(Turn *turn);
+bool absence_counts(const Config *config, const Absence *a);
 int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret) MUST_CHECK;
 int turn_absences_refresh(Turn *turn) MUST_CHECK; /* if they may have changed */
 
@@ -312,7 +375,6 @@ Text policies_changed(const Config *config, Store *store, const InForce *files, 
 /* As they were kept. What cannot be read any more stays as it is, and is refused. */
 void policies_restore(Config *config, Store *store);
 /* silences.c */
-int silences_load(Turn *turn) MUST_CHECK;
 WallTime silences_wake_at(const Turn *turn);
 int work_silences(Work *w) MUST_CHECK;
 /* digests.c */
@@ -425,7 +487,6 @@ bool work_change_is_old(const Work *w, const Case *c, const Delivery *change);
 int work_hand_out(Work *w, Delivery *row) MUST_CHECK;
 /* fetch.c */
 int work_fetch(Work *w) MUST_CHECK;
-int channels_load_pending(Turn *turn) MUST_CHECK;
 /* Appends to one of the lists of numbers above. */
 #define work_note(w, list, number)                                                                                    \
         ({                                                                                                            \

@@ -424,6 +424,16 @@
           "says what the server answered. Replies wait there.", \
           "Mend inbox.imap and closedloopctl reload, or ask those who run the mail server to let inbox.user mark mails " \
           "as read there.") \
+        X(INSTANCE_GONE, WARNING, "6a07fa20a5fa4d16aed800e6f3db4f81", \
+          "another instance is gone, and its work is taken over", \
+          "It has not been at the database for store.lease: it was killed, its machine is down or stalled, or the " \
+          "network is cut. Messages that it was sending at that moment are sent again, with the same id.", \
+          "Nothing waits for you. Look at that machine's journal, and start closedloopd there again.") \
+        X(INSTANCE_BACK, WARNING, "0ba93b9ac8db480fb56e380238331479", \
+          "this instance was taken for gone, and has joined the others again", \
+          "It had not been at the database for store.lease. The others have done its work meanwhile.", \
+          "Nothing, if it happens once. Otherwise look for what stalls this machine or its network, or raise " \
+          "store.lease.") \
         X(INBOX_AGAIN, NOTICE, "7a90db7e0ae447298642a0a12366484c", \
           "the mailbox for replies is read again", \
           "What was wrong with it, or with the way to it, is over.", \

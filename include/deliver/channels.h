@@ -55,6 +55,7 @@ void channels_learn(Channels *table, Delivery *delivery, WallTime now, ChannelNe
 /* What has to go back to the store unsent: its channel broke while it waited, or made it wait too long. A list; it is
  * out like the rest until it is settled. */
 Delivery *channels_returned(Channels *table);
+void channels_return(Channels *table, Delivery *delivery); /* one that was not added yet, and what waits before it */
 /* Called each second: what has waited for so many of them is returned. */
 void channels_age(Channels *table, int seconds_max);
 /* Likewise what waits and passes the test: a list. */
@@ -109,6 +110,19 @@ bool channels_errand(Channels *table, WallTime now, size_t room, Errand *ret);
 void channels_errand_done(Channels *table, const Errand *errand, size_t found, WallTime more_at, WallTime now);
 /* When there is one next; what waits for a place needs no clock: a result makes the place, and comes in a batch. */
 WallTime channels_wake_at(Channels *table, size_t room);
+
+/* ---- the turn, where instances share a store -------------------------------------------------------------------- */
+
+typedef struct HostLease {
+        Text host;
+        bool is_here; /* else nothing is handed out for it */
+} HostLease;
+void channels_lease(Channels *table, const HostLease *leases, size_t count); /* all that there are now */
+void channels_pass_over(Channels *table, WallTime now); /* what is due at others' hosts is no reason for a turn */
+Text channels_host(Channels *table, Text channel);      /* lives as long as the table */
+/* What has changed, into an array that is open; and such an array of another instance. */
+void channels_tell(Channels *table, JsonWriter *w);
+void channels_hear(Channels *table, const JsonValue *ways);
 
 /* ---- what operators are told ------------------------------------------------------------------------------------ */
 

@@ -20,7 +20,22 @@ typedef struct StageHooks {
 typedef struct StageFlight {
         Delivery *delivery;
         WallTime answer_at;
+        size_t instance;
 } StageFlight;
+
+enum {
+        STAGE_INSTANCES_MAX = 4
+};
+
+/* One of several on one store. */
+typedef struct StageInstance {
+        Turn *turn; /* NULL: it does not run */
+        WallTime wake_at;
+        bool listens; /* something has happened at another one since its last turn */
+        bool is_stalled;
+        Presence presence;
+        Tenure tenure;
+} StageInstance;
 
 typedef struct Stage {
         /* to be set before stage_start() */
@@ -30,7 +45,13 @@ typedef struct Stage {
         void *userdata;
         WallTime now;
         size_t outbox_room; /* messages that one turn may hand out */
+        size_t instance_count; /* 0: the store is not shared */
+        Span lease;
 
+        StageInstance instances[STAGE_INSTANCES_MAX];
+        size_t instance; /* that has the floor: turn and wake_at are its own */
+        const char *path;
+        Store *store; /* an embedded one is lent to each of them */
         Turn *turn;
         Judge *judge;
         WallTime wake_at;
@@ -46,6 +67,12 @@ typedef struct Stage {
  * forgotten. */
 int stage_start(Stage *s, const char *path) MUST_CHECK;
 void stage_end(Stage *s); /* also one that has not started */
+
+/* What comes from now on comes to this instance, or to the next one that works. */
+void stage_switch(Stage *s, size_t instance);
+int stage_instance_start(Stage *s, size_t instance) MUST_CHECK;
+void stage_instance_kill(Stage *s, size_t instance); /* not the last */
+int stage_adopt(Stage *s, const Config *config, Text *reterr_message) MUST_CHECK; /* all of them do */
 
 Batch *stage_batch(Stage *s); /* the inputs of the next turn */
 /* Judged now, and what comes of it is among them. */

@@ -25,6 +25,7 @@ typedef struct Told {
         Text cases;    /* that a list shows, in its order: "4 2 3" */
         Text key;
         Text words; /* title and body */
+        size_t instance; /* that has sent it */
         bool is_expected;
 } Told;
 
@@ -74,6 +75,10 @@ typedef struct World {
         bool clock_waits; /* `before the clock`: what is due now waits for the next statement's turn */
         bool has_started;
         bool has_crashed; /* since the turn began: what it has told may be told again */
+        size_t instance;    /* to which the next line goes */
+        bool has_instances; /* the story itself says which that is, and which of them run */
+        unsigned cut_off;   /* from all receivers; a bit for each */
+        unsigned stalled;   /* for a time: what they had sent may be told again */
 
         Told *told;
         size_t told_count, told_capacity;
@@ -128,6 +133,7 @@ typedef struct Venue {
         bool is_shared;                         /* see Stage */
         const char *place;                      /* where config() finds its files */
         bool restarts_everywhere;
+        size_t instances; /* that share the store, of which each line goes to another; 0: it is not shared */
         bool shows; /* `show it` does */
         /* Answers name fields, not the keys of a record; what goes to operators and leaders need not be expected; the
          * story's effort is bounded. */

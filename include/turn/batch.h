@@ -123,13 +123,19 @@ typedef struct Input {
         };
 } Input;
 
+typedef struct MessageKey {
+        int64_t row;
+        int32_t epoch, rung, occurrence;
+        Text recipient;
+} MessageKey;
+
 /* What a turn has dropped while it waited for a place in its channel's lane: not to be sent any more. All messages of a
  * case up to that delivery; or, of the same message, what waits on the reader's other channels. */
 typedef struct Withdrawal {
         int64_t case_number;
         int64_t up_to;
-        const Delivery *accepted; /* NULL: all of the case */
-        bool is_all;              /* else postscripts go on, and what is about commitments */
+        MessageKey accepted; /* zeros: all of the case */
+        bool is_all;         /* else postscripts go on, and what is about commitments */
 } Withdrawal;
 
 typedef struct OffsetMove {
@@ -153,6 +159,8 @@ typedef struct TurnFigures {
         Text drill_key;   /* the answer of a drill has to be written to Kafka, with this key */
         Text drill_fault; /* one has failed */
         const Settled *settled;
+        Text taken_over;   /* the name of an instance that was taken for dead */
+        bool has_rejoined; /* this one had been */
 } TurnFigures;
 
 /* Work that only one of the instances may do at a time. */
@@ -217,6 +225,7 @@ struct Batch {
         int64_t delivery_bytes;
         Withdrawal *withdrawals; /* before anything else is sent */
         size_t withdrawal_count, withdrawal_capacity;
+        bool recalls;           /* all that waits in a lane goes back to the store: another instance may have sent it */
         bool has_forgotten;     /* a customer: lists and thanks that wait in a lane may name them, and have to be made anew */
         DeadLetterRow *letters; /* to be written to the topic */
         size_t letter_count;
@@ -241,6 +250,7 @@ void batch_cut(Batch *batch, size_t count);
 bool batch_has_moved(const Batch *batch); /* how far Kafka was read, or written */
 bool batch_is_empty(const Batch *batch);
 size_t batch_room(const Batch *batch); /* deliveries that it may still hand out */
+void batch_withdraw(Batch *batch, Withdrawal withdrawal);
 bool batch_withdraws(const Batch *batch, const Delivery *d);
 /* An answer, not an error: 0. */
 int act_refuse(const Batch *batch, Act *act, const char *format, ...) PRINTF_LIKE(3, 4);

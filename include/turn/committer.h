@@ -59,6 +59,8 @@ bool committer_is_changing(const Committer *committer); /* that has not left yet
 /* What was read is forgotten, up to the offsets that are stored. */
 void committer_forget_records(Committer *committer);
 
+/* Not when its lease is about to end, or has: others take over what it has in hand. */
+bool committer_may_send(const Committer *committer);
 /* Is it this instance's now? Always, where the store is not shared. To ask is to apply for it: one that is free, or
  * becomes so, is ours a tenth of a second later. So ask before each piece of the work, and again soon after a no. */
 bool committer_has_duty(Committer *committer, Duty duty);
@@ -68,6 +70,8 @@ void committer_describe(Committer *committer, Text config_hash, Text state);
 
 /* From now on everything leaves at once. */
 void committer_finish(Committer *committer);
+/* Last of all: the other instances need not wait for its lease to end. False: there is nothing more to store for that. */
+bool committer_leave(Committer *committer);
 bool committer_is_settled(const Committer *committer); /* nothing waits, nothing is out */
 
 /* Answers on their way to the store. */

@@ -15,7 +15,11 @@ Growing *growing_free(Growing *g);
 
 /* While what the store has is being added, it says yes to everything; so it does at first. */
 void growing_set_whole(Growing *g, bool is_whole);
+/* And to what is from later than this: it has not heard what other instances have stored since. */
+void growing_set_known(Growing *g, WallTime until);
 
 void growing_add(Growing *g, const Source *source, Text id, WallTime stored_at);
 void growing_add_until(Growing *g, const Source *source, Text id, WallTime until); /* also a customer's id */
+uint32_t growing_mark(const Source *source, Text id); /* stands for both, between instances */
+void growing_mark_add(Growing *g, uint32_t mark, WallTime until);
 bool growing_may_have(const Growing *g, const Source *source, Text id, WallTime at);

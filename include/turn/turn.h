@@ -27,6 +27,11 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
 
 void turn_run(Turn *turn, Batch *batch);
 
+/* It is one of several that share the store; after the first turn_adopt(), before the first turn. seat: see InstanceRow. */
+void turn_join(Turn *turn, Text name, int64_t seat, Span lease);
+/* Learns what the others have done, without a lock; turn_run() does, too. */
+int turn_listen(Turn *turn, WallTime now) MUST_CHECK;
+
 /* One that decides nothing, for the thread that only reads: what takes a turn to look at something may use it there,
  * between turn_look() and turn_look_end(), in which the store is as it was at one moment. To be freed first. */
 int turn_new_reader(Turn *turn, Turn **ret) MUST_CHECK;

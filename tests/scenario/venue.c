@@ -1,7 +1,7 @@
 /* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
  * README in this folder has the language, daemon/rehearsal/statement.c speaks it.
  *
- *     scenario [--restart-everywhere] FILE...        closes with "N passed, N failed"
+ *     scenario [--restart-everywhere] [--instances N] FILE...        closes with "N passed, N failed"
  *
  * Under tests/system/postgres.py they are played on that database. */
 #include "venue.h"
@@ -100,6 +100,10 @@ static const StoryStatement statements[] = {
         { "expect no trace of ...", do_expect_erased },
         { "expect figure * is * of *", do_expect_figure },
         { "expect closedloopctl * says *", do_expect_verb },
+        { "there are * instances", do_instances },
+        { "instance * ...", do_instance },
+        { "expect it came from instance *", do_expect_sender },
+        { "expect the mailbox is read by *", do_expect_duty },
         { NULL },
 };
 
@@ -128,11 +132,10 @@ static bool file_play(Venue venue, const char *file)
 int main(int argc, char **argv)
 {
         int passed = 0, failed = 0;
-        const Venue venue = {
+        Venue venue = {
                 .config = config_make,
                 .statements = statements,
                 .shows = getenv("SHOW") != NULL,
-                .restarts_everywhere = argc > 1 && strcmp(argv[1], "--restart-everywhere") == 0,
                 .turned = promises_check,
                 .rests = promise_lists,
                 .sends = message_send,
@@ -140,7 +143,16 @@ int main(int argc, char **argv)
                 .waited = forecast_check,
         };
         (void)setvbuf(stdout, NULL, _IOLBF, 0);
-        for (int i = 1 + venue.restarts_everywhere; i < argc; i++) {
+        for (int i = 1; i < argc; i++) {
+                if (strcmp(argv[i], "--restart-everywhere") == 0) {
+                        venue.restarts_everywhere = true;
+                        continue;
+                }
+                if (strcmp(argv[i], "--instances") == 0 && i + 1 < argc) {
+                        venue.instances = strtoul(argv[++i], NULL, 10);
+                        must(venue.instances <= STAGE_INSTANCES_MAX);
+                        continue;
+                }
                 bool is_good = file_play(venue, argv[i]);
                 passed += is_good;
                 failed += !is_good;

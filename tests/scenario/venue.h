@@ -8,6 +8,12 @@ void do_forget(World *w, StoryLine *line);
 void do_expect_stored(World *w, StoryLine *line);
 void do_expect_erased(World *w, StoryLine *line);
 
+/* instances.c */
+void do_instances(World *w, StoryLine *line);
+void do_instance(World *w, StoryLine *line);
+void do_expect_sender(World *w, StoryLine *line);
+void do_expect_duty(World *w, StoryLine *line);
+
 /* figure.c */
 void do_expect_figure(World *w, StoryLine *line);
 void do_expect_verb(World *w, StoryLine *line);

@@ -1,0 +1,412 @@
+/* instance.c - one of several that share a store. They decide in turn, so a decision needs no lease; what leaves does.
+ *
+ *     starts --its first turn--> has a row --not renewed in time: another's turn removes it--> has none
+ *                                    ^-------------------- its next turn ------------------------'
+ *
+ * A duty is its own as long as the row is there. So is a host, from the turn that hands out a message for it to the one
+ * that stores the last result: whoever decides an alert finds the host free, unless there is much to do. That lease
+ * changes hands twice an alert, so it has no row: it stands in the news that the turn writes anyway. */
+#include "instance.h"
+
+#include <openssl/rand.h>
+#include <stdlib.h>
+
+enum {
+        RENEWALS = 5,            /* in the time of a lease; in the last such part of one nothing is begun any more */
+        UNREACHABLE_MINUTES = 10 /* for which it leaves a host to others */
+};
+
+void turn_join(Turn *turn, Text name, int64_t seat, Span lease)
+{
+        Instance *me = turn->instance = calloc(1, sizeof(*me));
+        uint64_t id;
+        must(me != NULL && RAND_bytes((uint8_t *)&id, sizeof(id)) == 1);
+        me->row = (InstanceRow){ (int64_t)(id >> 12) + 1, seat, arena_text(turn->memory, name),
+                                 TEXT(CLOSEDLOOP_VERSION) };
+        me->lease = lease;
+        me->has_gap = true;
+        me->scratch = arena_new(16 * 1024);
+}
+
+Instance *instance_free(Instance *me)
+{
+        if (!me)
+                return NULL;
+        for (size_t i = 0; i < me->peer_count; i++)
+                (void)arena_free(me->peers[i].memory);
+        number_set_done(&me->elsewhere);
+        number_set_done(&me->late);
+        (void)batch_free(me->for_loop);
+        (void)arena_free(me->row_memory);
+        (void)arena_free(me->member_memory);
+        (void)arena_free(me->scratch);
+        free(me);
+        return NULL;
+}
+
+/* ---- who is there ----------------------------------------------------------------------------------------------- */
+
+static const InstanceRow *member_find(const Instance *me, int64_t id)
+{
+        for (size_t i = 0; i < me->member_count; i++)
+                if (me->members[i].id == id)
+                        return &me->members[i];
+        return NULL;
+}
+
+/* Others may have sent what it has. */
+static void membership_lose(Instance *me)
+{
+        me->is_member = false;
+        me->recalls = true;
+        for (size_t i = 0; i < me->claim_count; i++)
+                number_set_add(&me->late, me->claims[i].row);
+}
+
+int members_load(Turn *turn)
+{
+        Instance *me = turn->instance;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        InstanceRow *members;
+        LeaseRow *leases;
+        int count = store_instances(turn->store, arena, &members);
+        int lease_count = count < 0 ? count : store_leases(turn->store, arena, &leases);
+        if (lease_count < 0)
+                return lease_count;
+        (void)arena_free(me->member_memory);
+        me->member_memory = steal(arena);
+        me->members = members;
+        me->member_count = (size_t)count;
+        me->duties = me->duties_taken = 0;
+        for (int i = 0; i < lease_count; i++)
+                for (Duty duty = 0; duty < DUTY_MAX; duty++) {
+                        unsigned bit = text_is(leases[i].name, duty_text(duty)) ? 1U << duty : 0;
+                        me->duties_taken |= bit;
+                        me->duties |= leases[i].instance == me->row.id ? bit : 0;
+                }
+        if (me->is_member && !member_find(me, me->row.id))
+                membership_lose(me);
+        return 0;
+}
+
+void peer_note(Turn *turn, int64_t id, const JsonValue *news, Arena *memory)
+{
+        Instance *me = turn->instance;
+        size_t i = 0;
+        while (i < me->peer_count && me->peers[i].id != id)
+                i++;
+        if (i < me->peer_count)
+                (void)arena_free(me->peers[i].memory);
+        else
+                me->peers = arena_grow(turn->memory, me->peers, me->peer_count++, &me->peer_capacity, sizeof(Peer));
+        me->peers[i] = (Peer){ id, arena_ref(memory), news };
+}
+
+static void peers_sift(Instance *me)
+{
+        size_t kept = 0;
+        for (size_t i = 0; i < me->peer_count; i++)
+                if (member_find(me, me->peers[i].id))
+                        me->peers[kept++] = me->peers[i];
+                else
+                        (void)arena_free(me->peers[i].memory);
+        me->peer_count = kept;
+}
+
+bool work_is_behind(const Work *w)
+{
+        const Instance *me = w->turn->instance;
+        for (size_t i = 0; me && i < me->peer_count; i++)
+                if (json_is_true(json_get(me->peers[i].news, TEXT("behind"))))
+                        return true;
+        return w->batch->is_behind;
+}
+
+/* ---- who sends what --------------------------------------------------------------------------------------------- */
+
+bool instance_is_out(const Instance *me, int64_t row)
+{
+        return me && number_set_has(&me->elsewhere, row);
+}
+
+bool instance_others_send(const Instance *me)
+{
+        return me && me->elsewhere.count > 0;
+}
+
+bool instance_is_late(const Instance *me, int64_t row)
+{
+        return me && number_set_has(&me->late, row);
+}
+
+static bool another_may_reach(const Instance *me, Text host)
+{
+        for (size_t i = 0; i < me->peer_count; i++) {
+                bool may = !json_is_true(json_get(me->peers[i].news, TEXT("stopping")));
+                for (JsonWalk walk = json_walk(json_get(me->peers[i].news, TEXT("unreachable"))); json_next(&walk);)
+                        may &= !text_equal(json_text(walk.value), host);
+                if (may)
+                        return true;
+        }
+        return false;
+}
+
+/* Runs of numbers: the first, and how many. */
+static void runs_read(const JsonValue *runs, NumberSet *set)
+{
+        for (JsonWalk walk = json_walk(runs); json_next(&walk);)
+                for (int64_t first = news_number(json_at(walk.value, 0)), n = news_number(json_at(walk.value, 1));
+                     n-- > 0;)
+                        number_set_add(set, first + n);
+}
+
+void leases_follow(Turn *turn)
+{
+        Instance *me = turn->instance;
+        peers_sift(me);
+        size_t count = 0, most = me->claim_count + me->unreachable_count;
+        for (size_t i = 0; i < me->peer_count; i++)
+                most += json_count(json_get(me->peers[i].news, TEXT("hosts")));
+        const ArenaMark start = arena_mark(me->scratch);
+        HostLease *leases = arena_array(me->scratch, HostLease, most);
+        for (size_t i = 0; i < me->claim_count; i++)
+                if (i == 0 || me->claims[i].host.data != me->claims[i - 1].host.data)
+                        leases[count++] = (HostLease){ me->claims[i].host, .is_here = true };
+        for (size_t i = 0; i < me->unreachable_count; i++)
+                if (another_may_reach(me, me->unreachable[i].host))
+                        leases[count++] = (HostLease){ me->unreachable[i].host };
+        if (me->elsewhere.count > 0)
+                number_set_clear(&me->elsewhere);
+        for (size_t i = 0; i < me->peer_count; i++) {
+                for (JsonWalk walk = json_walk(json_get(me->peers[i].news, TEXT("hosts"))); json_next(&walk);)
+                        leases[count++] = (HostLease){ json_text(walk.value) };
+                runs_read(json_get(me->peers[i].news, TEXT("out")), &me->elsewhere);
+        }
+        channels_lease(turn->channels, leases, count);
+        arena_rewind(me->scratch, start);
+}
+
+/* It may be this machine's network: others are to try, until it has failed them, too. */
+static void reach_learn(Work *w, const Delivery *sent)
+{
+        Instance *me = w->turn->instance;
+        if (!sent->fate.is_of_host && (me->unreachable_count == 0 || sent->fate.kind != FATE_ACCEPTED))
+                return;
+        const Text host = channels_host(w->turn->channels, sent->channel);
+        for (size_t i = 0; i < me->unreachable_count; i++)
+                if (text_equal(me->unreachable[i].host, host))
+                        me->unreachable[i] = me->unreachable[--me->unreachable_count];
+        if (!sent->fate.is_of_host)
+                return;
+        me->unreachable = arena_grow(w->turn->memory, me->unreachable, me->unreachable_count, &me->unreachable_capacity,
+                                     sizeof(Unreachable));
+        me->unreachable[me->unreachable_count++] = (Unreachable){ host, w->now };
+}
+
+static void reach_follow(Work *w)
+{
+        Instance *me = w->turn->instance;
+        for (size_t i = me->unreachable_count; i-- > 0;)
+                if (llabs(wall_since(w->now, me->unreachable[i].since).us) >= UNREACHABLE_MINUTES * SPAN_MINUTE.us)
+                        me->unreachable[i] = me->unreachable[--me->unreachable_count];
+        for (size_t i = 0; i < w->batch->input_count; i++)
+                if (w->batch->inputs[i].kind == INPUT_RESULT)
+                        reach_learn(w, w->batch->inputs[i].sent);
+}
+
+/* As they are after this turn; gives how many. */
+static size_t claims_next(Turn *turn, const Work *w, Claim **ret)
+{
+        const Instance *me = turn->instance;
+        CLEANUP(number_set_done) NumberSet returned = { 0 };
+        Claim *claims = *ret = arena_array(me->scratch, Claim, me->claim_count + (w ? w->sent_count : 0));
+        size_t count = 0;
+        for (size_t i = 0; w && i < w->returned_count; i++)
+                number_set_add(&returned, w->returned[i]);
+        for (size_t i = 0; i < me->claim_count; i++)
+                if (!number_set_has(&returned, me->claims[i].row))
+                        claims[count++] = me->claims[i];
+        for (const Delivery *d = w ? w->batch->deliveries : NULL; d; d = d->next)
+                claims[count++] = (Claim){ d->row, channels_host(turn->channels, d->channel) };
+        return count;
+}
+
+void claims_tell(Turn *turn, const Work *w, JsonWriter *json)
+{
+        const Instance *me = turn->instance;
+        CLEANUP(number_set_done) NumberSet hosts = { 0 };
+        Claim *claims;
+        const size_t count = claims_next(turn, w, &claims);
+        json_members(json, J_BOOL("behind", me->is_behind), J_BOOL("stopping", me->is_stopping));
+        json_field_open(json, "hosts", '[');
+        for (size_t i = 0; i < count; i++) {
+                const int64_t host = (int64_t)((uintptr_t)claims[i].host.data >> 1);
+                if (!number_set_has(&hosts, host))
+                        json_put_text(json, claims[i].host);
+                number_set_add(&hosts, host);
+        }
+        json_close(json, ']');
+        json_field_open(json, "out", '[');
+        for (size_t first = 0, end = 1; first < count; first = end++) {
+                while (end < count && claims[end].row == claims[end - 1].row + 1)
+                        end++;
+                json_open(json, '[');
+                json_put_integer(json, claims[first].row);
+                json_put_integer(json, (int64_t)(end - first));
+                json_close(json, ']');
+        }
+        json_close(json, ']');
+        json_field_open(json, "unreachable", '[');
+        for (size_t i = 0; i < me->unreachable_count; i++)
+                json_put_text(json, me->unreachable[i].host);
+        json_close(json, ']');
+}
+
+/* ---- its row ---------------------------------------------------------------------------------------------------- */
+
+/* One that was seen in the future would last for as long as the clock was set back. */
+static WallTime row_ends_at(const InstanceRow *row, WallTime now)
+{
+        return wall_since(row->seen_at, now).us > wall_since(row->expires_at, row->seen_at).us ? now : row->expires_at;
+}
+
+static WallTime dead_at(const Instance *me, const InstanceRow *row, WallTime now)
+{
+        if (row->id == me->row.id)
+                return WALL_NEVER;
+        bool is_predecessor = row->seat == me->row.seat && me->renewed_at.us == 0;
+        return is_predecessor ? now : wall_later(row_ends_at(row, now), me->spares_until);
+}
+
+/* Those that it has to take, or to give back. */
+static unsigned duties_changing(const Instance *me, const Presence *p)
+{
+        return (me->duties & ~p->duties) | (p->is_stopping ? 0 : p->duties & ~me->duties_taken);
+}
+
+static WallTime renewal_at(const Instance *me, const Batch *batch)
+{
+        const Presence *p = &batch->presence;
+        if (!me->is_member || p->is_leaving || duties_changing(me, p) != 0 ||
+            (p->config.data && !text_equal(p->config, me->row.config)))
+                return batch->now;
+        WallTime at =
+                wall_add(batch->now, (Span){ me->lease.us / RENEWALS - mono_since(batch->boot, me->renewed_at).us });
+        for (size_t i = 0; i < me->member_count; i++)
+                at = wall_earlier(at, dead_at(me, &me->members[i], batch->now));
+        return at;
+}
+
+WallTime instance_wake_at(const Instance *me, const Batch *batch)
+{
+        if (!me || me->has_left)
+                return WALL_NEVER;
+        bool has_news = me->says != 0 || me->is_stopping != batch->presence.is_stopping ||
+                        (me->is_behind != batch->is_behind && batch->config->signals.reader_count > 0);
+        return has_news ? batch->now : renewal_at(me, batch);
+}
+
+static int member_remove(Work *w, int64_t id)
+{
+        w->turn->instance->stale |= STALE_WORK;
+        w->turn->instance->says |= STALE_WORK;
+        return store_instance_remove(w->store, id);
+}
+
+/* Who is late itself takes nobody for dead yet: the database was away, or its clock was set, for the others, too. News
+ * stays until all have heard it, and with it the last of each. */
+static int dead_remove(Work *w)
+{
+        Instance *me = w->turn->instance;
+        const Span silent = wall_since(w->now, me->row.seen_at);
+        int64_t heard = me->heard;
+        int r = 0;
+        if (wall_is_set(me->row.seen_at) && llabs(silent.us) > me->lease.us / 2)
+                me->spares_until = wall_add(w->now, (Span){ me->lease.us / 2 });
+        for (const InstanceRow *row = me->members; row < me->members + me->member_count && r >= 0; row++) {
+                if (wall_before(w->now, dead_at(me, row, w->now))) {
+                        heard = MIN_OF(heard, row->heard);
+                        continue;
+                }
+                if (row->seat != me->row.seat)
+                        w->batch->figures.taken_over = arena_text(w->batch->arena, row->name);
+                r = member_remove(w, row->id);
+        }
+        return r < 0 ? r : store_news_trim(w->store, heard);
+}
+
+static int row_save(Work *w)
+{
+        Instance *me = w->turn->instance;
+        const Presence *p = &w->batch->presence;
+        if (p->config.data) {
+                (void)arena_free(me->row_memory);
+                me->row_memory = arena_new(1024);
+                me->row.config = arena_text(me->row_memory, p->config);
+                me->row.state = arena_text(me->row_memory, p->state);
+        }
+        if (!wall_is_set(me->row.started_at))
+                me->row.started_at = w->now;
+        me->row.seen_at = w->now;
+        me->row.expires_at = wall_add(w->now, me->lease);
+        me->row.heard = me->heard;
+        w->batch->figures.has_rejoined = !me->is_member && me->renewed_at.us != 0;
+        int r = store_instance_save(w->store, &me->row);
+        for (Duty duty = 0; duty < DUTY_MAX && r >= 0; duty++) {
+                const LeaseRow lease = { text_from(duty_text(duty)), me->row.id };
+                if (duties_changing(me, p) & 1U << duty)
+                        r = me->duties & 1U << duty ? store_lease_remove(w->store, lease.name)
+                                                    : store_lease_add(w->store, &lease);
+        }
+        return r;
+}
+
+/* A turn that is taken anyway renews, once a second, and spares the one that would be taken for that alone. */
+int work_attend(Work *w)
+{
+        Instance *me = w->turn->instance;
+        const Batch *batch = w->batch;
+        reach_follow(w);
+        me->is_stopping = batch->presence.is_stopping;
+        me->is_behind = batch->is_urgent ? me->is_behind : batch->is_behind;
+        me->renews = !wall_before(w->now, renewal_at(me, batch)) ||
+                     mono_since(batch->boot, me->renewed_at).us >= SPAN_SECOND.us;
+        if (!me->renews)
+                return 0;
+        me->stale |= STALE_MEMBERS;
+        me->says |= STALE_MEMBERS;
+        if (batch->presence.is_leaving)
+                return member_remove(w, me->row.id);
+        int r = dead_remove(w);
+        return r < 0 ? r : row_save(w);
+}
+
+void instance_committed(Work *w)
+{
+        Turn *turn = w->turn;
+        Instance *me = turn->instance;
+        Claim *claims;
+        const size_t count = claims_next(turn, w, &claims);
+        for (me->claim_count = 0; me->claim_count < count; me->claim_count++) {
+                me->claims = arena_grow(turn->memory, me->claims, me->claim_count, &me->claim_capacity, sizeof(Claim));
+                me->claims[me->claim_count] = claims[me->claim_count];
+        }
+        for (size_t i = 0; i < w->returned_count; i++)
+                number_set_remove(&me->late, w->returned[i]);
+        if (count == 0 && turn->held.count > 0) /* it matters for what is out, and others may end the wait */
+                number_set_clear(&turn->held);
+        if (me->renews) {
+                me->renewed_at = w->batch->boot;
+                me->has_left = w->batch->presence.is_leaving;
+                me->is_member = !me->has_left;
+        }
+        leases_follow(turn);
+}
+
+Tenure instance_tenure(const Instance *me)
+{
+        if (!me)
+                return (Tenure){ .until = { INT64_MAX } };
+        const Span sure = { me->lease.us - me->lease.us / RENEWALS };
+        return me->is_member ? (Tenure){ mono_add(me->renewed_at, sure), me->duties } : (Tenure){ 0 };
+}
