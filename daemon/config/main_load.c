@@ -12,14 +12,18 @@ typedef struct RefusedProperty {
         const char *reason;
 } RefusedProperty;
 
+static const char EAGER_REASON[] =
+        "the assignor is always an eager one: with a cooperative one, an instance that stalls "
+        "during a rebalance goes on reading partitions that another has by then";
+
 /* What the daemon promises rests on these. */
 static const RefusedProperty REFUSED_PROPERTIES[] = {
         { "bootstrap.servers", "say kafka.brokers" },
         { "metadata.broker.list", "say kafka.brokers" },
         { "group.id", "say kafka.group" },
-        { "group.instance.id", "partitions are assigned by the daemon" },
-        { "group.protocol", "partitions are assigned by the daemon" },
-        { "partition.assignment.strategy", "partitions are assigned by the daemon" },
+        { "group.instance.id", "say kafka.static_member = true; the name is that of store.instance" },
+        { "group.protocol", EAGER_REASON },
+        { "partition.assignment.strategy", EAGER_REASON },
         { "enable.auto.commit", "offsets are kept in the store, in the same transaction as the cases" },
         { "auto.commit.enable", "offsets are kept in the store, in the same transaction as the cases" },
         { "auto.commit.interval.ms", "offsets are kept in the store, in the same transaction as the cases" },
@@ -148,6 +152,18 @@ static void postgresql_read(Loader *l, const Setting *store, const Setting *conn
         access->instance = instance_read(l, store);
         access->lease = setting_span(store, "lease");
         l->config->sqlite_path = loader_path(l, arena_textf(l->arena, TEXT_F "/closedloop.db", TEXT_ARG(folder)));
+}
+
+static void member_read(Loader *l)
+{
+        const Setting *kafka = setting_get(l->tree->main, "kafka");
+        l->config->kafka.lease = l->config->postgresql.lease;
+        if (!setting_flag(kafka, "static_member"))
+                return;
+        l->config->kafka.member = l->config->postgresql.instance;
+        if (!l->config->postgresql.conninfo.data)
+                setting_error(l, setting_get(kafka, "static_member"),
+                              "kafka.static_member needs store.postgresql: with SQLite no consumer group is joined");
 }
 
 static void store_read(Loader *l)
@@ -311,6 +327,7 @@ void load_main(Loader *l)
         const char *fault = NULL;
         kafka_read(l);
         store_read(l);
+        member_read(l);
         l->config->metrics_listen = listen_read(l, setting_get(l->tree->main, "metrics"), "metrics");
         web_read(l);
         control_read(l);

@@ -16,7 +16,10 @@ const Option OPTIONS[] = {
         { "kafka.brokers", OPTION_TEXT, .is_required = true, .needs_restart = true,
           .sentence = "the brokers to begin with: host:port, separated by commas" },
         { "kafka.group", OPTION_TEXT, .fallback = "\"closedloopd\"", .needs_restart = true,
-          .sentence = "the name under which offsets are kept" },
+          .sentence = "with PostgreSQL: the consumer group of the instances, which nobody else may use" },
+        { "kafka.static_member", OPTION_FLAG, .fallback = "false", .needs_restart = true,
+          .sentence = "with PostgreSQL: the partitions of an instance that is restarted wait for it, and the others "
+                      "read on" },
         { "kafka.properties", OPTION_TEXTS, .needs_restart = true,
           .sentence = "further settings of the Kafka client, each as name=value" },
         { "kafka.password", OPTION_SECRET, .needs_restart = true, .sentence = "the password for SASL" },

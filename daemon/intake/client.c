@@ -1,7 +1,6 @@
 #include "client.h"
 
 #include <errno.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
 #include <time.h>
 #include <unistd.h>
@@ -42,25 +41,44 @@ void inbox_close(Inbox *inbox)
         *inbox = (Inbox){ .fd = -1 };
 }
 
-static void *client_end(void *client)
+static void *end_run(void *client)
 {
-        rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); /* there is no group to leave */
+        rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
         return NULL;
+}
+
+static void *farewell_run(void *client)
+{
+        (void)rd_kafka_consumer_close(client);
+        return end_run(client);
 }
 
 /* librdkafka ends by joining its threads, which has no time limit and has hung in several versions. So a thread of our
  * own waits for it, and is left behind when it takes too long. Without a thread the client stays: a leak of some memory,
  * at a time when there are worse troubles. */
-bool client_destroy(rd_kafka_t *client, int seconds)
+Ending client_end(rd_kafka_t *client, bool leaves_group)
 {
-        pthread_t thread;
+        Ending ending = { 0 };
+        ending.is_under_way = pthread_create(&ending.thread, NULL, leaves_group ? farewell_run : end_run, client) == 0;
+        return ending;
+}
+
+bool client_await(Ending *ending, int seconds)
+{
         struct timespec until;
         must(clock_gettime(CLOCK_MONOTONIC, &until) == 0);
         until.tv_sec += seconds;
-        if (pthread_create(&thread, NULL, client_end, client) != 0)
+        if (!ending->is_under_way)
                 return false;
-        if (pthread_clockjoin_np(thread, NULL, CLOCK_MONOTONIC, &until) == 0)
+        ending->is_under_way = false;
+        if (pthread_clockjoin_np(ending->thread, NULL, CLOCK_MONOTONIC, &until) == 0)
                 return true;
-        pthread_detach(thread);
+        pthread_detach(ending->thread);
         return false;
+}
+
+bool client_destroy(rd_kafka_t *client, int seconds)
+{
+        Ending ending = client_end(client, false);
+        return client_await(&ending, seconds);
 }

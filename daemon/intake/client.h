@@ -3,6 +3,7 @@
 #pragma once
 
 #include <librdkafka/rdkafka.h>
+#include <pthread.h>
 #include <systemd/sd-event.h>
 
 #include "intake/intake.h"
@@ -17,6 +18,8 @@ rd_kafka_conf_t *client_settings(rd_kafka_type_t type, const KafkaConfig *kafka,
 rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *records, const char *kilobytes,
                                          char reterr[static ERROR_TEXT_BYTES]);
 rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES]);
+/* Of the group; all its events come on the consumer's queue. ret_session: how long the group waits for a sign of it. */
+rd_kafka_t *client_new_member(const KafkaConfig *kafka, Span *ret_session, char reterr[static ERROR_TEXT_BYTES]);
 
 /* A client's queue. The loop reads it when it is no longer empty. */
 typedef struct Inbox {
@@ -34,3 +37,10 @@ void inbox_close(Inbox *inbox);
 
 /* Ends the client, but waits so many seconds at most. False: it is still at it, in a thread of its own. */
 bool client_destroy(rd_kafka_t *client, int seconds);
+/* The same in two steps. */
+typedef struct Ending {
+        pthread_t thread;
+        bool is_under_way;
+} Ending;
+Ending client_end(rd_kafka_t *client, bool leaves_group);
+bool client_await(Ending *ending, int seconds);

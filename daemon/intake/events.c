@@ -1,6 +1,6 @@
 /* events.c - every event of a case to kafka.events. The turn notes in its own transaction which there are; here they are
  * read beside the turns, a page at a time, and forgotten once the brokers have them. So none is missing and none was not
- * committed, whatever dies; some may come twice, with the same id. */
+ * committed, whatever dies; some may come twice, with the same id. Of several instances, one does it at a time. */
 #include <errno.h>
 
 #include "deliver/cloud_event.h"
@@ -58,6 +58,16 @@ static void event_failed(Feed *f, int error)
         f->events.error = error;
 }
 
+static bool is_publisher(Feed *f)
+{
+        if (!f->config->kafka.events.data) {
+                committer_resign(f->committer, DUTY_EVENTS);
+                return false;
+        }
+        f->events.is_stale |= !feed_may_publish(f, DUTY_EVENTS);
+        return !f->events.is_stale;
+}
+
 /* Of each case one at a time: however often something is tried again, its events stand in their order. */
 static bool event_may_go(const OutEvent *e, bool is_first)
 {
@@ -67,7 +77,9 @@ static bool event_may_go(const OutEvent *e, bool is_first)
 static void events_write(Feed *f, int from, int count)
 {
         const EventPage *p = &f->events.page;
-        for (int i = from; i < MIN_OF(from + count, p->count) && f->config->kafka.events.data; i++) {
+        if (!is_publisher(f))
+                return;
+        for (int i = from; i < MIN_OF(from + count, p->count); i++) {
                 OutEvent *e = &p->events[i];
                 if (!event_may_go(e, i == 0))
                         continue;
@@ -124,8 +136,25 @@ void on_event(void *userdata, int64_t number, int error)
                 events_write(f, (int)number + 1, 1);
 }
 
+/* Once nothing is out any more. What is still to be written, the store knows. */
+static void events_forget(Events *events)
+{
+        const EventPage *p = &events->page;
+        if (p->arena && p->missing == 0)
+                return; /* it is the viewer's */
+        for (int i = 0; p->arena && i < p->count; i++)
+                if (p->events[i].state == OUT_SENT)
+                        return;
+        (void)arena_free(p->arena);
+        *events = (Events){ 0 };
+}
+
 void events_tick(Feed *f)
 {
+        if (f->events.is_stale)
+                events_forget(&f->events);
+        if (f->is_shared)
+                feed_events_write(f, 1); /* others write while all is quiet here */
         bool is_time = f->events.error == 0 || f->events.ticks++ % EVENTS_TICKS == 0;
         if (is_time && f->events.page.missing > 0)
                 events_write(f, 0, f->events.page.count);
@@ -133,6 +162,6 @@ void events_tick(Feed *f)
 
 void feed_events_write(Feed *f, int64_t waiting)
 {
-        if (waiting > 0 && f->config->kafka.events.data && !f->events.page.arena && !f->is_stopping)
+        if (waiting > 0 && !f->is_stopping && is_publisher(f) && !f->events.page.arena)
                 page_ask(f);
 }

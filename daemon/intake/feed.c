@@ -44,15 +44,17 @@ static Bookmark *bookmark_add(Feed *f, const OffsetRow *row)
         return b;
 }
 
-static int bookmarks_read(Feed *f, Store *store)
+void bookmark_follow(Feed *f, const OffsetRow *row)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        OffsetRow *rows;
-        int count = store_offsets(store, arena, &rows);
-        for (int i = 0; i < count; i++)
-                if (!bookmark_find(f, rows[i].topic, rows[i].partition))
-                        (void)bookmark_add(f, &rows[i]);
-        return MIN_OF(count, 0);
+        Bookmark *b = bookmark_find(f, row->topic, row->partition);
+        if (!b) {
+                (void)bookmark_add(f, row);
+        } else if (b->at.next_offset ==
+                   b->stored_offset) { /* else it was ours a moment ago, and that has to leave first */
+                Text topic = b->at.topic;
+                *b = (Bookmark){ .at = *row, .stored_offset = row->next_offset };
+                b->at.topic = topic;
+        }
 }
 
 static void bookmarks_forget(Feed *f)
@@ -83,17 +85,36 @@ void feed_offsets_add(Feed *f, Batch *batch)
                 batch->published = f->events.told = f->events.arrived;
 }
 
-static void reload_partitions_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void footing_run(void *userdata, Turn *turn, WallTime now UNUSED)
 {
-        Feed *f = userdata;
-        /* The loop does not touch the partitions between feed_forget() and the call's done. */
-        (void)!bookmarks_read(f, turn_store(turn)); /* what is missing is looked up as new, and is there */
+        Footing *footing = &((Feed *)userdata)->footing;
+        footing->offset_count = store_offsets(turn_store(turn), footing->arena, &footing->offsets);
+        if (footing->offset_count >= 0)
+                footing->suspect_count = store_attempts(turn_store(turn), footing->arena, &footing->suspects);
 }
 
-static void reload_partitions_done(void *userdata)
+static int footing_take(Feed *f)
+{
+        Footing *footing = &f->footing;
+        int r = MIN_OF(footing->offset_count, footing->suspect_count);
+        f->is_continued = r >= 0 && !footing->is_stale;
+        for (int i = 0; f->is_continued && i < footing->offset_count; i++)
+                (void)bookmark_add(f, &footing->offsets[i]);
+        for (int i = 0; i < footing->suspect_count; i++)
+                suspect_add(f, &footing->suspects[i]);
+        footing->arena = arena_free(footing->arena);
+        return MIN_OF(r, 0);
+}
+
+static void footing_done(void *userdata)
 {
         Feed *f = userdata;
-        f->is_continued = true;
+        if (footing_take(f) < 0)
+                return; /* the tick asks again */
+        if (!f->is_continued) {
+                feed_forget(f);
+                return;
+        }
         int r = intake_restart(f->intake);
         if (r < 0)
                 notice_log(NOTICE_KAFKA_RESTART_FAILED, ABOUT_NOTHING, "%s", strerror(-r));
@@ -102,14 +123,16 @@ static void reload_partitions_done(void *userdata)
 /* All is read again from the database's offsets: what was gathered from Kafka meanwhile goes. */
 void feed_forget(Feed *f)
 {
-        if (!f->is_continued)
-                return; /* the store is being asked already, after all that is committed */
+        if (f->footing.arena) { /* the store is being asked already, after all that is committed here */
+                f->footing.is_stale = f->is_shared;
+                return;
+        }
+        f->footing = (Footing){ .arena = arena_new(4096) };
         committer_forget_records(f->committer);
         judge_tallies_move(f->judge, NULL);
         bookmarks_forget(f);
         f->is_continued = false; /* has_room() says no until the offsets are back */
-        committer_call(f->committer,
-                       (Call){ .run = reload_partitions_run, .done = reload_partitions_done, .userdata = f });
+        committer_call(f->committer, (Call){ .run = footing_run, .done = footing_done, .userdata = f });
 }
 
 /* ---- words of our own in the store ------------------------------------------------------------------------------ */
@@ -139,7 +162,7 @@ void feed_keep(Feed *f, const char *key, Text value)
 {
         Arena *arena = arena_new(1024);
         MetaCall *call = arena_new_of(arena, MetaCall);
-        *call = (MetaCall){ arena, key, arena_text(arena, value) };
+        *call = (MetaCall){ arena, arena_text(arena, text_from(key)).data, arena_text(arena, value) };
         committer_call(f->committer, (Call){ .run = meta_run, .done = meta_done, .userdata = call });
 }
 
@@ -153,6 +176,7 @@ struct StartLookup {
         int32_t first, count; /* partitions to place */
         bool is_new_topic;
         int64_t *offsets; /* found; one a partition */
+        bool was_known;   /* one of them, to the store: somebody else was first, and theirs counts */
         int error;
 };
 
@@ -178,10 +202,9 @@ static void starts_store(void *userdata, Turn *turn, WallTime now UNUSED)
         for (int32_t i = 0; i < l->count && r >= 0; i++) {
                 OffsetRow row = start_row(l, i);
                 r = store_offset_add(store, &row);
-                if (r == -EEXIST)
-                        r = 0;
         }
-        l->error = store_end(store, r);
+        l->was_known = r == -EEXIST;
+        l->error = store_end(store, l->was_known ? 0 : r);
 }
 
 void bookmark_resume(Feed *f, Bookmark *b)
@@ -220,7 +243,9 @@ static void lookup_free(StartLookup *l)
 static void starts_done(void *userdata)
 {
         StartLookup *l = userdata;
-        if (l->error == 0)
+        if (l->was_known || !l->feed->is_continued)
+                feed_forget(l->feed);
+        else if (l->error == 0)
                 starts_read(l->feed, l);
         intake_ask_again(l->feed->intake, l->source.topic);
         lookup_free(l);
@@ -401,6 +426,10 @@ static const IntakeOps INTAKE_OPS = {
         .dead_letter = on_dead_letter,
         .event = on_event,
         .drill = on_drill,
+        .can_store = can_store,
+        .given = on_given,
+        .recalled = on_recalled,
+        .lost = on_lost,
 };
 
 /* ---- its life --------------------------------------------------------------------------------------------------- */
@@ -410,7 +439,9 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         Store *store = turn_store(turn);
         Feed *f = calloc(1, sizeof(*f));
         must(f != NULL);
-        *f = (Feed){ .ops = ops, .userdata = userdata, .is_continued = true };
+        *f = (Feed){
+                .ops = ops, .userdata = userdata, .is_shared = store_is_shared(store), .all_read_at = clock_mono()
+        };
         f->config = config_ref(config);
         f->bookmark_memory = arena_new(4096);
         f->judge = judge_new();
@@ -420,11 +451,14 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
         fits_renew(f, NULL);
         passed_load(f, store);
-        int r = bookmarks_read(f, store);
+        int r = places_load(f, store);
         if (r >= 0)
-                r = places_load(f, store);
-        if (r >= 0)
-                r = suspects_load(f, store);
+                r = death_load(f, store);
+        if (r >= 0) {
+                f->footing.arena = arena_new(4096);
+                footing_run(f, turn, WALL_NONE);
+                r = footing_take(f);
+        }
         if (r < 0)
                 (void)feed_free(f, false);
         else
@@ -452,9 +486,17 @@ void feed_reconfigure(Feed *f, const Config *config)
         (void)config_unref(before);
 }
 
+static void leave_done(void *userdata)
+{
+        intake_leave(((Feed *)userdata)->intake);
+}
+
+/* Others get its partitions as soon as the offsets are stored, while its last messages are still on their way. */
 void feed_stop(Feed *f)
 {
         f->is_stopping = true;
+        if (f->is_shared)
+                committer_add(f->committer, INPUT_CALL)->call = (Call){ .done = leave_done, .userdata = f };
 }
 
 void feed_continue(Feed *f)
@@ -464,12 +506,14 @@ void feed_continue(Feed *f)
         reread_continue(f);
 }
 
-/* Each partition is read to its end, or into today. */
+/* Each of its partitions is read to its end, or into today. Other instances speak for theirs; for one that has no reader, nobody would. */
 static bool has_caught_up(Feed *f)
 {
         Text words;
         const WallTime today = zone_day_begins(f->config->zone, zone_day(f->config->zone, clock_wall()));
         if (!f->is_continued || intake_health(f->intake, &words) != KAFKA_OK)
+                return false;
+        if (f->is_shared && !(f->is_all_read && intake_share(f->intake).is_dealt))
                 return false;
         for (PartitionView view = { 0 }; intake_partition_next(f->intake, &view);) {
                 const Bookmark *b = bookmark_find(f, view.topic, view.partition);
@@ -486,6 +530,10 @@ void feed_tick(Feed *f)
         letters_tick(f);
         events_tick(f);
         deaths_tick(f);
+        if (!f->is_continued && !f->footing.arena)
+                feed_forget(f);
+        if (f->is_shared)
+                census_ask(f);
         f->has_caught_up = f->config->signals.reader_count > 0 && has_caught_up(f);
 }
 
@@ -503,6 +551,8 @@ Feed *feed_free(Feed *f, bool is_good_end)
         f->bookmark_memory = arena_free(f->bookmark_memory);
         f->letters.pending.arena = arena_free(f->letters.pending.arena);
         f->events.page.arena = arena_free(f->events.page.arena);
+        f->footing.arena = arena_free(f->footing.arena);
+        f->census.arena = arena_free(f->census.arena);
         free(f->cluster);
         free(f->suspects);
         number_set_done(&f->suspect_offsets);
@@ -526,6 +576,7 @@ FeedFigures feed_figures(const Feed *f)
         return (FeedFigures){
                 .answers = f->answers,
                 .gaps = f->gaps,
+                .unread = f->unread,
                 .gap_records = f->gap_records,
                 .cluster = f->cluster ? text_from(f->cluster) : TEXT_NONE,
                 .out_since = outage_began_at(&f->outage),

@@ -96,7 +96,33 @@ typedef struct Events {
         int64_t told;    /* ... up to this one the store was told so */
         int error;       /* of the last that did not arrive; 0: a whole page has since */
         unsigned ticks;
+        bool is_stale; /* another instance may have gone on meanwhile */
 } Events;
+
+/* What has to be known of the store before a partition is read. */
+typedef struct Footing {
+        Arena *arena; /* NULL: it is not being asked */
+        OffsetRow *offsets;
+        Place *suspects;
+        int offset_count, suspect_count; /* or errors */
+        bool is_stale;                   /* others may have written since it was asked for */
+} Footing;
+
+/* A shared store at one moment. */
+typedef struct Census {
+        Arena *arena; /* NULL: it is not being asked */
+        bool is_for_reread;
+        int error;
+        OffsetRow *offsets;
+        int offset_count;
+        int64_t gaps, gap_records;
+        Text cluster, passed;
+        int64_t read; /* partitions, as the instances say */
+} Census;
+
+/* Rows of the store's meta table. */
+#define CLUSTER_KEY "kafka_cluster"
+#define PASSED_KEY "passed_over"
 
 struct Feed {
         sd_event *event;
@@ -118,6 +144,13 @@ struct Feed {
         Growing *growing; /* the turn's */
         int64_t (*judged)[JUDGED_MAX]; /* of each source, since they were last asked for */
 
+        bool is_shared; /* the store */
+        Census census;
+        bool is_all_read;     /* each partition, by some instance */
+        int64_t unread;       /* partitions that no instance has read for long */
+        MonoTime all_read_at; /* or it could not be known */
+
+        Footing footing;
         Arena *bookmark_memory;
         Bookmark *bookmarks;
         size_t bookmark_count, bookmark_capacity;
@@ -142,6 +175,7 @@ struct Feed {
         PassedOver passed[SOURCES_MAX];
         size_t passed_count;
         Reread *reread; /* under way, until all of it is committed */
+        bool reread_waits; /* for a census: how far the others have read */
         LookBack *back; /* which reads it */
         Judge *reread_judge; /* its own: these answers say nothing of how well a source fits today's messages */
 };
@@ -149,13 +183,23 @@ struct Feed {
 /* feed.c */
 Bookmark *bookmark_find(Feed *f, Text topic, int32_t partition); /* NULL */
 void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on from there */
+void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another instance's partition */
+void feed_forget(Feed *f);                                       /* all is read again from where the store stands */
 /* A row of the store's meta table, with the next batch. What cannot be written now is with the next change. */
 void feed_keep(Feed *f, const char *key, Text value);
+/* sharing.c */
+bool can_store(void *userdata);
+void on_given(void *userdata);
+void on_recalled(void *userdata);
+void on_lost(void *userdata, const char *why);
+bool feed_may_publish(Feed *f, Duty duty);
+void census_ask(Feed *f);
 /* act.c: records of kafka.acts */
 void act_read(Feed *f, const Record *record);
 void act_again(Replay *replay, const DeadLetterRow *row);
 /* place.c */
 int places_load(Feed *f, Store *store) MUST_CHECK;
+void cluster_follow(Feed *f, Text stored);
 bool on_cluster(void *userdata, Text id);
 void on_stopped(void *userdata, Text topic, int32_t partition, KafkaHealth why);
 void on_unverified(void *userdata, Text topic, int32_t partition);
@@ -163,7 +207,8 @@ void on_unverified(void *userdata, Text topic, int32_t partition);
 void on_health(void *userdata, KafkaHealth health, Text words);
 WallTime outage_began_at(const KafkaOutage *outage); /* unset: there is none */
 /* suspect.c */
-int suspects_load(Feed *f, Store *store) MUST_CHECK;
+int death_load(Feed *f, Store *store) MUST_CHECK; /* what the last process was judging is a suspect in the store */
+void suspect_add(Feed *f, const Place *place);
 Suspect *suspect_find(const Feed *f, const Place *place); /* NULL: it is none */
 /* Its partition is held meanwhile, then the record comes again. */
 void suspect_try(Feed *f, Bookmark *b, const Record *record);
@@ -177,6 +222,7 @@ void fits_renew(Feed *f, const Config *before); /* NULL: at the start */
 void fits_tick(Feed *f);
 /* passed_over.c */
 void passed_load(Feed *f, Store *store);
+void passed_set(Feed *f, Text stored);
 void passed_note(Feed *f, const Source *source, WallTime since); /* each second, as long as it is so */
 void passed_forget(Feed *f, Text source, WallTime since);        /* judged again since then */
 /* The command that judges them again; absent: none are known, or the mapping is still the same. */
@@ -196,5 +242,6 @@ void on_dead_letter(void *userdata, int64_t row, int error);
 void letters_tick(Feed *f);
 void letter_decide(Feed *f, int64_t row, DeadLetterState state); /* what became of one, with the next batch */
 /* reread.c */
+void reread_begin(Feed *f, int error); /* of the census that it has waited for */
 void reread_continue(Feed *f);
 void reread_forget(Feed *f); /* nothing more of it is read */

@@ -28,8 +28,9 @@ const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX] = {
         [KAFKA_OTHER_CLUSTER] = { "other-cluster", NOTICE_KAFKA_OTHER_CLUSTER, "Kafka" },
         [KAFKA_STUCK] = { "stuck", NOTICE_KAFKA_STUCK, "the Kafka client, or something between it and the broker" },
         [KAFKA_UNREADABLE] = { "unreadable", NOTICE_KAFKA_UNREADABLE, "Kafka" },
+        [KAFKA_NO_GROUP] = { "no-group", NOTICE_KAFKA_NO_GROUP, "Kafka's group coordinator, or its permissions" },
 };
-_Static_assert(COUNT_OF(KAFKA_HEALTHS) == KAFKA_UNREADABLE + 1, "nothing is said of a state of Kafka");
+_Static_assert(COUNT_OF(KAFKA_HEALTHS) == KAFKA_NO_GROUP + 1, "nothing is said of a state of Kafka");
 
 /* ---- causes ----------------------------------------------------------------------------------------------------- */
 
@@ -148,7 +149,7 @@ void health_connection_failed(Intake *intake, rd_kafka_resp_err_t error, const c
 {
         if (error == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) {
                 /* Its words ("1/1 brokers are down") say less than those of the failure before it. */
-                intake->is_down = true;
+                intake->is_down = !member_is_spare(intake);
                 return;
         }
         KafkaHealth cause = health_of_connection_error(error, text, intake->has_met);
@@ -232,6 +233,18 @@ static void topic_look(const Intake *intake, const Topic *topic, Finding *f)
         finding_add(f, is_awaited ? KAFKA_CONNECTING : topic->missing, 1, text);
 }
 
+static void member_look(const Intake *intake, Finding *f)
+{
+        char text[HEALTH_TEXT_BYTES];
+        const char *why;
+        KafkaHealth health = member_health(intake, &why);
+        if (health == KAFKA_OK || f->health != KAFKA_OK)
+                return;
+        snprintf(text, sizeof text, "group \"" TEXT_F "\": %s", TEXT_ARG(intake->member.started_with->kafka.group),
+                 why);
+        finding_add(f, health, 1, text);
+}
+
 static void connection_look(const Intake *intake, Finding *f)
 {
         bool has_cause = intake->cause != KAFKA_OK;
@@ -252,6 +265,7 @@ void health_update(Intake *intake)
         connection_look(intake, &f);
         for (const Topic *topic = intake->topics; topic && f.rank < CONNECTION_RANK; topic = topic->next)
                 topic_look(intake, topic, &f);
+        member_look(intake, &f);
         size_t len = strlen(f.text);
         if (f.others > 0)
                 snprintf(f.text + len, sizeof f.text - len, " (and %zu more)", f.others);

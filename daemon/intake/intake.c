@@ -64,7 +64,7 @@ static void error_look(Intake *intake, rd_kafka_event_t *event)
         rd_kafka_topic_partition_t *where = rd_kafka_event_topic_partition(event);
         if (rd_kafka_event_error_is_fatal(event))
                 intake->wants_renewal = true;
-        /* Without a partition it is about the group, which nobody needs. */
+        /* Without a partition it is about the group, in which this client is not. */
         if (!where)
                 return;
         Partition *p = partition_find(intake, text_from(where->topic), where->partition);
@@ -159,6 +159,7 @@ static void records_drain(void *userdata)
         uint64_t now = 0;
         must(sd_event_now(intake->event, CLOCK_REALTIME, &now) >= 0);
         intake->arrives_at = (WallTime){ (int64_t)now };
+        member_wake(intake);
         if (intake->topics)
                 fetchers_wake(intake);
         intake->is_blocked = false;
@@ -239,6 +240,7 @@ static int again_ready(sd_event_source *source UNUSED, void *userdata)
         reports_drain(intake);
         client_renew(intake);
         intake_sort_out(intake);
+        member_follow(intake);
         progress_watch(intake);
         records_drain(intake);
         results_drain(intake);
@@ -285,6 +287,7 @@ static void topics_drop(Intake *intake, const Config *config)
                         continue;
                 }
                 topic_leave(intake, topic);
+                intake_rebalance(intake); /* should it be back at once, nobody knows whose its partitions were */
                 *link = topic->next;
                 topic_free(topic);
         }
@@ -356,6 +359,7 @@ int intake_new(sd_event *event, JobThread *worker, const Config *config, const I
                 r = timers_join(intake);
         if (r < 0)
                 return r;
+        member_open(intake);
         topics_list(intake, config);
         *ret = steal(intake);
         return 0;
@@ -365,6 +369,7 @@ Intake *intake_free(Intake *intake)
 {
         if (!intake)
                 return NULL;
+        member_close(intake);
         producer_close(intake);
         sd_event_source_disable_unref(intake->again_source);
         sd_event_source_disable_unref(intake->tick_source);

@@ -40,6 +40,8 @@ static void letter_failed(Feed *f, int64_t row, int error)
         f->letters.error = error;
 }
 
+static void letters_ask(Feed *f);
+
 void on_dead_letter(void *userdata, int64_t row, int error)
 {
         Feed *f = userdata;
@@ -50,11 +52,13 @@ void on_dead_letter(void *userdata, int64_t row, int error)
                 letter_decide(f, row, DEAD_LETTER_PUBLISHED);
                 f->letters.error = 0;
         }
+        if (f->is_shared && f->letters.has_more && f->letters.error == 0)
+                letters_ask(f);
         committer_submit(f->committer);
 }
 
 /* What cannot be written now is pending in the store, and asked for again. */
-void feed_letters_write(Feed *f, const DeadLetterRow *rows, size_t count)
+static void letters_write(Feed *f, const DeadLetterRow *rows, size_t count)
 {
         for (size_t i = 0; i < count; i++) {
                 int r = intake_write_dead_letter(f->intake, &rows[i]);
@@ -65,6 +69,13 @@ void feed_letters_write(Feed *f, const DeadLetterRow *rows, size_t count)
                 if (r == -ENOBUFS)
                         return;
         }
+}
+
+/* Of several instances one writes them all, from the store: so they stand in their order, and once. */
+void feed_letters_write(Feed *f, const DeadLetterRow *rows, size_t count)
+{
+        if (!f->is_shared)
+                letters_write(f, rows, count);
 }
 
 enum {
@@ -83,20 +94,33 @@ static void letters_done(void *userdata)
         Feed *f = userdata;
         LetterList *list = &f->letters.pending;
         f->letters.has_more = f->letters.out > 0 || list->count == LETTERS_AT_ONCE;
-        if (f->letters.out == 0 && list->count > 0)
-                feed_letters_write(f, list->rows, (size_t)list->count);
+        if (f->letters.out == 0 && list->count > 0 && !committer_is_failing(f->committer) &&
+            feed_may_publish(f, DUTY_DEAD_LETTERS))
+                letters_write(f, list->rows, (size_t)list->count);
         list->arena = arena_free(list->arena);
 }
 
-/* What was left pending by a crash, by a topic that refused or by a crowd. Not before there are results of the last
- * ones: they would be written twice. At once, if there are more and they can be written; else each minute. */
-void letters_tick(Feed *f)
+/* Not before there are results of the last ones: they would be written twice. */
+static void letters_ask(Feed *f)
 {
-        bool is_time = f->letters.ticks++ % LETTERS_TICKS == 0 || (f->letters.has_more && f->letters.error == 0);
-        if (!is_time || !f->config->kafka.dead_letters.data || f->letters.out > 0 || f->letters.pending.arena)
+        if (f->letters.out > 0 || f->letters.pending.arena || f->is_stopping)
                 return;
         f->letters.pending.arena = arena_new(4096);
         committer_call(f->committer, (Call){ .run = letters_run, .done = letters_done, .userdata = f });
+}
+
+/* What was left pending by a crash, by a topic that refused, by a crowd or by other instances. At once, if there may be
+ * more and they can be written; else each minute. */
+void letters_tick(Feed *f)
+{
+        bool may_have_more = f->letters.has_more || f->is_shared;
+        bool is_time = f->letters.ticks++ % LETTERS_TICKS == 0 || (may_have_more && f->letters.error == 0);
+        if (!f->config->kafka.dead_letters.data)
+                return;
+        if (!feed_may_publish(f, DUTY_DEAD_LETTERS))
+                f->letters.error = 0;
+        else if (is_time)
+                letters_ask(f);
 }
 
 /* As of the last look at the store, which is each second: until then some more may have come. */

@@ -206,7 +206,7 @@ static void partition_sort_out(Intake *intake, Partition *p)
                    !mono_before(now, p->trusted_at)) {
                 p->trouble = KAFKA_OK;
                 p->retries = 0;
-        } else if (p->state == PARTITION_NEW && is_known) {
+        } else if (p->state == PARTITION_NEW && is_known && partition_is_ours(intake, p)) {
                 p->state = PARTITION_ASKED;
                 intake->ops->partition(intake->userdata, p->topic->source, p->number, p->topic->known_count);
         }
@@ -341,6 +341,8 @@ int intake_resume(Intake *intake, Text topic_name, int32_t partition, int64_t of
         if (!topic)
                 return -ENOENT;
         Partition *p = topic_partition(topic, partition);
+        if (!partition_is_ours(intake, p))
+                return 0;
         p->trouble = KAFKA_OK;
         p->retries = 0;
         p->check = anchor;
@@ -358,6 +360,31 @@ int intake_restart(Intake *intake)
         return error ? -EIO : 0;
 }
 
+void partitions_disown(Intake *intake)
+{
+        for (Partition *p = NULL; (p = partition_next(intake, p));) {
+                partition_leave(intake, p, PARTITION_NEW);
+                partition_forget(p);
+                p->is_given = false;
+        }
+}
+
+bool intake_reads(const Intake *intake, Text topic, int32_t partition)
+{
+        const Partition *p = partition_find(intake, topic, partition);
+        return p && partition_is_ours(intake, p);
+}
+
+PartitionShare intake_share(const Intake *intake)
+{
+        PartitionShare share = { .is_dealt = intake->member.state == MEMBER_SHARING };
+        for (const Partition *p = NULL; (p = partition_next(intake, p));) {
+                share.own += partition_is_ours(intake, p);
+                share.all += p->number < p->topic->known_count;
+        }
+        return share;
+}
+
 void topic_leave(Intake *intake, Topic *topic)
 {
         for (size_t i = 0; i < topic->count; i++)
@@ -368,6 +395,8 @@ bool intake_partition_next(const Intake *intake, PartitionView *view)
 {
         const Partition *p =
                 partition_next(intake, view->topic.data ? partition_find(intake, view->topic, view->partition) : NULL);
+        while (p && !partition_is_ours(intake, p))
+                p = partition_next(intake, p);
         if (!p)
                 return false;
         int64_t next = p->next_offset < 0 ? -1 : MAX_OF(p->next_offset, p->nothing_to);

@@ -6,8 +6,6 @@
 #include "base/clock.h"
 #include "feeding.h"
 
-static const char META_KEY[] = "passed_over";
-
 static PassedOver *passed_find(Feed *f, Text source)
 {
         for (size_t i = 0; i < f->passed_count; i++)
@@ -32,18 +30,24 @@ static void passed_add(Feed *f, Text source, WallTime since, uint64_t mapping)
 
 /* ---- the store -------------------------------------------------------------------------------------------------- */
 
-void passed_load(Feed *f, Store *store)
+void passed_set(Feed *f, Text stored)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        Text rest = TEXT_NONE, line, since, mapping;
+        Text rest = stored, line, since, mapping;
         WallTime at;
         int64_t number;
-        if (store_meta_get(store, META_KEY, arena, &rest) < 0)
-                return;
+        f->passed_count = 0;
         while (text_split(&rest, '\n', &line))
                 if (text_split(&line, ' ', &since) && text_split(&line, ' ', &mapping) && text_integer(since, &at.us) &&
                     text_integer(mapping, &number) && line.len > 0)
                         passed_add(f, line, at, (uint64_t)number);
+}
+
+void passed_load(Feed *f, Store *store)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Text stored = TEXT_NONE;
+        if (store_meta_get(store, PASSED_KEY, arena, &stored) >= 0)
+                passed_set(f, stored);
 }
 
 static void passed_save(Feed *f)
@@ -53,7 +57,7 @@ static void passed_save(Feed *f)
         for (size_t i = 0; i < f->passed_count; i++)
                 buffer_putf(&b, "%lld %lld %s\n", (long long)f->passed[i].since.us, (long long)f->passed[i].mapping,
                             f->passed[i].source);
-        feed_keep(f, META_KEY, buffer_text(&b));
+        feed_keep(f, PASSED_KEY, buffer_text(&b));
 }
 
 /* ---- what changes it -------------------------------------------------------------------------------------------- */

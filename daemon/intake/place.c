@@ -10,7 +10,6 @@
 
 static const Span ENDS_PATIENCE = { 500 * 1000 }; /* nobody waits for it, and the worker has to end in time */
 static const Span PLACE_PATIENCE = { 2000 * 1000 };
-static const char CLUSTER_KEY[] = "kafka_cluster";
 
 /* ---- which cluster ---------------------------------------------------------------------------------------------- */
 
@@ -24,19 +23,29 @@ int places_load(Feed *f, Store *store)
         return r < 0 ? r : store_gaps_count(store, &f->gaps, &f->gap_records);
 }
 
-static void cluster_keep(Feed *f, Text id)
+static void cluster_set(Feed *f, Text id)
 {
         free(f->cluster);
         f->cluster = strndup(id.data, id.len);
         must(f->cluster != NULL);
-        feed_keep(f, CLUSTER_KEY, id);
+}
+
+/* It may have been accepted at another instance. */
+void cluster_follow(Feed *f, Text stored)
+{
+        if (!f->is_elsewhere || !f->cluster || !stored.data || text_is(stored, f->cluster))
+                return;
+        cluster_set(f, stored);
+        intake_meet_again(f->intake);
 }
 
 bool on_cluster(void *userdata, Text id)
 {
         Feed *f = userdata;
-        if (!f->cluster)
-                cluster_keep(f, id);
+        if (!f->cluster) {
+                cluster_set(f, id);
+                feed_keep(f, CLUSTER_KEY, id);
+        }
         f->is_elsewhere = !text_is(id, f->cluster);
         if (f->is_elsewhere)
                 committer_tell(f->committer,
@@ -53,6 +62,37 @@ bool feed_accept_cluster(Feed *f)
         f->cluster = NULL; /* the next one that is met is kept */
         intake_meet_again(f->intake);
         return true;
+}
+
+/* ---- a log that is another one ---------------------------------------------------------------------------------- */
+
+/* Only who reads the partition finds that out, and an operator may say where to go on at any instance: so it is noted in
+ * the store, and counts as long as the partition stands where it stood. */
+static const char *new_log_key(const OffsetRow *at, Arena *arena)
+{
+        return arena_textf(arena, "new_log " TEXT_F " %d", TEXT_ARG(at->topic), at->partition).data;
+}
+
+static Text new_log_value(const OffsetRow *at, Arena *arena)
+{
+        return arena_textf(arena, "%lld %lld", (long long)at->generation, (long long)at->next_offset);
+}
+
+static void new_log_note(Feed *f, Bookmark *b, bool is_new_log)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        b->is_new_log = is_new_log;
+        if (is_new_log && f->is_shared)
+                feed_keep(f, new_log_key(&b->at, arena), new_log_value(&b->at, arena));
+}
+
+static int new_log_find(Placement *p, Store *store)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        Text noted = TEXT_NONE;
+        int r = store_meta_get(store, new_log_key(&p->row, arena), arena, &noted);
+        p->is_new_log |= text_equal(noted, new_log_value(&p->row, arena));
+        return r;
 }
 
 /* ---- a place that is gone --------------------------------------------------------------------------------------- */
@@ -120,7 +160,7 @@ static void gone_stand(Feed *f, const OffsetRow *at, const Placement *p)
 static void gone_decide(Feed *f, Bookmark *b, const Placement *p)
 {
         const Source *source = config_source_of(f->config, b->at.topic);
-        b->is_new_log = b->at.next_offset > p->end;
+        new_log_note(f, b, b->at.next_offset > p->end);
         if (!b->is_new_log && b->at.next_offset >= p->begin)
                 bookmark_resume(f, b); /* it was there after all */
         else if (b->is_new_log || !source || source->stops_at_gap)
@@ -138,7 +178,7 @@ static void gone_looked_at(void *userdata)
                 b->is_gone = false;
         if (p->error < 0) /* no answer: it is read again, and found to be gone again */
                 intake_ask_again(p->feed->intake, p->topic);
-        else if (is_awaited)
+        else if (is_awaited && intake_reads(p->feed->intake, p->topic, p->partition))
                 gone_decide(p->feed, b, p);
         (void)arena_free(p->userdata);
 }
@@ -159,7 +199,7 @@ void on_stopped(void *userdata, Text topic, int32_t partition, KafkaHealth why)
                 return;
         }
         if (b)
-                b->is_new_log = true;
+                new_log_note(f, b, true);
         stand_tell(f, topic, partition,
                    ": it is not the one that was read before, most likely the topic was made anew");
 }
@@ -183,7 +223,7 @@ static int place_find(Placement *p, Store *store)
                 p->row = rows[i];
                 p->row.topic = p->topic;
         }
-        return MIN_OF(count, 0);
+        return p->row.topic.data ? new_log_find(p, store) : MIN_OF(count, 0);
 }
 
 static int place_store(const Placement *p, Store *store, WallTime now)

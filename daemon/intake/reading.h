@@ -7,6 +7,31 @@
 #include "client.h"
 #include "topic.h"
 
+typedef enum MemberState {
+        MEMBER_ALONE, /* the store is not shared: there is no group */
+        MEMBER_OUT,
+        MEMBER_JOINING,
+        MEMBER_SHARING,
+        MEMBER_YIELDING,
+} MemberState;
+
+typedef struct Member {
+        MemberState state;
+        MonoTime since;
+        Config *started_with; /* no reload takes it into another group */
+        rd_kafka_t *client;   /* NULL: it is alone, or out */
+        Inbox inbox;
+        Ending ending; /* of the client before */
+        Span session;
+        uint64_t subscribed;  /* a hash of the topics as they were then */
+        bool has_joined;      /* once */
+        bool has_resigned;    /* and got no partitions since */
+        MonoTime waits_since; /* for partitions */
+        MonoTime joins_at;    /* not before */
+        MonoTime polled_at, could_store_at;
+        char refusal[TROUBLE_BYTES]; /* the group's; "": none */
+} Member;
+
 struct Intake {
         sd_event *event;
         JobThread *worker;
@@ -20,6 +45,7 @@ struct Intake {
         Inbox reports; /* everything else, so that back-pressure never keeps it waiting */
         sd_event_source *again_source, *tick_source;
 
+        Member member;
         Topic *topics;
         Topic *last_topic;      /* of the last record */
         bool is_blocked;        /* has_room() said no */
@@ -63,6 +89,20 @@ static inline void intake_again(Intake *intake)
         must(sd_event_source_set_enabled(intake->again_source, SD_EVENT_ONESHOT) >= 0);
 }
 
+static inline bool partition_is_ours(const Intake *intake, const Partition *p)
+{
+        return intake->member.state == MEMBER_ALONE || p->is_given;
+}
+
+/* member.c */
+void member_open(Intake *intake);
+void member_close(Intake *intake);
+void member_follow(Intake *intake); /* each tick */
+void member_wake(Intake *intake);   /* before records are handed out */
+/* The group answers, and has given it nothing: then the client that reads needs no connection. */
+bool member_is_spare(const Intake *intake);
+KafkaHealth member_health(const Intake *intake, const char **ret_why);
+
 /* intake.c */
 /* What was handed out so far is to be stored. */
 void records_end(Intake *intake);
@@ -79,6 +119,7 @@ void partition_fail(Intake *intake, Partition *p, KafkaHealth trouble, const cha
 int partition_read(Intake *intake, Partition *p, int64_t offset) MUST_CHECK;
 /* The first record since the anchor was asked for. */
 void partition_check(Intake *intake, Partition *p, int64_t offset, uint64_t hash);
+void partitions_disown(Intake *intake); /* none is given any more, or read */
 void topic_leave(Intake *intake, Topic *topic);
 /* Looks for new partitions, reports them, tries again what waits. */
 void intake_sort_out(Intake *intake);

@@ -111,12 +111,10 @@ static size_t ranges_find(const Feed *f, const Source *source, const Reread *rer
         return count;
 }
 
-const char *feed_reread(Feed *f, Reread *reread)
+static const char *look_start(Feed *f, Reread *reread)
 {
         LookRange *ranges;
         const Source *source = config_source(f->config, reread->source);
-        if (f->reread)
-                return "somebody else has something read again just now: try again when that is done";
         if (!source)
                 return "there is no such source";
         size_t count = ranges_find(f, source, reread, &ranges);
@@ -129,6 +127,31 @@ const char *feed_reread(Feed *f, Reread *reread)
         f->reread_judge = judge_new();
         judge_follow(f->reread_judge, f->growing);
         reread->became = (AgainCounts){ 0 };
+        return NULL;
+}
+
+void reread_begin(Feed *f, int error)
+{
+        if (error == 0 && !f->is_continued)
+                return; /* with the next census */
+        f->reread_waits = false;
+        const char *why = error < 0 ? "the database does not say how far it has been read" : look_start(f, f->reread);
+        if (!why)
+                return;
+        f->reread->error = -EAGAIN;
+        f->reread->words = text_from(why);
+        committed_done(f);
+}
+
+const char *feed_reread(Feed *f, Reread *reread)
+{
+        if (f->reread)
+                return "somebody else has something read again just now: try again when that is done";
+        if (!f->is_shared || !config_source(f->config, reread->source))
+                return look_start(f, reread);
+        f->reread = reread;
+        f->reread_waits = true;
+        census_ask(f);
         return NULL;
 }
 

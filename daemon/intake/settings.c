@@ -129,17 +129,53 @@ static bool group_put(rd_kafka_conf_t *conf, const KafkaConfig *kafka, Arena *ar
         return setting_put(conf, "group.id", arena_text(arena, group).data, reterr);
 }
 
+/* A session ends so long before the lease that the rebalance is over with it; but brokers refuse one under six seconds. */
+static bool session_put(rd_kafka_conf_t *conf, const KafkaConfig *kafka, Arena *arena, char *reterr)
+{
+        enum {
+                REBALANCE_MS = 2000,
+                SESSION_MS_MIN = 6000,
+        };
+        int64_t ms = MAX_OF(kafka->lease.us / 1000 - REBALANCE_MS, (int64_t)SESSION_MS_MIN);
+        const ClientSetting own[] = {
+                { "session.timeout.ms", arena_textf(arena, "%lld", (long long)ms).data, CONSUMER },
+                { "heartbeat.interval.ms", "250", CONSUMER }, /* how soon a member hears of a rebalance */
+                { "max.poll.interval.ms", "1", CONSUMER },    /* see poll_interval_raise() */
+        };
+        return settings_put(conf, own, COUNT_OF(own), CONSUMER, reterr);
+}
+
+static int64_t setting_number(const rd_kafka_conf_t *conf, const char *name)
+{
+        char value[24];
+        size_t bytes = sizeof(value);
+        int64_t number = 0;
+        must(rd_kafka_conf_get(conf, name, value, &bytes) == RD_KAFKA_CONF_OK);
+        must(text_integer(text_from(value), &number));
+        return number;
+}
+
+/* To the least that librdkafka takes, the session: the loop waits for no database, so one that does not poll is dead. */
+static bool poll_interval_raise(rd_kafka_conf_t *conf, Arena *arena, char *reterr)
+{
+        int64_t ms = MAX_OF(setting_number(conf, "session.timeout.ms"), setting_number(conf, "max.poll.interval.ms"));
+        return setting_put(conf, "max.poll.interval.ms", arena_textf(arena, "%lld", (long long)ms).data, reterr);
+}
+
 rd_kafka_conf_t *client_settings(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES])
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         rd_kafka_conf_t *conf = rd_kafka_conf_new();
         int of = 1 << type;
+        bool is_alone = of == PRODUCER || kafka->lease.us == 0;
         /* Versions from 2.5 on send their own telemetry to the brokers unless told not to; 2.0.2 does not know the
          * property. */
         char ignored[ERROR_TEXT_BYTES];
         (void)setting_put(conf, "enable.metrics.push", "false", ignored);
         if (settings_put(conf, defaults, COUNT_OF(defaults), of, reterr) && sizes_put(conf, of, reterr) &&
-            properties_put(conf, kafka, arena, reterr) && settings_put(conf, fixed, COUNT_OF(fixed), of, reterr) &&
+            (is_alone || session_put(conf, kafka, arena, reterr)) && properties_put(conf, kafka, arena, reterr) &&
+            (is_alone || poll_interval_raise(conf, arena, reterr)) &&
+            settings_put(conf, fixed, COUNT_OF(fixed), of, reterr) &&
             (of == PRODUCER || group_put(conf, kafka, arena, reterr))) {
                 rd_kafka_conf_set_events(conf, RD_KAFKA_EVENT_FETCH | RD_KAFKA_EVENT_DR | RD_KAFKA_EVENT_ERROR |
                                                        RD_KAFKA_EVENT_STATS | RD_KAFKA_EVENT_LOG);
@@ -168,12 +204,40 @@ rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *r
         return conf;
 }
 
-rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES])
+static rd_kafka_t *client_of(rd_kafka_type_t type, rd_kafka_conf_t *conf, char *reterr)
 {
-        rd_kafka_conf_t *conf = client_settings(type, kafka, reterr);
         rd_kafka_t *client = conf ? rd_kafka_new(type, conf, reterr, ERROR_TEXT_BYTES) : NULL;
         if (conf && !client)
                 rd_kafka_conf_destroy(conf);
+        return client;
+}
+
+rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES])
+{
+        return client_of(type, client_settings(type, kafka, reterr), reterr);
+}
+
+rd_kafka_t *client_new_member(const KafkaConfig *kafka, Span *ret_session, char reterr[static ERROR_TEXT_BYTES])
+{
+        static const ClientSetting own[] = {
+                { "partition.assignment.strategy", "range,roundrobin", CONSUMER }, /* both are eager */
+                { "statistics.interval.ms", "0", CONSUMER },
+                { "log.queue", "false", CONSUMER },
+        };
+        rd_kafka_conf_t *conf = client_settings(RD_KAFKA_CONSUMER, kafka, reterr);
+        if (!conf)
+                return NULL;
+        must(settings_put(conf, own, COUNT_OF(own), CONSUMER, reterr));
+        if (kafka->member.data)
+                must(setting_put(conf, "group.instance.id", kafka->member.data, reterr));
+        rd_kafka_conf_set_events(conf, RD_KAFKA_EVENT_REBALANCE | RD_KAFKA_EVENT_ERROR);
+        rd_kafka_conf_set_log_cb(conf, NULL);
+        Span session = { setting_number(conf, "session.timeout.ms") * 1000 };
+        rd_kafka_t *client = client_of(RD_KAFKA_CONSUMER, conf, reterr);
+        if (!client)
+                return NULL;
+        (void)rd_kafka_poll_set_consumer(client);
+        *ret_session = session;
         return client;
 }
 

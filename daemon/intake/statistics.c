@@ -29,7 +29,7 @@ static bool broker_is_up(const JsonValue *brokers, int64_t number)
 static void partition_update(Intake *intake, Topic *topic, const JsonValue *statistics)
 {
         int64_t number = integer_of(statistics, "partition", -1), end = integer_of(statistics, "ls_offset", -1);
-        if (number < 0 || (size_t)number >= topic->count)
+        if (number < 0 || (size_t)number >= topic->count || !partition_is_ours(intake, &topic->partitions[number]))
                 return;
         Partition *p = &topic->partitions[number];
         p->leader = integer_of(statistics, "leader", -1);
@@ -71,7 +71,7 @@ void statistics_read(Intake *intake, Text json)
                         partition_update(intake, topic, w.value);
                 is_led = is_led && topic_is_led(topic, brokers);
         }
-        if (is_led)
+        if (is_led || member_is_spare(intake))
                 health_connection_works(intake);
         else if (intake->has_met)
                 intake->is_down = true;

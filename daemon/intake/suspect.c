@@ -25,28 +25,11 @@ static int death_note(Store *store, const MarkedRecord *left)
         return 0;
 }
 
-int suspects_load(Feed *f, Store *store)
+int death_load(Feed *f, Store *store)
 {
         MarkedRecord left;
         f->mark = mark_open(f->config->control_socket, clock_wall(), &left);
-        int r = left.offset >= 0 ? death_note(store, &left) : 0;
-        if (r < 0)
-                return r;
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        Place *died_of;
-        int count = store_attempts(store, arena, &died_of);
-        if (count <= 0)
-                return count;
-        f->suspects = calloc((size_t)count, sizeof(*f->suspects));
-        must(f->suspects != NULL);
-        for (int i = 0; i < count; i++) {
-                MarkedRecord *at = &f->suspects[f->suspect_count++].at;
-                at->partition = died_of[i].partition;
-                at->offset = died_of[i].offset;
-                number_set_add(&f->suspect_offsets, at->offset + 1); /* from 1 on */
-                (void)snprintf(at->topic, sizeof(at->topic), TEXT_F, TEXT_ARG(died_of[i].topic));
-        }
-        return 0;
+        return left.offset >= 0 ? death_note(store, &left) : 0;
 }
 
 /* ---- suspects --------------------------------------------------------------------------------------------------- */
@@ -60,6 +43,18 @@ Suspect *suspect_find(const Feed *f, const Place *place)
                     text_is(place->topic, f->suspects[i].at.topic))
                         return &f->suspects[i];
         return NULL;
+}
+
+void suspect_add(Feed *f, const Place *place)
+{
+        if (suspect_find(f, place))
+                return;
+        f->suspects = reallocarray(f->suspects, f->suspect_count + 1, sizeof(*f->suspects));
+        must(f->suspects != NULL);
+        Suspect *suspect = &f->suspects[f->suspect_count++];
+        *suspect = (Suspect){ .at = { .partition = place->partition, .offset = place->offset } };
+        (void)snprintf(suspect->at.topic, sizeof(suspect->at.topic), TEXT_F, TEXT_ARG(place->topic));
+        number_set_add(&f->suspect_offsets, place->offset + 1); /* from 1 on */
 }
 
 static void suspect_tried(void *userdata, const Place *place, bool kills)

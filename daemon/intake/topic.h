@@ -28,6 +28,7 @@ typedef struct Partition {
         Topic *topic;
         int32_t number;
         PartitionState state;
+        bool is_given;           /* to this instance, by its group; those of others stay NEW */
         KafkaHealth trouble;     /* KAFKA_OK: none */
         int64_t next_offset;     /* -1: not known */
         Anchor check;            /* READING: is read from here, to compare; offset -1: it has been, or there is none */

@@ -349,7 +349,7 @@ static void on_fenced(void *userdata)
 {
         Service *s = userdata;
         metrics_add(s->metrics, METRIC_OFFSET_CONFLICTS, TEXT_NONE, TEXT_NONE, 1);
-        feed_forget(s->feed);
+        feed_fenced(s->feed);
 }
 
 static void on_idle(void *userdata)

@@ -102,6 +102,9 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         KafkaHealth health = intake_health(feed_intake(s->feed), &words);
         if (health != KAFKA_OK && KAFKA_HEALTHS[health].notice != NOTICE_MAX)
                 trouble_add(troubles, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);
+        if (feed.unread > 0)
+                trouble_add(troubles, NOTICE_PARTITIONS_UNREAD, "who else is in kafka.group",
+                            arena_textf(arena, "%lld of them", (long long)feed.unread), WALL_NONE);
         if (s->clock.doubt.is_open)
                 trouble_add(troubles, NOTICE_CLOCK_DOUBT, "this machine's clock", clock_words(&s->clock.doubt, arena),
                             WALL_NONE);

@@ -261,7 +261,26 @@
           "somebody else has moved an offset", \
           "Another instance uses the same database, or somebody changed the offsets by hand. What was read is " \
           "dropped and read again from where the database stands.", \
-          "Once, after a change by hand, nothing. If it comes again, two instances work on one store: stop one.") \
+          "Once, after a change by hand or an instance that was cut off, nothing. If it comes again and again, the " \
+          "instances of one store differ in kafka.group: give them the same.") \
+        X(PARTITIONS_GIVEN, INFO, "e8f83de7040e48fe8069f11bb4f24609", \
+          "the group has dealt the partitions", \
+          "An instance has come or gone, or the topics have changed. The line says how many this one reads.", \
+          "Nothing. An instance that gets none does all other work, and stands by.") \
+        X(PARTITIONS_LOST, WARNING, "0ace23a15d244d93a6efd72cea9561c2", \
+          "this instance has given up its partitions", \
+          "The line says why. What it had read and not stored is read again by whoever gets them.", \
+          "Nothing: it joins the group again as soon as it can. If it comes often, look at this machine's load and network.") \
+        X(PARTITIONS_UNREAD, ERR, "715119229bf34ab59d4f9817d9588699", \
+          "some partitions are read by no instance", \
+          "Kafka gives them to a consumer that has the same kafka.group and is no instance of this store, such as a test " \
+          "installation. Their answers wait in Kafka.", \
+          "kafka-consumer-groups --describe --members names its machine. Give it another group.") \
+        X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
+          "the consumer group cannot be joined", \
+          "The brokers answer, but the group refuses this instance or has no coordinator. It reads nothing meanwhile.", \
+          "The user needs the permission Read on the group of kafka.group, and the topic __consumer_offsets its leaders. " \
+          "It is tried again by itself.") \
         X(ACT_REFUSED, WARNING, "893eaf9e1c73484286f453a4118a6222", \
           "what another system told was refused and set aside", \
           "A record of kafka.acts names no case or person of ours, tells what is not possible now, or cannot be read.", \

@@ -100,6 +100,8 @@ typedef struct KafkaConfig {
         Text events;        /* topic for what happens to cases; absent: none */
         Span unready_after; /* how long it may be unwell before the service is not ready */
         Span stuck_after;   /* how long a partition may stand still though records wait in it; 0: for ever */
+        Span lease;         /* store.lease, within which the group has to replace a member; 0: there is no group */
+        Text member;        /* its name there, with a NUL; absent: it is another member after each start */
 } KafkaConfig;
 
 /* The store that several instances share. Each text ends with a NUL. */

@@ -38,7 +38,7 @@ void feed_continue(Feed *feed);
 void feed_tick(Feed *feed); /* each second */
 /* For the committer: up to where the batch has read, and events have been written; and all is read again from where the store stands. */
 void feed_offsets_add(Feed *feed, Batch *batch);
-void feed_forget(Feed *feed);
+void feed_fenced(Feed *feed);
 /* Records that a turn has set aside, to their topic. */
 void feed_letters_write(Feed *feed, const DeadLetterRow *rows, size_t count);
 /* So many bytes of them are in the store, and so many of them have just lost theirs. */
@@ -62,6 +62,7 @@ bool feed_is_ready(const Feed *feed); /* Kafka answers, or did not long ago */
 typedef struct FeedFigures {
         int64_t answers; /* read since the start */
         int64_t gaps, gap_records;
+        int64_t unread; /* partitions that no instance has read for long */
         Text cluster; /* whose offsets these are; absent: not known yet */
         WallTime out_since;   /* Kafka is unwell; unset: it is not */
         bool is_full;         /* of dead letters: nothing is read */

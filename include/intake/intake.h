@@ -1,5 +1,6 @@
 /* intake.h - Kafka in: the topics of every source, read by assign() from offsets that the database gives; and dead
- * letters and events out. The only header that speaks for librdkafka.
+ * letters and events out. With a shared store, only the partitions that a consumer group gives this instance. The only
+ * header that speaks for librdkafka.
  * Owns:    a consumer, its queues and wake-up descriptors; a producer once a record has to be written.
  * Errors:  what goes wrong with Kafka is a health state with words, not an error: reading goes on by itself.
  * Called:  from the loop thread; intake_find_starts() and intake_find_ends() alone block (at most the timeout) and are
@@ -52,6 +53,7 @@ typedef enum KafkaHealth {
         KAFKA_OTHER_CLUSTER,  /* all stand still: the brokers are not those that the offsets are of */
         KAFKA_STUCK,      /* a partition stands still, nobody knows why: it is assigned again, the client made anew */
         KAFKA_UNREADABLE, /* a partition stands still: a checksum is wrong, or a record too large; it is tried again */
+        KAFKA_NO_GROUP,   /* the consumer group refuses this instance, or does not answer */
         KAFKA_HEALTH_MAX,
 } KafkaHealth;
 
@@ -93,6 +95,15 @@ typedef struct IntakeOps {
         /* The same of an event, by the number that it was given with. */
         void (*event)(void *userdata, int64_t number, int error);
         void (*drill)(void *userdata, int64_t number, int error); /* and of a drill */
+
+        /* The rest only in a group. Whoever cannot store what it reads leaves its partitions to others. */
+        bool (*can_store)(void *userdata);
+        /* It has its partitions, perhaps none. Others may have read them: only the store knows where they stand. */
+        void (*given)(void *userdata);
+        /* Nothing more of them is handed out. Store what was, then intake_yield(); that is waited for some seconds. */
+        void (*recalled)(void *userdata);
+        /* They may be somebody else's already: what was read and is not stored is to be dropped. */
+        void (*lost)(void *userdata, const char *why);
 } IntakeOps;
 
 /* What librdkafka thinks of the brokers' properties, without connecting: 0, or -EINVAL and what is wrong, in arena. */
@@ -119,7 +130,7 @@ typedef struct Anchor {
 /* Reads this partition from this offset (>= 0) on, also if it is being read already, after a look at the anchor: it is
  * fetched again and compared, but not handed out. Right for a partition that was not reported yet: at a restart, assign
  * what the database knows at once. -ENOENT: no source has this topic. -EIO: librdkafka refused; the partition is
- * reported again. */
+ * reported again. That of another instance is left alone. */
 int intake_resume(Intake *intake, Text topic, int32_t partition, int64_t offset, Anchor anchor) MUST_CHECK;
 /* Nobody could say yet where those of its partitions that were reported go on: soon they are reported again. */
 void intake_ask_again(Intake *intake, Text topic);
@@ -147,6 +158,20 @@ void intake_continue(Intake *intake);
  * conflict. Every partition is asked for again through ops->partition. */
 int intake_restart(Intake *intake) MUST_CHECK;
 
+/* In a group; without one these do nothing. */
+void intake_yield(Intake *intake);
+void intake_resign(Intake *intake, const char *why); /* gives up all partitions, and joins again with a new client */
+void intake_leave(Intake *intake);                   /* for good */
+void intake_rebalance(Intake *intake);               /* asks the group to deal the partitions again */
+bool intake_is_cut_off(const Intake *intake);        /* from Kafka: another instance may not be */
+
+typedef struct PartitionShare {
+        int64_t own, all; /* partitions */
+        bool is_dealt;    /* false: during a rebalance, or out of the group */
+} PartitionShare;
+PartitionShare intake_share(const Intake *intake);
+bool intake_reads(const Intake *intake, Text topic, int32_t partition); /* it is this instance's */
+
 /* New sources and topics. Brokers, group, properties and password wait for a restart of the daemon. */
 void intake_reconfigure(Intake *intake, const Config *config);
 
@@ -168,6 +193,6 @@ typedef struct PartitionView {
         int64_t next_offset; /* of the record that would be handed out next; -1: not known yet */
         int64_t end_offset;  /* of what may be read (last stable offset), at most some seconds old; -1: not known yet */
 } PartitionView;
-/* The one behind it, or the first if it is { 0 }. False: there are no more. */
+/* Of this instance's: the one behind it, or the first if it is { 0 }. False: there are no more. */
 bool intake_partition_next(const Intake *intake, PartitionView *view);
 KafkaHealth intake_health(const Intake *intake, Text *ret_text);

@@ -1,0 +1,273 @@
+/* member.c - with a shared store, Kafka's consumer group says which partitions are this instance's.
+ * The member is a client of its own that fetches nothing. So no rebalance waits behind records for which there is no room,
+ * and the client that reads may leave and take up single partitions, which librdkafka forbids a member of an eager group.
+ * The group only saves work: that no record counts twice is up to the compare-and-swap of its offset.
+ *
+ *   OUT --the store takes writes--> JOINING --assigned--> SHARING --recalled--> YIELDING --stored--> JOINING
+ *    ^------------- from any of them, whatever goes wrong: intake_resign() */
+#include <stdio.h>
+
+#include "reading.h"
+
+static const Span yield_patience = { 2 * INT64_C(1000000) }; /* all others wait meanwhile */
+static const Span store_patience = { 2 * INT64_C(1000000) }; /* a connection that is made anew is worth no rebalance */
+
+/* In sessions. No rebalance takes longer than one, which is how long a dead member is waited for. */
+enum {
+        JOIN_IS_LATE = 2,
+        JOIN_IS_HOPELESS = 3,
+};
+
+static bool has_lasted(const Intake *intake, MonoTime since, Span span)
+{
+        return mono_since(intake_now(intake), since).us > span.us;
+}
+
+static void state_set(Intake *intake, MemberState state)
+{
+        Member *m = &intake->member;
+        if (m->state == MEMBER_SHARING)
+                m->waits_since = intake_now(intake);
+        m->state = state;
+        m->since = intake_now(intake);
+}
+
+/* ---- leaving ---------------------------------------------------------------------------------------------------- */
+
+void intake_yield(Intake *intake)
+{
+        if (intake->member.state != MEMBER_YIELDING)
+                return;
+        (void)rd_kafka_assign(intake->member.client, NULL);
+        state_set(intake, MEMBER_JOINING);
+}
+
+/* Without a farewell the others wait for its session to end; but librdkafka may crash of one that no broker hears. */
+static void client_close(Intake *intake)
+{
+        Member *m = &intake->member;
+        bool says_farewell = !intake->is_down && !rd_kafka_assignment_lost(m->client);
+        intake_yield(intake);
+        inbox_close(&m->inbox);
+        (void)client_await(&m->ending, 0);
+        m->ending = client_end(steal(m->client), says_farewell);
+        partitions_disown(intake);
+        state_set(intake, MEMBER_OUT);
+}
+
+void intake_resign(Intake *intake, const char *why)
+{
+        Member *m = &intake->member;
+        if (!m->client)
+                return;
+        bool had_share = m->state != MEMBER_JOINING;
+        client_close(intake);
+        m->has_resigned = true;
+        if (had_share)
+                intake->ops->lost(intake->userdata, why);
+        intake_again(intake);
+}
+
+void intake_leave(Intake *intake)
+{
+        intake->member.joins_at = (MonoTime){ INT64_MAX };
+        if (intake->member.client)
+                client_close(intake);
+}
+
+/* ---- what the group says ---------------------------------------------------------------------------------------- */
+
+static void share_take(Intake *intake, const rd_kafka_topic_partition_list_t *share)
+{
+        Member *m = &intake->member;
+        rd_kafka_topic_partition_list_t *none = rd_kafka_topic_partition_list_new(0);
+        (void)rd_kafka_assign(m->client, none);
+        rd_kafka_topic_partition_list_destroy(none);
+        partitions_disown(intake);
+        for (int i = 0; i < share->cnt; i++) {
+                Topic *topic = intake_topic(intake, text_from(share->elems[i].topic));
+                if (topic)
+                        topic_partition(topic, share->elems[i].partition)->is_given = true;
+        }
+        state_set(intake, MEMBER_SHARING);
+        m->has_joined = true;
+        m->has_resigned = false;
+        m->refusal[0] = '\0';
+        health_connection_works(intake);
+        intake->ops->given(intake->userdata);
+}
+
+/* These two give the reason to resign, or NULL. */
+static const char *rebalance_follow(Intake *intake, rd_kafka_event_t *event)
+{
+        if (rd_kafka_event_error(event) == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS) {
+                share_take(intake, rd_kafka_event_topic_partition_list(event));
+                return NULL;
+        }
+        if (rd_kafka_assignment_lost(intake->member.client))
+                return "the group has not heard from it in time";
+        partitions_disown(intake);
+        state_set(intake, MEMBER_YIELDING);
+        intake->ops->recalled(intake->userdata);
+        return NULL;
+}
+
+/* What is wrong with connections and topics is told by the client that reads. */
+static const char *error_follow(Intake *intake, rd_kafka_event_t *event)
+{
+        Member *m = &intake->member;
+        rd_kafka_resp_err_t error = rd_kafka_event_error(event);
+        if (error == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED)
+                return "it has stood still for longer than max.poll.interval.ms";
+        if (error == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED ||
+            error == RD_KAFKA_RESP_ERR_INVALID_SESSION_TIMEOUT ||
+            error == RD_KAFKA_RESP_ERR_INCONSISTENT_GROUP_PROTOCOL || error == RD_KAFKA_RESP_ERR_GROUP_MAX_SIZE_REACHED)
+                (void)snprintf(m->refusal, sizeof(m->refusal), "%s", rd_kafka_err2str(error));
+        if (!rd_kafka_fatal_error(m->client, m->refusal, sizeof(m->refusal)))
+                return NULL;
+        m->joins_at = mono_add(intake_now(intake), m->session); /* two of one name throw each other out */
+        return m->refusal;
+}
+
+/* Whoever wakes up has records in its queue before librdkafka has found out that they are somebody else's. */
+void member_wake(Intake *intake)
+{
+        Member *m = &intake->member;
+        if (m->client && has_lasted(intake, m->polled_at, m->session))
+                intake_resign(intake, "it has stood still for longer than its session lasts");
+}
+
+static void events_drain(void *userdata)
+{
+        Intake *intake = userdata;
+        Member *m = &intake->member;
+        member_wake(intake);
+        m->polled_at = intake_now(intake);
+        for (rd_kafka_event_t *event; m->client && (event = rd_kafka_queue_poll(m->inbox.queue, 0));) {
+                rd_kafka_event_type_t type = rd_kafka_event_type(event);
+                const char *why = type == RD_KAFKA_EVENT_REBALANCE ? rebalance_follow(intake, event)
+                                  : type == RD_KAFKA_EVENT_ERROR   ? error_follow(intake, event)
+                                                                   : NULL;
+                rd_kafka_event_destroy(event);
+                if (why)
+                        intake_resign(intake, why);
+        }
+}
+
+/* ---- joining ---------------------------------------------------------------------------------------------------- */
+
+/* Of the topics that are there, and how many partitions they have; 0: none is. */
+static uint64_t topics_hash(const Intake *intake)
+{
+        uint64_t hash = 0;
+        for (const Topic *topic = intake->topics; topic; topic = topic->next)
+                hash += text_hash(topic->name) * topic->count;
+        return hash;
+}
+
+static void topics_subscribe(Intake *intake)
+{
+        rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(8);
+        for (const Topic *topic = intake->topics; topic; topic = topic->next)
+                (void)rd_kafka_topic_partition_list_add(list, topic->name.data, RD_KAFKA_PARTITION_UA);
+        if (rd_kafka_subscribe(intake->member.client, list) == RD_KAFKA_RESP_ERR_NO_ERROR)
+                intake->member.subscribed = topics_hash(intake);
+        rd_kafka_topic_partition_list_destroy(list);
+}
+
+void intake_rebalance(Intake *intake)
+{
+        intake->member.subscribed = 0;
+}
+
+static void client_open(Intake *intake)
+{
+        Member *m = &intake->member;
+        char why[ERROR_TEXT_BYTES];
+        m->joins_at = mono_add(intake_now(intake), SPAN_SECOND);
+        m->client = client_new_member(&m->started_with->kafka, &m->session, why);
+        if (!m->client) {
+                (void)snprintf(m->refusal, sizeof(m->refusal), "%.*s", TROUBLE_BYTES - 1, why);
+                return;
+        }
+        m->subscribed = 0;
+        state_set(intake, MEMBER_JOINING);
+        if (inbox_open(&m->inbox, intake->event, rd_kafka_queue_get_consumer(m->client), events_drain, intake) < 0)
+                client_close(intake);
+}
+
+/* Why it cannot stay; NULL: it can. */
+static const char *hindrance_of(const Intake *intake)
+{
+        const Member *m = &intake->member;
+        if (has_lasted(intake, m->could_store_at, store_patience))
+                return "it cannot write to the database";
+        if (m->state == MEMBER_JOINING && has_lasted(intake, m->since, span_times(m->session, JOIN_IS_HOPELESS)))
+                return "the group does not answer"; /* the client may be waiting for a broker that is gone */
+        return NULL;
+}
+
+void member_follow(Intake *intake)
+{
+        Member *m = &intake->member;
+        if (m->state == MEMBER_ALONE)
+                return;
+        events_drain(intake); /* also when there are none: a member that does not poll is thrown out */
+        MonoTime now = intake_now(intake);
+        uint64_t topics = topics_hash(intake);
+        bool can_store = intake->ops->can_store(intake->userdata);
+        if (can_store)
+                m->could_store_at = now;
+        const char *why = hindrance_of(intake);
+        if (why)
+                intake_resign(intake, why);
+        if (!can_store || topics == 0 || intake->is_foreign)
+                m->waits_since = now; /* not for the group */
+        else if (!m->client && !mono_before(now, m->joins_at))
+                client_open(intake);
+        if (m->state == MEMBER_YIELDING && has_lasted(intake, m->since, yield_patience))
+                intake_yield(intake);
+        if (m->client && m->subscribed != topics)
+                topics_subscribe(intake);
+}
+
+/* A rebalance is no trouble, nor is it to get no partition. */
+KafkaHealth member_health(const Intake *intake, const char **ret_why)
+{
+        const Member *m = &intake->member;
+        *ret_why = m->refusal[0] ? m->refusal : "it has not said yet which partitions this instance reads";
+        if (m->state == MEMBER_ALONE || m->state == MEMBER_SHARING)
+                return KAFKA_OK;
+        if (m->refusal[0] || has_lasted(intake, m->waits_since, span_times(m->session, JOIN_IS_LATE)))
+                return KAFKA_NO_GROUP;
+        return m->has_joined ? KAFKA_OK : KAFKA_CONNECTING;
+}
+
+/* A network that is silent shows first in a session that ends. A refusal is an answer. */
+bool intake_is_cut_off(const Intake *intake)
+{
+        const Member *m = &intake->member;
+        return m->state != MEMBER_ALONE &&
+               (!intake->has_met || intake->is_down || intake->is_foreign || (m->has_resigned && !m->refusal[0]));
+}
+
+bool member_is_spare(const Intake *intake)
+{
+        return intake->member.state == MEMBER_SHARING && intake_share(intake).own == 0;
+}
+
+void member_open(Intake *intake)
+{
+        if (intake->config->kafka.lease.us > 0)
+                intake->member = (Member){ .state = MEMBER_OUT,
+                                           .started_with = config_ref(intake->config),
+                                           .session = intake->config->kafka.lease,
+                                           .waits_since = intake_now(intake) };
+}
+
+void member_close(Intake *intake)
+{
+        intake_leave(intake);
+        (void)client_await(&intake->member.ending, INTAKE_CLOSE_SECONDS);
+        (void)config_unref(intake->member.started_with);
+}
