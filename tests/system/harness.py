@@ -710,11 +710,11 @@ class Env:
         self.cleanup.callback(kafka.kill)
         return kafka.start(*options)
 
-    def kafka_beside(self, first: Kafka) -> Kafka:
+    def kafka_beside(self, first: Kafka, name: str = "beside", *options: str) -> Kafka:
         """Another broker of the first one's cluster."""
-        kafka = Kafka(self.folder / "kafka-beside")
+        kafka = Kafka(self.folder / f"kafka-{name}")
         self.cleanup.callback(kafka.kill)
-        return kafka.start(f"--join={first.folder}")
+        return kafka.start(f"--join={first.folder}", *options)
 
     def postgres(self, **settings: Any) -> Postgres:
         """Of this test alone, started. Its standby() and bouncer() belong into self.cleanup.enter_context()."""
@@ -727,7 +727,7 @@ class Env:
         own = self.folder / name
         own.mkdir(exist_ok=True)
         main = {"store.sqlite": None, "store.postgresql": postgresql, "store.instance": name, "store.folder": str(own),
-                "control.socket": str(self.folder / f"{name}.sock")} | (changes or {}).get("closedloopd.conf", {})
+                "kafka.group": topic, "control.socket": str(self.folder / f"{name}.sock")} | (changes or {}).get("closedloopd.conf", {})
         settings = self.config(kafka, topic, receivers, (changes or {}) | {"closedloopd.conf": main}, f"etc-{name}")
         daemon = self.daemon_class(self.folder / f"etc-{name}" / "closedloopd.conf", settings, self.folder / f"{name}.log")
         self.cleanup.callback(daemon.kill)

@@ -87,8 +87,8 @@ class Faults:
 
     PLACES = ("wall_us", "boot_us", "is_synchronised", "hangs_sync", "hangs_loop", "timesync_at")
 
-    def __init__(self, env):
-        library, wish = env.folder / "fault_time.so", env.folder / "wish"
+    def __init__(self, env, name="wish"):
+        library, wish = env.folder / "fault_time.so", env.folder / name
         subprocess.run(["gcc", "-shared", "-fPIC", "-O1", "-D_GNU_SOURCE", "-o", library,
                         Path(__file__).with_name("fault_time.c")], check=True)
         wish.write_bytes(bytes(8 * len(self.PLACES)))
