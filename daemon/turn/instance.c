@@ -32,7 +32,7 @@ Instance *instance_free(Instance *me)
 {
         if (!me)
                 return NULL;
-        for (size_t i = 0; i < me->peer_count; i++)
+        for (size_t i = 0; i < me->peers_known; i++)
                 (void)arena_free(me->peers[i].memory);
         number_set_done(&me->elsewhere);
         number_set_done(&me->late);
@@ -59,6 +59,7 @@ static void membership_lose(Instance *me)
 {
         me->is_member = false;
         me->recalls = true;
+        me->stale |= STALE_WORK | STALE_HEALTH;
         for (size_t i = 0; i < me->claim_count; i++)
                 number_set_add(&me->late, me->claims[i].row);
 }
@@ -93,24 +94,25 @@ void peer_note(Turn *turn, int64_t id, const JsonValue *news, Arena *memory)
 {
         Instance *me = turn->instance;
         size_t i = 0;
-        while (i < me->peer_count && me->peers[i].id != id)
+        while (i < me->peers_known && me->peers[i].id != id)
                 i++;
-        if (i < me->peer_count)
+        if (i < me->peers_known)
                 (void)arena_free(me->peers[i].memory);
         else
-                me->peers = arena_grow(turn->memory, me->peers, me->peer_count++, &me->peer_capacity, sizeof(Peer));
+                me->peers = arena_grow(turn->memory, me->peers, me->peers_known++, &me->peer_capacity, sizeof(Peer));
         me->peers[i] = (Peer){ id, arena_ref(memory), news };
 }
 
-static void peers_sift(Instance *me)
+static void peers_sort(Instance *me)
 {
-        size_t kept = 0;
-        for (size_t i = 0; i < me->peer_count; i++)
-                if (member_find(me, me->peers[i].id))
-                        me->peers[kept++] = me->peers[i];
-                else
-                        (void)arena_free(me->peers[i].memory);
-        me->peer_count = kept;
+        me->peer_count = 0;
+        for (size_t i = 0; i < me->peers_known; i++) {
+                const Peer peer = me->peers[i];
+                if (!member_find(me, peer.id))
+                        continue;
+                me->peers[i] = me->peers[me->peer_count];
+                me->peers[me->peer_count++] = peer;
+        }
 }
 
 bool work_is_behind(const Work *w)
@@ -163,7 +165,7 @@ static void runs_read(const JsonValue *runs, NumberSet *set)
 void leases_follow(Turn *turn)
 {
         Instance *me = turn->instance;
-        peers_sift(me);
+        peers_sort(me);
         size_t count = 0, most = me->claim_count + me->unreachable_count;
         for (size_t i = 0; i < me->peer_count; i++)
                 most += json_count(json_get(me->peers[i].news, TEXT("hosts")));
@@ -264,10 +266,13 @@ void claims_tell(Turn *turn, const Work *w, JsonWriter *json)
 
 /* ---- its row ---------------------------------------------------------------------------------------------------- */
 
-/* One that was seen in the future would last for as long as the clock was set back. */
-static WallTime row_ends_at(const InstanceRow *row, WallTime now)
+/* One that was seen in the future would last for as long as the clock was set back. The last turn has to agree that it is
+ * the future: this one may have waited since it looked at the clock. */
+static WallTime row_ends_at(const Instance *me, const InstanceRow *row, WallTime now)
 {
-        return wall_since(row->seen_at, now).us > wall_since(row->expires_at, row->seen_at).us ? now : row->expires_at;
+        return wall_since(row->seen_at, wall_later(now, me->heard_at)).us > wall_since(row->expires_at, row->seen_at).us
+                       ? now
+                       : row->expires_at;
 }
 
 static WallTime dead_at(const Instance *me, const InstanceRow *row, WallTime now)
@@ -275,7 +280,7 @@ static WallTime dead_at(const Instance *me, const InstanceRow *row, WallTime now
         if (row->id == me->row.id)
                 return WALL_NEVER;
         bool is_predecessor = row->seat == me->row.seat && me->renewed_at.us == 0;
-        return is_predecessor ? now : wall_later(row_ends_at(row, now), me->spares_until);
+        return is_predecessor ? now : wall_later(row_ends_at(me, row, now), me->spares_until);
 }
 
 /* Those that it has to take, or to give back. */
@@ -318,10 +323,11 @@ static int member_remove(Work *w, int64_t id)
 static int dead_remove(Work *w)
 {
         Instance *me = w->turn->instance;
-        const Span silent = wall_since(w->now, me->row.seen_at);
+        const Span silent = { MAX_OF(llabs(wall_since(w->now, me->row.seen_at).us),
+                                     mono_since(w->batch->boot, me->renewed_at).us) };
         int64_t heard = me->heard;
         int r = 0;
-        if (wall_is_set(me->row.seen_at) && llabs(silent.us) > me->lease.us / 2)
+        if (me->renewed_at.us != 0 && silent.us > me->lease.us / 2)
                 me->spares_until = wall_add(w->now, (Span){ me->lease.us / 2 });
         for (const InstanceRow *row = me->members; row < me->members + me->member_count && r >= 0; row++) {
                 if (wall_before(w->now, dead_at(me, row, w->now))) {
@@ -401,6 +407,8 @@ void instance_committed(Work *w)
                 me->is_member = !me->has_left;
         }
         leases_follow(turn);
+        while (me->peers_known > me->peer_count)
+                (void)arena_free(me->peers[--me->peers_known].memory);
 }
 
 Tenure instance_tenure(const Instance *me)

@@ -36,8 +36,8 @@ struct Instance {
         InstanceRow *members;
         size_t member_count;
         unsigned duties, duties_taken; /* its own, anybody's */
-        Peer *peers;
-        size_t peer_count, peer_capacity;
+        Peer *peers; /* behind those that count stand those without a row, until it is committed that they have none */
+        size_t peer_count, peers_known, peer_capacity;
 
         Claim *claims;
         size_t claim_count, claim_capacity;

@@ -135,7 +135,7 @@ int kept_read(Turn *turn, unsigned stale)
                 turn_roster_ask(turn);
         if (stale & STALE_GROWING)
                 turn_growing_ask(turn);
-        int r = stale & STALE_WORK ? channels_load_pending(turn, false) : 0;
+        int r = stale & STALE_WORK ? channels_load_pending(turn, stale & STALE_HEALTH) : 0;
         if (r >= 0 && (stale & STALE_TOLD))
                 r = channels_load_kept(turn);
         if (r >= 0 && (stale & STALE_ADDRESSES))

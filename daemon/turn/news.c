@@ -138,6 +138,8 @@ static void row_hear(Turn *turn, const NewsRow *row, Arena *memory)
         me->heard_at.us = news_number(json_get(news, TEXT("at")));
         if (row->instance != me->row.id)
                 peer_note(turn, row->instance, news, memory);
+        else
+                me->stale |= STALE_WORK;
         if (!me->has_gap)
                 changes_hear(turn, news);
 }
@@ -241,9 +243,9 @@ int work_begin(Work *w)
                 return r;
         if (wall_since(me->heard_at, w->now).us < 10 * SPAN_SECOND.us)
                 w->now = wall_later(w->now, me->heard_at);
-        me->heard_at = w->now;
         growing_set_known(w->turn->growing, wall_add(w->now, SPAN_SECOND));
         r = work_attend(w);
+        me->heard_at = w->now;
         return r < 0 ? r : stale_read(w->turn);
 }
 

@@ -285,6 +285,7 @@ typedef enum Stale { /* what has to be read again */
         STALE_FORGETTING = 1 << 7,
         STALE_CUSTOMER = 1 << 8, /* one is being forgotten */
         STALE_GROWING = 1 << 9,
+        STALE_HEALTH = 1 << 15, /* of channels: found out as at a start */
         STALE_ALL = 0xffff,
 } Stale;
 typedef enum NewsKind {

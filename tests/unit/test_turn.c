@@ -908,6 +908,150 @@ static void what_is_read_from_a_record_stays_with_its_offset(void **state)
         }
 }
 
+/* ---- beside another instance ------------------------------------------------------------------------------------ */
+
+/* Both have one name. */
+static int pair_begin(void **state)
+{
+        static Scene pair[2];
+        Text message;
+        (void)scene_begin(state);
+        pair[0] = pair[1] = *(Scene *)*state;
+        pair[1].offset = 1000;
+        assert_int_equal(turn_new(turn_store(pair->turn), pair->arena, &pair[1].turn, &message), 0);
+        assert_int_equal(turn_adopt(pair[1].turn, pair->config, TUESDAY, pair->arena, &message), 0);
+        for (int i = 0; i < 2; i++)
+                turn_join(pair[i].turn, TEXT("twin"), i, span_times(SPAN_SECOND, 10));
+        *state = pair;
+        return 0;
+}
+
+static int pair_end(void **state)
+{
+        Scene *pair = *state;
+        (void)turn_store_steal(pair[1].turn);
+        (void)turn_free(pair[1].turn);
+        return scene_end(state);
+}
+
+static Batch *batch_in_second(Scene *s, int second, int answers)
+{
+        Batch *batch = batch_at(s, wall_add(TUESDAY, span_times(SPAN_SECOND, second)), 16);
+        batch->boot.us = batch->now.us;
+        while (answers-- > 0)
+                batch_answer(s, batch, TUESDAY);
+        return batch;
+}
+
+static Batch *taken(Scene *s, Batch *batch)
+{
+        turn_run(s->turn, batch);
+        assert_int_equal(batch->error, 0);
+        return batch;
+}
+
+static void seconds_pass(Scene *s, int from, int until)
+{
+        for (int second = from; second < until; second++) {
+                CLEANUP(batch_freep) Batch *batch = taken(s, batch_in_second(s, second, 0));
+                assert_null(batch->deliveries);
+        }
+}
+
+static void idle_instances_write_their_renewals_and_nothing_else_and_old_news_goes(void **state)
+{
+        Scene *pair = *state;
+        NewsRow *news;
+        InstanceRow *rows;
+        for (int i = 0; i < 60 * 20; i++)
+                seconds_pass(&pair[i % 2], i / 20, i / 20 + 1);
+        int count = store_news(turn_store(pair->turn), 0, 1000, pair->arena, &news);
+        assert_in_range(count, 2, 6);
+        assert_in_range(news[count - 1].sequence, 60, 62);
+        assert_int_equal(store_instances(turn_store(pair->turn), pair->arena, &rows), 2);
+}
+
+static void an_alert_does_not_overtake_one_that_another_instance_has_left_in_the_store(void **state)
+{
+        Scene *a = *state, *b = a + 1;
+        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        CLEANUP(batch_freep) Batch *second = taken(b, batch_in_second(b, 0, 1));
+        CLEANUP(batch_freep) Batch *third = taken(a, batch_in_second(a, 0, 1));
+        assert_null(second->deliveries);
+        assert_true(wall_before(second->now, second->wake_at));
+        assert_int_equal(third->delivery_count, 2);
+        assert_int_equal(third->deliveries->case_number, 2);
+}
+
+static void a_takeover_that_was_not_committed_has_taken_nothing(void **state)
+{
+        Scene *a = *state, *b = a + 1;
+        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        seconds_pass(b, 0, 10);
+        CLEANUP(batch_freep) Batch *spoilt = batch_in_second(b, 10, 0);
+        batch_spoil(spoilt);
+        turn_run(b->turn, spoilt);
+        assert_int_equal(spoilt->error, -ESTALE);
+        seconds_pass(b, 30, 32);
+        CLEANUP(batch_freep) Batch *back = taken(a, batch_in_second(a, 32, 0));
+        assert_false(back->recalls);
+}
+
+static void what_a_former_holder_knows_to_be_accepted_is_recalled_from_the_new_one(void **state)
+{
+        Scene *a = *state, *b = a + 1;
+        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        seconds_pass(b, 0, 10);
+        CLEANUP(batch_freep) Batch *again = taken(b, batch_in_second(b, 10, 0));
+        assert_true(mono_before(first->tenure.until, again->boot));
+        assert_memory_equal(&again->deliveries->id, &first->deliveries->id, sizeof(CaseId));
+        CLEANUP(batch_freep) Batch *late = batch_in_second(a, 11, 0);
+        result_add(a, late, first->deliveries, (Fate){ .kind = FATE_ACCEPTED });
+        assert_true(taken(a, late)->recalls && late->figures.has_rejoined);
+        CLEANUP(batch_freep) Batch *heard = taken(b, batch_in_second(b, 11, 0));
+        assert_true(heard->recalls);
+        CLEANUP(batch_freep) Batch *returned = batch_in_second(b, 11, 0);
+        result_add(b, returned, again->deliveries, (Fate){ .kind = FATE_UNTRIED });
+        assert_null(taken(b, returned)->deliveries);
+        seconds_pass(b, 11, 13);
+}
+
+static void a_turn_that_has_waited_long_for_the_store_takes_nobody_for_dead(void **state)
+{
+        Scene *a = *state, *b = a + 1;
+        seconds_pass(a, 0, 1);
+        seconds_pass(b, 0, 30);
+        CLEANUP(batch_freep) Batch *sending = taken(b, batch_in_second(b, 30, 1));
+        CLEANUP(batch_freep) Batch *slow = taken(a, batch_in_second(a, 2, 0));
+        assert_null(slow->figures.taken_over.data);
+}
+
+static void a_pause_that_a_receiver_asks_for_holds_for_all_and_its_other_channel_withdraws_everywhere(void **state)
+{
+        Scene *a = *state, *b = a + 1;
+        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        seconds_pass(b, 0, 1);
+        CLEANUP(batch_freep) Batch *refused = batch_in_second(a, 0, 0);
+        result_add(a, refused, first->deliveries, (Fate){ FATE_TEMPORARY, 429, SPAN_MINUTE, .is_of_target = true });
+        (void)taken(a, refused);
+        CLEANUP(batch_freep) Batch *second = taken(b, batch_in_second(b, 1, 1));
+        assert_null(second->deliveries);
+        CLEANUP(batch_freep) Batch *again = taken(a, batch_in_second(a, 601, 0));
+        CLEANUP(batch_freep) Batch *impatient = batch_in_second(a, 601, 0);
+        impatient->deliveries_wanted = 0;
+        result_add(a, impatient, again->deliveries, (Fate){ FATE_TEMPORARY, 500 });
+        (void)taken(a, impatient);
+        CLEANUP(batch_freep) Batch *mail = taken(b, batch_in_second(b, 601, 0));
+        assert_true(text_is(mail->deliveries->channel, "mail"));
+        CLEANUP(batch_freep) Batch *accepted = batch_in_second(b, 601, 0);
+        result_add(b, accepted, mail->deliveries, (Fate){ .kind = FATE_ACCEPTED });
+        (void)taken(b, accepted);
+        CLEANUP(batch_freep) Batch *heard = taken(a, batch_in_second(a, 601, 0));
+        assert_true(batch_withdraws(heard, again->deliveries));
+        assert_false(batch_withdraws(heard, again->deliveries->next));
+}
+
+#define OF_TWO(name) cmocka_unit_test_setup_teardown(name, pair_begin, pair_end)
 #define CLAIM(name) cmocka_unit_test_setup_teardown(name, scene_begin, scene_end)
 
 int main(void)
@@ -941,6 +1085,12 @@ int main(void)
                 CLAIM(an_act_that_was_refused_is_tried_again_from_its_dead_letter),
                 CLAIM(what_is_read_from_a_record_stays_with_its_offset),
                 CLAIM(the_archive_knows_a_version_that_is_in_no_file_any_more),
+                OF_TWO(idle_instances_write_their_renewals_and_nothing_else_and_old_news_goes),
+                OF_TWO(an_alert_does_not_overtake_one_that_another_instance_has_left_in_the_store),
+                OF_TWO(a_takeover_that_was_not_committed_has_taken_nothing),
+                OF_TWO(what_a_former_holder_knows_to_be_accepted_is_recalled_from_the_new_one),
+                OF_TWO(a_turn_that_has_waited_long_for_the_store_takes_nobody_for_dead),
+                OF_TWO(a_pause_that_a_receiver_asks_for_holds_for_all_and_its_other_channel_withdraws_everywhere),
         };
         return cmocka_run_group_tests_name("turn", tests, NULL, NULL);
 }
