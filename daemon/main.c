@@ -21,6 +21,7 @@
 #include "rehearsal/stories.h"
 #include "service/service.h"
 #include "store/store.h"
+#include "turn/accord.h"
 #include "turn/change.h"
 
 enum {
@@ -186,7 +187,8 @@ static Ending ending_of(int error)
                 { -EEXIST, EX_CONFIG, NOTICE_STORE_REFUSED },       { -ENOTSUP, EX_CONFIG, NOTICE_STORE_REFUSED },
                 { -EPERM, EX_NOPERM, NOTICE_STORE_REFUSED },        { -EACCES, EX_NOPERM, NOTICE_START_FAILED },
                 { -ENOENT, EX_CANTCREAT, NOTICE_START_FAILED },     { -ENOTDIR, EX_CANTCREAT, NOTICE_START_FAILED },
-                { -EISDIR, EX_CANTCREAT, NOTICE_START_FAILED },     { -EROFS, EX_CANTCREAT, NOTICE_START_FAILED },
+                { -ENOKEY, EX_TEMPFAIL, NOTICE_CONFIG_APART },      { -EISDIR, EX_CANTCREAT, NOTICE_START_FAILED },
+                { -EROFS, EX_CANTCREAT, NOTICE_START_FAILED },
         };
         for (size_t i = 0; i < COUNT_OF(endings); i++)
                 if (endings[i].error == error)
@@ -251,7 +253,8 @@ static int turn_open(Config *config, Arena *arena, Turn **ret, Text *message)
                 return r;
         store = NULL; /* the turn's now */
         *message = TEXT_NONE;
-        r = turn_start(turn, config, clock_wall(), arena, message);
+        r = shared->conninfo.data ? turn_start_among(turn, config, arena, message)
+                                  : turn_start(turn, config, clock_wall(), arena, message);
         if (r < 0)
                 return r;
         *ret = steal(turn);

@@ -62,9 +62,9 @@ soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check runs
 	@$(MAKE) -s --no-print-directory $(PROGRAMS)
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
 
-demo: ## see it work, in a minute and without a Kafka; KEEP=1 leaves it running to play with
-	@tests/deps demo
+demo: ## see it work, in a minute and without a Kafka; KEEP=1 leaves it running to play with, MACHINES=3 kills one of three
+	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)
 	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker
-	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep)
+	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)
 
 .PHONY: tests-build check check-unit check-system check-inside fuzz fuzz-daemon soak demo

@@ -1,5 +1,6 @@
 #include "base/clock.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/timex.h>
@@ -13,9 +14,26 @@ static int64_t clock_us(clockid_t id)
         return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
 }
 
+static _Atomic int64_t followed_at_boot_us; /* what the other clock showed then; 0: there is none */
+
 WallTime clock_wall(void)
 {
-        return (WallTime){ clock_us(CLOCK_REALTIME) };
+        const int64_t at_boot = followed_at_boot_us;
+        return (WallTime){ at_boot != 0 ? at_boot + clock_us(CLOCK_BOOTTIME) : clock_us(CLOCK_REALTIME) };
+}
+
+/* It is moved no further than the answer proves, so one that took long does no harm. */
+Span clock_follow(WallTime said, MonoTime asked_at)
+{
+        const int64_t least = said.us - clock_us(CLOCK_BOOTTIME), most = said.us - asked_at.us,
+                      was = followed_at_boot_us;
+        followed_at_boot_us = MAX_OF(least, MIN_OF(was, most));
+        return (Span){ was != 0 ? followed_at_boot_us - was : 0 };
+}
+
+Span clock_skew(void)
+{
+        return (Span){ followed_at_boot_us != 0 ? clock_us(CLOCK_REALTIME) - clock_wall().us : 0 };
 }
 
 MonoTime clock_mono(void)

@@ -52,6 +52,7 @@ struct Bot {
         int failures;
         bool is_busy; /* it asks, or answers: one at a time, however fast people write */
         bool is_gone;
+        bool rests; /* another instance asks: Telegram refuses two at once */
         ChatAnswer *answer;
         char why[WORDS_BYTES]; /* it fails */
 };
@@ -115,6 +116,12 @@ static void bot_wait(Bot *bot)
 /* One at a time: an answer of Telegram's then fits into what is read of it, whatever people write. */
 static void bot_ask(Bot *bot)
 {
+        bot->rests = !committer_has_duty(bot->door->desk->committer, DUTY_TELEGRAM);
+        if (bot->rests) {
+                bot->why[0] = '\0';
+                bot->next_number = 0; /* after a quiet week Telegram counts from anywhere */
+                return;
+        }
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
@@ -430,6 +437,13 @@ void telegram_door_configure(TelegramDoor *door)
                 if (bot->config != config && !bot->is_gone)
                         bot_leave(bot);
         }
+}
+
+void telegram_door_tick(TelegramDoor *door)
+{
+        for (Bot *bot = door->bots; bot; bot = bot->next)
+                if (bot->rests)
+                        bot_ask(bot);
 }
 
 const char *telegram_door_state(const TelegramDoor *door)

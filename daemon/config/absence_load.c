@@ -155,7 +155,7 @@ static void file_take(Loader *l, const Setting *item)
 {
         Text content;
         CsvTable table;
-        int r = file_read(l->scratch, loader_path(l, item->text).data, ICS_BYTES_MAX, &content);
+        int r = loader_read(l, l->scratch, item->text, ICS_BYTES_MAX, &content);
         if (r < 0)
                 setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text), strerror(-r));
         else if (text_ends(item->text, TEXT(".ics")))

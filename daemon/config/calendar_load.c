@@ -44,7 +44,7 @@ static uint64_t mark_with(uint64_t mark, uint64_t more)
 static const char *holidays_read(Loader *l, DaysOff *file)
 {
         Text content, name = arena_text(l->scratch, file->key);
-        int r = file_read(l->scratch, loader_path(l, name).data, ICS_BYTES_MAX, &content);
+        int r = loader_read(l, l->scratch, name, ICS_BYTES_MAX, &content);
         if (r < 0)
                 return arena_textf(l->scratch, "holidays: %s could not be read: %s", quoted(l, name), strerror(-r))
                         .data;

@@ -87,7 +87,7 @@ static void template_read(Loader *l, const Setting *file, Body *body)
         };
         Text content;
         TextFault fault;
-        int r = file_read(l->arena, loader_path(l, file->text).data, BODY_BYTES_MAX, &content);
+        int r = loader_read(l, l->arena, file->text, BODY_BYTES_MAX, &content);
         if (r < 0)
                 setting_error(l, file, "body %s could not be read: %s", quoted(l, file->text), strerror(-r));
         else if (file_is_text(file->text, &content, l->report) && body_compile(l->arena, content, body, &fault) < 0 &&

@@ -33,7 +33,7 @@ void load_drill(Loader *l)
         if (!plan->source && !l->is_incomplete[SECTION_SOURCE])
                 setting_error(l, source, "drill.source %s is none of the sources%s", quoted(l, source->text),
                               loader_nearest(l, SECTION_SOURCE, source->text));
-        int r = file_read(l->arena, loader_path(l, answer->text).data, ANSWER_BYTES_MAX, &plan->answer);
+        int r = loader_read(l, l->arena, answer->text, ANSWER_BYTES_MAX, &plan->answer);
         if (r < 0)
                 setting_error(l, answer, "drill.answer %s could not be read: %s", quoted(l, answer->text),
                               strerror(-r));

@@ -59,7 +59,7 @@ static bool file_collect(Loader *l, Text file, Section only)
 {
         Text content;
         Setting *root = NULL;
-        int r = file_read(l->arena, loader_path(l, file).data, CONFIG_BYTES_MAX, &content);
+        int r = loader_read(l, l->arena, file, CONFIG_BYTES_MAX, &content);
         if (r < 0)
                 report_error(l->report, file, 0, "could not be read: %s", strerror(-r));
         else if (setting_read(l->arena, file, content, l->report, &root) < 0)
@@ -100,7 +100,7 @@ static void folder_collect(Loader *l, Section section)
 {
         const char *folder = SECTIONS[section].folder;
         FolderList list = { 0 };
-        int r = folder_list(l->scratch, loader_path(l, text_from(folder)).data, &list);
+        int r = loader_list(l, text_from(folder), &list);
         if (r < 0 && r != -ENOENT) {
                 report_error(l->report, text_from(folder), 0, "could not be listed: %s", strerror(-r));
                 l->is_incomplete[section] = true;
@@ -188,6 +188,7 @@ static void tree_read(Loader *l)
                 if (SECTIONS[i].folder)
                         folder_collect(l, i);
         }
+        edition_begin(l);
         policy_default(l);
         if (is_main_read)
                 option_check(l, l->tree->main, "");
@@ -245,7 +246,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         if (wall_is_set(purpose.since))
                 config->reaches_back = wall_since(now, wall_earlier(purpose.since, now));
         l.main_file = arena_text(arena, text_from(slash ? slash + 1 : path));
-        if (is_forbidden(&l, path))
+        if (!purpose.own && is_forbidden(&l, path))
                 return config;
         tree_read(&l);
         load_main(&l);
@@ -264,6 +265,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         load_drill(&l);
         load_templates(&l);
         check_people(&l);
+        edition_end(&l);
         return config;
 }
 
@@ -297,6 +299,11 @@ int config_load_past(const char *path, WallTime now, WallTime since, bool reads_
 int config_load(const char *path, WallTime now, Report *report, Config **ret)
 {
         return config_make(path, now, NULL, (Purpose){ 0 }, report, ret);
+}
+
+int config_load_edition(const Config *own, Edition edition, WallTime now, Report *report, Config **ret)
+{
+        return config_make(own->path.data, now, NULL, (Purpose){ .own = own, .edition = edition }, report, ret);
 }
 
 Text config_store_path(const char *path, WallTime now, Arena *arena)

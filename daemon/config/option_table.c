@@ -15,7 +15,7 @@ const Option OPTIONS[] = {
         { "kafka", OPTION_GROUP, .is_required = true, .needs_restart = true, .sentence = "where answers come from" },
         { "kafka.brokers", OPTION_TEXT, .is_required = true, .needs_restart = true,
           .sentence = "the brokers to begin with: host:port, separated by commas" },
-        { "kafka.group", OPTION_TEXT, .fallback = "\"closedloopd\"", .needs_restart = true,
+        { "kafka.group", OPTION_TEXT, .fallback = "\"closedloopd\"", .needs_restart = true, .is_of_all = true,
           .sentence = "with PostgreSQL: the consumer group of the instances, which nobody else may use" },
         { "kafka.static_member", OPTION_FLAG, .fallback = "false", .needs_restart = true,
           .sentence = "with PostgreSQL: the partitions of an instance that is restarted wait for it, and the others "
@@ -23,7 +23,7 @@ const Option OPTIONS[] = {
         { "kafka.properties", OPTION_TEXTS, .needs_restart = true,
           .sentence = "further settings of the Kafka client, each as name=value" },
         { "kafka.password", OPTION_SECRET, .needs_restart = true, .sentence = "the password for SASL" },
-        { "kafka.dead_letters", OPTION_TEXT, .needs_restart = true,
+        { "kafka.dead_letters", OPTION_TEXT, .needs_restart = true, .is_of_all = true,
           .sentence = "the topic for records that cannot be read; without it they are kept in the store only" },
         { "kafka.unready_after", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"60 seconds\"",
           .sentence =

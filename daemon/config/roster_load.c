@@ -163,7 +163,7 @@ static void roster_file(Loader *l, const char *key, Text *ret_name, Text *ret_co
                 return;
         }
         *ret_name = setting->text;
-        int r = file_read(l->arena, loader_path(l, setting->text).data, ROSTER_BYTES_MAX, ret_content);
+        int r = loader_read(l, l->arena, setting->text, ROSTER_BYTES_MAX, ret_content);
         if (r == -ENOENT && setting->is_default) {
                 setting->is_bad = true; /* so that -T does not name a file that is not there */
                 roster_look_aside(l, key, setting->text);
@@ -329,6 +329,8 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
                 content = arena_text(l->arena, l->lists[list]);
         else
                 roster_file(l, list_name(list), &name, &content);
+        if (l->lists && content.data && l->tree)
+                loader_note(l, setting_text(l->tree->main, list_name(list)), content);
         l->config->lists[list] = content;
         if (content.data &&
             csv_read(l->arena, name, content, LISTS[list].columns, LISTS[list].column_count, l->report, &table) < 0) {

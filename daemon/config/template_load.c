@@ -40,7 +40,7 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         TextFault fault;
         if (!template_name(l, file, name, &message, &is_shared))
                 return;
-        int r = file_read(l->arena, loader_path(l, file).data, TEMPLATE_BYTES_MAX, &content);
+        int r = loader_read(l, l->arena, file, TEMPLATE_BYTES_MAX, &content);
         if (is_shared && language > 0)
                 report_error(l->report, file, 0, "rooms are told in English");
         else if (is_shared && !wording_is_for_rooms(message))
@@ -59,7 +59,7 @@ static void translations_read(Loader *l, Text folder, Text tag, size_t language)
 {
         FolderList list;
         Text inner = arena_textf(l->scratch, TEXT_F "/" TEXT_F, TEXT_ARG(folder), TEXT_ARG(tag));
-        int r = folder_list(l->scratch, loader_path(l, inner).data, &list);
+        int r = loader_list(l, inner, &list);
         if (r < 0)
                 report_error(l->report, inner, 0, "could not be listed: %s", strerror(-r));
         for (size_t i = 0; r >= 0 && i < list.count; i++)
@@ -95,7 +95,7 @@ void load_templates(Loader *l)
         FolderList list;
         if (!setting || setting->is_bad)
                 return;
-        int r = folder_list(l->scratch, loader_path(l, setting->text).data, &list);
+        int r = loader_list(l, setting->text, &list);
         if (r == -ENOENT && setting->is_default) {
                 setting->is_bad = true; /* so that -T does not name a folder that is not there */
                 return;

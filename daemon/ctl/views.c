@@ -353,6 +353,7 @@ static const char RELOAD[] =
         "{?only_planned}{?change.needs_yes}So much at once looks like a file that was cut off or sorted wrongly.\n"
         "If it is meant: closedloopctl reload --yes\n{/}{/}"
         "{?end=loaded}configuration loaded{/}"
+        "{?end=waits}accepted: it comes into force when every instance has it{/}"
         "{?end=planned}nothing was changed: this is what a reload would do{/}"
         "{?end=refused}refused: the configuration in use goes on{/}"
         "{?end=later}not now: the configuration in use goes on{/}\n{/}";
@@ -380,6 +381,10 @@ static const char STATUS[] =
 
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+answer} read{/}\n"
         "{~13}config       loaded {configuration_loaded_at}{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
+        "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, seen {seen_at}, files {files}"
+        "{?differs} (NOT IN FORCE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
+        "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"
+        "{?leases}{~13}  leases     {*leases}{?#>8}{;}{?#>1}, {/}{name}{/}{/}{?leases>8}, ...{/}{/}\n{/}{/}"
         "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+answer}{?acts} and {acts_lag:+act}{/} behind"
         "{?partitions_unknown} (of {partitions_unknown} not known yet){/}{/}\n"
         "{?gaps}{~13}gaps         {gaps}, with {gap_records} records that were never read: see v_gap{/}\n{/}{/}"

@@ -20,9 +20,8 @@ static void reload_answer(void *userdata, ReloadEnd end, Text words, const Chang
                 const char *text;
                 int exit;
         } ENDS[RELOAD_END_MAX] = {
-                [RELOAD_TAKEN] = { "loaded", 0 },
-                [RELOAD_PLANNED] = { "planned", 0 },
-                [RELOAD_REFUSED] = { "refused", EX_CONFIG },
+                [RELOAD_TAKEN] = { "loaded", 0 },          [RELOAD_WAITS] = { "waits", 0 },
+                [RELOAD_PLANNED] = { "planned", 0 },       [RELOAD_REFUSED] = { "refused", EX_CONFIG },
                 [RELOAD_LATER] = { "later", EX_TEMPFAIL },
         };
         Ask *q = userdata;

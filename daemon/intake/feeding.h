@@ -184,7 +184,6 @@ struct Feed {
 Bookmark *bookmark_find(Feed *f, Text topic, int32_t partition); /* NULL */
 void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on from there */
 void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another instance's partition */
-void feed_forget(Feed *f);                                       /* all is read again from where the store stands */
 /* A row of the store's meta table, with the next batch. What cannot be written now is with the next change. */
 void feed_keep(Feed *f, const char *key, Text value);
 /* sharing.c */

@@ -1,6 +1,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "base/clock.h"
 #include "reading.h"
 
 enum {
@@ -156,9 +157,7 @@ static bool inbox_drain(Intake *intake, const Inbox *inbox)
 static void records_drain(void *userdata)
 {
         Intake *intake = userdata;
-        uint64_t now = 0;
-        must(sd_event_now(intake->event, CLOCK_REALTIME, &now) >= 0);
-        intake->arrives_at = (WallTime){ (int64_t)now };
+        intake->arrives_at = clock_wall();
         member_wake(intake);
         if (intake->topics)
                 fetchers_wake(intake);

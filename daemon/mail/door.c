@@ -143,6 +143,12 @@ static void on_mail(void *userdata, Text bytes, Arena *arena UNUSED)
         mail_door_take(userdata, bytes, on_done, userdata);
 }
 
+static bool may_read(void *userdata)
+{
+        const MailDoor *door = userdata;
+        return committer_has_duty(door->desk->committer, DUTY_MAILBOX);
+}
+
 /* ---- building ---------------------------------------------------------------------------------------------------- */
 
 int mail_door_new(sd_event *event, const Desk *desk, MailDoor **ret)
@@ -150,7 +156,7 @@ int mail_door_new(sd_event *event, const Desk *desk, MailDoor **ret)
         MailDoor *d = calloc(1, sizeof(*d));
         must(d != NULL);
         d->desk = desk;
-        int r = mailbox_new(event, *desk->config, on_mail, d, &d->mailbox);
+        int r = mailbox_new(event, *desk->config, on_mail, may_read, d, &d->mailbox);
         if (r < 0) {
                 free(d);
                 return r;

@@ -20,6 +20,7 @@ enum {
 struct Mailbox {
         Config *next_config; /* from the next run on; NULL: the same */
         MailTake take;
+        MailMay may;
         void *userdata;
         JobThread *thread;
         int stop; /* readable: the thread waits for nothing any more */
@@ -51,20 +52,26 @@ static void on_thread(void *userdata)
         reader_run(&m->reader);
 }
 
+static void mailbox_wait(Mailbox *m, Span pause)
+{
+        must(sd_event_source_set_time_relative(m->timer, (uint64_t)pause.us) >= 0);
+        must(sd_event_source_set_enabled(m->timer, SD_EVENT_ONESHOT) >= 0);
+}
+
 static void mailbox_run(Mailbox *m)
 {
         must(!m->is_running && !m->has_mail);
+        if ((m->next_config ? m->next_config : m->reader.config)->inbox.imap.data && !m->may(m->userdata)) {
+                m->reader.listed_next = m->reader.listed_count; /* the other one reads these */
+                m->fault = MAIL_FAULT_NONE;
+                mailbox_wait(m, SPAN_SECOND);
+                return;
+        }
         if (m->next_config)
                 reader_configure(&m->reader, steal(m->next_config));
         must(sd_event_source_set_enabled(m->timer, SD_EVENT_OFF) >= 0);
         m->is_running = true;
         job_thread_add(m->thread, (Job){ .run = on_thread, .done = on_run, .userdata = m });
-}
-
-static void mailbox_wait(Mailbox *m, Span pause)
-{
-        must(sd_event_source_set_time_relative(m->timer, (uint64_t)pause.us) >= 0);
-        must(sd_event_source_set_enabled(m->timer, SD_EVENT_ONESHOT) >= 0);
 }
 
 static int on_time(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
@@ -144,11 +151,12 @@ void mailbox_configure(Mailbox *m, const Config *config)
                 mailbox_run(m);
 }
 
-int mailbox_new(sd_event *event, const Config *config, MailTake take, void *userdata, Mailbox **ret)
+int mailbox_new(sd_event *event, const Config *config, MailTake take, MailMay may, void *userdata, Mailbox **ret)
 {
         CLEANUP(mailbox_freep) Mailbox *m = calloc(1, sizeof(*m));
         must(m != NULL);
         m->take = take;
+        m->may = may;
         m->userdata = userdata;
         m->stop = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
         must(m->stop >= 0);

@@ -56,9 +56,9 @@ bool clock_note(ClockWatch *c, const Batch *batch)
                 c->cases_held = batch->cases_held;
         Text words = clock_words(&c->doubt, arena), hold = span_text(arena, batch->config->clock.hold);
         if (batch->clock_news == DOUBT_BEGAN)
-                notice_log(NOTICE_CLOCK_DOUBT, ABOUT_NOTHING,
-                           TEXT_F ". Reminders and escalations are held, at most " TEXT_F, TEXT_ARG(words),
-                           TEXT_ARG(hold));
+                notice_log(batch->config->postgresql.conninfo.data ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
+                           ABOUT_NOTHING, TEXT_F ". Reminders and escalations are held, at most " TEXT_F,
+                           TEXT_ARG(words), TEXT_ARG(hold));
         else if (batch->clock_news == DOUBT_ENDED)
                 notice_log(NOTICE_CLOCK_AGAIN, ABOUT_NOTHING, "%s", doubt_end_text(c->doubt.end));
         else if (batch->clock_news == DOUBT_SET)

@@ -45,6 +45,7 @@ static void overview_run(void *userdata, Turn *turn, WallTime now)
                 o->wait_count = 0;
         o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
         o->silences = turn_silence_count(turn);
+        o->company = company_find(turn_store(turn), now, o->arena);
         o->drill = drill_find(turn, o->arena);
         if (turn_config(turn)->reports.is_watched)
                 o->recent = recent_find(turn, &s->overview.recent, &o->counts, now, o->arena);

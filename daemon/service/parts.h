@@ -29,6 +29,14 @@ typedef struct Recent {
         MonoTime rests_until;
 } Recent;
 
+/* The instances that run on a shared store, by name. */
+typedef struct Company {
+        InstanceRow *instances;
+        size_t count;
+        LeaseRow *leases;
+        int lease_count;
+} Company;
+
 /* What is known of the store, as of the last look at it. */
 typedef struct Overview {
         Arena *arena; /* NULL: not looked at */
@@ -40,6 +48,7 @@ typedef struct Overview {
         size_t silences; /* in force */
         DrillRow drill;  /* the last one that has passed or failed; zeros: none */
         Recent recent;
+        Company company;
 } Overview;
 
 /* Whom the stories are played for: none waits for another. */
@@ -54,6 +63,7 @@ struct Service {
         const char *config_path;
         sd_event *event;
         Config *config;
+        Config *own;          /* of this machine's files: the same, unless other instances have others */
         Config *started_with; /* what only a restart can change is still as it says */
         Feed *feed;
         Sender *sender;
@@ -89,12 +99,27 @@ struct Service {
         WallTime started_at, reloaded_at;
         bool reload_failed, reload_under_way;
         bool reload_is_asked; /* by SIGHUP */
+        bool told_skew, told_difference;
 };
 
+static inline bool service_is_shared(const Service *s)
+{
+        return s->started_with->postgresql.conninfo.data != NULL;
+}
+
+/* company.c */
+bool service_files_differ(const Service *s); /* from what is in force */
+void company_tick(Service *s);
+Company company_find(Store *store, WallTime now, Arena *arena);
+bool company_is_self(const Service *s, const InstanceRow *row);
+bool company_differs(const Service *s, const InstanceRow *row);
+Text company_trouble(const InstanceRow *row, Arena *arena); /* its service_trouble() */
+void company_status(const Service *s, JsonWriter *w);
 /* overview.c */
 void service_overview_ask(Service *s);
 /* story.c */
 void service_story(Service *s, JsonWriter *w, Arena *arena);
+const char *service_trouble(const Service *s, Arena *arena); /* the worst of this instance; NULL: none */
 /* status.c */
 void service_status(Service *s, JsonWriter *w, Arena *arena); /* see desk/tasks.h */
 extern const WebRoute SERVICE_PAGES[];

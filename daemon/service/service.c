@@ -13,6 +13,7 @@
 #include "base/notice.h"
 #include "desk/told.h"
 #include "parts.h"
+#include "turn/accord.h"
 
 static const uint64_t TICK_US = 900 * 1000,
                       TICK_STOPPING_US = 20 * 1000; /* the loop adds up to a quarter: see on_tick */
@@ -46,13 +47,13 @@ static void reload_end(Reload *reload)
         ReloadEnd end = reload->end;
         s->reload_under_way = false;
         if (reload->wish != RELOAD_PLAN) {
-                s->reload_failed = end != RELOAD_TAKEN;
+                s->reload_failed = end != RELOAD_TAKEN && end != RELOAD_WAITS;
                 Text words = text_trim(reload->words);
                 if (end == RELOAD_TAKEN && text_is_empty(words))
                         notice_log_plain(NOTICE_RELOADED, ABOUT_NOTHING);
                 else if (end == RELOAD_TAKEN) /* warnings: after SIGHUP nobody else hears of them */
                         notice_log(NOTICE_RELOADED, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(words));
-                else
+                else if (s->reload_failed)
                         notice_log(NOTICE_RELOAD_REFUSED, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(words));
                 (void)sd_notify(0, "READY=1");
         }
@@ -65,12 +66,19 @@ static void reload_end(Reload *reload)
 static void reload_run(void *userdata, Turn *turn, WallTime now)
 {
         Reload *reload = userdata;
-        Text words = TEXT_NONE;
+        Text words = TEXT_NONE, awaited = TEXT_NONE;
         bool is_plan = reload->wish == RELOAD_PLAN;
         int r = turn_change(turn, reload->config, now, reload->arena, &reload->change);
         reload->has_change = r >= 0;
         if (r >= 0)
                 r = change_check(&reload->change, reload->wish != RELOAD_CAREFULLY, reload->arena, &words);
+        if (r >= 0 && !is_plan && service_is_shared(reload->service))
+                r = turn_offer(turn, reload->config, reload->arena, &awaited);
+        if (awaited.data) {
+                reload->words = arena_join(reload->arena, reload->words, TEXT("other files are on "), awaited);
+                reload->end = RELOAD_WAITS;
+                return;
+        }
         if (r >= 0 && !is_plan)
                 r = turn_adopt(turn, reload->config, now, reload->arena, &words);
         if (r >= 0 && !is_plan)
@@ -82,21 +90,31 @@ static void reload_run(void *userdata, Turn *turn, WallTime now)
         reload->end = is_wrong ? RELOAD_REFUSED : r < 0 ? RELOAD_LATER : is_plan ? RELOAD_PLANNED : RELOAD_TAKEN;
 }
 
+static void config_use(Service *s, const Config *config)
+{
+        service_outcomes_flush(s); /* of the old configuration's sources */
+        feed_reconfigure(s->feed, config);
+        (void)config_unref(s->config);
+        s->config = config_ref(config);
+        s->reloaded_at = clock_wall();
+        mail_door_configure(s->mail);
+        telegram_door_configure(s->telegram);
+}
+
 static void reload_done(void *userdata)
 {
         Reload *reload = userdata;
         Service *s = reload->service;
         if (reload->end == RELOAD_TAKEN) {
-                service_outcomes_flush(s); /* of the old configuration's sources */
-                feed_reconfigure(s->feed, reload->config);
-                (void)config_unref(s->config);
-                s->config = config_ref(reload->config);
-                s->reloaded_at = clock_wall();
+                config_use(s, reload->config);
                 committer_reconfigure(s->committer, s->config);
-                mail_door_configure(s->mail);
-                telegram_door_configure(s->telegram);
+        }
+        if (reload->end == RELOAD_TAKEN || reload->end == RELOAD_WAITS) {
+                (void)config_unref(s->own);
+                s->own = config_ref(reload->config);
                 if (s->pages)
-                        web_renew(s->pages, &s->config->web.certificate);
+                        web_renew(s->pages, &s->own->web.certificate);
+                company_tick(s);
         }
         reload_end(reload);
 }
@@ -149,6 +167,10 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
         if (wish != RELOAD_PLAN)
                 (void)sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%lld", (long long)clock_mono().us);
         int r = config_load(s->config_path, clock_wall(), report, &reload->config);
+        if (r >= 0 && service_is_shared(s) != (reload->config->postgresql.conninfo.data != NULL)) {
+                report_error(report, text_from(s->config_path), 0, "another kind of store needs a restart");
+                r = -EINVAL;
+        }
         Buffer words = buffer_in(reload->arena);
         report_write(report, &words);
         if (r >= 0)
@@ -172,7 +194,7 @@ static void service_stories(Service *s, StoriesDone done, void *userdata)
 static void start_stories_done(void *userdata, const StoryResults *stories)
 {
         const Service *s = userdata;
-        if (stories->refusal.data && !s->is_stopping && s->config == s->started_with)
+        if (stories->refusal.data && !s->is_stopping && s->own == s->started_with)
                 notice_log(NOTICE_STORIES_FAIL, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(text_trim(stories->refusal)));
 }
 
@@ -267,6 +289,8 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         notice_flush(false);
         committer_watch(s->committer);
         descriptors_look(s);
+        company_tick(s);
+        telegram_door_tick(s->telegram);
         if (s->is_stopping) {
                 stop_check(s);
                 return 0;
@@ -352,6 +376,16 @@ static void on_fenced(void *userdata)
         feed_fenced(s->feed);
 }
 
+static void on_follow(void *userdata, const Config *config)
+{
+        Service *s = userdata;
+        feed_forget(s->feed);
+        if (config == s->config)
+                return;
+        config_use(s, config);
+        notice_log(NOTICE_CONFIG_FOLLOWED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(config->edition.mark));
+}
+
 static void on_idle(void *userdata)
 {
         const Service *s = userdata;
@@ -370,6 +404,7 @@ static const CommitterOps COMMITTER_OPS = {
         .returns = on_returned,
         .committed = on_committed,
         .fenced = on_fenced,
+        .follow = on_follow,
         .idle = on_idle,
         .awaited = places_awaited,
 };
@@ -443,7 +478,7 @@ static int web_listen(Service *s, Text listen, const char *option, const WebRout
                       Arena *arena, Text *reterr_message)
 {
         bool is_figures = routes == SERVICE_PAGES;
-        int r = web_new(s->event, listen, is_figures, is_figures ? NULL : &s->config->web.certificate, routes, userdata,
+        int r = web_new(s->event, listen, is_figures, is_figures ? NULL : &s->own->web.certificate, routes, userdata,
                         ret);
         if (r < 0)
                 *reterr_message = arena_textf(arena, "could not listen on \"" TEXT_F "\" (%s): %s", TEXT_ARG(listen),
@@ -479,14 +514,14 @@ static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
                 const WebRoute *routes;
                 void *userdata;
                 Web **web;
-        } webs[] = { { s->config->metrics_listen, "metrics.listen", SERVICE_PAGES, s, &s->web },
-                     { s->config->web.listen, "web.listen", PAGE_ROUTES, &s->desk, &s->pages } };
+        } webs[] = { { s->own->metrics_listen, "metrics.listen", SERVICE_PAGES, s, &s->web },
+                     { s->own->web.listen, "web.listen", PAGE_ROUTES, &s->desk, &s->pages } };
         for (size_t i = 0; i < COUNT_OF(webs) && r >= 0; i++)
                 if (webs[i].listen.data)
                         r = web_listen(s, webs[i].listen, webs[i].option, webs[i].routes, webs[i].userdata, webs[i].web,
                                        arena, reterr_message);
-        if (s->pages && s->config->web.proxy.family != AF_UNSPEC)
-                web_set_proxy(s->pages, &s->config->web.proxy);
+        if (s->pages && s->own->web.proxy.family != AF_UNSPEC)
+                web_set_proxy(s->pages, &s->own->web.proxy);
         if (r >= 0)
                 r = mail_door_new(s->event, &s->desk, &s->mail);
         if (r >= 0)
@@ -531,7 +566,8 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         must(s != NULL);
         *reterr_message = TEXT("could not start");
         s->config_path = config_path;
-        s->config = config_ref(config);
+        s->config = config_ref(turn_config(turn));
+        s->own = config_ref(config);
         s->started_with = config_ref(config);
         s->metrics = metrics_new();
         s->started_at = s->reloaded_at = clock_wall();
@@ -541,7 +577,7 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         if (r >= 0)
                 r = signals_add(s);
         if (r >= 0)
-                r = feed_new(config, turn, &FEED_OPS, s, &s->feed);
+                r = feed_new(s->config, turn, &FEED_OPS, s, &s->feed);
         if (r >= 0)
                 maintenance_load(&s->maintenance, turn_store(turn));
         if (r >= 0)
@@ -549,7 +585,7 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         if (r >= 0)
                 r = viewer_new(s->event, turn, &s->viewer);
         if (r >= 0)
-                r = committer_new(s->event, turn, config, &COMMITTER_OPS, s, &s->committer);
+                r = committer_new(s->event, turn, s->config, &COMMITTER_OPS, s, &s->committer);
         if (r >= 0)
                 r = edges_add(s, arena, reterr_message);
         if (r >= 0)
@@ -564,10 +600,10 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
 
 static void part_kept_tell(Service *s)
 {
-        Text words = s->config->rescued;
+        Text words = s->own->rescued;
         s->reload_failed = true; /* what is in the files is not what is in force */
         notice_log(NOTICE_PART_KEPT, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(words));
-        if (!s->config->is_rescue_news)
+        if (!s->own->is_rescue_news)
                 return;
         committer_tell(s->committer,
                        "the service has started with a part of the configuration as it was before, because of what it "
@@ -583,7 +619,7 @@ int service_run(Service *s)
         notice_log_plain(NOTICE_READY, ABOUT_NOTHING);
         if (memory_limit() < MEMORY_ENOUGH)
                 notice_log(NOTICE_MEMORY_LITTLE, ABOUT_NOTHING, "%lld MiB", (long long)(memory_limit() >> 20));
-        if (s->config->rescued.data)
+        if (s->own->rescued.data)
                 part_kept_tell(s);
         else if (stories_exist(s->config_path))
                 audition_start(&s->auditions[AUDITION_START], s->event, s->config_path, start_stories_done, s);
@@ -624,6 +660,7 @@ Service *service_free(Service *s)
         s->event = sd_event_unref(s->event);
         s->metrics = metrics_free(s->metrics);
         (void)config_unref(s->config);
+        (void)config_unref(s->own);
         (void)config_unref(s->started_with);
         free(s);
         return NULL;

@@ -142,6 +142,23 @@ static void recent_set(Service *s)
         }
 }
 
+/* What all instances read from the one store is said by the first of them, so that a sum is right and an alert comes once. */
+static void company_set(Service *s)
+{
+        static const MetricId OF_THE_STORE[] = { METRIC_CASES,          METRIC_CASES_OVERDUE, METRIC_OUTBOX_OLDEST,
+                                                 METRIC_EVENTS_WAITING, METRIC_EVENTS_OLDEST, METRIC_RUNGS_HELD,
+                                                 METRIC_POISON,         METRIC_DRILL_FAILED,  METRIC_FIGURE,
+                                                 METRIC_BACKUP_AGE,     METRIC_INSTANCES };
+        const Company *c = &s->overview.company;
+        gauge_set(s, METRIC_INSTANCES, (double)c->count);
+        gauge_set(s, METRIC_CONFIG_DIFFERS, service_files_differ(s));
+        gauge_set(s, METRIC_CLOCK_SKEW, (double)clock_skew().us / 1e6);
+        if (c->count > 0 && company_is_self(s, &c->instances[0]) && !committer_trouble(s->committer, NULL)[0])
+                return;
+        for (size_t i = 0; i < COUNT_OF(OF_THE_STORE); i++)
+                metrics_forget(s->metrics, OF_THE_STORE[i]);
+}
+
 static void gauges_set(Service *s)
 {
         WallTime now = clock_wall();
@@ -175,6 +192,8 @@ static void gauges_set(Service *s)
         recent_set(s);
         lags_set(s);
         channels_set(s);
+        if (service_is_shared(s))
+                company_set(s);
 }
 
 static void on_metrics(void *userdata, WebRequest *r)
@@ -391,6 +410,7 @@ void service_status(Service *s, JsonWriter *w, Arena *arena)
         const char *store = committer_trouble(s->committer, NULL);
         service_story(s, w, arena);
         times_status(s, w);
+        company_status(s, w);
         kafka_status(s, w);
         json_field_text(w, "store", text_from(store[0] ? store : "ok"));
         check_status(&s->maintenance, w);

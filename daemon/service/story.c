@@ -106,8 +106,9 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
                 trouble_add(troubles, NOTICE_PARTITIONS_UNREAD, "who else is in kafka.group",
                             arena_textf(arena, "%lld of them", (long long)feed.unread), WALL_NONE);
         if (s->clock.doubt.is_open)
-                trouble_add(troubles, NOTICE_CLOCK_DOUBT, "this machine's clock", clock_words(&s->clock.doubt, arena),
-                            WALL_NONE);
+                trouble_add(troubles, service_is_shared(s) ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
+                            service_is_shared(s) ? "the database's machine" : "this machine's clock",
+                            clock_words(&s->clock.doubt, arena), WALL_NONE);
         for (size_t i = 0; i < s->config->source_count; i++)
                 source_look(s, i, arena, troubles);
         ChannelView view;
@@ -136,10 +137,46 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         if (s->overview.drill.fault.data)
                 trouble_add(troubles, NOTICE_DRILL_FAILED, "where it got stuck", s->overview.drill.fault,
                             s->overview.drill.began_at);
-        if (s->config->rescued.data)
-                trouble_add(troubles, NOTICE_PART_KEPT, "the configuration", s->config->rescued, WALL_NONE);
+        if (s->own->rescued.data)
+                trouble_add(troubles, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
         else if (s->reload_failed)
                 trouble_add(troubles, NOTICE_RELOAD_REFUSED, "the configuration", TEXT_NONE, WALL_NONE);
+}
+
+const char *service_trouble(const Service *s, Arena *arena)
+{
+        Troubles troubles = { 0 };
+        troubles_find(s, arena, &troubles);
+        if (troubles.count > 0)
+                return notice_row(troubles.list[0].notice)->subject;
+        if (mail_door_state(s->mail))
+                return "replies by mail are not read";
+        return telegram_door_state(s->telegram) ? "answers in Telegram are not fetched" : NULL;
+}
+
+static bool is_said(const Troubles *troubles, Text subject)
+{
+        for (size_t i = 0; i < MIN_OF(troubles->count, (size_t)TROUBLES_MAX); i++)
+                if (text_is(subject, notice_row(troubles->list[i].notice)->subject))
+                        return true;
+        return false;
+}
+
+static void company_look(const Service *s, Arena *arena, Troubles *troubles)
+{
+        Buffer differing = buffer_in(arena);
+        for (size_t i = 0; i < s->overview.company.count; i++) {
+                const InstanceRow *row = &s->overview.company.instances[i];
+                const Text trouble = company_is_self(s, row) ? TEXT_NONE : company_trouble(row, arena);
+                if (trouble.data && !is_said(troubles, trouble))
+                        trouble_add(troubles, NOTICE_INSTANCE_UNWELL, arena_text(arena, row->name).data, trouble,
+                                    WALL_NONE);
+                if (company_differs(s, row))
+                        buffer_putf(&differing, "%s" TEXT_F, differing.len > 0 ? ", " : "other files are on ",
+                                    TEXT_ARG(row->name));
+        }
+        if (differing.len > 0)
+                trouble_add(troubles, NOTICE_CONFIG_DIFFERS, "the configuration", buffer_text(&differing), WALL_NONE);
 }
 
 static void waiting_write(JsonWriter *w, const Waiting *o, size_t others)
@@ -188,6 +225,7 @@ void service_story(Service *s, JsonWriter *w, Arena *arena)
         Troubles troubles = { 0 };
         Text ignored;
         troubles_find(s, arena, &troubles);
+        company_look(s, arena, &troubles);
         size_t shown = MIN_OF(troubles.count, (size_t)TROUBLES_MAX);
         json_members(w, J_BOOL("well", troubles.count == 0),
                      J_BOOL("starting", intake_health(feed_intake(s->feed), &ignored) == KAFKA_CONNECTING),

@@ -17,8 +17,10 @@ Batch *batch_free(Batch *batch)
         if (!batch)
                 return NULL;
         for (size_t i = 0; i < batch->input_count; i++)
-                if (batch->inputs[i].kind == INPUT_ANSWER)
+                if (batch->inputs[i].kind == INPUT_ANSWER) {
                         (void)arena_free(batch->inputs[i].answer.memory);
+                        (void)config_unref(batch->inputs[i].answer.judged_by);
+                }
         for (Delivery *d = batch->deliveries; d;) {
                 Delivery *next = d->next;
                 (void)delivery_free(d);
@@ -38,6 +40,16 @@ Input *batch_add(Batch *batch, InputKind kind)
         if (kind == INPUT_ANSWER)
                 batch->answer_count++;
         return input;
+}
+
+void batch_reconfigure(Batch *batch, const Config *config)
+{
+        Config *before = batch->config;
+        for (size_t i = 0; i < batch->input_count; i++)
+                if (batch->inputs[i].kind == INPUT_ANSWER && !batch->inputs[i].answer.judged_by)
+                        batch->inputs[i].answer.judged_by = config_ref(before);
+        batch->config = config_ref(config);
+        (void)config_unref(before);
 }
 
 bool batch_has_moved(const Batch *batch)

@@ -254,6 +254,13 @@ int turn_change(Turn *turn, const Config *next, WallTime now, Arena *arena, Chan
         return r < 0 ? r : work_roster_plan(&w, turn->config, arena, ret);
 }
 
+int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret)
+{
+        Config before = *next;
+        before.roster = in_force->roster;
+        return change_find(&before, next, store, NULL, now, arena, ret);
+}
+
 int change_look(const Config *next, WallTime now, Arena *arena, Change *ret)
 {
         InForce files;
@@ -327,7 +334,7 @@ int turn_start(Turn *turn, Config *config, WallTime now, Arena *arena, Text *ret
         Change change;
         (void)!in_force_read(in_force_place(turn->store, config), arena, &files); /* nothing: there is nobody to miss */
         Config before = config_before(config, &files, now, config->arena);
-        int r = change_find(&before, config, turn->store, NULL, now, arena, &change);
+        int r = change_at_start(&before, config, turn->store, now, arena, &change);
         if (r < 0) {
                 *reterr_message = arena_textf(arena, "%s", store_error(turn->store));
                 return r;

@@ -1,10 +1,13 @@
 /* clock_turn.c - what a turn does about a clock that was set: who is told, what is held, what may wait no longer. */
+#include <stdlib.h>
+
+#include "base/clock.h"
 #include "work.h"
 
 /* The last time that was believed; since boot, at that moment; which boot. While in doubt also: since boot, when it
  * ends; what the clock showed; whether operators were spared. Earlier versions wrote the first, in doubt also when it
  * ends. */
-static const char META_KEY[] = "clock";
+static const char META_KEY[] = "clock", DATABASE_KEY[] = "clock of the database";
 
 enum {
         PAST_NUMBERS_MAX = 6
@@ -67,21 +70,13 @@ static void turn_look_again(Turn *turn)
         channels_look_again(turn->channels);
 }
 
-void turn_clock(Turn *turn, Batch *batch)
+static void clock_look(Turn *turn, Batch *batch, ClockReading now)
 {
-        const ClockReading now = { batch->now, batch->boot, batch->boot_id, batch->is_synchronised };
-        batch->clock_news = DOUBT_SAME;
-        batch->cases_held = -1;
-        if (batch->boot.us == 0)
-                return;
         batch->clock_news = doubt_look(&turn->doubt, now, turn->config->clock);
         if (turn->is_clock_trusted && turn->doubt.is_open)
                 batch->clock_news = doubt_trust(&turn->doubt);
         turn->is_clock_trusted = false;
-        if (turn->doubt.stepped.us != 0) {
-                turn->clock_shift.us += turn->doubt.stepped.us;
-                channels_shift(turn->channels, batch->now, turn->doubt.stepped);
-        }
+        turn->clock_shift.us += turn->doubt.stepped.us;
         bool is_old = batch->clock_news == DOUBT_BEGAN && turn->doubt.is_resumed; /* told before the restart */
         bool is_turn = batch->clock_news == DOUBT_BEGAN || batch->clock_news == DOUBT_ENDED;
         if (is_turn && !is_old && !turn->doubt.is_quiet)
@@ -92,6 +87,84 @@ void turn_clock(Turn *turn, Batch *batch)
         }
         batch->clock = turn->doubt;
 }
+
+void turn_clock(Turn *turn, Batch *batch)
+{
+        batch->clock_news = DOUBT_SAME;
+        batch->cases_held = -1;
+        if (turn->database_clock.is_followed) {
+                batch->is_synchronised = false; /* that is this machine's */
+                batch->clock = turn->doubt;
+        } else if (batch->boot.us != 0) {
+                clock_look(turn, batch,
+                           (ClockReading){ batch->now, batch->boot, batch->boot_id, batch->is_synchronised });
+                if (turn->doubt.stepped.us != 0)
+                        channels_shift(turn->channels, batch->now, turn->doubt.stepped);
+        }
+}
+
+/* ---- the database's ---------------------------------------------------------------------------------------------
+ * Instances have no boot in common. In its place they count the database's time less all steps that were seen of it. Each
+ * sees a step against its own machine; the first to have a turn adds it, and the others find that done. Each look begins
+ * from the store, as after a restart: so there is one doubt, told once, and ended from anywhere. */
+
+int turn_clock_follow(Turn *turn)
+{
+        const MonoTime asked_at = clock_boot();
+        StoreTurn seen;
+        int r = store_peek(turn->store, &seen);
+        if (r < 0)
+                return r;
+        (void)clock_follow(seen.now, asked_at);
+        turn->database_clock.is_followed = true;
+        return 0;
+}
+
+static Span steps_of(ClockReading reading)
+{
+        return (Span){ reading.wall.us - reading.boot.us };
+}
+
+static int database_look(Work *w)
+{
+        Turn *turn = w->turn;
+        const DatabaseClock *c = &turn->database_clock;
+        Text text;
+        int r = store_meta_get(w->store, DATABASE_KEY, w->arena, &text);
+        if (r < 0)
+                return r;
+        const ClockPast past = past_read(text);
+        const WallTime now = clock_wall();
+        const bool was_open = turn->doubt.is_open;
+        Span steps = steps_of((ClockReading){ past.shown, past.boot });
+        if (llabs(steps.us - c->steps.us) <= SPAN_SECOND.us)
+                steps.us += c->unsaved.us;
+        turn->doubt = doubt_new(past);
+        turn->clock_shift = SPAN_ZERO;
+        turn->clock_says = DOUBT_SAME;
+        clock_look(turn, w->batch, (ClockReading){ now, { MAX_OF(now.us - steps.us, past.boot.us) }, .boot_id = 1 });
+        if (turn->clock_says != DOUBT_SAME || turn->clock_shift.us != 0)
+                news_stale(turn, STALE_CLOCK);
+        if (was_open == turn->doubt.is_open) {
+                w->batch->clock_news = DOUBT_SAME;
+        } else if (w->batch->clock_news == DOUBT_SAME) {
+                w->batch->clock_news = DOUBT_ENDED;
+                w->batch->clock.end = DOUBT_ELSEWHERE;
+        }
+        if (c->unsaved.us != 0 || was_open != turn->doubt.is_open)
+                turn_look_again(turn);
+        turn->clock_saved_at = WALL_NONE;
+        return 0;
+}
+
+void turn_clock_committed(Turn *turn)
+{
+        turn->clock_shift = turn->database_clock.unsaved = SPAN_ZERO;
+        turn->clock_says = DOUBT_SAME;
+        turn->database_clock.steps = steps_of(turn->doubt.last);
+}
+
+/* ---- either ----------------------------------------------------------------------------------------------------- */
 
 bool turn_clock_trust(Turn *turn)
 {
@@ -104,13 +177,15 @@ WallTime turn_clock_wake_at(const Turn *turn, const Batch *batch)
 {
         if (batch->boot.us == 0 || !turn->doubt.is_open)
                 return WALL_NEVER;
-        return wall_add(batch->now, mono_since(turn->doubt.ends_at, batch->boot));
+        return wall_add(turn->doubt.last.wall, mono_since(turn->doubt.ends_at, turn->doubt.last.boot));
 }
 
 bool turn_clock_writes(const Turn *turn, const Batch *batch)
 {
         if (batch->boot.us == 0)
                 return false;
+        if (turn->is_clock_trusted || turn_clock_wake_at(turn, batch).us <= batch->now.us)
+                return true;
         return !wall_is_set(turn->clock_saved_at) || turn->clock_saved_at.us > batch->now.us ||
                wall_since(batch->now, turn->clock_saved_at).us >= SPAN_MINUTE.us;
 }
@@ -134,19 +209,20 @@ Text clock_words(const Doubt *doubt, Arena *arena)
 static int clock_tell(Work *w)
 {
         const Doubt *doubt = &w->turn->doubt;
+        const bool is_shared = w->turn->database_clock.is_followed;
+        const char *whose = is_shared ? "the database" : "this machine";
         if (w->turn->clock_says == DOUBT_ENDED)
-                return work_tell_operators(w,
-                                           arena_textf(w->arena,
-                                                       "the clock of this machine is believed again: %s. Reminders and "
-                                                       "escalations that were held go out now",
-                                                       doubt_end_text(doubt->end)));
+                return work_tell_operators(w, arena_textf(w->arena,
+                                                          "the clock of %s is believed again: %s. Reminders and "
+                                                          "escalations that were held go out now",
+                                                          whose, doubt_end_text(doubt->end)));
         Text words = clock_words(doubt, w->arena), hold = span_text(w->arena, w->config->clock.hold);
-        return work_tell_operators(
-                w, arena_textf(w->arena,
-                               "the clock of this machine is in doubt: " TEXT_F
-                               ". Reminders and escalations are held until it is synchronised, at most " TEXT_F
-                               "; alerts are not. If the clock is right: closedloopctl clock trust",
-                               TEXT_ARG(words), TEXT_ARG(hold)));
+        return work_tell_operators(w, arena_textf(w->arena,
+                                                  "the clock of %s is in doubt: " TEXT_F
+                                                  ". Reminders and escalations are held until it is %s, at most " TEXT_F
+                                                  "; alerts are not. If the clock is right: closedloopctl clock trust",
+                                                  whose, TEXT_ARG(words), is_shared ? "put back" : "synchronised",
+                                                  TEXT_ARG(hold)));
 }
 
 WallTime work_now_at_least(const Work *w)
@@ -157,8 +233,9 @@ WallTime work_now_at_least(const Work *w)
 int work_clock(Work *w)
 {
         Turn *turn = w->turn;
-        int r = 0;
-        if (turn->clock_shift.us != 0)
+        const bool is_shared = turn->database_clock.is_followed;
+        int r = is_shared && turn_clock_writes(turn, w->batch) ? database_look(w) : 0;
+        if (r >= 0 && turn->clock_shift.us != 0)
                 r = store_deliveries_shift(w->store, turn->clock_shift);
         if (r >= 0 && turn->clock_shift.us < 0) {
                 turn->settles_at = WALL_NONE;
@@ -170,5 +247,5 @@ int work_clock(Work *w)
                 return r;
         turn->clock_saved_at = w->now;
         ClockPast past = doubt_past(&turn->doubt);
-        return store_meta_set(w->store, META_KEY, past_text(&past, w->arena));
+        return store_meta_set(w->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, w->arena));
 }

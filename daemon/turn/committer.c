@@ -13,7 +13,7 @@ enum {
 };
 static const uint64_t RETRY_US = 5 * 1000000;
 static const uint64_t RECONNECT_US = 100 * 1000; /* the store has pauses of its own, which grow */
-static const uint64_t LISTEN_US = 90 * 1000; /* for news from other instances, when there is no turn */
+static const uint64_t LISTEN_US = 90 * 1000;     /* for news from other instances, when there is no turn */
 static const uint64_t AT_ONCE_US = 1000;
 
 struct Committer {
@@ -286,7 +286,10 @@ static void due_arm(Committer *c, const Batch *batch)
                 return;
         }
         bool is_never = batch->wake_at.us == WALL_NEVER.us;
-        (void)sd_event_source_set_time(c->due, (uint64_t)MAX_OF(batch->wake_at.us, INT64_C(1)));
+        int64_t at = MAX_OF(batch->wake_at.us, INT64_C(1));
+        if (c->is_shared) /* the kernel does not know the database's clock */
+                at = clock_mono().us + MAX_OF(at - clock_wall().us, INT64_C(0));
+        (void)sd_event_source_set_time(c->due, (uint64_t)at);
         (void)sd_event_source_set_enabled(c->due, is_never ? SD_EVENT_OFF : SD_EVENT_ONESHOT);
 }
 
@@ -425,6 +428,28 @@ static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
                 batch_retry(c, batch, batch->error == -ENOTCONN ? RECONNECT_US : RETRY_US);
 }
 
+/* Nothing is decided by a configuration that the others have left. */
+static void batch_overruled(Committer *c, Batch *batch)
+{
+        Batch *const all[] = { batch, c->failed, c->older, c->gather };
+        (void)config_unref(c->config);
+        c->config = config_ref(steal(batch->in_force));
+        for (size_t i = 0; i < COUNT_OF(all); i++)
+                if (all[i]) {
+                        records_forget(all[i]);
+                        batch_reconfigure(all[i], c->config);
+                }
+        if (batch->is_urgent) {
+                urgent_move(batch, c->failed);
+                (void)batch_free(batch);
+                batch = c->failed;
+        }
+        c->lent_answers = batch->answer_count;
+        c->failed = batch;
+        c->retry_is_due = true;
+        c->ops->follow(c->userdata, c->config);
+}
+
 static void on_returned(void *userdata, Batch *batch)
 {
         Committer *c = userdata;
@@ -435,8 +460,14 @@ static void on_returned(void *userdata, Batch *batch)
                 store_leave(c, batch);
                 return;
         }
+        if (batch->error == -ENOKEY) {
+                notice_log(NOTICE_CONFIG_APART, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->error_text));
+                (void)sd_event_exit(c->event, EX_TEMPFAIL);
+        }
         if (batch->error == 0)
                 batch_done(c, batch);
+        else if (batch->in_force)
+                batch_overruled(c, batch);
         else if (batch->error == -ESTALE)
                 batch_fenced(c, batch);
         else
@@ -485,6 +516,11 @@ bool committer_is_low(const Committer *c)
 bool committer_can_write(const Committer *c)
 {
         return !c->failed && !c->is_low;
+}
+
+bool committer_takes_acts(const Committer *c)
+{
+        return (!c->trouble[0] || c->is_low) && !c->is_hanging && !c->is_finishing;
 }
 
 size_t committer_answers(const Committer *c)
@@ -544,7 +580,8 @@ void committer_describe(Committer *c, Text config_hash, Text state)
 
 static int timers_add(Committer *c)
 {
-        int r = sd_event_add_time(c->event, &c->due, CLOCK_REALTIME, UINT64_MAX, 1000, on_due, c);
+        int r = sd_event_add_time(c->event, &c->due, c->is_shared ? CLOCK_MONOTONIC : CLOCK_REALTIME, UINT64_MAX, 1000,
+                                  on_due, c);
         if (r >= 0)
                 r = sd_event_add_time(c->event, &c->company, CLOCK_MONOTONIC, UINT64_MAX, 1000, on_company, c);
         if (r >= 0)

@@ -133,6 +133,10 @@ int kept_read(Turn *turn, unsigned stale)
                 turn_due_ask(turn);
         if (stale & STALE_ABSENCES)
                 turn_roster_ask(turn);
+        if (stale & STALE_CONFIG)
+                turn->accord.is_known = false;
+        if ((stale & STALE_CLOCK) && turn->database_clock.is_followed)
+                turn->clock_saved_at = WALL_NONE;
         if (stale & STALE_GROWING)
                 turn_growing_ask(turn);
         int r = stale & STALE_WORK ? channels_load_pending(turn, stale & STALE_HEALTH) : 0;

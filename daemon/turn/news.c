@@ -5,7 +5,9 @@
  * Why not read all again when another has written? Under load that is before each turn, and there may be ten thousand
  * channels. Only who has missed some news does so. */
 #include <errno.h>
+#include <stdlib.h>
 
+#include "base/clock.h"
 #include "instance.h"
 
 enum {
@@ -234,6 +236,23 @@ int turn_begin(Turn *turn)
         return news_hear(turn);
 }
 
+/* Each turn hears the database's time: see clock_turn.c. Pauses of channels may have been moved by another instance
+ * already, so they are only ever made shorter. */
+static void time_hear(Work *w)
+{
+        DatabaseClock *c = &w->turn->database_clock;
+        if (!c->is_followed)
+                return;
+        const Span step = clock_follow(store_turn(w->store).now, w->batch->boot);
+        w->now = w->batch->now = wall_add(w->batch->now, step);
+        if (llabs(step.us) <= SPAN_SECOND.us)
+                return;
+        c->unsaved.us += step.us;
+        w->turn->clock_saved_at = WALL_NONE;
+        if (step.us < 0)
+                channels_shift(w->turn->channels, w->now, step);
+}
+
 /* While it waited for its turn another may have had one, by a later time: which must not look like a clock that was set. */
 int work_begin(Work *w)
 {
@@ -241,6 +260,7 @@ int work_begin(Work *w)
         int r = turn_begin(w->turn);
         if (r < 0 || !me)
                 return r;
+        time_hear(w);
         if (wall_since(me->heard_at, w->now).us < 10 * SPAN_SECOND.us)
                 w->now = wall_later(w->now, me->heard_at);
         growing_set_known(w->turn->growing, wall_add(w->now, SPAN_SECOND));

@@ -108,6 +108,8 @@ void subscriber_tick(Subscriber *s, const Config *config)
 {
         if (s->arena || (config == s->config && mono_before(clock_mono(), s->next_at)))
                 return;
+        if (config->absence_feed_count > 0 && !committer_has_duty(s->committer, DUTY_ABSENCES))
+                return;
         config_take(s, config);
         s->next_at = mono_add(clock_mono(), config->absences_every);
         s->index = 0;

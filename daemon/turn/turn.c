@@ -133,6 +133,7 @@ Turn *turn_free(Turn *turn)
                 return NULL;
         (void)store_free(turn->store);
         (void)config_unref(turn->config);
+        (void)config_unref(turn->accord.own);
         (void)channels_unref(turn->channels);
         (void)instance_free(turn->instance);
         (void)arena_free(turn->disabled_memory);
@@ -394,7 +395,10 @@ static int input_follow(Work *w, Input *input)
 static int work_input(Work *w, Input *input)
 {
         ArenaMark start = arena_mark(w->arena);
+        if (input->kind == INPUT_ANSWER && input->answer.judged_by)
+                w->config = input->answer.judged_by;
         int r = input_follow(w, input);
+        w->config = w->batch->config;
         arena_rewind(w->arena, start);
         return r;
 }
@@ -476,6 +480,8 @@ static int work_all(Work *w)
         if (r >= 0 && !w->turn->knows_silences)
                 r = silences_load(w->turn);
         if (r >= 0)
+                r = work_accord(w);
+        if (r >= 0)
                 r = work_clock(w);
         if (r >= 0)
                 r = work_moves(w);
@@ -515,8 +521,7 @@ static void work_committed(Work *w)
 {
         Turn *turn = w->turn;
         turn->told_low = turn->is_low;
-        turn->clock_shift = SPAN_ZERO;
-        turn->clock_says = DOUBT_SAME;
+        turn_clock_committed(turn);
         for (size_t i = 0; i < w->returned_count; i++)
                 number_set_remove(&turn->out, w->returned[i]);
         for (size_t i = 0; i < w->sent_count; i++)
@@ -588,6 +593,8 @@ static bool batch_writes(const Batch *batch, const Turn *turn)
                         return true;
         if (batch->is_urgent)
                 return false;
+        if (turn->accord.own && !turn->accord.is_known)
+                return true;
         if (wall_earlier(watches_wake_at(turn), instance_wake_at(turn->instance, batch)).us <= batch->now.us)
                 return true;
         return batch_has_moved(batch) || turn_clock_writes(turn, batch) || turn->is_low != turn->told_low ||
@@ -630,6 +637,8 @@ static void turn_transact(Turn *turn, Batch *batch)
                 batch->error_text = TEXT_NONE;
                 (void)transact_once(turn, batch);
         }
+        if (batch->error == -EKEYEXPIRED)
+                turn_follow(turn, batch);
 }
 
 static void room_look(Turn *turn, const Batch *batch)

@@ -52,6 +52,23 @@ typedef struct DigestRound {
         size_t done;
 } DigestRound;
 
+/* See clock_turn.c. */
+typedef struct DatabaseClock {
+        bool is_followed;
+        Span steps;   /* all together, as the store had them last */
+        Span unsaved; /* seen here since */
+} DatabaseClock;
+
+/* See turn/accord.h. */
+typedef struct Accord {
+        Config *own; /* of this machine's files; NULL: the store is not shared */
+        Text name;
+        bool is_offered;
+        int64_t enacts; /* its first turn puts its files in force with this number, if that is still free; 0: not */
+        bool is_known; /* that turn->config is in force */
+        WallTime differs_since, agreed_at, looked_at;
+} Accord;
+
 typedef struct Instance Instance;
 
 /* Whoever changes something here that other instances go by, too, tells them: see news.c. The rounds need not: each
@@ -85,6 +102,8 @@ struct Turn {
         int64_t growing_before; /* answers with a smaller number are not in it yet; 0: it has all */
         WallTime growing_since; /* none that was stored before belongs into it; unset: not known yet */
         WallTime settles_at;    /* no answer that waits is due before */
+        Accord accord;
+        DatabaseClock database_clock;
         Doubt doubt;
         Forgetting forgetting;
         Span clock_shift;      /* by which what is pending has still to be set back */
@@ -285,6 +304,8 @@ typedef enum Stale { /* what has to be read again */
         STALE_FORGETTING = 1 << 7,
         STALE_CUSTOMER = 1 << 8, /* one is being forgotten */
         STALE_GROWING = 1 << 9,
+        STALE_CONFIG = 1 << 10, /* which one is in force */
+        STALE_CLOCK = 1 << 11,  /* the doubt of the database's */
         STALE_HEALTH = 1 << 15, /* of channels: found out as at a start */
         STALE_ALL = 0xffff,
 } Stale;
@@ -375,6 +396,9 @@ int in_force_write(Store *store, const Config *config) MUST_CHECK;
 Text policies_changed(const Config *config, Store *store, const InForce *files, Arena *arena);
 /* As they were kept. What cannot be read any more stays as it is, and is refused. */
 void policies_restore(Config *config, Store *store);
+/* accord.c */
+int work_accord(Work *w) MUST_CHECK;        /* before anything is decided. -EKEYEXPIRED: another configuration is in force */
+void turn_follow(Turn *turn, Batch *batch); /* after that: see Batch.in_force */
 /* silences.c */
 WallTime silences_wake_at(const Turn *turn);
 int work_silences(Work *w) MUST_CHECK;
@@ -398,7 +422,9 @@ int turn_clock_load(Turn *turn) MUST_CHECK;
 void turn_clock(Turn *turn, Batch *batch); /* first of all in a turn: may its time be believed? */
 WallTime turn_clock_wake_at(const Turn *turn, const Batch *batch);
 bool turn_clock_writes(const Turn *turn, const Batch *batch);
+int turn_clock_follow(Turn *turn) MUST_CHECK; /* from now on clock_wall() is the database's */
 int work_clock(Work *w) MUST_CHECK;
+void turn_clock_committed(Turn *turn);
 /* In doubt of the clock: not later than it would be had nobody set it. Nobody waits longer for a clock that runs ahead. */
 WallTime work_now_at_least(const Work *w);
 static inline bool work_holds(const Work *w)

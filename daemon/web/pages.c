@@ -678,6 +678,14 @@ static void on_style(void *userdata UNUSED, WebRequest *r)
         web_answer(r, 200, "text/css; charset=utf-8", TEXT(PAGE_PAGE_CSS), headers);
 }
 
+/* For a load balancer. Pages need no Kafka; and why it is not ready is nothing that strangers are told. */
+static void on_ready(void *userdata, WebRequest *r)
+{
+        const Desk *desk = userdata;
+        const bool is_ready = committer_takes_acts(desk->committer);
+        web_answer(r, is_ready ? 200 : 503, WEB_PLAIN, is_ready ? TEXT("ok\n") : TEXT("not now\n"), NULL);
+}
+
 const WebRoute PAGE_ROUTES[] = {
         { "/c/", true, on_case },
         { "/me/", true, on_own },
@@ -687,6 +695,7 @@ const WebRoute PAGE_ROUTES[] = {
         { "/board/", true, on_board },
         { "/report/", true, on_report },
         { "/page.css", false, on_style },
+        { "/readyz", false, on_ready },
         { "/chat/slack", true, slack_pressed },
         { "/chat/mattermost", true, mattermost_pressed, true },
         { "/v1/", true, api_answer, true },

@@ -4,12 +4,36 @@ groups:
   - name: closedloopd
     rules:
       - alert: ClosedloopDown
-        expr: up{job="closedloopd"} == 0
+        expr: up{job="closedloopd"} == 0 unless on (job) closedloop_instances
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "closedloopd on {{ $labels.instance }} does not answer"
           description: "No customer is followed up meanwhile; nothing is lost while Kafka keeps its records. systemctl status closedloopd; journalctl -u closedloopd -x -n 50"
+
+      - alert: ClosedloopInstanceDown
+        expr: up{job="closedloopd"} == 0 and on (job) closedloop_instances
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "closedloopd on {{ $labels.instance }} does not answer; the other instances do its work"
+          description: "closedloopctl status on any of them shows who is left. On that machine: journalctl -u closedloopd -x -n 50"
+
+      - alert: ClosedloopConfigDiffers
+        expr: closedloop_config_differs == 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The files on {{ $labels.instance }} are not the configuration in force"
+          description: "A change counts when every instance has it. Put the same files on all machines, then closedloopctl reload on each."
+
+      - alert: ClosedloopClocksApart
+        expr: abs(closedloop_clock_skew_seconds) > 60
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The clocks of {{ $labels.instance }} and of the database are {{ $value | humanizeDuration }} apart"
+          description: "All instances go by the database's, so see first that this one is right: timedatectl on both machines."
 
       - alert: ClosedloopStoreNotWritable
         expr: closedloop_store_up == 0
@@ -17,7 +41,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "closedloopd cannot write to its store"
-          description: "Most often the disk is full. It goes on by itself when there is room. closedloopctl status; df -h"
+          description: "Most often the disk is full, or PostgreSQL is away. It goes on by itself when that is over. closedloopctl status; df -h"
 
       - alert: ClosedloopKafkaDown
         expr: closedloop_kafka_up == 0
@@ -136,7 +160,7 @@ groups:
           description: "Was the survey changed? Compare the fields of sources.d with a message: closedloopctl map test {{ $labels.source }} FILE"
 
       - alert: ClosedloopNothingRead
-        expr: sum by (instance) (increase(closedloop_responses_total[24h])) == 0
+        expr: sum by (job) (increase(closedloop_responses_total[24h])) == 0
         for: 1h
         labels: { severity: note }
         annotations:
@@ -164,7 +188,7 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} reminders or escalations are held because the machine's clock is in doubt"
+          summary: "{{ $value }} reminders or escalations are held because the clock is in doubt"
           description: "timedatectl; if the clock is right: closedloopctl clock trust."
 
       - alert: ClosedloopCasesOverdue

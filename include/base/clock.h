@@ -4,6 +4,10 @@
 #include "base/instant.h"
 
 WallTime clock_wall(void);
+/* From now on clock_wall() is that of a database, whatever is done to this machine's. It has said this time between
+ * asked_at, of clock_boot(), and now. Gives by how much that sets clock_wall(), 0 the first time. From one thread. */
+Span clock_follow(WallTime said, MonoTime asked_at);
+Span clock_skew(void); /* by how much this machine's own clock is ahead of clock_wall() */
 MonoTime clock_mono(void);
 /* Since boot, also while the machine was suspended; nobody can set it. */
 MonoTime clock_boot(void);

@@ -58,6 +58,26 @@
           "export was cut off; or a policy was changed without a new version. All cases stay with whom they were.", \
           "Mend what the lines name, then closedloopctl reload. If many are missing and it is meant: closedloopctl " \
           "reload --yes.") \
+        X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
+          "an instance's files are not the configuration in force", \
+          "All instances go by one configuration. A change comes into force when every instance that runs has it; " \
+          "files that were replaced while a machine was off do not come back by themselves. Alerts go on meanwhile.", \
+          "Put the same files on all machines, then closedloopctl reload on each. closedloopctl status shows who has" \
+          " which.") \
+        X(CONFIG_FOLLOWED, INFO, "ef6f48caea6842c9aaec7b48e2270596", \
+          "another configuration has come into force", \
+          "Every instance that ran had the same new files, and all go by them from the same moment.", \
+          "Nothing.") \
+        X(CONFIG_APART, ERR, "88d6890465f24cf08ad33f1f28894486", \
+          "the configuration in force cannot be loaded on this machine", \
+          "The other instances go by a configuration that names a secret which is missing here, or an option that " \
+          "this version does not know. This one ends, so as not to decide anything in another way; they do its work.", \
+          "Give this machine what the lines name. The service is started again every few seconds; where no other " \
+          "instance runs, it goes by its own files.") \
+        X(INSTANCE_UNWELL, WARNING, "8b37ceaf6fab4810adf76105edb598aa", \
+          "another instance is not well", \
+          "It says so in its row of the store.", \
+          "closedloopctl status on that machine says more.") \
         X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", \
           "a restart is needed before a change counts", \
           "A reload found new values for options that are read at the start only.", \
@@ -78,6 +98,16 @@
           "The line says which. Find the other with ss -ltnp (ports) or ss -lxp (sockets), stop it or choose " \
           "another place, then restart.") \
         /* ---- clock */ \
+        X(CLOCK_APART, WARNING, "e5df9a1496774594bad659a605629583", \
+          "this machine's clock differs from the database's", \
+          "All instances go by the database's clock. If that is right, only the times in this journal are wrong.", \
+          "Look at timedatectl, here and on the database's machine.") \
+        X(DATABASE_CLOCK, WARNING, "e5c7d1d3fd484fb8adaa3ff8ababa092", \
+          "the database's clock is in doubt", \
+          "It was set by more than clock.step, or a standby with another time has taken over. Reminders and " \
+          "escalations are held on all instances, at most for clock.hold; alerts are not.", \
+          "Look at timedatectl on the database's machine. If its clock is wrong, mend it; if it is right, " \
+          "closedloopctl clock trust on any instance.") \
         X(CLOCK_DOUBT, WARNING, "e77a4252afb94a728a194c563c53cb11", \
           "the machine's clock is in doubt", \
           "It was set by more than clock.step, also while the service was down. Or the machine was started, and its " \

@@ -19,6 +19,7 @@ typedef struct TelegramDoor TelegramDoor;
 
 int telegram_door_new(sd_event *event, const Desk *desk, TelegramDoor **ret) MUST_CHECK;
 void telegram_door_configure(TelegramDoor *door); /* after a reload */
+void telegram_door_tick(TelegramDoor *door);      /* each second: of several instances, one asks */
 const char *telegram_door_state(const TelegramDoor *door); /* why no answers are fetched, in words; NULL: they are */
 /* The desk's threads have been stopped before. NULL: there is none. */
 TelegramDoor *telegram_door_free(TelegramDoor *door);

@@ -218,6 +218,12 @@ typedef enum ListId {
 
 const char *list_name(ListId list); /* the key that names its file */
 
+/* A configuration as instances hand it to each other: see daemon/config/edition.c. */
+typedef struct Edition {
+        Text mark;  /* the same wherever the files say the same; absent: the store is not shared */
+        Text files; /* absent in a Config that was loaded from an edition */
+} Edition;
+
 typedef struct Config {
         Arena *arena;
         Text path; /* of the main file */
@@ -228,6 +234,7 @@ typedef struct Config {
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;
+        Edition edition;
         const Text *operators; /* ids of persons */
         size_t operator_count;
         Text metrics_listen; /* "127.0.0.1:9464"; absent: none */
@@ -292,6 +299,8 @@ int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX],
 int config_load_trial(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* The same for a rehearsal: with the holidays and absences since then, and Kafka's password if that is read. */
 int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret) MUST_CHECK;
+/* From another instance's files, with this machine's secrets, and with what own says of all that needs a restart. */
+int config_load_edition(const Config *own, Edition edition, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* Of a configuration that may be wrong elsewhere: where its store is; absent: it does not say. */
 Text config_store_path(const char *path, WallTime now, Arena *arena);
 

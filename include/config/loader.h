@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/config.h"
+#include "config/file.h"
 #include "config/option.h"
 #include "config/syntax.h"
 #include "config/zones.h"
@@ -15,6 +16,7 @@ typedef struct ConfigTree {
 } ConfigTree;
 
 typedef struct Loader Loader;
+typedef struct SeenFile SeenFile;
 
 /* One row of people.csv, groups.csv or territories.csv. */
 typedef struct RosterRow {
@@ -33,6 +35,8 @@ typedef struct Purpose {
         bool is_trial;    /* secrets are not read ... */
         bool reads_kafka; /* ... but for its password */
         WallTime since;   /* it is used for the past, too */
+        const Config *own; /* of this machine; NULL: the files are read, else ... */
+        Edition edition;   /* ... those of this */
 } Purpose;
 
 struct Loader {
@@ -56,12 +60,21 @@ struct Loader {
         /* Beside the arrays of the configuration: where each comes from. */
         const RosterRow *person_rows;
         const RosterRow *territory_rows;
+        SeenFile *seen, *seen_for_tree; /* the last one first */
+        uint64_t mark;
 };
 
 #define quoted(l, text) report_quote((l)->scratch, (text))
 
 /* "people.csv" in the folder of the main file; absolute paths stay. */
 Text loader_path(const Loader *l, Text name);
+
+/* edition.c: file_read() and folder_list() of all that belongs to the configuration and is no secret. */
+int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret) MUST_CHECK;
+int loader_list(Loader *l, Text name, FolderList *ret) MUST_CHECK;
+void loader_note(Loader *l, Text name, Text content); /* as if it had been read */
+void edition_begin(Loader *l);                        /* when the tree is there, and not checked yet */
+void edition_end(Loader *l);
 
 /* The zone of a name; absent: the configuration's own. NULL and *reterr_message if there is none. */
 const Zone *loader_zone(Loader *l, Text name, const char **reterr_message);

@@ -38,6 +38,7 @@ typedef struct Option {
         const char *fallback; /* the default as it would be written; NULL: none. Of a group: "{}" */
         bool is_required;
         bool needs_restart; /* a reload does not change it */
+        bool is_of_all;     /* in spite of that, instances that share a store have to agree on it */
         const char *only;   /* "type=email|slack": for groups where that key has one of these words */
         const char *sentence;
 } Option;

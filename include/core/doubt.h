@@ -45,6 +45,7 @@ typedef enum DoubtEnd {
         DOUBT_TRUSTED,
         DOUBT_BACK,
         DOUBT_HELD_LONG_ENOUGH,
+        DOUBT_ELSEWHERE,
         DOUBT_END_MAX,
 } DoubtEnd;
 

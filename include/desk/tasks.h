@@ -17,6 +17,7 @@ typedef enum ReloadWish {
  * came to that; on the loop. */
 typedef enum ReloadEnd {
         RELOAD_TAKEN,
+        RELOAD_WAITS, /* for other instances to have the same files */
         RELOAD_PLANNED,
         RELOAD_REFUSED, /* the files are wrong, or would change much */
         RELOAD_LATER,   /* nothing is wrong with them, it was not possible now */

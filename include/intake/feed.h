@@ -38,6 +38,7 @@ void feed_continue(Feed *feed);
 void feed_tick(Feed *feed); /* each second */
 /* For the committer: up to where the batch has read, and events have been written; and all is read again from where the store stands. */
 void feed_offsets_add(Feed *feed, Batch *batch);
+void feed_forget(Feed *feed); /* all is read again from where the store stands */
 void feed_fenced(Feed *feed);
 /* Records that a turn has set aside, to their topic. */
 void feed_letters_write(Feed *feed, const DeadLetterRow *rows, size_t count);

@@ -29,8 +29,11 @@ typedef struct Mailbox Mailbox;
  * called at once or later. */
 typedef void (*MailTake)(void *userdata, Text mail, Arena *arena);
 
+/* Asked before each look, and each second while it says no: of several instances, one reads. */
+typedef bool (*MailMay)(void *userdata);
+
 /* Without an inbox in the configuration it waits for one. */
-int mailbox_new(sd_event *event, const Config *config, MailTake take, void *userdata, Mailbox **ret) MUST_CHECK;
+int mailbox_new(sd_event *event, const Config *config, MailTake take, MailMay may, void *userdata, Mailbox **ret) MUST_CHECK;
 /* A mail that was taken and is not marked yet comes again at the next start. */
 Mailbox *mailbox_free(Mailbox *m);
 DEFINE_CLEANUP(Mailbox, mailbox_free)

@@ -23,6 +23,7 @@ typedef struct Answer {
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
 
         int64_t dead_letter; /* judged again from there; 0: not */
+        Config *judged_by;   /* a reference, where that is no longer the batch's configuration; else NULL */
         bool is_again;       /* read again from Kafka, beside what the offsets cover */
 
         bool opened;       /* out: a new case */
@@ -216,6 +217,7 @@ struct Batch {
         Tenure tenure;
         int error; /* 0, or what the store said: nothing of it has happened */
         Text error_text;
+        const Config *in_force; /* with -ESTALE: the instances go by this one now, the turn's; NULL: that is not why */
         bool calls_ran; /* also when the rest could not be stored: they read, or say themselves what they could not do
                          */
         int store_failure; /* of store_failure(): the process has to leave, even if this batch is good */
@@ -247,6 +249,8 @@ Input *batch_add(Batch *batch, InputKind kind);
 bool input_is_of_log(const Input *input);
 /* The first count inputs stay. */
 void batch_cut(Batch *batch, size_t count);
+/* It is decided by another configuration. Its records have been forgotten. */
+void batch_reconfigure(Batch *batch, const Config *config);
 bool batch_has_moved(const Batch *batch); /* how far Kafka was read, or written */
 bool batch_is_empty(const Batch *batch);
 size_t batch_room(const Batch *batch); /* deliveries that it may still hand out */

@@ -38,6 +38,8 @@ typedef struct Change {
 
 /* Against what is in force; before anything is, against what was when the service ended. */
 int turn_change(Turn *turn, const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
+/* A start asks only about people and policies. */
+int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
 /* Against what is, or was, in force by the store at next->sqlite_path. Opens no store and counts no cases. -EACCES: this
  * user may not look there; -ENOENT: there was none yet. */
 int change_look(const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;

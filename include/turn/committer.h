@@ -21,6 +21,8 @@ typedef struct CommitterOps {
         void (*committed)(void *userdata, Batch *batch);     /* before whoever has acted or called hears of it */
         /* Another instance, or an operator, has moved an offset: what was read since is dropped and read again. */
         void (*fenced)(void *userdata);
+        /* The instances go by another configuration now; what was read by the one before is dropped and read again. */
+        void (*follow)(void *userdata, const Config *config);
         void (*idle)(void *userdata);      /* the turn thread is free: there may be room for more */
         size_t (*awaited)(void *userdata); /* messages for whose places others wait; 0: nothing waits */
 } CommitterOps;
@@ -77,6 +79,7 @@ bool committer_is_settled(const Committer *committer); /* nothing waits, nothing
 /* Answers on their way to the store. */
 size_t committer_answers(const Committer *committer);
 bool committer_can_write(const Committer *committer); /* the last batch went well, and there is room on the disk */
+bool committer_takes_acts(const Committer *committer); /* they would be stored now, and it is not about to stop */
 bool committer_is_failing(const Committer *committer);
 bool committer_is_low(const Committer *committer); /* the disk */
 /* "" when all is well; else why nothing can be stored or no answer is read. ret_notice (may be NULL): which says more. */

@@ -47,6 +47,12 @@
           "Time that a commit of the store took.") \
         X(RELOAD_SUCCESSFUL, "config_last_reload_successful", GAUGE, NULL, NULL, NULL, \
           "1 if the last reload of the configuration was accepted, else 0.") \
+        X(INSTANCES, "instances", GAUGE, NULL, NULL, NULL, \
+          "With PostgreSQL: the instances that run, as this one sees them.") \
+        X(CONFIG_DIFFERS, "config_differs", GAUGE, NULL, NULL, NULL, \
+          "With PostgreSQL: 1 if this instance's files are not the configuration in force, else 0.") \
+        X(CLOCK_SKEW, "clock_skew_seconds", GAUGE, NULL, NULL, NULL, \
+          "With PostgreSQL: by how much this machine's clock is ahead of the database's.") \
         X(BUILD_INFO, "build_info", GAUGE, "version", NULL, NULL, \
           "Always 1; the label says what is running.") \
         X(KAFKA_UP, "kafka_up", GAUGE, NULL, NULL, NULL, \

@@ -727,3 +727,40 @@ tests:
         eval_time: 150m
         exp_samples:
           - { labels: '{alertname="ClosedloopEventsWait"}', value: 1 }
+  - name: "one of several is down"
+    interval: 1m
+    input_series:
+      - { series: 'up{instance="a",job="closedloopd"}', values: '0x180' }
+      - { series: 'up{instance="b",job="closedloopd"}', values: '1x180' }
+      - { series: 'closedloop_instances{instance="b",job="closedloopd"}', values: '1x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples: [ { labels: '{alertname="ClosedloopInstanceDown"}', value: 1 } ]
+  - name: "one has other files"
+    interval: 1m
+    input_series:
+      - { series: 'closedloop_config_differs{instance="a",job="closedloopd"}', values: '0x180' }
+      - { series: 'closedloop_config_differs{instance="b",job="closedloopd"}', values: '1x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples: [ { labels: '{alertname="ClosedloopConfigDiffers"}', value: 1 } ]
+  - name: "one has a wrong clock"
+    interval: 1m
+    input_series:
+      - { series: 'closedloop_clock_skew_seconds{instance="a",job="closedloopd"}', values: '1x180' }
+      - { series: 'closedloop_clock_skew_seconds{instance="b",job="closedloopd"}', values: '-600x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples: [ { labels: '{alertname="ClosedloopClocksApart"}', value: 1 } ]
+  - name: "one has no partition"
+    interval: 1m
+    input_series:
+      - { series: 'closedloop_responses_total{instance="a",job="closedloopd"}', values: '0+100x180' }
+      - { series: 'closedloop_responses_total{instance="b",job="closedloopd"}', values: '0x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples: []

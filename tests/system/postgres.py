@@ -51,6 +51,7 @@ class Server:
         self.log = log or self.folder / "log"
         self.port = free_port()
         self.process: Optional[subprocess.Popen] = None
+        self.wrapper: list[str] = []        # a command that becomes the server
         self.how: dict[str, Any] = {"cwd": self.folder, "stdin": subprocess.DEVNULL, "env": {"LC_ALL": "C.UTF-8"}}
         if os.geteuid() == 0:
             nobody = pwd.getpwnam("nobody")
@@ -72,7 +73,7 @@ class Server:
 
     def launch(self, name: str, *arguments: Any) -> None:
         with open(self.log, "ab") as log:
-            self.process = subprocess.Popen([program(name), *map(str, arguments)], stdout=log, stderr=log, **self.how)
+            self.process = subprocess.Popen([*self.wrapper, program(name), *map(str, arguments)], stdout=log, stderr=log, **self.how)
 
         def answers() -> bool:
             assert self.process.poll() is None, f"{name} has ended:\n{self.log.read_text(errors='replace')[-2000:]}"

@@ -206,6 +206,11 @@ static void server_put(const char *text)
 
 /* ---- the client ------------------------------------------------------------------------------------------------- */
 
+static bool may_read(void *userdata UNUSED)
+{
+        return true;
+}
+
 static void on_mail(void *userdata UNUSED, Text mail, Arena *arena)
 {
         assert_non_null(arena);
@@ -235,7 +240,7 @@ static void begin(void)
                                       .password = { SECRET_FILE, TEXT("x"), TEXT("hunter2") },
                                       .tls = MAIL_TLS_NONE,
                                       .every = { 1000 } } };
-        assert_int_equal(mailbox_new(event, &config, on_mail, NULL, &mailbox), 0);
+        assert_int_equal(mailbox_new(event, &config, on_mail, may_read, NULL, &mailbox), 0);
 }
 
 static int setup(void **state UNUSED)
