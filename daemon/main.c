@@ -234,6 +234,12 @@ static int backup_restore(const Config *config, const char *backup)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text message = TEXT_NONE;
+        if (config->postgresql.conninfo.data)
+                return backup_say(
+                        -ENOTSUP,
+                        TEXT("the store is in PostgreSQL: stop all instances, and restore it with pg_restore. "
+                             "A SQLite file goes into an empty database with closedloopctl migrate-store --from FILE. "
+                             "Nothing was changed"));
         int r = store_restore(config->sqlite_path.data, backup, clock_wall(), arena, &message);
         return backup_say(r, message);
 }

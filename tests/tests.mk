@@ -21,6 +21,9 @@ $(B)/player: $(B)/tests/year/player.o $(B)/libclosedloop.a
 $(B)/tests/mockbroker: $(B)/tests/system/mockbroker.o
 	$(LINK)
 
+$(B)/tests/statements: $(B)/tests/system/statements.o $(B)/libclosedloop.a
+	$(LINK)
+
 # The daemon for a debugger: each function is called where the sources call it.
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)

@@ -1,4 +1,4 @@
-/* closedloopctl.c - asks the daemon over its control socket and prints the answer. It never opens the database. */
+/* closedloopctl.c - asks the daemon over its control socket and prints the answer. */
 #include <errno.h>
 #include <fcntl.h>
 #include <openssl/crypto.h>
@@ -14,6 +14,7 @@
 #include "desk/sheet.h"
 #include "desk/view.h"
 #include "doctor.h"
+#include "migrate.h"
 #include "peer.h"
 #include "rehearse.h"
 #include "views.h"
@@ -169,6 +170,7 @@ static int help_print(FILE *to, int code, Text wanted, Arena *arena)
         for (size_t i = 0; i < VERB_ID_MAX; i++)
                 verb_put(&b, wanted, VERBS[i].usage, VERBS[i].help);
         verb_put(&b, wanted, REHEARSE.usage, REHEARSE.help);
+        verb_put(&b, wanted, MIGRATE.usage, MIGRATE.help);
         verb_put(&b, wanted, DOCTOR_USAGE, DOCTOR_HELP);
         fprintf(to, TEXT_F, TEXT_ARG(buffer_text(&b)));
         return code;
@@ -305,16 +307,17 @@ static int verb_do(const Options *o, int argc, char **argv, Arena *arena)
 {
         bool is_doctor = doctor_is_meant(argv[0]);
         Text verb = is_doctor ? TEXT("doctor") : text_from(argv[0]);
-        bool is_rehearsal = verb_begins_with(REHEARSE.usage, verb);
-        bool is_known = is_doctor || is_rehearsal || verb_is_known(verb);
+        bool is_rehearsal = verb_begins_with(REHEARSE.usage, verb),
+             is_migration = verb_begins_with(MIGRATE.usage, verb);
+        bool is_known = is_doctor || is_rehearsal || is_migration || verb_is_known(verb);
         if (wants_help(is_known ? argc : 1, argv))
                 return help_print(stdout, 0, is_known ? verb : TEXT_NONE, arena);
         if (is_doctor)
                 return doctor_run(argc - 1, argv + 1, o->socket, o->wants_json, arena);
-        if (is_rehearsal) {
+        if (is_rehearsal || is_migration) {
                 const char *files = option_take(&argc, argv, "-c");
                 const Words rest = words_read(argc - 1, argv + 1, arena);
-                return rehearse_run(files, rest.list, rest.count, o->wants_json, arena);
+                return (is_rehearsal ? rehearse_run : migrate_run)(files, rest.list, rest.count, o->wants_json, arena);
         }
         if (!is_known) { /* also while the daemon is down */
                 fprintf(stderr, "closedloopctl: there is no verb \"%s\"; closedloopctl --help lists them\n", argv[0]);

@@ -262,6 +262,20 @@ static void store_file_look(Doctor *d, const char *path)
                      r > 0 ? "is there and can be written to" : "will be made at the first start");
 }
 
+static void postgresql_look(Doctor *d)
+{
+        const PostgresAccess *access = &d->config->postgresql;
+        Text words;
+        int r = store_look_shared(access->conninfo.data, access->password.value.data, d->arena, &words);
+        if (r < 0)
+                find(d, LEVEL_FAULT, "store", "The service does not start, or cannot go on, until this is mended.",
+                     TEXT_F, TEXT_ARG(words));
+        else
+                find(d, LEVEL_OK, "store", NULL, "PostgreSQL answers%s",
+                     r > 0 ? ", and has the tables of this version"
+                           : "; its tables will be made or upgraded at the next start");
+}
+
 static void store_place_look(Doctor *d)
 {
         struct stat st;
@@ -278,9 +292,12 @@ static void store_place_look(Doctor *d)
         if (!user_can(d, &st, 7) || (d->user && stat(path, &st) == 0 && !user_can(d, &st, 6)))
                 find(d, LEVEL_FAULT, "store", "chown -R " SERVICE_USER ": on its folder.",
                      "the user " SERVICE_USER " may not write to \"%s\"", path);
+        else if (d->config->postgresql.conninfo.data)
+                postgresql_look(d);
         else
                 store_file_look(d, path);
-        space_look(d, folder);
+        if (!d->config->postgresql.conninfo.data)
+                space_look(d, folder);
 }
 
 /* The unit's sandbox keeps the service from asking the kernel; then it goes by systemd-timesyncd. */

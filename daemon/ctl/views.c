@@ -293,6 +293,8 @@ static const char FORGET[] =
         "{?cases}{?acts_topic}  Kafka         {acts_topic}: what was told about these cases\n{/}{/}"
         "{*messages}  messages      {count} to {name}\n{/}"
         "{?cases}{?inbox}  mailbox       {inbox}: replies to these\n{/}{/}"
+        "{?postgresql}  PostgreSQL    {~}the old rows stay in its files until VACUUM FULL, and in its write-ahead log and "
+        "the archives of that as long as these are kept{/}\n{/}"
         "  backups       {~}all made until now{?last_backup}, the last one {last_backup}{/}; after restoring one, give "
         "this command again{/}\n{/}{/}";
 
@@ -388,7 +390,8 @@ static const char STATUS[] =
         "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+answer}{?acts} and {acts_lag:+act}{/} behind"
         "{?partitions_unknown} (of {partitions_unknown} not known yet){/}{/}\n"
         "{?gaps}{~13}gaps         {gaps}, with {gap_records} records that were never read: see v_gap{/}\n{/}{/}"
-        "{~13}store        {?store=ok}ok{;}see above{/}{*store_check}"
+        "{~13}store        {?store=ok}ok{;}see above{/}"
+        "{?store_check}{;}; in PostgreSQL, whose own tools back it up and check it{/}{*store_check}"
         "{?is_done}{?is_too_large}; too large to be checked while it is in use, a backup checks its copy"
         "{;}; checked since the start: {tables} tables are sound{/}"
         "{;}; {checked} of {tables} tables checked since the start{/}{/}{/}\n"

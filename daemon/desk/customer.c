@@ -259,6 +259,7 @@ static void proof_write(const Inquiry *n)
         json_members(w, J_TEXT("events_topic", config->kafka.events),
                      J_TEXT("acts_topic", config->acts ? config->acts->topic : TEXT_NONE),
                      J_TEXT("dead_letter_topic", config->kafka.dead_letters), J_TEXT("inbox", config->inbox.address),
+                     J_BOOL("postgresql", config->postgresql.conninfo.data != NULL),
                      J_WORD("last_backup", wall_is_set(backup->at) ? backup->file : NULL));
         json_close(w, '}');
 }

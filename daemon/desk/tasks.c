@@ -90,6 +90,10 @@ static void backup_answer(void *userdata, int error, Text words)
 bool desk_backup(Ask *q)
 {
         const char *reason;
+        if ((*q->desk->config)->postgresql.conninfo.data)
+                return ask_fail(q, EX_CONFIG,
+                                "no backup was made: the store is in PostgreSQL. pg_dump --format=custom makes one "
+                                "while the service runs");
         return backup_start(q->desk->maintenance, q->operands[0], backup_answer, q, &reason) ||
                ask_fail(q, EX_TEMPFAIL, "no backup was made: %s", reason);
 }

@@ -22,10 +22,7 @@ int store_check_step(Store *store, StoreCheck *check)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text *names;
         int64_t pages;
-        if (store->is_shared) {
-                check->is_done = check->is_too_large = true;
-                return 0;
-        }
+        must(!store->is_shared);
         int r = check->tables = rows_find(store, STATEMENT_TABLES, NULL, arena, &names);
         if (r >= 0)
                 r = number_find(store, STATEMENT_PAGES, NULL, 0, &pages);

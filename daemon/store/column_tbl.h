@@ -619,7 +619,9 @@ static const Column ENTRY_CASE[] = { { .name = "case_number", .kind = COLUMN_INT
 static const Column LIST_COUNTS[] = {
         { AS("count(*)", ListCounts, entries) },
         { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
-        { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = 0 ORDER BY number LIMIT 1)",
+        /* a plain 0 would let PostgreSQL go through all that is pending */
+        { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = " EITHER("0", "(SELECT 0)")
+             " ORDER BY number LIMIT 1)",
              ListCounts, since) },
 };
 

@@ -7,6 +7,10 @@ enum {
         MIGRATION_TRIES_MAX = 12
 };
 
+#define MAY_MIGRATE                                                                                        \
+        "coalesce((SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass('turn')), " \
+        "has_schema_privilege(current_schema, 'CREATE'))"
+
 static int64_t views_hash(Arena *arena)
 {
         return (int64_t)text_hash(pgsql_views(arena));
@@ -58,13 +62,25 @@ static int migrate(const Opening *o)
         return r;
 }
 
-static int schema_refresh(const Opening *o)
+/* 1: there is nothing to migrate; 0: there is, and this role may. */
+static int schema_check(const Opening *o)
 {
         CLEANUP(pgsql_result_freep) PGresult *is_there = NULL;
         int64_t version;
-        int r = pgsql_read(o->store, &(Query){ .sql = "SELECT to_regclass('turn') IS NOT NULL" }, NULL, &is_there);
+        int r = pgsql_read(o->store, &(Query){ .sql = "SELECT to_regclass('turn') IS NOT NULL, " MAY_MIGRATE }, NULL,
+                           &is_there);
         if (r >= 0 && pgsql_integer(is_there, 0, 0))
                 r = schema_look(o, &version);
+        if (r != 0 || pgsql_integer(is_there, 0, 1))
+                return r;
+        return store_refuse(o->store, -EPERM,
+                            "its tables have to be made or upgraded, which this role may not do. Their owner does it: "
+                            "closedloopctl migrate-store --tables --postgresql \"... user=OWNER\"");
+}
+
+static int schema_refresh(const Opening *o)
+{
+        int r = schema_check(o);
         if (r != 0)
                 return r;
         for (int i = 0; i < MIGRATION_TRIES_MAX; i++) {
@@ -108,4 +124,17 @@ int store_open_shared(const char *conninfo, const char *password, Arena *arena, 
         }
         *ret = steal(store);
         return 0;
+}
+
+int store_look_shared(const char *conninfo, const char *password, Arena *arena, Text *ret_message)
+{
+        CLEANUP(store_freep) Store *store = store_new(&pgsql_driver, NULL);
+        Text newer = TEXT_NONE;
+        pgsql_attach(store, conninfo, password);
+        int r = conninfo_check(store, conninfo);
+        if (r >= 0)
+                r = schema_check(&(Opening){ "PostgreSQL", arena, &newer, store });
+        int error = r > 0 ? pgsql_peek(store, &store->turn) : r;
+        *ret_message = newer.data ? newer : arena_text(arena, text_from(store->error));
+        return error < 0 ? error : r;
 }

@@ -64,6 +64,15 @@ static bool is_about_old_rows(Text sql)
         return text_starts(sql, TEXT("UPDATE ")) || text_starts(sql, TEXT("DELETE ")) || strstr(sql.data, "SELECT ");
 }
 
+/* ANALYZE would keep samples of what customers wrote, where nothing forgets them. */
+static void put_no_samples(Buffer *b)
+{
+        for (const Table *t = store_tables; t->name; t++)
+                for (const Column *c = t->columns; c < t->columns + t->count; c++)
+                        if (c->privacy == PRIVACY_PERSONAL)
+                                buffer_putf(b, "ALTER TABLE %s ALTER %s SET STATISTICS 0;\n", t->name, c->name);
+}
+
 Text pgsql_migration(int version, Arena *arena)
 {
         Buffer b = buffer_in(arena);
@@ -77,5 +86,7 @@ Text pgsql_migration(int version, Arena *arena)
         }
         if (version == VERSION_FIRST)
                 buffer_put(&b, text_from(STORAGE));
+        if (version == schema_version)
+                put_no_samples(&b);
         return buffer_text(&b);
 }

@@ -106,6 +106,14 @@ Text pgsql_views(Arena *arena)
         StoreViewColumn c;
         for (size_t i = 0; store_view_column(i, &c); i++)
                 buffer_putf(&b, "COMMENT ON COLUMN %s.\"%s\" IS $$%s$$;\n", c.view, c.column, c.meaning);
+        /* docs/roles.sql cannot say this: default privileges do not tell a view from a table */
+        for (const Table *t = store_tables; t->name; t++)
+                if (t->view)
+                        buffer_putf(&b,
+                                    "DO $$ BEGIN IF current_user = 'closedloop_owner' AND "
+                                    "to_regrole('closedloop_analyst') IS NOT NULL "
+                                    "THEN GRANT SELECT ON %s TO closedloop_analyst; END IF; END $$;\n",
+                                    t->view);
         return buffer_text(&b);
 }
 

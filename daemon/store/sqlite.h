@@ -9,6 +9,7 @@
 /* ---- sqlite_driver.c ---- */
 
 extern const Driver sqlite_driver;
+Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks);
 int store_prepare(Store *store) MUST_CHECK;
 /* The errno of a result code; keeps SQLite's words. */
 int store_failed(Store *store, int code);

@@ -119,12 +119,16 @@ static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
 }
 
 /* Only a mark too many, a text of over 1 GB or no memory can fail here. */
-static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long UNUSED)
+Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
 {
-        sqlite3_stmt *s = store->statements[id];
         for (int i = 0; marks && marks[i].kind != BOUND_END; i++)
                 must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
         return (Cursor *)s;
+}
+
+static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long UNUSED)
+{
+        return sqlite_bind(store->statements[id], marks);
 }
 
 static int step(Store *store, Cursor *cursor)

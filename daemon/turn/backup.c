@@ -257,12 +257,16 @@ void maintenance_end(Maintenance *m)
 
 double backup_age(const Maintenance *m, WallTime now)
 {
+        if ((*m->config)->postgresql.conninfo.data) /* not ours to know */
+                return NAN;
         return wall_is_set(m->last_backup.at) ? (double)wall_since(now, m->last_backup.at).us / 1e6 : INFINITY;
 }
 
 void backup_status(const Maintenance *m, JsonWriter *w)
 {
         const LastBackup *last = &m->last_backup;
+        if ((*m->config)->postgresql.conninfo.data)
+                return;
         json_key(w, "backup");
         json_open(w, '{');
         json_field_bool(w, "under_way", m->backup != NULL);

@@ -1,4 +1,4 @@
-/* check.c - the store is looked through after the start: a table each second. */
+/* check.c - the store is looked through after the start: a table each second. Not one in PostgreSQL. */
 #include "base/notice.h"
 #include "turn/maintenance.h"
 
@@ -24,7 +24,7 @@ static void check_done(void *userdata)
 
 void maintenance_tick(Maintenance *m)
 {
-        if (m->check.is_done || m->check_under_way)
+        if (m->check.is_done || m->check_under_way || (*m->config)->postgresql.conninfo.data)
                 return;
         m->check_under_way = true;
         viewer_ask(m->viewer, *m->config, (Call){ .run = check_run, .done = check_done, .userdata = m });
@@ -33,6 +33,8 @@ void maintenance_tick(Maintenance *m)
 void check_status(const Maintenance *m, JsonWriter *w)
 {
         const StoreCheck *check = &m->check;
+        if ((*m->config)->postgresql.conninfo.data)
+                return;
         json_key(w, "store_check");
         json_object(w, J_BOOL("is_done", check->is_done), J_BOOL("is_too_large", check->is_too_large),
                     J_INTEGER("tables", check->tables), J_INTEGER("checked", check->checked));

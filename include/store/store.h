@@ -109,6 +109,8 @@ int store_check_step(Store *store, StoreCheck *check) MUST_CHECK;
  * what it lies on, what it says that it is. 1: it can be used, 0: it is not there yet. Writes nothing, needs no Store.
  */
 int store_look(const char *path, unsigned user, Arena *arena, Text *ret_message) MUST_CHECK;
+/* The same of PostgreSQL; 0: a start will make or upgrade the tables. */
+int store_look_shared(const char *conninfo, const char *password, Arena *arena, Text *ret_message) MUST_CHECK;
 
 /* ---- backups ---------------------------------------------------------------------------------------------------- */
 
@@ -129,6 +131,25 @@ int store_verify(const char *file, Arena *arena, Text *ret_message) MUST_CHECK;
 /* Puts a copy of a good backup in the place of the store at path, which is kept beside it under a name with the time.
  * -EBUSY while a daemon has the store. *ret_message says what was done, or why nothing was. */
 int store_restore(const char *path, const char *backup, WallTime now, Arena *arena, Text *ret_message) MUST_CHECK;
+
+/* ---- from one database into the other --------------------------------------------------------------------------- */
+
+typedef struct TableProof {
+        const char *table;
+        int64_t rows;
+        uint64_t digest; /* of all their values */
+} TableProof;
+
+typedef struct Transfer {
+        const char *file; /* SQLite's */
+        bool is_back;     /* into that, which is not there yet; else out of it */
+        TableProof *tables; /* as they were read from the source, and again from the target before it committed */
+        size_t table_count;
+        Text message; /* of a failure */
+} Transfer;
+/* All or nothing; afterwards `shared` is only good for store_doubt() and store_free(). -EBUSY: either is in use; -EEXIST: the
+ * target is not empty; -EUCLEAN: the proof has failed. */
+int store_transfer(Store *shared, Transfer *t, Arena *arena) MUST_CHECK;
 
 /* ---- offsets ---------------------------------------------------------------------------------------------------- */
 

@@ -62,7 +62,7 @@
         X(STORE_UP, "store_up", GAUGE, NULL, NULL, NULL, \
           "1 if the store can be written to, else 0.") \
         X(BACKUP_AGE, "backup_age_seconds", GAUGE, NULL, NULL, NULL, \
-          "Since the last good backup of the store; +Inf if there was none.") \
+          "Since the last good backup of the store; +Inf if there was none, NaN with PostgreSQL.") \
         X(CLOCK_JUMP, "clock_jump_total", COUNTER, NULL, NULL, NULL, \
           "How often the machine's clock was set by more than clock.step, or doubted at a start.") \
         X(RUNGS_HELD, "rungs_held", GAUGE, NULL, NULL, NULL, \

@@ -1,0 +1,127 @@
+#include "migrate.h"
+
+#include <errno.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "desk/ask.h"
+#include "desk/map_test.h"
+#include "desk/view.h"
+
+const Verb MIGRATE = {
+        "migrate-store [--from FILE] [--to FILE] [--tables]" GO_ON "[-c DIR] [--postgresql CONNECTION]",
+        "copies a SQLite file into the PostgreSQL of the configuration (--from), or that into a new file (--to), and "
+        "proves it, while no daemon runs. --tables only makes or upgrades the tables there, also beside daemons",
+};
+
+/* clang-format off */
+static const char VIEW[] =
+        "{?tables}table                 rows  digest, the same in both\n{*tables}{table:14}{rows:>12}  {digest}\n{/}\n"
+        "{~0}{?to}All is in \"{to}\" now. Name it in store.sqlite, on one machine, and start none with PostgreSQL again"
+        "{;}All is in PostgreSQL now. The file stays, with what customers wrote: remove it when all is well, and start "
+        "no closedloopd with it again{/}: people would be told twice.{/}\n"
+        "{;}The tables and views are those of this version.\n{/}";
+/* clang-format on */
+
+static const char *folder_name(Text path, Arena *arena)
+{
+        char *copy = arena_array(arena, char, path.len + 1);
+        return dirname(memcpy(copy, path.data, path.len));
+}
+
+static bool access_read(Ask *q, const char *where, Text *ret_conninfo, Text *ret_password)
+{
+        Text path = config_main_path(where ? where : "/etc/closedloop", q->arena);
+        CLEANUP(report_freep) Report *report = report_new();
+        CLEANUP(config_unrefp) Config *config = NULL;
+        Buffer b = buffer_in(q->arena);
+        (void)setenv("CREDENTIALS_DIRECTORY", arena_textf(q->arena, "%s/credentials", folder_name(path, q->arena)).data,
+                     0);
+        if (config_load(path.data, clock_wall(), report, &config) < 0) {
+                report_write(report, &b);
+                return ask_fail(q, EX_CONFIG, TEXT_F, TEXT_ARG(text_trim(buffer_text(&b))));
+        }
+        *ret_conninfo = arena_text(q->arena, config->postgresql.conninfo);
+        *ret_password = arena_text(q->arena, config->postgresql.password.value);
+        return ret_conninfo->data ||
+               ask_fail(q, EX_CONFIG, "%s has no store.postgresql; say it there, or with --postgresql", path.data);
+}
+
+/* Root does it for the service: as the file's owner, or as that of a new one's folder. */
+static bool user_become(Ask *q, Text file)
+{
+        struct stat info;
+        (void)umask(0077);
+        if (geteuid() != 0 || (stat(file.data, &info) < 0 && stat(folder_name(file, q->arena), &info) < 0))
+                return true;
+        return (setegid(info.st_gid) == 0 && seteuid(info.st_uid) == 0) ||
+               ask_fail(q, EX_NOPERM, "could not become user %u: %s", info.st_uid, strerror(errno));
+}
+
+static int exit_of(int error)
+{
+        static const int codes[][2] = { { -EBUSY, EX_TEMPFAIL },   { -ENOTCONN, EX_UNAVAILABLE },
+                                        { -EEXIST, EX_CANTCREAT }, { -ENOENT, EX_NOINPUT },
+                                        { -EUCLEAN, EX_DATAERR },  { -EPERM, EX_NOPERM },
+                                        { -EACCES, EX_NOPERM },    { -ENOTSUP, EX_CONFIG },
+                                        { -EPROTO, EX_CONFIG } };
+        for (size_t i = 0; i < COUNT_OF(codes); i++)
+                if (codes[i][0] == error)
+                        return codes[i][1];
+        return EX_IOERR;
+}
+
+static bool migrate(Ask *q, const char *where, Transfer *t)
+{
+        Text from = ask_option(q, "from"), to = ask_option(q, "to"), file = arena_text(q->arena, to.data ? to : from);
+        Text conninfo = arena_text(q->arena, ask_option(q, "postgresql")), password = TEXT_NONE;
+        if (!!from.data + !!to.data + !!ask_option(q, "tables").data != 1)
+                return ask_misused(q, TEXT("say one of --from, --to and --tables"));
+        if ((!conninfo.data && !access_read(q, where, &conninfo, &password)) || (file.data && !user_become(q, file)))
+                return false;
+        CLEANUP(store_freep) Store *shared = NULL;
+        *t = (Transfer){ .file = file.data, .is_back = to.data != NULL };
+        int r = store_open_shared(conninfo.data, password.data, q->arena, &shared, &t->message);
+        if (r >= 0 && file.data)
+                r = store_transfer(shared, t, q->arena);
+        bool is_unchanged = file.data && !(shared && store_doubt(shared));
+        return r >= 0 ||
+               ask_fail(q, exit_of(r), TEXT_F "%s", TEXT_ARG(t->message), is_unchanged ? ". Nothing was copied" : "");
+}
+
+static void proof_print(Ask *q, const Transfer *t, bool wants_json)
+{
+        const JsonValue *root;
+        Buffer b = buffer_in(q->arena);
+        json_open(&q->json, '{');
+        json_members(&q->json, J_TEXT("from", ask_option(q, "from")), J_TEXT("to", ask_option(q, "to")));
+        json_field_open(&q->json, "tables", '[');
+        for (size_t i = 0; i < t->table_count; i++)
+                json_object(
+                        &q->json, J_WORD("table", t->tables[i].table), J_INTEGER("rows", t->tables[i].rows),
+                        J_TEXT("digest", arena_textf(q->arena, "%016llx", (unsigned long long)t->tables[i].digest)));
+        json_close(&q->json, ']');
+        json_close(&q->json, '}');
+        must(json_read_in(q->arena, buffer_text(&q->data), &root) == JSON_FAULT_NONE);
+        view_put(&b, VIEW, root);
+        printf("%s%s", buffer_text(wants_json ? &q->data : &b).data, wants_json ? "\n" : "");
+}
+
+int migrate_run(const char *where, const Text *words, size_t count, bool wants_json, Arena *arena)
+{
+        Ask q;
+        Transfer t = { 0 };
+        ask_init(&q, NULL, arena);
+        if (ask_read_as(&q, &MIGRATE, words, count) && migrate(&q, where, &t))
+                proof_print(&q, &t, wants_json);
+        if (q.reason.len > 0)
+                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(q.reason));
+        if (q.is_misused)
+                fprintf(stderr, "usage: closedloopctl %s\n", MIGRATE.usage);
+        return q.exit;
+}
