@@ -174,10 +174,11 @@ static const char ACT[] =
         "{*stands_by}. That is by event {event}, told by {caller}; --event {event} takes it back, too{/}"
         "{?can_undo}\nNot this customer? closedloopctl undo {case.number}{?by!=administrator} --by {by}{/}{/}"
 
+        "{;}{?in_doubt}{reason}. Look at the case when the database is back, before you tell it again"
         "{;}{?put_off}not done: the store cannot be written to: {reason}. Nothing has changed; closedloopctl status says what "
         "is wrong, and when it can be tried again"
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
-        "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}\n{/}";
+        "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}\n{/}";
 
 /* ---- silences, drills, signals ---------------------------------------------------------------------------------- */
 

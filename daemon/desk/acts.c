@@ -41,6 +41,8 @@ static void act_answer(void *userdata, Act *act)
         json_open(w, '{');
         json_members(w, J_BOOL("done", act->is_done), J_BOOL("repeated", act->is_repeated),
                      J_WORD("reason", act->reason), J_BOOL("put_off", act->is_put_off), J_TEXT("by", act->by));
+        if (act->is_in_doubt)
+                json_field_bool(w, "in_doubt", true);
         if (act->is_done)
                 done_write(w, act);
         else

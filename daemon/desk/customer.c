@@ -311,7 +311,8 @@ static void wish_run(void *userdata, Turn *turn, WallTime now)
 {
         Inquiry *n = userdata;
         if (turn_forget(turn, n->customer, now, n->q->arena, &n->letters) < 0)
-                ask_fail(n->q, EX_TEMPFAIL, "nothing was erased: the store could not be written to: %s",
+                ask_fail(n->q, EX_TEMPFAIL, "%s: the store could not be written to: %s",
+                         store_doubt(turn_store(turn)) ? "give the command again" : "nothing was erased",
                          store_error(turn_store(turn)));
         else
                 n->state = FORGET_IN_TABLES;

@@ -53,7 +53,8 @@ void desk_silence(Ask *q, Turn *turn, WallTime now)
             (q->operand_count > 0 && !ask_number(q, q->operands[0], &s.number)))
                 return;
         if (turn_silence(turn, &s, now, q->arena, &refusal) < 0)
-                ask_fail(q, EX_TEMPFAIL, "could not store it, nothing has changed: %s", store_error(turn_store(turn)));
+                ask_fail(q, EX_TEMPFAIL, "could not store it%s: %s",
+                         store_doubt(turn_store(turn)) ? "" : ", nothing has changed", store_error(turn_store(turn)));
         else if (refusal)
                 ask_misused(q, text_from(refusal));
         else

@@ -117,7 +117,8 @@ static void partition_fail(Ask *q, const Placement *p)
                 ask_fail(q, EX_DATAERR, "offset %lld is not in the log: it goes from %lld to %lld",
                          (long long)p->offset, (long long)p->begin, (long long)p->end);
         else
-                ask_fail(q, EX_TEMPFAIL, "could not store it: nothing has changed");
+                ask_fail(q, EX_TEMPFAIL,
+                         "could not store it: closedloopctl status says why, and where the partition stands");
 }
 
 static void partition_answer(Placement *p)

@@ -42,6 +42,7 @@ typedef struct Tickets {
 
 typedef struct Table Table; /* table.h */
 typedef struct Driver Driver;
+typedef struct Ahead Ahead;
 
 typedef struct RecentCase {
         Arena *memory; /* NULL: none */
@@ -69,6 +70,7 @@ struct Store {
         bool is_shared;
         bool has_begun;
         StoreTurn turn;
+        Ahead *ahead; /* NULL: this transaction has asked nothing ahead */
         int64_t doubt;               /* store_doubt() */
         Tickets committed_after_all; /* one for each answer to a commit that was lost */
         WallTime probed_at;          /* of a shared one: its next turn counts what is overdue by then */
@@ -147,8 +149,12 @@ enum {
 int statement_run(Store *store, StatementId id, const void *row, const BoundValue *values) MUST_CHECK;
 /* The same, and gives the number of rows that it has changed. */
 int statement_change(Store *store, StatementId id, const void *row, const BoundValue *values) MUST_CHECK;
+/* The same of one that has to change one row. A turn that asks ahead does not wait for it: 1, and perhaps -ESTALE later. */
+int statement_change_one(Store *store, StatementId id, const void *row, const BoundValue *values) MUST_CHECK;
 /* Of an INSERT. 1: the row was added, and has its number now; 0: one with its key was there already. */
 int row_add(Store *store, StatementId id, void *row) MUST_CHECK;
+/* The same of one that is known to be new from what was asked ahead. last: finds the highest number of its table. */
+int row_add_new(Store *store, StatementId id, StatementId last, void *row) MUST_CHECK;
 /* What it finds: the number of rows, which go to the arena; a pointer to the first of them is put into *ret_rows. */
 int rows_find(Store *store, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;
 /* The first of them. -ENOENT: "there is no such case". */
@@ -176,6 +182,7 @@ struct Driver {
         Cursor *(*ask)(Store *store, StatementId id, const BoundValue *marks, bool is_long);
         int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
         void (*done)(Store *store, Cursor *cursor);
+        Cursor *(*again)(Cursor *cursor); /* from its first row, until one more done(); of a shared store */
         /* Of NULL: 0, unknown, absent. A text lasts until the next step. */
         int64_t (*integer)(Cursor *cursor, int column);
         Real (*real)(Cursor *cursor, int column);
@@ -186,6 +193,20 @@ struct Driver {
         void (*interrupt)(Store *reader);
         void (*close)(Store *store);
 };
+
+/* ---- ahead.c ---- */
+
+bool ahead_ask(Store *store, StatementId id, const BoundValue *marks);       /* true: it is only asked ahead now */
+Cursor *ahead_answer(Store *store, StatementId id, const BoundValue *marks); /* NULL: none that is still true */
+void ahead_end(Store *store);                                                /* after the transaction */
+/* Is it known to find no other row than that, whatever was written to that one? */
+bool ahead_finds_only(Store *store, StatementId id, const BoundValue *marks, int64_t number);
+/* The rest only where there is a store->ahead. */
+void ahead_written(Store *store, StatementId id, const void *row);
+int64_t *ahead_last(Store *store, StatementId id);
+/* That this statement has written something of that description; how often. */
+void ahead_note(Store *store, StatementId id, const BoundValue *marks);
+int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
 
 /* ---- numbered.c ---- */
 

@@ -26,9 +26,11 @@ int store_case_next(Store *store, int64_t *ret)
 
 int store_case_add(Store *store, const Case *c)
 {
-        int r = statement_change(store, STATEMENT_CASE_ADD, c, NULL);
+        int r = statement_change_one(store, STATEMENT_CASE_ADD, c, NULL);
         if (r < 0)
                 return r;
+        if (store->ahead)
+                ahead_note(store, STATEMENT_CASE_ADD, VALUES(V_INTEGER(c->number)));
         if (store->case_next > 0)
                 store->case_next = MAX_OF(store->case_next, c->number + 1);
         figures_count_case(&store->figures, 1, c);
@@ -40,8 +42,8 @@ int store_case_save(Store *store, const Case *before, const Case *c)
 {
         bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
                            before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner);
-        int r = statement_change(store, is_in_place ? STATEMENT_CASE_SAVE_IN_PLACE : STATEMENT_CASE_SAVE, c,
-                                 VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
+        int r = statement_change_one(store, is_in_place ? STATEMENT_CASE_SAVE_IN_PLACE : STATEMENT_CASE_SAVE, c,
+                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
         if (r == 0)
                 return store_refuse(store, -ESTALE, "case %lld has been changed by somebody else",
                                     (long long)c->number);
@@ -116,16 +118,20 @@ int store_case_not_closed_of_customer(Store *store, Text source, Text customer, 
         return case_of_customer(store, STATEMENT_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
 }
 
-int store_customer_in_touch(Store *store, Text customer, WallTime since, size_t limit, Arena *arena, Case **ret_rows)
+static int in_touch(Store *store, StatementId id, BoundValue whose, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return rows_find(store, STATEMENT_CUSTOMER_IN_TOUCH,
-                         VALUES(V_TEXT(customer), V_INTEGER(since.us), V_INTEGER(limit)), arena, ret_rows);
+        const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
+        return ahead_finds_only(store, id, values, which.beside) ? 0 : rows_find(store, id, values, arena, ret_rows);
 }
 
-int store_account_in_touch(Store *store, int64_t account, WallTime since, size_t limit, Arena *arena, Case **ret_rows)
+int store_customer_in_touch(Store *store, Text customer, InTouch which, Arena *arena, Case **ret_rows)
 {
-        return rows_find(store, STATEMENT_ACCOUNT_IN_TOUCH,
-                         VALUES(V_INTEGER(account), V_INTEGER(since.us), V_INTEGER(limit)), arena, ret_rows);
+        return in_touch(store, STATEMENT_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which, arena, ret_rows);
+}
+
+int store_account_in_touch(Store *store, int64_t account, InTouch which, Arena *arena, Case **ret_rows)
+{
+        return in_touch(store, STATEMENT_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which, arena, ret_rows);
 }
 
 int store_event_of_key(Store *store, Text key, int64_t case_number, Arena *arena, EventRow *ret)

@@ -2,6 +2,54 @@
 
 #include <errno.h>
 
+/* ---- known ahead ------------------------------------------------------------------------------------------------- */
+
+enum {
+        KEYS_MAX = 256 /* of a case */
+};
+#define KEYS_OF(case_number) VALUES(V_INTEGER(case_number), V_INTEGER(KEYS_MAX))
+#define MESSAGE_OF(d)                                                                                                \
+        VALUES(V_INTEGER((d)->case_number), V_INTEGER((d)->epoch), V_INTEGER((d)->rung), V_INTEGER((d)->occurrence), \
+               V_TEXT((d)->recipient))
+
+void store_deliveries_foresee(Store *store, int64_t case_number)
+{
+        (void)ahead_ask(store, STATEMENT_DELIVERY_KEYS, KEYS_OF(case_number));
+        (void)ahead_ask(store, STATEMENT_DELIVERY_LAST, NULL);
+}
+
+void store_delivery_foresee(Store *store, int64_t row)
+{
+        (void)ahead_ask(store, STATEMENT_DELIVERY_STATE, VALUES(V_INTEGER(row)));
+}
+
+/* On how many channels at most this message has a row; -1: not known. No row is ever deleted. */
+static int ways_ahead(Store *store, const Delivery *row)
+{
+        if (!store->ahead)
+                return -1;
+        int ways = ahead_notes(store, STATEMENT_DELIVERY_ADD, MESSAGE_OF(row)), count = 0, r;
+        if (ahead_notes(store, STATEMENT_CASE_ADD, VALUES(V_INTEGER(row->case_number))) > 0)
+                return ways;
+        const Driver *d = store->driver;
+        Cursor *s = ahead_answer(store, STATEMENT_DELIVERY_KEYS, KEYS_OF(row->case_number));
+        if (!s)
+                return -1;
+        for (s = d->again(s); (r = d->step(store, s)) > 0; count++)
+                ways += d->integer(s, 0) == row->epoch && d->integer(s, 1) == row->rung &&
+                        d->integer(s, 2) == row->occurrence && text_equal(d->text(s, 3), row->recipient);
+        d->done(store, s);
+        return r < 0 || count == KEYS_MAX ? -1 : ways;
+}
+
+static bool has_state_ahead(Store *store, int64_t row, DeliveryState wanted)
+{
+        const BoundValue *marks = VALUES(V_INTEGER(row));
+        int64_t state;
+        return ahead_answer(store, STATEMENT_DELIVERY_STATE, marks) &&
+               number_find(store, STATEMENT_DELIVERY_STATE, marks, -1, &state) >= 0 && state == wanted;
+}
+
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
 
 int store_delivery_last(Store *store, int64_t *ret)
@@ -18,7 +66,10 @@ int store_delivery_add(Store *store, Delivery *row)
                 return r;
         if (row->occurrence == OCCURRENCE_OWN)
                 row->occurrence = (int32_t)(last + 1);
-        r = row_add(store, STATEMENT_DELIVERY_ADD, row);
+        r = ways_ahead(store, row) == 0 ? row_add_new(store, STATEMENT_DELIVERY_ADD, STATEMENT_DELIVERY_LAST, row)
+                                        : row_add(store, STATEMENT_DELIVERY_ADD, row);
+        if (r > 0 && store->ahead)
+                ahead_note(store, STATEMENT_DELIVERY_ADD, MESSAGE_OF(row));
         if (r > 0)
                 figures_count_delivery(&store->figures, 1, row->state);
         return r;
@@ -27,7 +78,10 @@ int store_delivery_add(Store *store, Delivery *row)
 /* 0: it is not in the state `from` (or not there). */
 static int delivery_save_from(Store *store, const Delivery *row, DeliveryState from)
 {
-        int r = statement_change(store, STATEMENT_DELIVERY_SAVE, row, VALUES(V_INTEGER(row->row), V_INTEGER(from)));
+        const BoundValue *which = VALUES(V_INTEGER(row->row), V_INTEGER(from));
+        int r = has_state_ahead(store, row->row, from)
+                        ? statement_change_one(store, STATEMENT_DELIVERY_SAVE, row, which)
+                        : statement_change(store, STATEMENT_DELIVERY_SAVE, row, which);
         if (r > 0) {
                 figures_count_delivery(&store->figures, -1, from);
                 figures_count_delivery(&store->figures, 1, row->state);
@@ -74,6 +128,8 @@ int store_delivery_drop(Store *store, int64_t row, WallTime now)
 
 int store_delivery_drop_others(Store *store, const Delivery *accepted, WallTime now)
 {
+        if (ways_ahead(store, accepted) == 1)
+                return 0;
         return dropped(store, statement_change(store, STATEMENT_DELIVERY_DROP_OTHERS, NULL,
                                                VALUES(V_TIME(now), V_INTEGER(accepted->case_number),
                                                       V_INTEGER(accepted->epoch), V_INTEGER(accepted->rung),

@@ -17,6 +17,9 @@ typedef enum Dialect {
  * a statement finds, is then a bigint, a float8, a text or a bytea. */
 #define TYPED(sql, type) IN_PGSQL("(") sql IN_PGSQL(")::" type)
 
+/* An entry of an index has room for 2700 bytes in PostgreSQL, and the id of a customer is as long as its answer says. */
+#define INDEXED(text) "left(" text ", 512)"
+
 /* A member of a JSON text. PostgreSQL reads no member of one that has \u0000 anywhere. */
 #define MEMBER(json, key)                                                                                   \
         EITHER("json_extract(" json ", '$." key "')",                                                       \

@@ -17,7 +17,7 @@ int store_offset_move(Store *store, const OffsetRow *row, int64_t from)
         const BoundValue *values = VALUES(V_INTEGER(row->next_offset), V_INTEGER(row->anchor_offset),
                                           V_TIME(row->anchor_time), V_INTEGER(row->anchor_hash), V_TEXT(row->topic),
                                           V_INTEGER(row->partition), V_INTEGER(from), V_INTEGER(row->generation));
-        return moved(store, statement_change(store, STATEMENT_OFFSET_MOVE, NULL, values), row, from);
+        return moved(store, statement_change_one(store, STATEMENT_OFFSET_MOVE, NULL, values), row, from);
 }
 
 int store_offset_place(Store *store, const OffsetRow *row, int64_t next_offset, int32_t log)

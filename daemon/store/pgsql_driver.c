@@ -11,7 +11,7 @@ enum {
 
 struct Cursor {
         PGresult *result; /* NULL: it has not come yet */
-        int row;
+        int row, users;
         Arena *texts;
         int walk, fetched;    /* of a long one: its number at the server, and how many rows come at a time */
         bool has_transaction; /* of its own */
@@ -110,7 +110,7 @@ static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool i
         Query *query = &store->pgsql->queries[id];
         Cursor *c = malloc(sizeof(*c));
         must(c);
-        *c = (Cursor){ .row = -1, .texts = arena_new(128) };
+        *c = (Cursor){ .row = -1, .users = 1, .texts = arena_new(128) };
         store->pgsql->has_written |= text_starts(text_from(query->sql), TEXT("INSERT"));
         if (is_long)
                 walk_begin(store, c, id, marks);
@@ -128,8 +128,17 @@ static int step(Store *store, Cursor *c)
         return r < 0 ? r : ++c->row < PQntuples(c->result);
 }
 
+static Cursor *again(Cursor *c)
+{
+        c->users++;
+        c->row = -1;
+        return c;
+}
+
 static void done(Store *store, Cursor *c)
 {
+        if (--c->users > 0)
+                return;
         if (c->has_transaction)
                 pgsql_end(store);
         else if (c->walk > 0)
@@ -177,6 +186,7 @@ const Driver pgsql_driver = {
         .ask = ask,
         .step = step,
         .done = done,
+        .again = again,
         .integer = integer_of,
         .real = real_of,
         .text = text_of,

@@ -2,16 +2,48 @@
 
 #include <errno.h>
 
+#define BY_ID(id, source) VALUES(V_TEXT(id), V_INTEGER(source))
+#define BY_PLACE(place, topic) \
+        VALUES(V_INTEGER((place).offset), V_INTEGER((place).partition), V_INTEGER(topic), V_INTEGER((place).log))
+
+void store_response_foresee(Store *store, Text source, Text id, const Place *place)
+{
+        int64_t number;
+        if (number_of_name(store, source, &number) >= 0)
+                (void)ahead_ask(store, STATEMENT_RESPONSE_FIND, BY_ID(id, number));
+        if (number_of_name(store, place->topic, &number) >= 0)
+                (void)ahead_ask(store, STATEMENT_RESPONSE_AT, BY_PLACE(*place, number));
+        if (store->case_next == 0)
+                (void)ahead_ask(store, STATEMENT_CASE_NEXT, NULL);
+        (void)ahead_ask(store, STATEMENT_RESPONSE_LAST, NULL);
+        (void)ahead_ask(store, STATEMENT_DELIVERY_LAST, NULL);
+}
+
+/* The number of the row that it has found ahead; 0: none; -1: not known. */
+static int64_t found_ahead(Store *store, StatementId id, const BoundValue *marks)
+{
+        int64_t number;
+        return ahead_answer(store, id, marks) && number_find(store, id, marks, 0, &number) >= 0 ? number : -1;
+}
+
 int store_response_add(Store *store, ResponseRow *row)
 {
-        return row_add(store, STATEMENT_RESPONSE_ADD, row);
+        int64_t source, topic;
+        if (!store->ahead || number_of_name(store, row->source, &source) < 0 ||
+            number_of_name(store, row->place.topic, &topic) < 0)
+                return row_add(store, STATEMENT_RESPONSE_ADD, row);
+        const int64_t by_id = found_ahead(store, STATEMENT_RESPONSE_FIND, BY_ID(row->id, source));
+        const int64_t by_place = found_ahead(store, STATEMENT_RESPONSE_AT, BY_PLACE(row->place, topic));
+        if (by_id == 0 && by_place == 0)
+                return row_add_new(store, STATEMENT_RESPONSE_ADD, STATEMENT_RESPONSE_LAST, row);
+        return by_id > 0 || by_place > 0 ? 0 : row_add(store, STATEMENT_RESPONSE_ADD, row);
 }
 
 int store_response_find(Store *store, Text source, Text id, Arena *arena, ResponseRow *ret)
 {
         int64_t number;
         int r = number_of_name(store, source, &number);
-        return r < 0 ? r : row_find(store, STATEMENT_RESPONSE_FIND, VALUES(V_TEXT(id), V_INTEGER(number)), arena, ret);
+        return r < 0 ? r : row_find(store, STATEMENT_RESPONSE_FIND, BY_ID(id, number), arena, ret);
 }
 
 int store_response_remove(Store *store, int64_t row)

@@ -12,6 +12,9 @@ static const char *const WORDS[][2] = {
         { " AS TEXT", " AS text" },
         { " TEXT", " text COLLATE \"C\"" },
         { " BLOB", " bytea" },
+        { " ON cases (customer", " ON cases (" INDEXED("customer") },
+        { " ON promoter (customer", " ON promoter (" INDEXED("customer") ", hashtextextended(customer, 0)" },
+        { " ON case_event (act_key)", " ON case_event USING hash (act_key)" }, /* of any length, too */
         { " WITHOUT ROWID,", "" },
         { " STRICT", " WITH (vacuum_truncate = off)" }, /* that would lock the table against a turn */
 };

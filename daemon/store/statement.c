@@ -26,7 +26,22 @@ static int change(Store *store, StatementId id, const void *row, const BoundValu
 {
         BoundValue marks[MARKS_MAX];
         int r = marks_make(store, id, row, values, marks);
-        return r < 0 ? r : store->driver->change(store, id, marks, ret_number);
+        if (r >= 0)
+                r = store->driver->change(store, id, marks, ret_number);
+        if (r > 0 && store->ahead)
+                ahead_written(store, id, row);
+        return r;
+}
+
+static int defer(Store *store, StatementId id, const void *row, const BoundValue *values, bool changes_one)
+{
+        BoundValue marks[MARKS_MAX];
+        int r = marks_make(store, id, row, values, marks);
+        if (r >= 0)
+                r = store->driver->defer(store, id, marks, changes_one);
+        if (store->ahead)
+                ahead_written(store, id, row);
+        return r < 0 ? r : 1;
 }
 
 int statement_change(Store *store, StatementId id, const void *row, const BoundValue *values)
@@ -34,24 +49,53 @@ int statement_change(Store *store, StatementId id, const void *row, const BoundV
         return change(store, id, row, values, NULL);
 }
 
+int statement_change_one(Store *store, StatementId id, const void *row, const BoundValue *values)
+{
+        return store->ahead ? defer(store, id, row, values, true) : change(store, id, row, values, NULL);
+}
+
 int statement_run(Store *store, StatementId id, const void *row, const BoundValue *values)
 {
-        const Driver *d = store->driver;
-        BoundValue marks[MARKS_MAX];
-        int r = marks_make(store, id, row, values, marks);
-        if (r >= 0)
-                r = d->defer ? d->defer(store, id, marks, false) : d->change(store, id, marks, NULL);
+        int r = store->driver->defer ? defer(store, id, row, values, false) : change(store, id, row, values, NULL);
         return MIN_OF(r, 0);
+}
+
+static int64_t *number_in(const Store *store, StatementId id, void *row)
+{
+        const Column *number = store->tables[id]->columns;
+        must(number->kind == COLUMN_NUMBER);
+        return (int64_t *)((char *)row + number->offset);
 }
 
 int row_add(Store *store, StatementId id, void *row)
 {
-        const Column *number = store->tables[id]->columns;
-        must(number->kind == COLUMN_NUMBER);
-        return change(store, id, row, NULL, (int64_t *)((char *)row + number->offset));
+        return change(store, id, row, NULL, number_in(store, id, row));
+}
+
+int row_add_new(Store *store, StatementId id, StatementId last, void *row)
+{
+        int64_t *number = number_in(store, id, row), *highest = ahead_last(store, last);
+        if (*number != 0)
+                return row_add(store, id, row);
+        int r = *highest != 0 ? 0 : number_find(store, last, NULL, 0, highest);
+        if (r < 0)
+                return r;
+        *number = *highest + 1;
+        r = defer(store, id, row, NULL, true);
+        *highest = *number;
+        return r;
 }
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
+
+/* NULL: it is only asked ahead. */
+static Cursor *ask(Store *store, StatementId id, const BoundValue *values, bool is_long)
+{
+        if (store->ahead && ahead_ask(store, id, values))
+                return NULL;
+        Cursor *known = store->ahead ? ahead_answer(store, id, values) : NULL;
+        return known ? store->driver->again(known) : store->driver->ask(store, id, values, is_long);
+}
 
 /* Not more at once than there is memory for. */
 static bool is_heavy(const Arena *arena)
@@ -63,7 +107,9 @@ int rows_find(Store *store, StatementId id, const BoundValue *values, Arena *are
 {
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
-        Cursor *s = d->ask(store, id, values, t->is_large);
+        Cursor *s = ask(store, id, values, t->is_large);
+        if (!s)
+                return 0;
         char *rows = NULL;
         size_t count = 0, capacity = 0;
         int r;
@@ -84,7 +130,9 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
 {
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
-        Cursor *s = d->ask(store, id, values, false);
+        Cursor *s = ask(store, id, values, false);
+        if (!s)
+                return -EAGAIN;
         int r = d->step(store, s);
         if (r > 0)
                 r = row_read(store, s, t, arena, memset(ret, 0, t->row_bytes));
@@ -97,7 +145,11 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
 int number_find(Store *store, StatementId id, const BoundValue *values, int64_t otherwise, int64_t *ret)
 {
         const Driver *d = store->driver;
-        Cursor *s = d->ask(store, id, values, false);
+        Cursor *s = ask(store, id, values, false);
+        if (!s) {
+                *ret = otherwise;
+                return 0;
+        }
         int r = d->step(store, s);
         if (r >= 0)
                 *ret = r > 0 && d->real(s, 0).is_known ? d->integer(s, 0) : otherwise;

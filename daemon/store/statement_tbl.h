@@ -17,6 +17,7 @@
 #define OLDEST_IN(state) \
         EITHER("state = " state " ORDER BY number", "state BETWEEN " state " AND " state " ORDER BY state, number")
 #define NEXT_NUMBER(table) "(SELECT coalesce(max(number), 0) + 1 FROM " table ")"
+#define THEIRS(mark) "customer = " mark IN_PGSQL(" AND " INDEXED("customer") " = " INDEXED(mark))
 /* The mark is NULL for any. */
 #define ANY_OR(column, mark) "(" TYPED(mark, "text") " IS NULL OR " column " = " mark ")"
 #define IS_OFF(mark) TYPED(mark, "bigint") " = 0"
@@ -104,6 +105,9 @@
         X(RESPONSE_STANDING, TURN,                                                                                     \
           "SELECT {response} FROM response WHERE case_number = ? AND is_withdrawn = 0 ORDER BY number DESC LIMIT 1")   \
         X(RESPONSE_FIND, TURN, "SELECT {response} FROM response WHERE response_id = ? AND source = ?")                 \
+        X(RESPONSE_AT, TURN,                                                                                           \
+          "SELECT number FROM response WHERE record_offset = ? AND partition = ? AND topic = ? AND log = ?")           \
+        X(RESPONSE_LAST, TURN, "SELECT max(number) FROM response")                                                     \
         X(RESPONSE_REMOVE, TURN, "DELETE FROM response WHERE number = ?")                                              \
         X(RESPONSE_WAITING, TURN,                                                                                      \
           "SELECT {response} FROM response WHERE settles_at IS NOT NULL ORDER BY settles_at, number LIMIT 1")          \
@@ -118,13 +122,14 @@
         X(CASE_SAVE_IN_PLACE, TURN, "UPDATE cases SET {cases~} WHERE number = ? AND sequence = ?")                     \
         X(CASE_LOAD, TURN, "SELECT {cases} FROM cases WHERE number = ?")                                               \
         X(CASE_OF_CUSTOMER, TURN,                                                                                      \
-          "SELECT {cases} FROM cases WHERE customer = ? AND source = ? ORDER BY number DESC LIMIT 1")                  \
+          "SELECT {cases} FROM cases WHERE " THEIRS("?1") " AND source = ? ORDER BY number DESC LIMIT 1")              \
         X(CASE_NOT_CLOSED_OF_CUSTOMER, TURN,                                                                           \
-          "SELECT {cases} FROM cases WHERE number" AMONG(                                                              \
-                  "SELECT number FROM cases WHERE customer = ? "                                                       \
-                  "AND source = ? ORDER BY number DESC LIMIT 64") " AND " NOT_BY("state") " < 3 ORDER BY state, "      \
-                                                                                          "number DESC LIMIT 1")       \
-        X(CUSTOMER_IN_TOUCH, TURN, IN_TOUCH("customer = ?1" NEWEST_FIRST))                                             \
+          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(                     \
+                  "?1") " "                                                                                            \
+                        "AND source = ? ORDER BY number DESC LIMIT 64") " AND " NOT_BY("state") " < 3 ORDER BY "       \
+                                                                                                "state, "              \
+                                                                                                "number DESC LIMIT 1") \
+        X(CUSTOMER_IN_TOUCH, TURN, IN_TOUCH(THEIRS("?1") NEWEST_FIRST))                                                \
         X(ACCOUNT_IN_TOUCH, TURN, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"))                      \
         /* two halves: SQLite's comparison of pairs would walk through all that are due at the same moment */          \
         X(CASES_DUE, TURN,                                                                                             \
@@ -161,9 +166,8 @@
                   "SELECT number FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at < ?7 " \
                   "AND number < ?9 ORDER BY number DESC LIMIT ?1") " AND " CASE_FILTER)                                \
         X(CASES_OF_CUSTOMER, LIST,                                                                                     \
-          "SELECT {cases} FROM cases WHERE number" AMONG(                                                              \
-                  "SELECT number FROM cases WHERE customer = ?4 AND number < ?9" NEWEST_FIRST                          \
-                  " LIMIT ?1") " AND " CASE_FILTER)                                                                    \
+          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(                     \
+                  "?4") " AND number < ?9" NEWEST_FIRST " LIMIT ?1") " AND " CASE_FILTER)                              \
         /* facts: these walk as far as their period goes */                                                            \
         X(FACT_NUMBERS, LIST,                                                                                          \
           "SELECT min(" NOT_BY("number") "), max(" NOT_BY("number") ") FROM cases WHERE id >= ? AND id < ?")           \
@@ -172,18 +176,19 @@
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
         X(SECOND_SCORE_OF, TURN, "SELECT {second_score} FROM cases WHERE number = ?")                                  \
         X(SECOND_SCORE, TURN,                                                                                          \
-          "UPDATE cases SET {second_score=} WHERE number" AMONG(                                                       \
-                  "SELECT number FROM cases WHERE customer = ?3 "                                                      \
-                  "AND source = ?4 ORDER BY number DESC LIMIT 16") " AND asked_at >= ?5 AND asked_at < ?2 "            \
-                                                                   "AND coalesce(first_contact_at, promised_at) < ?2 " \
-                                                                   "AND (second_at IS NULL OR second_at > ?2 OR "      \
-                                                                   "second_at <= first_contact_at)")                   \
+          "UPDATE cases SET {second_score=} WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(              \
+                  "?3") " "                                                                                            \
+                        "AND source = ?4 ORDER BY number DESC LIMIT 16") " AND asked_at >= ?5 AND asked_at < ?2 "      \
+                                                                         "AND coalesce(first_contact_at, "             \
+                                                                         "promised_at) < ?2 "                          \
+                                                                         "AND (second_at IS NULL OR second_at > ?2 "   \
+                                                                         "OR "                                         \
+                                                                         "second_at <= first_contact_at)")             \
         X(FACTS_FOLLOWED_UP, LIST, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL")                  \
         /* pilots */                                                                                                   \
         X(FOLLOWED, TURN,                                                                                              \
-          "SELECT {followed} FROM followed WHERE case_number" AMONG(                                                   \
-                  "SELECT number FROM cases WHERE customer = ? " NEWEST_FIRST                                          \
-                  " LIMIT 256") " AND asked_at <= ? ORDER BY asked_at DESC LIMIT 1")                                   \
+          "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS(          \
+                  "?1") " " NEWEST_FIRST " LIMIT 256") " AND asked_at <= ? ORDER BY asked_at DESC LIMIT 1")            \
         X(FOLLOWED_PUT, TURN,                                                                                          \
           "INSERT INTO followed ({followed}) VALUES ({followed?}) ON CONFLICT (unit, day, case_number) DO UPDATE "     \
           "SET reached_at = excluded.reached_at, second_score = excluded.second_score, kept = excluded.kept, "         \
@@ -197,12 +202,13 @@
           "AND c.amount > f.value AND c.closed_at BETWEEN f.asked_at AND f.ends_at) AS followed "                      \
           "WHERE unit = ?2 AND day >= ?3 AND day < ?4 GROUP BY day ORDER BY day")                                      \
         X(THEIR_FOLLOWED, TURN,                                                                                        \
-          "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE customer = ?"))    \
+          "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS("?1")))   \
         X(CONTACT_SAMPLE, TURN, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?")                  \
         X(CONTACT_CONFIRM, TURN,                                                                                       \
           "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = "                                    \
-          "(SELECT max(number) FROM cases WHERE customer = ?2 AND sampled_at = "                                       \
-          "(SELECT max(sampled_at) FROM cases WHERE customer = ?2 AND sampled_at <= ?3))")                             \
+          "(SELECT max(number) FROM cases WHERE " THEIRS("?2") " AND sampled_at = "                                    \
+                                                               "(SELECT max(sampled_at) FROM cases WHERE " THEIRS(     \
+                                                                       "?2") " AND sampled_at <= ?3))")                \
         X(CONFIRMATION, TURN, "SELECT confirmation FROM cases WHERE number = ?")                                       \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
@@ -235,6 +241,8 @@
           "INSERT INTO delivery ({delivery}) VALUES ({delivery?}) "                                                    \
           "ON CONFLICT (case_number, epoch, rung, occurrence, recipient, channel) DO NOTHING")                         \
         X(DELIVERY_SAVE, TURN, "UPDATE delivery SET {delivery=} WHERE number = ? AND state = ?")                       \
+        X(DELIVERY_KEYS, TURN,                                                                                         \
+          "SELECT epoch, rung, occurrence, recipient FROM delivery WHERE case_number = ? LIMIT ?")                     \
         X(DELIVERY_STATE, TURN, "SELECT state FROM delivery WHERE number = ?")                                         \
         X(DELIVERY_LOAD, TURN, "SELECT {delivery} FROM delivery WHERE number = ?")                                     \
         /* but for those about commitments */                                                                          \
@@ -322,7 +330,7 @@
           "UPDATE promoter SET thanked_at = ?1 WHERE number = ?2 AND thanked_at IS NULL "                              \
           "AND (SELECT recipient FROM delivery WHERE number = ?2) = ?3")                                               \
         X(PROMOTERS_TRIM, TURN,                                                                                        \
-          "DELETE FROM promoter WHERE number" AMONG("SELECT number FROM promoter WHERE customer = ?2 AND " NOT_BY(     \
+          "DELETE FROM promoter WHERE number" AMONG("SELECT number FROM promoter WHERE " THEIRS("?2") " AND " NOT_BY(  \
                   "submitted_at") " < ?1 "                                                                             \
                                   "UNION ALL SELECT number FROM promoter WHERE submitted_at < ?1 LIMIT 65"))           \
         /* channels */                                                                                                 \
@@ -432,7 +440,8 @@
           "ON CONFLICT (mark) DO UPDATE SET at = excluded.at WHERE excluded.at > forgotten.at")                        \
         /* the newest first: it is the one that another answer would join */                                           \
         X(AGEING_OF_CUSTOMER, TURN,                                                                                    \
-          "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE customer = ? ON CONFLICT DO NOTHING")    \
+          "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " THEIRS(                                \
+                  "?1") " ON CONFLICT DO NOTHING")                                                                     \
         X(CASE_LAST, TURN, "SELECT max(number) FROM cases")                                                            \
         X(AGEING_OF_CASES, TURN, "INSERT INTO ageing " AGES_OF_CASES(1, "max") " UNION ALL " AGES_OF_CASES(2, "min"))  \
         X(DEAD_LETTER_LAST, TURN, "SELECT max(number) FROM dead_letter")                                               \
@@ -475,11 +484,11 @@
           "UPDATE silence SET " SILENCE_ERASED " WHERE number" AMONG(                                                  \
                   "SELECT number FROM silence WHERE state = 3 AND "                                                    \
                   "customer <> '" WORDS_ERASED "' AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3"))           \
-        X(THEIR_PROMOTERS, TURN, "SELECT {promoter} FROM promoter WHERE customer = ?")                                 \
+        X(THEIR_PROMOTERS, TURN, "SELECT {promoter} FROM promoter WHERE " THEIRS("?1"))                                \
         X(THEIR_THANKS, TURN,                                                                                          \
           "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 0 AND rung = -1 "                         \
-          "AND occurrence = (SELECT number FROM promoter WHERE customer = ?)")                                         \
-        X(FORGET_PROMOTERS, TURN, "DELETE FROM promoter WHERE customer = ?")                                           \
+          "AND occurrence = (SELECT number FROM promoter WHERE " THEIRS("?1") ")")                                     \
+        X(FORGET_PROMOTERS, TURN, "DELETE FROM promoter WHERE " THEIRS("?1"))                                          \
         X(AGE_PROMOTERS, TURN,                                                                                         \
           "DELETE FROM promoter WHERE number" AMONG(                                                                   \
                   "SELECT number FROM promoter WHERE "                                                                 \

@@ -20,7 +20,7 @@ int store_begin(Store *store)
 {
         if (store->is_hurried)
                 return 0;
-        must(!store->has_begun);
+        must(!store->has_begun && !store->ahead);
         if (store->is_reader)
                 numbered_forget(store); /* others may have been added */
         int r = store_failure(store);
@@ -39,9 +39,11 @@ int store_commit(Store *store)
         if (r >= 0)
                 r = store->driver->commit(store);
         store->has_begun = false;
-        if (r >= 0)
-                store->stored = store->figures;
-        return r;
+        if (r < 0)
+                return r;
+        store->stored = store->figures;
+        ahead_end(store);
+        return 0;
 }
 
 void store_rollback(Store *store)
@@ -52,6 +54,7 @@ void store_rollback(Store *store)
                 store->driver->rollback(store);
         memcpy(store->error, error, sizeof(error));
         store->has_begun = false;
+        ahead_end(store);
         store->figures = store->stored;
         store->case_next = 0;
         numbered_forget(store);

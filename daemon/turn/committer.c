@@ -387,6 +387,7 @@ static void urgent_answer(Batch *batch)
                         continue;
                 act->is_done = act->is_repeated = false;
                 act->is_put_off = true;
+                act->is_in_doubt = batch->doubt != 0;
                 act->reason = arena_textf(batch->arena, TEXT_F, TEXT_ARG(batch->error_text)).data;
         }
         urgent_done(batch);

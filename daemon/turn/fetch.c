@@ -67,6 +67,7 @@ static int errand_try(Work *w, const Errand *errand)
 static int rows_follow(Work *w, const Errand *errand, Fetch *f)
 {
         int r = 0;
+        work_foresee_deliveries(w, f->rows, f->count, errand->kind != ERRAND_PUT_OFF);
         for (size_t i = 0; i < f->count && r >= 0 && !f->has_more; i++) {
                 Delivery row;
                 r = store_delivery_load(w->store, f->rows[i], w->arena, &row);

@@ -35,10 +35,12 @@ static int linked_find(Work *w, const Case *c, Linked **ret)
         Case *own = NULL, *others = NULL;
         WallTime since = wall_sub(w->now, (Span){ MAX_OF(w->config->quarantine.us, RECENT_DAYS * SPAN_DAY.us) });
         int owns = c->customer.data
-                           ? store_customer_in_touch(w->store, c->customer, since, CUSTOMERS_MAX, w->arena, &own)
+                           ? store_customer_in_touch(w->store, c->customer,
+                                                     (InTouch){ since, CUSTOMERS_MAX, c->number }, w->arena, &own)
                            : 0;
         int more = owns >= 0 && c->account != 0
-                           ? store_account_in_touch(w->store, c->account, since, ACCOUNTS_MAX, w->arena, &others)
+                           ? store_account_in_touch(w->store, c->account, (InTouch){ since, ACCOUNTS_MAX, c->number },
+                                                    w->arena, &others)
                            : 0;
         if (owns < 0 || more < 0)
                 return owns < 0 ? owns : more;
@@ -88,7 +90,7 @@ int work_reached_in(Work *w, Text customer, Severity severity, int64_t *ret)
         if (w->config->quarantine.us == 0 || !customer.data)
                 return 0;
         WallTime since = wall_sub(w->now, w->config->quarantine);
-        int count = store_customer_in_touch(w->store, customer, since, CUSTOMERS_MAX, w->arena, &cases);
+        int count = store_customer_in_touch(w->store, customer, (InTouch){ since, CUSTOMERS_MAX }, w->arena, &cases);
         for (int i = 0; i < count && *ret == 0; i++)
                 if (wall_before(since, case_reached_at(&cases[i])) && was_as_severe(&cases[i], severity))
                         *ret = cases[i].number;

@@ -289,9 +289,20 @@ int turn_retry(Turn *turn, int64_t delivery, WallTime now)
         return turn_end(turn, r);
 }
 
+/* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */
+static bool is_stored(const Work *w)
+{
+        return w->batch->doubt != 0 && store_was_committed(w->store, w->batch->doubt);
+}
+
 /* How far Kafka was written and read. */
 static int work_moves(Work *w)
 {
+        if (is_stored(w)) {
+                memcpy(&w->batch->figures, &w->batch->figures_in_doubt, offsetof(TurnFigures, drill_key));
+                return 0;
+        }
+        work_foresee_inputs(w);
         int64_t published = w->batch->published;
         int r = published > 0 ? store_events_out_trim(w->store, published) : 0;
         for (size_t i = 0; i < w->batch->move_count && r >= 0; i++)
@@ -392,8 +403,23 @@ static int input_follow(Work *w, Input *input)
         }
 }
 
+static void input_pass(Work *w, Input *input)
+{
+        if (input->kind == INPUT_RESULT) {
+                work_note(w, returned, input->sent->row);
+                channels_expect(w->turn->channels, input->sent->channel, w->now);
+        } else if (input->kind == INPUT_ACT) { /* of the log; if it was not possible, it is among the dead letters */
+                input->act->is_done = input->act->is_repeated = true;
+        }
+}
+
 static int work_input(Work *w, Input *input)
 {
+        /* People were answered when the doubt arose: an act of theirs that is here has come since. */
+        if (is_stored(w) && (input->kind != INPUT_ACT || input_is_of_log(input))) {
+                input_pass(w, input);
+                return 0;
+        }
         ArenaMark start = arena_mark(w->arena);
         if (input->kind == INPUT_ANSWER && input->answer.judged_by)
                 w->config = input->answer.judged_by;
@@ -452,6 +478,7 @@ static int work_due_cases(Work *w)
                 w->batch->deliveries_wanted = w->batch->delivery_count;
         turn->crowd_turns = is_crowd ? turn->crowd_turns + 1 : 0;
         int r = MIN_OF(count, 0);
+        work_foresee_due(w, due, count);
         for (int i = 0; i < count && r >= 0; i++)
                 r = work_due(w, due[i].number);
         if (r < 0)
@@ -561,6 +588,10 @@ static void work_undo(Work *w, int error, ArenaMark start)
         batch_rewind(batch, w->turn->channels, start);
         batch->error = error;
         batch->error_text = arena_textf(batch->arena, "%s", store_error(w->store));
+        if (store_doubt(w->store) != 0 && !is_stored(w)) {
+                batch->doubt = store_doubt(w->store);
+                batch->figures_in_doubt = batch->figures;
+        }
         store_rollback(w->store);
         batch->delivery_count = batch->letter_count = 0;
         batch->delivery_bytes = 0;

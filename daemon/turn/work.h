@@ -538,3 +538,9 @@ int work_confirm(Work *w, const Answer *answer) MUST_CHECK;             /* any a
 /* What the figures have to know of this moment goes into the event. */
 int work_measure(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK;
 int work_second_score(Work *w, const Answer *answer) MUST_CHECK; /* once it is known whether it is a new one */
+
+/* ---- foresight.c ---- */
+
+void work_foresee_inputs(Work *w);
+void work_foresee_due(Work *w, const CasePlace *due, int count);
+void work_foresee_deliveries(Work *w, const int64_t *rows, size_t count, bool are_sent); /* or else put off */

@@ -95,6 +95,17 @@ int store_room_keep(Store *store, int64_t bytes) MUST_CHECK;
 /* Gives them up. False: there are none. */
 bool store_room_release(Store *store);
 
+/* ---- asking ahead ------------------------------------------------------------------------------------------------ */
+
+/* Saves a turn on a shared store round trips, and changes nothing of what it finds. While is_asking, the usual look-ups of a
+ * case, its answers and its deliveries are only sent on their way, and what they give means nothing; made again later, they
+ * need not wait. */
+void store_ask_ahead(Store *store, bool is_asking);
+/* Likewise, so that no write has to be waited for: of this answer, of new deliveries of this case, of this delivery. */
+void store_response_foresee(Store *store, Text source, Text id, const Place *place);
+void store_deliveries_foresee(Store *store, int64_t case_number);
+void store_delivery_foresee(Store *store, int64_t row);
+
 /* ---- checks ----------------------------------------------------------------------------------------------------- */
 
 /* How far the store has been looked through; all zeros at the beginning. */
@@ -285,10 +296,13 @@ int store_case_not_closed_of_customer(Store *store, Text source, Text customer, 
 
 /* Of the newest 256 of a customer over all sources, or of an account: the live ones that wait for a call, and those in
  * which somebody was reached after `since`. The newest first. */
-int store_customer_in_touch(Store *store, Text customer, WallTime since, size_t limit, Arena *arena,
-                            Case **ret_rows) MUST_CHECK;
-int store_account_in_touch(Store *store, int64_t account, WallTime since, size_t limit, Arena *arena,
-                           Case **ret_rows) MUST_CHECK;
+typedef struct InTouch {
+        WallTime since;
+        size_t limit;
+        int64_t beside; /* a case that may be left out; 0: none */
+} InTouch;
+int store_customer_in_touch(Store *store, Text customer, InTouch which, Arena *arena, Case **ret_rows) MUST_CHECK;
+int store_account_in_touch(Store *store, int64_t account, InTouch which, Arena *arena, Case **ret_rows) MUST_CHECK;
 
 /* A place in a list of cases that is in the order of a time; zeros: its beginning. */
 typedef struct CasePlace {

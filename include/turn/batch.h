@@ -61,7 +61,8 @@ struct Act {
 
         /* out: in the batch's arena */
         bool is_done;
-        bool is_put_off;    /* not done, because nothing can be stored now: nothing has changed */
+        bool is_put_off;    /* not done, because nothing can be stored now: nothing has changed ... */
+        bool is_in_doubt;   /* ... unless the store does not know that yet */
         bool is_repeated;   /* the same key again */
         bool is_outdated;   /* the case is not as expected */
         const char *reason; /* not done: why */
@@ -157,6 +158,7 @@ typedef struct TurnFigures {
         int64_t rung_late_us; /* the latest of them */
         int64_t dead;
         int64_t dead_dropped; /* dead letters that were nowhere else and have lost their bytes */
+        /* no counts, and gone with an attempt that fails */
         Text drill_key;   /* the answer of a drill has to be written to Kafka, with this key */
         Text drill_fault; /* one has failed */
         const Settled *settled;
@@ -218,6 +220,8 @@ struct Batch {
         int error; /* 0, or what the store said: nothing of it has happened */
         Text error_text;
         const Config *in_force; /* with -ESTALE: the instances go by this one now, the turn's; NULL: that is not why */
+        int64_t doubt; /* but for store_doubt(): then it is run again all the same, and nothing of it happens twice */
+        TurnFigures figures_in_doubt;
         bool calls_ran; /* also when the rest could not be stored: they read, or say themselves what they could not do
                          */
         int store_failure; /* of store_failure(): the process has to leave, even if this batch is good */

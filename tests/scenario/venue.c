@@ -46,6 +46,10 @@ static Config *config_make(World *w, Text name)
                 report_write(report, &b);
                 fail(w, "the configuration is refused: " TEXT_F, TEXT_ARG(buffer_text(&b)));
         }
+        if (w->venue->is_shared) {
+                config->postgresql.conninfo = text_from(w->venue->store);
+                config->sqlite_path = arena_textf(config->arena, "%s/closedloop.db", w->venue->place);
+        }
         return config;
 }
 

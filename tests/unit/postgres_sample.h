@@ -10,7 +10,11 @@
 /* NULL: this run is on SQLite. */
 static inline const char *postgres_conninfo(void)
 {
-        return getenv("CLOSEDLOOP_POSTGRESQL");
+        static char patient[256];
+        const char *given = getenv("CLOSEDLOOP_POSTGRESQL");
+        if (given && !*patient)
+                (void)snprintf(patient, sizeof(patient), "%s connect_timeout=60", given);
+        return given ? patient : NULL;
 }
 
 /* The first value that the last statement finds, or 0. parameter: its $1, or NULL. */

@@ -194,6 +194,13 @@ static UNUSED int64_t query(const char *sql)
         return value;
 }
 
+/* Past the store's statements, on its connection. */
+static UNUSED int sql_run(Store *on, const char *sql)
+{
+        return postgres_conninfo() ? pgsql_read(on, &(Query){ .sql = sql_in(DIALECT_PGSQL, sql, arena).data }, NULL, NULL)
+                                   : sqlite3_exec(on->db, sql_in(DIALECT_SQLITE, sql, arena).data, NULL, NULL, NULL);
+}
+
 static UNUSED CaseEvent sample_event(void)
 {
         return (CaseEvent){

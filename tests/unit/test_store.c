@@ -459,8 +459,7 @@ static void an_event_has_its_sequence_alone(void **state UNUSED)
         begin();
         assert_int_equal(store_event_add(store, &(EventRow){ 4, 1, event }), 0);
         event.key = TEXT_NONE;
-        assert_int_equal(store_event_add(store, &(EventRow){ 4, 1, event }), -EEXIST);
-        store_rollback(store);
+        assert_int_equal(store_end(store, store_event_add(store, &(EventRow){ 4, 1, event })), -EEXIST);
 }
 
 /* ---- figures and transactions ----------------------------------------------------------------------------------- */
@@ -552,18 +551,56 @@ static void the_store_hands_out_the_numbers_of_rows(void **state UNUSED)
 static void what_cannot_have_been_written_is_refused_when_it_is_read(void **state UNUSED)
 {
         static const char *const damages[] = {
-                "UPDATE cases SET state = 7",   "UPDATE cases SET policy = 99",
-                "UPDATE cases SET id = x'00'",  "UPDATE cases SET sequence = 1 << 40",
-                "UPDATE cases SET steps = '['", "UPDATE cases SET steps = '[[1]]'",
+                "UPDATE cases SET state = 7",
+                "UPDATE cases SET policy = 99",
+                "UPDATE cases SET id = " EITHER("x'00'", "'0'"),
+                "UPDATE cases SET sequence = 1099511627776",
+                "UPDATE cases SET steps = '['",
+                "UPDATE cases SET steps = '[[1]]'",
         };
         for (size_t i = 0; i < COUNT_OF(damages); i++) {
                 Case c = sample_case(1), back;
                 begin();
                 add(&c);
-                assert_int_equal(sqlite3_exec(store->db, damages[i], NULL, NULL, NULL), SQLITE_OK);
+                assert_int_equal(sql_run(store, damages[i]), 0);
                 assert_int_equal(store_case_load(store, 1, arena, &back), -EUCLEAN);
                 assert_string_equal(store_error(store), "case 1 cannot be read back");
                 store_rollback(store);
+        }
+}
+
+/* Bytes of every kind, which do not compress. */
+static Text noise(size_t len)
+{
+        char *bytes = arena_alloc(arena, len);
+        for (size_t i = 0; i < len; i++)
+                bytes[i] = (char)(text_hash((Text){ bytes, i }) >> 24);
+        return (Text){ bytes, len };
+}
+
+static void any_bytes_are_a_text_and_tell_one_customer_from_another(void **state UNUSED)
+{
+        const Text texts[] = { TEXT("a"),           TEXT("a\0"), TEXT("a\xff"), TEXT("a\xc3"), TEXT("a\xed\xa0\x80"),
+                               TEXT("a\U0010fe00"), TEXT(""),    noise(9000),   noise(9001) };
+        begin();
+        for (size_t i = 0; i < COUNT_OF(texts); i++) {
+                Case c = sample_case((int64_t)i + 1);
+                EventRow act = { c.number, 1, sample_event() };
+                PromoterRow promoter = { .customer = texts[i], .answer = sample_response(c.number) };
+                c.customer = act.event.key = texts[i];
+                add(&c);
+                assert_int_equal(store_event_add(store, &act), 0);
+                assert_int_equal(store_promoter_add(store, &promoter, WALL_NONE), 1);
+        }
+        commit();
+        for (size_t i = 0; i < COUNT_OF(texts); i++) {
+                Case c;
+                EventRow act;
+                assert_int_equal(store_case_of_customer(store, TEXT("relationship"), texts[i], arena, &c), 0);
+                assert_int_equal(c.number, i + 1);
+                assert_same_text(c.customer, texts[i]);
+                assert_int_equal(store_event_of_key(store, texts[i], 0, arena, &act), 0);
+                assert_int_equal(act.case_number, i + 1);
         }
 }
 
@@ -702,6 +739,7 @@ int main(void)
                 IN_MEMORY(lists_of_cases_are_filtered_and_newest_first),
                 IN_MEMORY(the_list_of_what_is_overdue_is_as_long_as_its_figure),
                 IN_MEMORY(events_come_back_newest_first_as_they_were),
+                IN_MEMORY(any_bytes_are_a_text_and_tell_one_customer_from_another),
                 IN_MEMORY(a_key_is_known_in_every_case),
                 IN_MEMORY(an_event_has_its_sequence_alone),
                 IN_MEMORY(figures_follow_every_change),
@@ -709,8 +747,11 @@ int main(void)
                 IN_MEMORY(the_store_hands_out_the_numbers_of_rows),
                 IN_MEMORY(what_cannot_have_been_written_is_refused_when_it_is_read),
                 IN_MEMORY(events_to_be_published_are_numbered_once_and_those_of_a_case_stand_together),
+        };
+        const struct CMUnitTest of_sqlite[] = {
                 IN_MEMORY(no_statement_of_a_turn_walks_through_a_table),
                 IN_MEMORY(every_statement_is_reset_before_a_function_returns),
         };
-        return cmocka_run_group_tests(tests, NULL, NULL);
+        int failed = cmocka_run_group_tests(tests, NULL, NULL);
+        return postgres_conninfo() ? failed : failed + cmocka_run_group_tests(of_sqlite, NULL, NULL);
 }

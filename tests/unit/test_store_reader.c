@@ -118,11 +118,14 @@ int main(void)
 {
         const struct CMUnitTest tests[] = {
                 BESIDE(it_sees_what_was_committed_when_it_began_and_nothing_later),
-                BESIDE(it_cannot_write),
-                BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
-                BESIDE(an_interrupted_look_is_no_damage),
                 BESIDE(a_look_forgets_nothing_that_operators_are_just_told),
                 BESIDE(damage_that_one_connection_meets_ends_all_writing),
         };
-        return cmocka_run_group_tests(tests, NULL, NULL);
+        const struct CMUnitTest of_sqlite[] = {
+                BESIDE(it_cannot_write),
+                BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
+                BESIDE(an_interrupted_look_is_no_damage),
+        };
+        int failed = cmocka_run_group_tests(tests, NULL, NULL);
+        return postgres_conninfo() ? failed : failed + cmocka_run_group_tests(of_sqlite, NULL, NULL);
 }

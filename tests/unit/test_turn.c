@@ -1,105 +1,15 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-#include <errno.h>
-#include <stdio.h>
-
-#include "turn/judge.h"
-#include "turn/turn.h"
+#include "turn_sample.h"
 
 /* The stories in tests/scenario say what a turn does; here is what they cannot show: what fails, and what is full. */
 
-static const char CONFIG[] = "tests/scenario/config/example/closedloopd.conf";
-static const WallTime TUESDAY = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 UTC, 08:00 at ana's */
-
-typedef struct Scene {
-        Arena *arena;
-        Config *config;
-        Turn *turn;
-        Judge *judge;
-        int64_t offset;
-} Scene;
-
 static int scene_begin(void **state)
 {
-        static Scene scene;
-        CLEANUP(report_freep) Report *report = report_new();
+        CLEANUP(arena_freep) Arena *arena = arena_new(256);
         Store *store = NULL;
         Text message;
-        scene = (Scene){ .arena = arena_new(1 << 16), .judge = judge_new() };
-        assert_int_equal(config_load(CONFIG, TUESDAY, report, &scene.config), 0);
-        assert_int_equal(store_open(":memory:", scene.arena, &store, &message), 0);
-        assert_int_equal(turn_new(store, scene.arena, &scene.turn, &message), 0);
-        assert_int_equal(turn_adopt(scene.turn, scene.config, TUESDAY, scene.arena, &message), 0);
-        *state = &scene;
+        assert_int_equal(store_open(":memory:", arena, &store, &message), 0);
+        *state = scene_on(store);
         return 0;
-}
-
-static int scene_end(void **state)
-{
-        Scene *s = *state;
-        s->turn = turn_free(s->turn);
-        s->judge = judge_free(s->judge);
-        (void)config_unref(s->config);
-        (void)arena_free(s->arena);
-        return 0;
-}
-
-static Batch *batch_at(Scene *s, WallTime now, size_t room)
-{
-        Batch *batch = batch_new(s->config);
-        batch->now = now;
-        batch->deliveries_wanted = room;
-        batch->bytes_wanted = INT64_MAX;
-        return batch;
-}
-
-static void batch_answer(Scene *s, Batch *batch, WallTime submitted)
-{
-        char iso[ISO8601_BYTES];
-        Place place = { .topic = TEXT("survey-responses"), .offset = s->offset++, .record_time = submitted };
-        Text json =
-                arena_textf(s->arena,
-                            "{\"id\":\"r-%lld\",\"submitted\":\"" TEXT_F
-                            "\",\"customer\":\"c-%lld\",\"territory\":\"BR-S\",\"nps\":2}",
-                            (long long)place.offset, TEXT_ARG(wall_format(submitted, iso)), (long long)place.offset);
-        Answer answer;
-        const char *reason;
-        assert_int_equal(judge_record(s->judge, s->config, config_source(s->config, TEXT("relationship")), &place, json,
-                                      batch->now, &answer, &reason),
-                         JUDGED_FLAGGED);
-        batch_add(batch, INPUT_ANSWER)->answer = answer;
-}
-
-/* As the loop does: the table of channels learns first. */
-static void result_add(Scene *s, Batch *batch, Delivery *d, Fate fate)
-{
-        ChannelNews news;
-        d->fate = fate;
-        channels_learn(turn_channels(s->turn), d, batch->now, &news);
-        batch_add(batch, INPUT_RESULT)->sent = d;
-}
-
-/* Each delivery is answered the same way; the turn that takes the answers. */
-static Batch *answer_all(Scene *s, Batch *from, FateKind fate, WallTime now, size_t room)
-{
-        Batch *batch = batch_at(s, now, room);
-        for (Delivery *d = from->deliveries; d; d = d->next)
-                result_add(s, batch, d, (Fate){ .kind = fate, .detail = "because" });
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
-        return batch;
-}
-
-static size_t count_of(const Batch *batch, Message message)
-{
-        size_t count = 0;
-        for (const Delivery *d = batch->deliveries; d; d = d->next)
-                count += d->message == message;
-        return count;
 }
 
 /* ---- undoing ---------------------------------------------------------------------------------------------------- */
