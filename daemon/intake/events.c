@@ -100,7 +100,7 @@ static void page_done(void *userdata)
                 events_write(f, 0, p->count);
                 return;
         }
-        if (p->count < 0)
+        if (p->count < 0 && p->count != -ENOTCONN) /* a database that is away is no fault of the topic */
                 event_failed(f, p->count);
         p->arena = arena_free(p->arena);
 }
