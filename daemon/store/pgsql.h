@@ -28,6 +28,7 @@ typedef struct Pgsql {
         PGconn *connection;
         int64_t connections, round_trips; /* so far */
         bool is_pooled;
+        unsigned failed_attempts; /* to connect, ever */
         MonoTime again_at; /* no connection is tried before */
         Span pause, patience;
         atomic_bool is_interrupted;

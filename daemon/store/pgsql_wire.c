@@ -222,6 +222,26 @@ static void connect_failed(Pgsql *pg)
         fail(pg, -ENOTCONN, "no connection to PostgreSQL: %s", buffer_text(&b).data);
 }
 
+/* The list of the connection string, begun further on with each attempt that has failed; NULL: as it is. libpq itself gives
+ * up at a host that takes the connection and hangs up, as a proxy or a pooler does whose server is dead. */
+static const char *list_rotated(const Pgsql *pg, const char *key)
+{
+        const char *list = NULL;
+        PQconninfoOption *options = PQconninfoParse(pg->conninfo, NULL);
+        for (const PQconninfoOption *o = options; o && o->keyword; o++)
+                if (strcmp(o->keyword, key) == 0 && o->val && strchr(o->val, ','))
+                        list = arena_text(pg->scratch, text_from(o->val)).data;
+        PQconninfoFree(options);
+        unsigned count = 1;
+        for (const char *at = list; at && *at; at++)
+                count += *at == ',';
+        for (unsigned i = 0; list && i < pg->failed_attempts % count; i++) {
+                const int bytes = (int)strcspn(list, ",");
+                list = arena_textf(pg->scratch, "%s,%.*s", list + bytes + 1, bytes, list).data;
+        }
+        return list;
+}
+
 /* The one call that blocks: only so libpq goes on to the next host when one is silent. */
 static PGconn *connection_make(const Pgsql *pg)
 {
@@ -232,6 +252,9 @@ static PGconn *connection_make(const Pgsql *pg)
                 { "keepalives_interval", "1" },
                 { "keepalives_count", "3" },
                 { "dbname", pg->conninfo }, /* may say otherwise than those above */
+                { "host", list_rotated(pg, "host") },
+                { "hostaddr", list_rotated(pg, "hostaddr") },
+                { "port", list_rotated(pg, "port") },
                 { "password", pg->password },
                 { "target_session_attrs", "read-write" },
                 { "client_encoding", "UTF8" },
@@ -276,6 +299,7 @@ static void connect_again(Store *store)
                 fail(pg, -ENOTSUP, "it has to be PostgreSQL 14 or newer, and a database with the encoding UTF8");
         else
                 session_begin(store);
+        pg->failed_attempts += pg->error < 0;
         pg->pause.us = pg->error == 0 ? 0 : MIN_OF(2 * pg->pause.us + PAUSE_LEAST_US, PAUSE_MOST_US);
         pg->again_at.us = clock_mono().us + pg->pause.us;
         if (pg->error < 0)
