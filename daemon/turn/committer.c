@@ -22,13 +22,14 @@ struct Committer {
         void *userdata;
         TurnThread *thread;
         Config *config;
-        Batch *gather;       /* what arrived while the last one was being committed */
-        Batch *failed;       /* could not be committed: tried again ... */
-        bool retry_is_due;   /* ... now; until then only what people do and ask goes to the store */
-        Batch *older;        /* gathered before a reload: goes to the store before the gather does */
-        size_t lent_answers; /* of the batch that is being committed: their messages come with it */
-        size_t results;      /* of the gather's inputs */
-        bool wants_turn;     /* something may be due although nothing was gathered */
+        Batch *gather;        /* what arrived while the last one was being committed */
+        Batch *failed;        /* could not be committed: tried again ... */
+        bool retry_is_due;    /* ... now; until then only what people do and ask goes to the store */
+        Batch *older;         /* gathered before a reload: goes to the store before the gather does */
+        size_t lent_answers;  /* of the batch that is being committed: their messages come with it */
+        size_t results;       /* of the gather's inputs */
+        bool wants_turn;      /* something may be due although nothing was gathered */
+        bool is_setting_back; /* a batch that has failed: nothing may overtake it, and fail in its place */
         bool is_finishing;
         bool is_low, is_hanging; /* the store's disk; the turn thread waits for it, and has for some time */
         MonoTime lent_at;        /* when the thread got its batch */
@@ -132,7 +133,7 @@ static void past_failed_submit(Committer *c)
 /* Satisfied answers alone wait for the tick: their offsets cost a commit, not more often than each second. */
 void committer_submit(Committer *c)
 {
-        if (!turn_thread_is_idle(c->thread))
+        if (!turn_thread_is_idle(c->thread) || c->is_setting_back)
                 return;
         if (c->failed) {
                 past_failed_submit(c);
@@ -465,6 +466,7 @@ static void on_returned(void *userdata, Batch *batch)
                 notice_log(NOTICE_CONFIG_APART, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->error_text));
                 (void)sd_event_exit(c->event, EX_TEMPFAIL);
         }
+        c->is_setting_back = batch->error != 0;
         if (batch->error == 0)
                 batch_done(c, batch);
         else if (batch->in_force)
@@ -473,6 +475,7 @@ static void on_returned(void *userdata, Batch *batch)
                 batch_fenced(c, batch);
         else
                 batch_failed(c, batch, was_hanging);
+        c->is_setting_back = false;
         c->ops->idle(c->userdata);
         committer_submit(c);
 }
