@@ -51,6 +51,8 @@ static int migrate(const Opening *o)
                 return r;
         store->pgsql->patience = SPAN_HOUR; /* an index of a large table */
         script_say(o, pgsql_views_drop(o->arena));
+        /* autovacuum gives a table up only to somebody who has waited for deadlock_timeout, a second */
+        pgsql_say(store, "SET LOCAL lock_timeout = '2s'", NULL, NULL);
         while (version < schema_version)
                 script_say(o, pgsql_migration((int)++version, o->arena));
         script_say(o, pgsql_views(o->arena));
