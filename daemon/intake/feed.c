@@ -394,7 +394,7 @@ static bool gather_has_room(const Feed *f)
 {
         const Batch *gather = committer_gather(f->committer);
         bool has_letters = gather->input_count > gather->answer_count;
-        return gather->input_count < INPUTS_MAX &&
+        return gather->input_count < INPUTS_MAX && gather->answer_count < committer_answers_max(f->committer) &&
                (!has_letters || arena_bytes(gather->arena) < f->letters.gather_bytes_max);
 }
 

@@ -74,6 +74,8 @@ static void do_clock_jumps(World *w, StoryLine *line)
 
 static void do_clock_synchronised(World *w, StoryLine *line UNUSED)
 {
+        if (w->stage.instance_count > 0) /* of a database's clock only an operator can say so */
+                (void)turn_clock_trust(w->stage.turn);
         w->is_synchronised = true;
         w->stage.wake_at = w->stage.now;
         world_settle(w);

@@ -92,7 +92,7 @@ void turn_clock(Turn *turn, Batch *batch)
 {
         batch->clock_news = DOUBT_SAME;
         batch->cases_held = -1;
-        if (turn->database_clock.is_followed) {
+        if (turn->instance) {
                 batch->is_synchronised = false; /* that is this machine's */
                 batch->clock = turn->doubt;
         } else if (batch->boot.us != 0) {
@@ -134,7 +134,7 @@ static int database_look(Work *w)
         if (r < 0)
                 return r;
         const ClockPast past = past_read(text);
-        const WallTime now = clock_wall();
+        const WallTime now = w->now;
         const bool was_open = turn->doubt.is_open;
         Span steps = steps_of((ClockReading){ past.shown, past.boot });
         if (llabs(steps.us - c->steps.us) <= SPAN_SECOND.us)
@@ -170,6 +170,7 @@ bool turn_clock_trust(Turn *turn)
 {
         turn->is_clock_trusted = turn->doubt.is_open;
         turn->forgetting.trusts_clock = true;
+        news_stale(turn, STALE_DISTRUST);
         return turn->doubt.is_open;
 }
 
@@ -209,7 +210,7 @@ Text clock_words(const Doubt *doubt, Arena *arena)
 static int clock_tell(Work *w)
 {
         const Doubt *doubt = &w->turn->doubt;
-        const bool is_shared = w->turn->database_clock.is_followed;
+        const bool is_shared = w->turn->instance != NULL;
         const char *whose = is_shared ? "the database" : "this machine";
         if (w->turn->clock_says == DOUBT_ENDED)
                 return work_tell_operators(w, arena_textf(w->arena,
@@ -233,7 +234,7 @@ WallTime work_now_at_least(const Work *w)
 int work_clock(Work *w)
 {
         Turn *turn = w->turn;
-        const bool is_shared = turn->database_clock.is_followed;
+        const bool is_shared = turn->instance != NULL;
         int r = is_shared && turn_clock_writes(turn, w->batch) ? database_look(w) : 0;
         if (r >= 0 && turn->clock_shift.us != 0)
                 r = store_deliveries_shift(w->store, turn->clock_shift);

@@ -8,6 +8,7 @@
 #include "base/clock.h"
 
 enum {
+        ANSWERS_LEAST = 64,
         RESULTS_MAX = 64,      /* results of deliveries that may wait for company ... */
         RESULTS_US = 25 * 1000 /* ... and how long: from 40 alerts a second on, the next one takes them along */
 };
@@ -34,8 +35,9 @@ struct Committer {
         bool is_low, is_hanging; /* the store's disk; the turn thread waits for it, and has for some time */
         MonoTime lent_at;        /* when the thread got its batch */
         char trouble[384];
-        bool is_shared; /* the store */
-        bool is_behind; /* as the last batch said */
+        bool is_shared;     /* the store */
+        bool is_behind;     /* as the last batch said */
+        size_t answers_max; /* of a batch for which others wait; follows how long they take */
         Presence presence;
         Arena *presence_memory;
         Tenure tenure;
@@ -329,6 +331,10 @@ static void instances_follow(Committer *c, const Batch *batch)
 {
         if (!c->is_shared)
                 return;
+        if (batch->holds_up)
+                c->answers_max = MAX_OF(c->answers_max / 2, (size_t)ANSWERS_LEAST);
+        else if (batch->answer_count >= c->answers_max)
+                c->answers_max += c->answers_max / 2;
         c->tenure = batch->tenure;
         c->tenure.duties &= c->presence.duties;
         if (batch->figures.taken_over.data)
@@ -532,6 +538,11 @@ size_t committer_answers(const Committer *c)
         return c->lent_answers + c->gather->answer_count + (c->older ? c->older->answer_count : 0);
 }
 
+size_t committer_answers_max(const Committer *c)
+{
+        return c->answers_max;
+}
+
 void committer_finish(Committer *c)
 {
         c->is_finishing = c->presence.is_stopping = true;
@@ -604,6 +615,7 @@ int committer_new(sd_event *event, Turn *turn, const Config *config, const Commi
         c->config = config_ref(config);
         c->gather = batch_new(config);
         c->is_shared = store_is_shared(turn_store(turn));
+        c->answers_max = c->is_shared ? ANSWERS_LEAST : SIZE_MAX;
         c->wants_turn = true; /* what fell due while nobody looked */
         int r = timers_add(c);
         if (r >= 0)

@@ -68,12 +68,14 @@ static int rows_follow(Work *w, const Errand *errand, Fetch *f)
 {
         int r = 0;
         work_foresee_deliveries(w, f->rows, f->count, errand->kind != ERRAND_PUT_OFF);
+        const MonoTime end = work_slice(w);
         for (size_t i = 0; i < f->count && r >= 0 && !f->has_more; i++) {
                 Delivery row;
                 r = store_delivery_load(w->store, f->rows[i], w->arena, &row);
                 if (r >= 0)
                         r = errand->kind == ERRAND_PUT_OFF ? work_put_off(w, &row) : work_hand_out(w, &row);
-                f->has_more = errand->kind == ERRAND_FETCH && i + 1 < f->count && batch_room(w->batch) == 0;
+                f->has_more = i + 1 < f->count &&
+                              ((errand->kind == ERRAND_FETCH && batch_room(w->batch) == 0) || slice_is_over(end));
         }
         return r;
 }
@@ -103,10 +105,12 @@ static int errand_run(Work *w, const Errand *errand, size_t *rows)
 
 int work_fetch(Work *w)
 {
+        const MonoTime end = work_slice(w);
         Errand errand;
         size_t rows = 0;
         int r = 0;
-        while (r >= 0 && rows < ROWS_MAX && channels_errand(w->turn->channels, w->now, batch_room(w->batch), &errand)) {
+        while (r >= 0 && rows < ROWS_MAX && !slice_is_over(end) &&
+               channels_errand(w->turn->channels, w->now, batch_room(w->batch), &errand)) {
                 rows++;
                 r = errand_run(w, &errand, &rows);
         }

@@ -169,7 +169,8 @@ int work_settle(Work *w)
 {
         Turn *turn = w->turn;
         int r = turn->growing_before > 0 ? growing_load(w) : 0;
-        for (int i = 0; i < SETTLED_AT_ONCE && r >= 0 && turn->settles_at.us <= w->now.us; i++) {
+        const MonoTime end = work_slice(w);
+        for (int i = 0; i < SETTLED_AT_ONCE && r >= 0 && !slice_is_over(end) && turn->settles_at.us <= w->now.us; i++) {
                 ArenaMark start = arena_mark(w->arena);
                 r = first_settle(w);
                 arena_rewind(w->arena, start);

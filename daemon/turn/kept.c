@@ -135,7 +135,7 @@ int kept_read(Turn *turn, unsigned stale)
                 turn_roster_ask(turn);
         if (stale & STALE_CONFIG)
                 turn->accord.is_known = false;
-        if ((stale & STALE_CLOCK) && turn->database_clock.is_followed)
+        if (stale & STALE_CLOCK)
                 turn->clock_saved_at = WALL_NONE;
         if (stale & STALE_GROWING)
                 turn_growing_ask(turn);

@@ -11,8 +11,11 @@
 #include "instance.h"
 
 enum {
-        NEWS_AT_ONCE = 64
+        NEWS_AT_ONCE = 64,
+        QUEUE_LONG = 64 /* of another's messages: it gets places for them only with its own turns */
 };
+
+static const Span SLICE = { 100 * INT64_C(1000) }; /* of a turn, for one kind of work */
 
 /* ---- saying ----------------------------------------------------------------------------------------------------- */
 
@@ -110,6 +113,7 @@ static void item_hear(Turn *turn, const JsonValue *said)
                 turn->drill_at = WALL_NONE;
                 break;
         case NEWS_AGED:
+                turn->forgetting.trusts_clock = false;
                 if (wall_is_set(turn->forgetting.next_round_at) && !turn->forgetting.is_in_round)
                         turn->forgetting.next_round_at.us = first;
                 break;
@@ -120,7 +124,9 @@ static void item_hear(Turn *turn, const JsonValue *said)
 
 static void changes_hear(Turn *turn, const JsonValue *news)
 {
-        turn->instance->stale |= (unsigned)news_number(json_get(news, TEXT("stale")));
+        const unsigned stale = (unsigned)news_number(json_get(news, TEXT("stale")));
+        turn->instance->stale |= stale;
+        turn->forgetting.trusts_clock |= (stale & STALE_DISTRUST) != 0;
         turn->due_at = wall_earlier(turn->due_at, (WallTime){ news_number(json_get(news, TEXT("due"))) });
         turn->settles_at = wall_earlier(turn->settles_at, (WallTime){ news_number(json_get(news, TEXT("settles"))) });
         turn->has_sweeps = json_is_true(json_get(news, TEXT("sweeps")));
@@ -236,15 +242,29 @@ int turn_begin(Turn *turn)
         return news_hear(turn);
 }
 
+/* It may have waited long for the others. Its lease counts from here, too: by both clocks, and by its own no later. */
+static Span time_ask(Work *w)
+{
+        const Span step = clock_follow(store_turn(w->store).now, w->batch->boot);
+        w->began_at = w->batch->boot = clock_boot();
+        w->now = w->batch->now = clock_wall();
+        return step;
+}
+
+/* In virtual time the batch has the database's. */
+static Span time_compare(DatabaseClock *c, const Batch *batch)
+{
+        const WallTime before = c->at_boot;
+        c->at_boot.us = batch->now.us - batch->boot.us;
+        return wall_is_set(before) ? wall_since(c->at_boot, before) : SPAN_ZERO;
+}
+
 /* Each turn hears the database's time: see clock_turn.c. Pauses of channels may have been moved by another instance
  * already, so they are only ever made shorter. */
 static void time_hear(Work *w)
 {
         DatabaseClock *c = &w->turn->database_clock;
-        if (!c->is_followed)
-                return;
-        const Span step = clock_follow(store_turn(w->store).now, w->batch->boot);
-        w->now = w->batch->now = wall_add(w->batch->now, step);
+        const Span step = c->is_followed ? time_ask(w) : time_compare(c, w->batch);
         if (llabs(step.us) <= SPAN_SECOND.us)
                 return;
         c->unsaved.us += step.us;
@@ -253,7 +273,7 @@ static void time_hear(Work *w)
                 channels_shift(w->turn->channels, w->now, step);
 }
 
-/* While it waited for its turn another may have had one, by a later time: which must not look like a clock that was set. */
+/* No two follow the database's clock exactly alike, and a turn before the last would look like a clock that was set. */
 int work_begin(Work *w)
 {
         Instance *me = w->turn->instance;
@@ -261,12 +281,22 @@ int work_begin(Work *w)
         if (r < 0 || !me)
                 return r;
         time_hear(w);
-        if (wall_since(me->heard_at, w->now).us < 10 * SPAN_SECOND.us)
+        if (wall_since(me->heard_at, w->now).us < SPAN_SECOND.us)
                 w->now = wall_later(w->now, me->heard_at);
         growing_set_known(w->turn->growing, wall_add(w->now, SPAN_SECOND));
         r = work_attend(w);
         me->heard_at = w->now;
         return r < 0 ? r : stale_read(w->turn);
+}
+
+MonoTime work_slice(const Work *w)
+{
+        return w->began_at.us != 0 ? mono_add(clock_boot(), SLICE) : w->began_at;
+}
+
+bool slice_is_over(MonoTime end)
+{
+        return end.us != 0 && mono_before(end, clock_boot());
 }
 
 static int news_commit(Turn *turn, const Work *w)
@@ -286,6 +316,8 @@ static int news_commit(Turn *turn, const Work *w)
 int work_commit(Work *w)
 {
         int r = news_commit(w->turn, w);
+        w->batch->holds_up = w->began_at.us != 0 && (mono_since(clock_boot(), w->began_at).us > 3 * SLICE.us ||
+                                                     w->turn->instance->elsewhere.count > QUEUE_LONG);
         if (r >= 0 && w->turn->instance)
                 instance_committed(w);
         return r;

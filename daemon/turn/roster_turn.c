@@ -163,7 +163,10 @@ int work_roster(Work *w)
         int r = turn->roster_after.number == 0 ? round_begin(w) : 0;
         int count = r < 0 ? r : store_case_owners(w->store, turn->roster_after, CASES_AT_ONCE, w->arena, &cases);
         r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++) {
+        const MonoTime end = work_slice(w);
+        bool is_cut = false;
+        for (int i = 0; i < count && r >= 0 && !is_cut; i++) {
+                is_cut = slice_is_over(end);
                 turn->roster_after = cases[i].place;
                 if (work_may_hand_over(w, cases[i].owner, cases[i].away))
                         r = work_due(w, cases[i].place.number);
@@ -171,7 +174,7 @@ int work_roster(Work *w)
                         r = case_retime(w, cases[i].place.number);
         }
         if (r >= 0)
-                r = count == CASES_AT_ONCE ? 1 : reached_hand_over(w);
+                r = count == CASES_AT_ONCE || is_cut ? 1 : reached_hand_over(w);
         w->batch->has_more |= r > 0;
         return r == 0 ? round_end(w) : MIN_OF(r, 0);
 }

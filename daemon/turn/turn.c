@@ -476,18 +476,21 @@ static int work_due_cases(Work *w)
         bool is_crowd = count == (int)most;
         if (is_crowd && turn->crowd_turns % CROWD_TURNS != 0)
                 w->batch->deliveries_wanted = w->batch->delivery_count;
-        turn->crowd_turns = is_crowd ? turn->crowd_turns + 1 : 0;
         int r = MIN_OF(count, 0);
         work_foresee_due(w, due, count);
-        for (int i = 0; i < count && r >= 0; i++)
-                r = work_due(w, due[i].number);
+        const MonoTime end = work_slice(w);
+        int done = 0;
+        while (done < count && r >= 0 && (done == 0 || !slice_is_over(end)))
+                r = work_due(w, due[done++].number);
+        is_crowd |= done < count;
+        turn->crowd_turns = is_crowd ? turn->crowd_turns + 1 : 0;
         if (r < 0)
                 return r;
         w->batch->has_more |= is_crowd;
         if (!work_holds(w))
                 return store_next_due(w->store, WALL_NONE, &turn->due_at);
         if (count > 0)
-                turn->due_after = due[count - 1];
+                turn->due_after = due[done - 1];
         return is_crowd ? 0 : store_next_due(w->store, w->now, &turn->due_at);
 }
 

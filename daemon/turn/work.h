@@ -54,7 +54,8 @@ typedef struct DigestRound {
 
 /* See clock_turn.c. */
 typedef struct DatabaseClock {
-        bool is_followed;
+        bool is_followed; /* else, among instances, time is virtual ... */
+        WallTime at_boot; /* ... and was this by the last turn */
         Span steps;   /* all together, as the store had them last */
         Span unsaved; /* seen here since */
 } DatabaseClock;
@@ -135,6 +136,7 @@ typedef struct Work {
         Arena *arena; /* scratch, gone after the turn; what a due case has taken of it, after that case */
         Arena *notes; /* of the lists of numbers below */
         WallTime now;
+        MonoTime began_at; /* since when other instances wait for it; 0: none do */
         Delivery **deliveries_end;
         bool has_letters; /* dead ones: they may have to make room */
         int64_t *sent;    /* deliveries handed out in this turn: out once it is committed */
@@ -308,6 +310,7 @@ typedef enum Stale { /* what has to be read again */
         STALE_CLOCK = 1 << 11,  /* the doubt of the database's */
         STALE_HEALTH = 1 << 15, /* of channels: found out as at a start */
         STALE_ALL = 0xffff,
+        STALE_DISTRUST = 1 << 16, /* of the clock, for retention: an operator vouches for it. Never assumed */
 } Stale;
 typedef enum NewsKind {
         NEWS_WITHDRAWN,
@@ -327,6 +330,10 @@ int turn_begin(Turn *turn) MUST_CHECK;
 int turn_end(Turn *turn, int r) MUST_CHECK;
 int work_begin(Work *w) MUST_CHECK;
 int work_commit(Work *w) MUST_CHECK;
+/* When work that begins now has to leave the rest to a later turn, because others wait: a row costs a database a hundred
+ * times as much on one day as on another. 0: counts alone bound it. */
+MonoTime work_slice(const Work *w);
+bool slice_is_over(MonoTime end);
 void news_undo(Turn *turn);
 /* To the others, with the transaction under way. */
 void news_stale(Turn *turn, Stale what);

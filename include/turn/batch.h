@@ -241,6 +241,7 @@ struct Batch {
         WallTime wake_at;   /* when something is due next */
         bool has_more;      /* more was due than one turn takes: come again at once */
         TurnFigures figures;
+        bool holds_up; /* other instances: the next one should be smaller */
         Span commit_took;
 };
 

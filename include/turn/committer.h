@@ -78,6 +78,7 @@ bool committer_is_settled(const Committer *committer); /* nothing waits, nothing
 
 /* Answers on their way to the store. */
 size_t committer_answers(const Committer *committer);
+size_t committer_answers_max(const Committer *committer); /* that should be gathered for one turn */
 bool committer_can_write(const Committer *committer); /* the last batch went well, and there is room on the disk */
 bool committer_takes_acts(const Committer *committer); /* they would be stored now, and it is not about to stop */
 bool committer_is_failing(const Committer *committer);

@@ -19,6 +19,15 @@ void do_instances(World *w, StoryLine *line)
         world_settle(w);
 }
 
+void do_one_machine(World *w, StoryLine *line UNUSED)
+{
+        if (w->stage.instance_count == 0)
+                return;
+        w->stage.instance_count = 0;
+        world_restart(w);
+        world_settle(w);
+}
+
 static void instance_stop(World *w, size_t instance)
 {
         w->stage.instances[instance].presence = (Presence){ .is_stopping = true, .is_leaving = true };

@@ -105,6 +105,7 @@ static const StoryStatement statements[] = {
         { "expect figure * is * of *", do_expect_figure },
         { "expect closedloopctl * says *", do_expect_verb },
         { "there are * instances", do_instances },
+        { "there is one machine", do_one_machine },
         { "instance * ...", do_instance },
         { "expect it came from instance *", do_expect_sender },
         { "expect the mailbox is read by *", do_expect_duty },

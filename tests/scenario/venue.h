@@ -10,6 +10,7 @@ void do_expect_erased(World *w, StoryLine *line);
 
 /* instances.c */
 void do_instances(World *w, StoryLine *line);
+void do_one_machine(World *w, StoryLine *line);
 void do_instance(World *w, StoryLine *line);
 void do_expect_sender(World *w, StoryLine *line);
 void do_expect_duty(World *w, StoryLine *line);
