@@ -376,8 +376,8 @@ static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, 
 
 static bool reply_find(const Ask *q, Turn *turn, Link *ret)
 {
-        Text key = turn_reply_key(turn, q->arena);
-        for (size_t i = 0; i < q->operand_count && key.data; i++)
+        Text key = turn_reply_key(turn);
+        for (size_t i = 0; i < q->operand_count; i++)
                 if (link_address_read(key, q->operands[i], q->caller, q->arena, ret))
                         return true;
         return false;

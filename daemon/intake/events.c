@@ -34,7 +34,7 @@ static void page_run(void *userdata, Turn *turn, WallTime now UNUSED)
         EventPage *p = &f->events.page;
         EventOut *rows;
         CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
-        Text source = arena_textf(p->arena, "/closedloopd/" TEXT_F, TEXT_ARG(turn_installation(turn, p->arena)));
+        Text source = arena_textf(p->arena, "/closedloopd/" TEXT_F, TEXT_ARG(turn_installation(turn)));
         int count = store_events_out(turn_store(turn), f->events.arrived, EVENTS_AT_ONCE, p->arena, &rows);
         p->events = arena_array(p->arena, OutEvent, (size_t)MAX_OF(count, 0));
         for (int i = 0, r; i < count; i++) {

@@ -1,6 +1,6 @@
 /* backend.h - what the files of the store share; nobody else includes it (but for its unit tests).
- * Every statement stands in statement_tbl.h, is prepared once at start and reset before a function returns: an open
- * SELECT would keep the checkpoint from finishing.
+ * Every statement stands in statement_tbl.h, is prepared once and done with before a function returns: an open
+ * SELECT would keep SQLite's checkpoint from finishing.
  * Errors:  negative errno, and the words in store->error. */
 #pragma once
 

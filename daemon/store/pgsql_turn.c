@@ -123,6 +123,15 @@ static int turn_take(Store *store)
         return r;
 }
 
+/* What a reader asks may take long; this does not, so a silent network shows soon. */
+static int moment_take(Store *reader)
+{
+        reader->pgsql->patience.us = 2 * pgsql_stall.us;
+        int r = pgsql_peek(reader, &reader->turn);
+        reader->pgsql->patience = pgsql_patience(reader);
+        return r;
+}
+
 bool pgsql_make_way(Store *store)
 {
         if (strcmp(store->pgsql->code, "55P03") != 0)
@@ -136,7 +145,7 @@ int pgsql_begin(Store *store)
         store->doubt = 0;
         for (int i = 0; i < LOCK_TRIES_MAX; i++) {
                 pgsql_start(store, !store->is_reader);
-                int r = store->is_reader ? pgsql_peek(store, &store->turn) : turn_take(store);
+                int r = store->is_reader ? moment_take(store) : turn_take(store);
                 if (r >= 0)
                         return 0;
                 pgsql_end(store);

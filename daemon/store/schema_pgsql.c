@@ -70,6 +70,8 @@ static bool is_about_old_rows(Text sql)
 /* ANALYZE would keep samples of what customers wrote, where nothing forgets them. */
 static void put_no_samples(Buffer *b)
 {
+        buffer_put_literal(b, "ALTER INDEX case_customer ALTER 1 SET STATISTICS 0;\n"
+                              "ALTER INDEX promoter_customer ALTER 1 SET STATISTICS 0, ALTER 2 SET STATISTICS 0;\n");
         for (const Table *t = store_tables; t->name; t++)
                 for (const Column *c = t->columns; c < t->columns + t->count; c++)
                         if (c->privacy == PRIVACY_PERSONAL)

@@ -17,38 +17,34 @@ enum {
 #define REPLY_KEY "reply_key"
 #define INSTALLATION "installation"
 
-static Text kept_word(Turn *turn, const char *name, Arena *arena)
+Text turn_reply_key(const Turn *turn)
 {
-        Text word = TEXT_NONE;
-        return store_meta_get(turn->store, name, arena, &word) < 0 ? TEXT_NONE : word;
+        return turn->reply_key;
 }
 
-Text turn_reply_key(Turn *turn, Arena *arena)
+Text turn_installation(const Turn *turn)
 {
-        return kept_word(turn, REPLY_KEY, arena);
-}
-
-Text turn_installation(Turn *turn, Arena *arena)
-{
-        return kept_word(turn, INSTALLATION, arena);
+        return turn->installation;
 }
 
 /* So many random bytes, made once and kept as long as the store. */
-static int random_word_make(Turn *turn, const char *name, size_t count)
+static int random_word_make(Turn *turn, const char *name, size_t count, Text *ret)
 {
         uint8_t bytes[24];
-        if (kept_word(turn, name, turn->memory).data)
-                return 0;
+        int r = store_meta_get(turn->store, name, turn->memory, ret);
+        if (r < 0 || ret->data)
+                return r;
         must(count <= sizeof(bytes) && RAND_bytes(bytes, (int)count) == 1);
         Buffer hex = buffer_in(turn->memory);
         for (size_t i = 0; i < count; i++)
                 buffer_putf(&hex, "%02x", bytes[i]);
-        int r = turn_begin(turn);
-        Text theirs = TEXT_NONE; /* of an instance that starts at the same moment */
-        if (r >= 0)
-                r = store_meta_get(turn->store, name, turn->memory, &theirs);
-        if (r >= 0 && !theirs.data)
-                r = store_meta_set(turn->store, name, buffer_text(&hex));
+        r = turn_begin(turn);
+        if (r >= 0) /* an instance that starts at the same moment may have made it */
+                r = store_meta_get(turn->store, name, turn->memory, ret);
+        if (r >= 0 && !ret->data) {
+                *ret = buffer_text(&hex);
+                r = store_meta_set(turn->store, name, *ret);
+        }
         return turn_end(turn, r);
 }
 
@@ -73,17 +69,15 @@ int turn_new(Store *store, Arena *arena, Turn **ret, Text *reterr_message)
         if (r >= 0)
                 r = channels_load_pending(turn, true);
         if (r >= 0)
-                r = random_word_make(turn, REPLY_KEY, 24);
+                r = random_word_make(turn, REPLY_KEY, 24, &turn->reply_key);
         if (r >= 0)
-                r = random_word_make(turn, INSTALLATION, 8);
+                r = random_word_make(turn, INSTALLATION, 8, &turn->installation);
         if (r < 0) {
                 *reterr_message = arena_textf(arena, "could not read the store: %s%s", store_error(store),
                                               r == -EUCLEAN ? ". " STORE_WAY_OUT : "");
                 turn->store = NULL; /* stays the caller's */
                 return r;
         }
-        turn->reply_key = turn_reply_key(turn, turn->memory);
-        turn->installation = turn_installation(turn, turn->memory);
         *ret = steal(turn);
         return 0;
 }
@@ -101,6 +95,7 @@ int turn_new_reader(Turn *turn, Turn **ret)
         reader->channels = channels_ref(turn->channels);
         reader->store = store;
         reader->reply_key = turn->reply_key;
+        reader->installation = turn->installation;
         *ret = reader;
         return 0;
 }

@@ -142,8 +142,8 @@
         X(STORE_FAILED, ERR, "1dcd5b856fed4edaac4b885a904bbf62", \
           "the disk failed under the store", \
           "A read or a write of the database file was answered with an error. The service has stopped so that " \
-          "nothing uncertain goes out.", \
-          "Nothing is lost that was committed, and systemd starts it again. Look for disk errors with journalctl " \
+          "nothing uncertain goes out. With PostgreSQL: it has lost what it had committed, as the line says.", \
+          "Nothing is lost that the file has committed, and systemd starts it again. Look for disk errors with journalctl " \
           "-k; if it comes back, move the state to another disk.") \
         X(STORE_REFUSED, ERR, "c37b13061fbf47228e2344868bc340e5", \
           "the store cannot be used", \
@@ -154,14 +154,16 @@
         X(STORE_WAITING, ERR, "6a5137d6be964af19871e97bbdcc5aa1", \
           "the store cannot be written to", \
           "Most often the disk is full, or the folder may only be read. Or the file was removed or replaced while the " \
-          "service runs. No answer is read meanwhile and none is lost: Kafka keeps them.", \
+          "service runs. Or PostgreSQL is away, read-only or full: mend what the line says of it. " \
+          "No answer is read meanwhile and none is lost: Kafka keeps them.", \
           "Make room (df -h on the store's folder) or mend the folder's rights. It is tried again every 5 seconds " \
           "and goes on by itself. If the file is gone, do not stop the service before closedloopctl backup FILE has " \
           "saved what it holds; then restore that.") \
         X(STORE_HANGS, ERR, "dba703881dcf4e74a0a73f1f63f7038d", \
           "the store does not answer", \
           "The disk neither does what it was asked nor refuses: a disk that fails, a controller that resets, a volume " \
-          "whose other side is gone. Nothing is read or decided meanwhile, and nothing is lost.", \
+          "whose other side is gone. Or PostgreSQL does not answer, or waits for its standby. " \
+          "Nothing is read or decided meanwhile, and nothing is lost.", \
           "Look at journalctl -k and iostat -x 5. It goes on by itself when the disk does; otherwise the watchdog " \
           "starts the service again after a minute.") \
         X(STORE_LOW, ERR, "b435a9e715b84fe4b44c0772f3e0dac3", \

@@ -103,11 +103,11 @@ Staff turn_staff(Turn *turn, WallTime now);
  * overlaps that time. Their cases follow with the next turn. */
 int turn_absences_replace(Turn *turn, const Absence *which, AbsenceList with, WallTime now) MUST_CHECK;
 
-/* Signs the addresses to which people reply; made with the store. Absent: it could not be read. */
-Text turn_reply_key(Turn *turn, Arena *arena);
+/* Signs the addresses to which people reply; made with the store. */
+Text turn_reply_key(const Turn *turn);
 
 /* Which one this is, for other systems: made with the store, and the same as long as that is kept. */
-Text turn_installation(Turn *turn, Arena *arena);
+Text turn_installation(const Turn *turn);
 
 const Config *turn_config(const Turn *turn); /* by which it looks, or decides */
 

@@ -1,0 +1,52 @@
+"""One instance, and a PostgreSQL that is not as it should be."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+
+from harness import CTL, Env, answers, eventually
+
+# The commit of an event waits for a standby that never comes: it is on the disk, and its answer does not leave.
+UNANSWERED = """CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN SET LOCAL synchronous_commit = on; RETURN NEW; END $$;
+                CREATE TRIGGER hold AFTER INSERT ON case_event FOR EACH ROW WHEN (NEW.act_key = 'once') EXECUTE FUNCTION hold()"""
+
+
+def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_not_known(env: Env):
+    server, kafka = env.postgres(synchronous_commit="local", synchronous_standby_names="nobody"), env.kafka()
+    topic = env.topic(kafka)
+    daemon = env.instance("a", server.conninfo(), kafka, topic, env.receivers())
+    note = [str(CTL), "-s", daemon.socket, "note", "1", "--note", "rang twice", "--key", "once"]
+
+    def log() -> str:
+        return daemon.log.read_text(encoding="utf-8") if daemon.log.exists() else ""
+
+    server.stop()
+    daemon.start(is_ready=False)
+    eventually(lambda: "no connection to PostgreSQL" in log(), "it says what it waits for")
+    server.start()
+    daemon.await_ready()
+
+    server.set("default_transaction_read_only", "on")
+    kafka.produce(topic, answers(40))
+    eventually(lambda: "read-only" in daemon.ctl("status")["store"], "the status says so")
+    said = subprocess.run(note, capture_output=True, text=True, check=False)
+    assert said.returncode == os.EX_TEMPFAIL and "Nothing has changed" in said.stdout + said.stderr, said
+    server.sql("SET default_transaction_read_only = off", UNANSWERED)
+    server.set("default_transaction_read_only", "off")
+    eventually(lambda: server.sql("SELECT sum(next_offset) FROM kafka_offset") == "40", "it goes on by itself")
+
+    with subprocess.Popen(note, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as telling:
+        eventually(lambda: "SyncRep" in server.sql("SELECT wait_event FROM pg_stat_activity"), "the act is being committed")
+        server.kill()
+        words = telling.communicate()[0]
+    assert telling.returncode == os.EX_TEMPFAIL and "not known yet" in words, words
+    assert "Nothing has changed" not in words and "not done" not in words, words
+    server.start()
+    eventually(lambda: daemon.ctl("status")["store"] == "ok", "it is back")
+    assert daemon.ctl(*note[3:])["repeated"]
+    assert server.sql("SELECT count(*) FROM case_event WHERE act_key = 'once'") == "1"
+    assert server.sql("SELECT count(customer) > 1 FROM cases") == "t"
+    assert server.sql("ANALYZE", "SELECT tablename FROM pg_stats WHERE tablename LIKE '%customer'") == "", "no samples of their ids"
+    assert "rang twice" not in log()
+    assert daemon.stop() == 0, daemon.log_tail()
