@@ -17,14 +17,14 @@ typedef struct Key {
 
 /* Its first marks are these members, which never change, of all the rows that its answer depends on. Without any it depends
  * only on which rows there are. */
-typedef struct Question {
+typedef struct Lookup {
         StatementId id;
         const char *table; /* NULL: who asks keeps notes of what is written since */
         Key keys[2];
         bool recurs; /* nobody asks it ahead, but many times in a turn */
-} Question;
+} Lookup;
 
-static const Question QUESTIONS[] = {
+static const Lookup LOOKUPS[] = {
         { STATEMENT_CASE_NEXT, "cases " },
         { STATEMENT_CASE_LOAD, "cases ", { KEY(Case, number) } },
         { STATEMENT_CASE_OF_CUSTOMER, "cases ", { KEY(Case, customer) } },
@@ -58,7 +58,7 @@ struct Known {
         Known *next;      /* in its bucket */
         uint64_t subject; /* hash of statement and keys */
         Text whole;       /* statement and all marks */
-        int64_t era;      /* of its question */
+        int64_t era;      /* of its look-up */
         Cursor *cursor;   /* NULL: a note */
         int64_t written;  /* the one of its rows that was, since; 0: none; -1: who knows */
 };
@@ -66,21 +66,21 @@ struct Known {
 struct Ahead {
         Arena *memory;
         bool is_asking;
-        int64_t eras[COUNT_OF(QUESTIONS)]; /* one more: all its answers are forgotten */
+        int64_t eras[COUNT_OF(LOOKUPS)]; /* one more: all its answers are forgotten */
         int64_t lasts[COUNT_OF(
-                QUESTIONS)]; /* of those for the last row's number: what they would say now; 0: not known */
+                LOOKUPS)]; /* of those for the last row's number: what they would say now; 0: not known */
         Known *buckets[BUCKETS];
 };
 
-static const Question *question_of(StatementId id)
+static const Lookup *lookup_of(StatementId id)
 {
-        for (const Question *q = QUESTIONS; q < QUESTIONS + COUNT_OF(QUESTIONS); q++)
+        for (const Lookup *q = LOOKUPS; q < LOOKUPS + COUNT_OF(LOOKUPS); q++)
                 if (q->id == id)
                         return q;
         return NULL;
 }
 
-static uint64_t subject_of(const Question *q, const BoundValue *marks)
+static uint64_t subject_of(const Lookup *q, const BoundValue *marks)
 {
         uint64_t parts[1 + COUNT_OF(q->keys)] = { q->id };
         for (size_t i = 0; marks && i < COUNT_OF(q->keys) && q->keys[i].kind; i++)
@@ -108,12 +108,12 @@ static void known_add(Ahead *a, Known known)
         **first = known;
 }
 
-static Cursor *answer_find(Ahead *a, const Question *q, const BoundValue *marks, int64_t but_for)
+static Cursor *answer_find(Ahead *a, const Lookup *q, const BoundValue *marks, int64_t but_for)
 {
         ArenaMark start = arena_mark(a->memory);
         Text whole = whole_of(a, q->id, marks);
         const Known *k = a->buckets[subject_of(q, marks) % BUCKETS];
-        while (k && (k->era != a->eras[q - QUESTIONS] || (k->written != 0 && k->written != but_for) ||
+        while (k && (k->era != a->eras[q - LOOKUPS] || (k->written != 0 && k->written != but_for) ||
                      !text_equal(k->whole, whole)))
                 k = k->next;
         arena_rewind(a->memory, start);
@@ -136,16 +136,16 @@ void store_ask_ahead(Store *store, bool is_asking)
 bool ahead_ask(Store *store, StatementId id, const BoundValue *marks)
 {
         Ahead *a = store->ahead;
-        const Question *q = a ? question_of(id) : NULL;
+        const Lookup *q = a ? lookup_of(id) : NULL;
         if (q && (a->is_asking || q->recurs) && !answer_find(a, q, marks, 0))
-                known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, id, marks), a->eras[q - QUESTIONS],
+                known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, id, marks), a->eras[q - LOOKUPS],
                                       store->driver->ask(store, id, marks, false) });
         return q && a->is_asking;
 }
 
 Cursor *ahead_answer(Store *store, StatementId id, const BoundValue *marks)
 {
-        const Question *q = store->ahead ? question_of(id) : NULL;
+        const Lookup *q = store->ahead ? lookup_of(id) : NULL;
         return q ? answer_find(store->ahead, q, marks, 0) : NULL;
 }
 
@@ -153,7 +153,7 @@ bool ahead_finds_only(Store *store, StatementId id, const BoundValue *marks, int
 {
         const Driver *d = store->driver;
         Ahead *a = store->ahead;
-        Cursor *s = a && !a->is_asking ? answer_find(a, question_of(id), marks, number) : NULL;
+        Cursor *s = a && !a->is_asking ? answer_find(a, lookup_of(id), marks, number) : NULL;
         if (!s)
                 return false;
         int r = d->step(store, d->again(s));
@@ -165,7 +165,7 @@ bool ahead_finds_only(Store *store, StatementId id, const BoundValue *marks, int
 
 int64_t *ahead_last(Store *store, StatementId id)
 {
-        return &store->ahead->lasts[question_of(id) - QUESTIONS];
+        return &store->ahead->lasts[lookup_of(id) - LOOKUPS];
 }
 
 void ahead_end(Store *store)
@@ -182,7 +182,7 @@ void ahead_end(Store *store)
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static void row_forget(Ahead *a, const Question *q, const Table *t, const void *row)
+static void row_forget(Ahead *a, const Lookup *q, const Table *t, const void *row)
 {
         const int64_t number = *(const int64_t *)((const char *)row + t->columns->offset);
         BoundValue marks[COUNT_OF(q->keys)] = { 0 };
@@ -217,8 +217,8 @@ void ahead_written(Store *store, StatementId id, const void *row)
         if (id == STATEMENT_SECOND_SCORE || id == STATEMENT_CONTACT_CONFIRM) /* columns that no Case has */
                 return;
         const char *table = table_written(id);
-        for (size_t i = 0; i < COUNT_OF(QUESTIONS); i++) {
-                const Question *q = &QUESTIONS[i];
+        for (size_t i = 0; i < COUNT_OF(LOOKUPS); i++) {
+                const Lookup *q = &LOOKUPS[i];
                 if (!q->table || (table && strncmp(table, q->table, strlen(q->table)) != 0))
                         continue;
                 if (is_of_its_row(id) && q->keys[0].kind) {

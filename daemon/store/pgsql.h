@@ -15,12 +15,12 @@ typedef struct Query {
         int64_t prepared_on; /* which connection */
 } Query;
 
-typedef struct Request {
+typedef struct PgsqlRequest {
         Query *query;
         PGresult **ret_result; /* has to be there until pgsql_wait(); NULL: nobody wants it */
         bool changes_one;      /* if it does not: -ESTALE */
         bool only_prepares;
-} Request;
+} PgsqlRequest;
 
 typedef struct Pgsql {
         Arena *memory, *scratch;
@@ -32,7 +32,7 @@ typedef struct Pgsql {
         MonoTime again_at; /* no connection is tried before */
         Span pause, patience;
         atomic_bool is_interrupted;
-        Request *requests; /* whose answers have not been read */
+        PgsqlRequest *requests; /* whose answers have not been read */
         size_t request_count;
         bool is_open; /* a transaction, though its connection may be gone */
         int error;    /* with these words, and PostgreSQL's code if it gave one */
@@ -80,7 +80,7 @@ Text pgsql_text(const PGresult *result, int row, int column, Arena *arena);
 void pgsql_new(Store *store, const char *conninfo, const char *password);
 void pgsql_free(Store *store);
 void pgsql_disconnect(Pgsql *pg);
-void pgsql_send(Store *store, Request request, const BoundValue *marks);
+void pgsql_send(Store *store, PgsqlRequest request, const BoundValue *marks);
 void pgsql_say(Store *store, const char *sql, const BoundValue *marks, PGresult **ret_result); /* one statement */
 int pgsql_wait(Store *store) MUST_CHECK; /* for all that was sent */
 /* Both, for what only reads. */

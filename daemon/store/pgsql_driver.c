@@ -58,7 +58,7 @@ void pgsql_attach(Store *store, const char *conninfo, const char *password)
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static int change_send(Store *store, Request request, const BoundValue *marks)
+static int change_send(Store *store, PgsqlRequest request, const BoundValue *marks)
 {
         if (!store->has_begun)
                 return store_refuse(store, -EINVAL, "nothing is written outside a turn (at %s)", request.query->name);
@@ -70,7 +70,7 @@ static int change_send(Store *store, Request request, const BoundValue *marks)
 static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
 {
         CLEANUP(pgsql_result_freep) PGresult *result = NULL;
-        int r = change_send(store, (Request){ &store->pgsql->queries[id], &result }, marks);
+        int r = change_send(store, (PgsqlRequest){ &store->pgsql->queries[id], &result }, marks);
         if (r < 0)
                 return r;
         if (ret_number && PQntuples(result) > 0)
@@ -80,7 +80,7 @@ static int change(Store *store, StatementId id, const BoundValue *marks, int64_t
 
 static int defer(Store *store, StatementId id, const BoundValue *marks, bool changes_one)
 {
-        return change_send(store, (Request){ &store->pgsql->queries[id], .changes_one = changes_one }, marks);
+        return change_send(store, (PgsqlRequest){ &store->pgsql->queries[id], .changes_one = changes_one }, marks);
 }
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
@@ -115,7 +115,7 @@ static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool i
         if (is_long)
                 walk_begin(store, c, id, marks);
         else
-                pgsql_send(store, (Request){ query, &c->result }, marks);
+                pgsql_send(store, (PgsqlRequest){ query, &c->result }, marks);
         return c;
 }
 

@@ -109,7 +109,7 @@ static int turn_take(Store *store)
         Pgsql *pg = store->pgsql;
         const Driver *d = store->driver;
         CLEANUP(pgsql_result_freep) PGresult *look = NULL;
-        pgsql_send(store, (Request){ &pg->lock }, NULL);
+        pgsql_send(store, (PgsqlRequest){ &pg->lock }, NULL);
         Cursor *figures = d->ask(store, STATEMENT_FIGURES_LOAD, NULL, false);
         int r = look_take(store, &look, &store->turn);
         if (r >= 0)
@@ -191,7 +191,7 @@ static int written_commit(Store *store)
         CLEANUP(pgsql_result_freep) PGresult *passed = NULL;
         if (pg->ticket_committed == 0)
                 pgsql_say(store, WRITERS_TRIM, NULL, NULL);
-        pgsql_send(store, (Request){ &pg->pass, &passed },
+        pgsql_send(store, (PgsqlRequest){ &pg->pass, &passed },
                    VALUES(V_INTEGER(pg->writer), V_INTEGER(ticket), V_INTEGER(store->event_out_last)));
         int r = pg->error < 0 || has_expectations(pg) ? pgsql_wait(store) : 0;
         if (r < 0)

@@ -123,7 +123,7 @@ static PGresult *result_await(Pgsql *pg)
         return pg->connection ? PQgetResult(pg->connection) : NULL;
 }
 
-static void answer_take(Pgsql *pg, const Request *request)
+static void answer_take(Pgsql *pg, const PgsqlRequest *request)
 {
         CLEANUP(pgsql_result_freep) PGresult *result = result_await(pg);
         bool is_good = PQresultStatus(result) == PGRES_COMMAND_OK || PQresultStatus(result) == PGRES_TUPLES_OK;
@@ -165,7 +165,7 @@ int pgsql_wait(Store *store)
 
 /* ---- requests ---------------------------------------------------------------------------------------------------- */
 
-static void request_queue(Pgsql *pg, Request request, const BoundValue *marks)
+static void request_queue(Pgsql *pg, PgsqlRequest request, const BoundValue *marks)
 {
         static Query nameless; /* stands for those that are gone when their answer comes */
         if (pg->request_count + 2 > REQUESTS_MAX)
@@ -179,7 +179,7 @@ static void request_queue(Pgsql *pg, Request request, const BoundValue *marks)
         bool is_kept = q->name && !pg->is_pooled, is_sent = true;
         if (is_kept && q->prepared_on != pg->connections) {
                 is_sent = PQsendPrepare(pg->connection, q->name, q->sql, p.count, p.types);
-                pg->requests[pg->request_count++] = (Request){ q, .only_prepares = true };
+                pg->requests[pg->request_count++] = (PgsqlRequest){ q, .only_prepares = true };
                 q->prepared_on = pg->connections;
         }
         if (is_sent)
@@ -198,7 +198,7 @@ static void settings_queue(Store *store)
 {
         Pgsql *pg = store->pgsql;
         Span idle = store->is_reader ? SPAN_MINUTE : pgsql_stall;
-        request_queue(pg, (Request){ &pg->settings }, VALUES(V_INTEGER(pg->is_pooled), V_INTEGER(idle.us / 1000)));
+        request_queue(pg, (PgsqlRequest){ &pg->settings }, VALUES(V_INTEGER(pg->is_pooled), V_INTEGER(idle.us / 1000)));
 }
 
 /* ---- the connection ---------------------------------------------------------------------------------------------- */
@@ -273,7 +273,7 @@ static void session_begin(Store *store)
         Pgsql *pg = store->pgsql;
         CLEANUP(pgsql_result_freep) PGresult *process = NULL;
         (void)PQsetNoticeReceiver(pg->connection, notice_drop, NULL);
-        request_queue(pg, (Request){ &(Query){ .sql = "SELECT pg_backend_pid()" }, &process }, NULL);
+        request_queue(pg, (PgsqlRequest){ &(Query){ .sql = "SELECT pg_backend_pid()" }, &process }, NULL);
         round_trip(pg);
         pg->is_pooled = pg->error == 0 && pgsql_integer(process, 0, 0) != PQbackendPID(pg->connection);
         if (!pg->is_pooled)
@@ -317,7 +317,7 @@ static void connection_need(Store *store)
                 connect_again(store);
 }
 
-void pgsql_send(Store *store, Request request, const BoundValue *marks)
+void pgsql_send(Store *store, PgsqlRequest request, const BoundValue *marks)
 {
         Pgsql *pg = store->pgsql;
         if (!pg->is_open && pg->request_count == 0 && pg->error == 0) {
@@ -330,12 +330,12 @@ void pgsql_send(Store *store, Request request, const BoundValue *marks)
 
 void pgsql_say(Store *store, const char *sql, const BoundValue *marks, PGresult **ret_result)
 {
-        pgsql_send(store, (Request){ &(Query){ .sql = sql }, ret_result }, marks);
+        pgsql_send(store, (PgsqlRequest){ &(Query){ .sql = sql }, ret_result }, marks);
 }
 
 int pgsql_read(Store *store, Query *query, const BoundValue *marks, PGresult **ret)
 {
-        pgsql_send(store, (Request){ query, ret }, marks);
+        pgsql_send(store, (PgsqlRequest){ query, ret }, marks);
         return pgsql_wait(store);
 }
 
@@ -360,7 +360,7 @@ void pgsql_end(Store *store)
         round_trip(pg);
         pg->error = 0;
         if (pg->connection && PQtransactionStatus(pg->connection) != PQTRANS_IDLE)
-                request_queue(pg, (Request){ &(Query){ .sql = "ROLLBACK" } }, NULL);
+                request_queue(pg, (PgsqlRequest){ &(Query){ .sql = "ROLLBACK" } }, NULL);
         round_trip(pg);
         if (pg->error < 0)
                 pgsql_disconnect(pg);
@@ -377,7 +377,7 @@ void pgsql_new(Store *store, const char *conninfo, const char *password)
         pg->conninfo = arena_text(memory, text_from(conninfo)).data;
         pg->password = arena_text(memory, text_from(password)).data;
         pg->patience = pgsql_patience(store);
-        pg->requests = arena_array(memory, Request, REQUESTS_MAX);
+        pg->requests = arena_array(memory, PgsqlRequest, REQUESTS_MAX);
         pg->settings = (Query){ "SETTINGS", SETTINGS };
 }
 

@@ -18,6 +18,11 @@
         EITHER("state = " state " ORDER BY number", "state BETWEEN " state " AND " state " ORDER BY state, number")
 #define NEXT_NUMBER(table) "(SELECT coalesce(max(number), 0) + 1 FROM " table ")"
 #define THEIRS(mark) "customer = " mark IN_PGSQL(" AND " INDEXED("customer") " = " INDEXED(mark))
+#define THEIR_NEWEST(customer, source)                                  \
+        " FROM cases WHERE " THEIRS(customer)                           \
+                EITHER(" AND source = " source " ORDER BY number DESC", \
+                       " AND source BETWEEN " source " AND " source " ORDER BY source DESC, number DESC")
+#define THEIR_NUMBERS(customer, source, limit) AMONG("SELECT number" THEIR_NEWEST(customer, source) " LIMIT " limit)
 /* The mark is NULL for any. */
 #define ANY_OR(column, mark) "(" TYPED(mark, "text") " IS NULL OR " column " = " mark ")"
 #define IS_OFF(mark) TYPED(mark, "bigint") " = 0"
@@ -121,14 +126,10 @@
         X(CASE_SAVE, TURN, "UPDATE cases SET {cases=} WHERE number = ? AND sequence = ?")                              \
         X(CASE_SAVE_IN_PLACE, TURN, "UPDATE cases SET {cases~} WHERE number = ? AND sequence = ?")                     \
         X(CASE_LOAD, TURN, "SELECT {cases} FROM cases WHERE number = ?")                                               \
-        X(CASE_OF_CUSTOMER, TURN,                                                                                      \
-          "SELECT {cases} FROM cases WHERE " THEIRS("?1") " AND source = ? ORDER BY number DESC LIMIT 1")              \
+        X(CASE_OF_CUSTOMER, TURN, "SELECT {cases}" THEIR_NEWEST("?1", "?2") " LIMIT 1")                                \
         X(CASE_NOT_CLOSED_OF_CUSTOMER, TURN,                                                                           \
-          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(                     \
-                  "?1") " "                                                                                            \
-                        "AND source = ? ORDER BY number DESC LIMIT 64") " AND " NOT_BY("state") " < 3 ORDER BY "       \
-                                                                                                "state, "              \
-                                                                                                "number DESC LIMIT 1") \
+          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64") " AND " NOT_BY(                     \
+                  "state") " < 3 ORDER BY state, number DESC LIMIT 1")                                                 \
         X(CUSTOMER_IN_TOUCH, TURN, IN_TOUCH(THEIRS("?1") NEWEST_FIRST))                                                \
         X(ACCOUNT_IN_TOUCH, TURN, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"))                      \
         /* two halves: SQLite's comparison of pairs would walk through all that are due at the same moment */          \
@@ -176,14 +177,10 @@
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
         X(SECOND_SCORE_OF, TURN, "SELECT {second_score} FROM cases WHERE number = ?")                                  \
         X(SECOND_SCORE, TURN,                                                                                          \
-          "UPDATE cases SET {second_score=} WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(              \
-                  "?3") " "                                                                                            \
-                        "AND source = ?4 ORDER BY number DESC LIMIT 16") " AND asked_at >= ?5 AND asked_at < ?2 "      \
-                                                                         "AND coalesce(first_contact_at, "             \
-                                                                         "promised_at) < ?2 "                          \
-                                                                         "AND (second_at IS NULL OR second_at > ?2 "   \
-                                                                         "OR "                                         \
-                                                                         "second_at <= first_contact_at)")             \
+          "UPDATE cases SET {second_score=} WHERE asked_at >= ?5 AND asked_at < ?2 "                                   \
+          "AND coalesce(first_contact_at, promised_at) < ?2 "                                                          \
+          "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at) "                                \
+          "AND number" THEIR_NUMBERS("?3", "?4", "16"))                                                                \
         X(FACTS_FOLLOWED_UP, LIST, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL")                  \
         /* pilots */                                                                                                   \
         X(FOLLOWED, TURN,                                                                                              \

@@ -106,7 +106,7 @@ static int row_put(Walk *w, const BoundValue *row, size_t bytes)
                 sqlite_driver.done(w->to, cursor);
                 return r;
         }
-        pgsql_send(w->to, (Request){ &w->shape->insert }, row);
+        pgsql_send(w->to, (PgsqlRequest){ &w->shape->insert }, row);
         w->queued_bytes += bytes;
         if (w->queued_bytes < QUEUED_BYTES_MAX)
                 return 0;
