@@ -7,6 +7,7 @@
 
 #include "dialect.h"
 
+/* clang-format off */
 /* Of V_PAGE(); a limit of -1 is none. */
 #define PAGED " LIMIT " EITHER("?", "nullif(?::bigint, -1)") " OFFSET ?"
 /* To PostgreSQL all ways through a table that is still empty are alike. These leave it one: the rows are not to be found by
@@ -29,22 +30,19 @@
 
 /* Of each list of cases: ?1 how far it may walk, ?2 owner, ?3 territory, ?4 customer (NULL: any), ?5 and ?6 whether only
  * open and only overdue ones are asked for, ?7 now, ?8 how many are wanted. */
-#define CASE_FILTER                                                                                       \
-        ANY_OR("owner", "?2")                                                                             \
-        " AND " ANY_OR("territory", "?3") " AND " ANY_OR("customer", "?4") " AND (" IS_OFF(               \
-                "?5") " OR state < 3) "                                                                   \
-                      "AND (" IS_OFF("?6") " OR (state = 1 AND mode IN (0, 2) AND window_ends_at < ?7)) " \
-                                           "ORDER BY number DESC LIMIT ?8"
+#define CASE_FILTER                                                                                    \
+        ANY_OR("owner", "?2") " AND " ANY_OR("territory", "?3") " AND " ANY_OR("customer", "?4")       \
+        " AND (" IS_OFF("?5") " OR state < 3) AND (" IS_OFF("?6") " OR (state = 1 AND mode IN (0, 2) " \
+        "AND window_ends_at < ?7)) ORDER BY number DESC LIMIT ?8"
 
 /* Counted in an index, which does not know drills; of these only the last one can be open. */
 #define OVERDUE_BETWEEN "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2"
 
 /* Of the newest of some cases, those that wait for a call or have had one since ?2. */
-#define IN_TOUCH(which)                                                                                           \
-        "SELECT {cases} FROM cases WHERE number" AMONG(                                                           \
-                "SELECT number FROM cases WHERE " which                                                           \
-                " LIMIT 256") " AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) > ?2) " \
-                              "ORDER BY number DESC LIMIT ?3"
+#define IN_TOUCH(which)                                                                                      \
+        "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " which " LIMIT 256") \
+        " AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) > ?2) "                  \
+        "ORDER BY number DESC LIMIT ?3"
 
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \
@@ -103,9 +101,9 @@
           "ON CONFLICT (source, territory) DO UPDATE SET answers = anonymous.answers + 1, last_at = excluded.last_at") \
         X(ANONYMOUS, LIST, "SELECT {anonymous} FROM anonymous ORDER BY answers DESC, territory, source LIMIT ?")       \
         X(RESPONSE_ADD, TURN,                                                                                          \
-          "INSERT INTO response ({response}) VALUES ({response?}) ON CONFLICT " EITHER(                                \
-                  "(source, response_id) DO NOTHING ON CONFLICT (topic, partition, record_offset, log) ",              \
-                  "") "DO NOTHING")                                                                                    \
+          "INSERT INTO response ({response}) VALUES ({response?}) ON CONFLICT "                                        \
+          EITHER("(source, response_id) DO NOTHING ON CONFLICT (topic, partition, record_offset, log) ", "")           \
+          "DO NOTHING")                                                                                                \
         X(RESPONSES_OF_CASE, TURN, "SELECT {response} FROM response WHERE case_number = ? ORDER BY number DESC" PAGED) \
         X(RESPONSE_STANDING, TURN,                                                                                     \
           "SELECT {response} FROM response WHERE case_number = ? AND is_withdrawn = 0 ORDER BY number DESC LIMIT 1")   \
@@ -128,24 +126,24 @@
         X(CASE_LOAD, TURN, "SELECT {cases} FROM cases WHERE number = ?")                                               \
         X(CASE_OF_CUSTOMER, TURN, "SELECT {cases}" THEIR_NEWEST("?1", "?2") " LIMIT 1")                                \
         X(CASE_NOT_CLOSED_OF_CUSTOMER, TURN,                                                                           \
-          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64") " AND " NOT_BY(                     \
-                  "state") " < 3 ORDER BY state, number DESC LIMIT 1")                                                 \
+          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64") " AND " NOT_BY("state") " < 3 "     \
+          "ORDER BY state, number DESC LIMIT 1")                                                                       \
         X(CUSTOMER_IN_TOUCH, TURN, IN_TOUCH(THEIRS("?1") NEWEST_FIRST))                                                \
         X(ACCOUNT_IN_TOUCH, TURN, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"))                      \
         /* two halves: SQLite's comparison of pairs would walk through all that are due at the same moment */          \
         X(CASES_DUE, TURN,                                                                                             \
-          "SELECT {case_due} FROM cases WHERE " EITHER(                                                                \
-                  "due_at = ?1 AND number > ?2 UNION ALL "                                                             \
-                  "SELECT {case_due} FROM cases WHERE due_at > ?1 AND due_at <= ?3",                                   \
-                  "(due_at, number) > (?1, ?2) AND due_at <= greatest(?1, ?3)") " ORDER BY due_at, number LIMIT ?4")   \
+          "SELECT {case_due} FROM cases WHERE "                                                                        \
+          EITHER("due_at = ?1 AND number > ?2 UNION ALL SELECT {case_due} FROM cases WHERE due_at > ?1 "               \
+                "AND due_at <= ?3", "(due_at, number) > (?1, ?2) AND due_at <= greatest(?1, ?3)")                      \
+          " ORDER BY due_at, number LIMIT ?4")                                                                         \
         X(CASE_NEXT_DUE, TURN, "SELECT due_at FROM cases WHERE due_at > ? ORDER BY due_at LIMIT 1")                    \
         X(CASES_COUNT_DUE, LIST,                                                                                       \
           "SELECT count(*) FROM (SELECT due_at FROM cases WHERE due_at <= ? LIMIT 100000) AS due")                     \
         X(CASE_OWNERS, TURN,                                                                                           \
-          "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND " EITHER(                     \
-                  "window_ends_at = ?1 AND number > ?2 UNION ALL "                                                     \
-                  "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND window_ends_at > ?1", \
-                  "(window_ends_at, number) > (?1, ?2)") " ORDER BY window_ends_at, number LIMIT ?3")                  \
+          "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND "                             \
+          EITHER("window_ends_at = ?1 AND number > ?2 UNION ALL SELECT {case_owner} FROM cases WHERE state < 3 "       \
+                "AND state = 1 AND mode = 0 AND window_ends_at > ?1", "(window_ends_at, number) > (?1, ?2)")           \
+          " ORDER BY window_ends_at, number LIMIT ?3")                                                                 \
         X(CASES_OF_OWNER, TURN,                                                                                        \
           "SELECT {cases} FROM cases WHERE owner = ? AND state < 3 AND mode = 0 "                                      \
           "ORDER BY state, window_ends_at, number LIMIT ?")                                                            \
@@ -156,19 +154,22 @@
           "SELECT {cases} FROM (SELECT * FROM cases WHERE number < ?9 ORDER BY number DESC LIMIT ?1) AS newest "       \
           "WHERE " CASE_FILTER)                                                                                        \
         X(CASES_OPEN, LIST,                                                                                            \
-          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE state < 3 AND number < ?9 "   \
-                                                         "ORDER BY number DESC LIMIT ?1") " AND " CASE_FILTER)         \
+          "SELECT {cases} FROM cases WHERE number"                                                                     \
+          AMONG("SELECT number FROM cases WHERE state < 3 AND number < ?9 ORDER BY number DESC LIMIT ?1")              \
+          " AND " CASE_FILTER)                                                                                         \
         /* by their index, where a walk back from the newest would mostly pass closed ones */                          \
         X(CASES_OPEN_FEW, LIST,                                                                                        \
-          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE state < 3 AND +number < ?9 "  \
-                                                         "ORDER BY +number DESC LIMIT ?1") " AND " CASE_FILTER)        \
+          "SELECT {cases} FROM cases WHERE number"                                                                     \
+          AMONG("SELECT number FROM cases WHERE state < 3 AND +number < ?9 ORDER BY +number DESC LIMIT ?1")            \
+          " AND " CASE_FILTER)                                                                                         \
         X(CASES_OVERDUE, LIST,                                                                                         \
-          "SELECT {cases} FROM cases WHERE number" AMONG(                                                              \
-                  "SELECT number FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at < ?7 " \
-                  "AND number < ?9 ORDER BY number DESC LIMIT ?1") " AND " CASE_FILTER)                                \
+          "SELECT {cases} FROM cases WHERE number"                                                                     \
+          AMONG("SELECT number FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) "                           \
+                "AND window_ends_at < ?7 AND number < ?9 ORDER BY number DESC LIMIT ?1") " AND " CASE_FILTER)          \
         X(CASES_OF_CUSTOMER, LIST,                                                                                     \
-          "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " THEIRS(                     \
-                  "?4") " AND number < ?9" NEWEST_FIRST " LIMIT ?1") " AND " CASE_FILTER)                              \
+          "SELECT {cases} FROM cases WHERE number"                                                                     \
+          AMONG("SELECT number FROM cases WHERE " THEIRS("?4") " AND number < ?9" NEWEST_FIRST " LIMIT ?1")            \
+          " AND " CASE_FILTER)                                                                                         \
         /* facts: these walk as far as their period goes */                                                            \
         X(FACT_NUMBERS, LIST,                                                                                          \
           "SELECT min(" NOT_BY("number") "), max(" NOT_BY("number") ") FROM cases WHERE id >= ? AND id < ?")           \
@@ -184,8 +185,9 @@
         X(FACTS_FOLLOWED_UP, LIST, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL")                  \
         /* pilots */                                                                                                   \
         X(FOLLOWED, TURN,                                                                                              \
-          "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS(          \
-                  "?1") " " NEWEST_FIRST " LIMIT 256") " AND asked_at <= ? ORDER BY asked_at DESC LIMIT 1")            \
+          "SELECT {followed} FROM followed WHERE case_number"                                                          \
+          AMONG("SELECT number FROM cases WHERE " THEIRS("?1") " " NEWEST_FIRST " LIMIT 256") " AND asked_at <= ? "    \
+          "ORDER BY asked_at DESC LIMIT 1")                                                                            \
         X(FOLLOWED_PUT, TURN,                                                                                          \
           "INSERT INTO followed ({followed}) VALUES ({followed?}) ON CONFLICT (unit, day, case_number) DO UPDATE "     \
           "SET reached_at = excluded.reached_at, second_score = excluded.second_score, kept = excluded.kept, "         \
@@ -202,10 +204,9 @@
           "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS("?1")))   \
         X(CONTACT_SAMPLE, TURN, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?")                  \
         X(CONTACT_CONFIRM, TURN,                                                                                       \
-          "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = "                                    \
-          "(SELECT max(number) FROM cases WHERE " THEIRS("?2") " AND sampled_at = "                                    \
-                                                               "(SELECT max(sampled_at) FROM cases WHERE " THEIRS(     \
-                                                                       "?2") " AND sampled_at <= ?3))")                \
+          "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = (SELECT max(number) FROM cases "     \
+          "WHERE " THEIRS("?2") " AND sampled_at = (SELECT max(sampled_at) FROM cases WHERE " THEIRS("?2")             \
+          " AND sampled_at <= ?3))")                                                                                   \
         X(CONFIRMATION, TURN, "SELECT confirmation FROM cases WHERE number = ?")                                       \
         /* events */                                                                                                   \
         X(EVENT_ADD, TURN, "INSERT INTO case_event ({case_event}) VALUES ({case_event?})")                             \
@@ -257,33 +258,29 @@
           "SELECT {number} FROM delivery WHERE state = 0 AND channel = ? AND next_at <= ? "                            \
           "ORDER BY next_at, number" PAGED)                                                                            \
         X(DELIVERY_TRIED, TURN,                                                                                        \
-          "SELECT {delivery} FROM delivery WHERE number" AMONG(                                                        \
-                  "SELECT number FROM delivery WHERE state = 0 "                                                       \
-                  "AND channel = ? AND next_at IS NOT NULL ORDER BY next_at LIMIT 512") " AND first_tried_at IS NOT "  \
-                                                                                        "NULL ORDER BY next_at, "      \
-                                                                                        "number LIMIT 1")              \
+          "SELECT {delivery} FROM delivery WHERE number"                                                               \
+          AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ? AND next_at IS NOT NULL "                 \
+                "ORDER BY next_at LIMIT 512") " AND first_tried_at IS NOT NULL ORDER BY next_at, number LIMIT 1")      \
         X(DELIVERY_NEXT, TURN,                                                                                         \
           "SELECT next_at FROM delivery WHERE state = 0 AND channel = ? AND next_at > ? ORDER BY next_at LIMIT 1")     \
         X(DELIVERIES_SHIFT, LIST,                                                                                      \
-          "UPDATE delivery SET next_at = next_at + " EITHER(                                                           \
-                  "min(?1, 0)", "least(?1::bigint, 0)") ", "                                                           \
-                                                        "first_tried_at = first_tried_at + ?1 WHERE state = 0")        \
+          "UPDATE delivery SET next_at = next_at + " EITHER("min(?1, 0)", "least(?1::bigint, 0)") ", "                 \
+          "first_tried_at = first_tried_at + ?1 WHERE state = 0")                                                      \
         X(DELIVERY_CHANNELS, TURN, PENDING_CHANNELS "SELECT {text} FROM pending WHERE text IS NOT NULL")               \
         X(DELIVERY_OLDEST, TURN,                                                                                       \
-          PENDING_CHANNELS "SELECT min((SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text)) "       \
-                           "FROM pending")                                                                             \
+          PENDING_CHANNELS "SELECT min((SELECT min(next_at) FROM delivery WHERE state = 0 "                            \
+          "AND channel = text)) FROM pending")                                                                         \
         X(DELIVERIES_WAKE, TURN,                                                                                       \
-          "UPDATE delivery SET next_at = ?1 WHERE number" AMONG(                                                       \
-                  "SELECT number FROM delivery WHERE state = 0 "                                                       \
-                  "AND channel = ?2 AND next_at > ?1 AND first_tried_at IS NOT NULL ORDER BY next_at LIMIT ?3"))       \
+          "UPDATE delivery SET next_at = ?1 WHERE number"                                                              \
+          AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ?2 AND next_at > ?1 AND "                   \
+                "first_tried_at IS NOT NULL ORDER BY next_at LIMIT ?3"))                                               \
         X(DELIVERIES_ALL, LIST, "SELECT {delivery} FROM delivery ORDER BY number DESC LIMIT ?")                        \
         X(DELIVERIES_FAILED, LIST,                                                                                     \
-          "SELECT {delivery} FROM delivery WHERE number" AMONG(                                                        \
-                  "SELECT number FROM delivery WHERE state = 2 "                                                       \
-                  "ORDER BY number DESC LIMIT ?") " ORDER BY number DESC")                                             \
+          "SELECT {delivery} FROM delivery WHERE number"                                                               \
+          AMONG("SELECT number FROM delivery WHERE state = 2 ORDER BY number DESC LIMIT ?") " ORDER BY number DESC")   \
         X(DELIVERIES_OF_CASE, LIST,                                                                                    \
-          "SELECT {delivery} FROM delivery WHERE case_number = ?2 AND (" IS_OFF("?3") " OR state = 2) " NEWEST_FIRST   \
-                                                                                      " LIMIT ?1")                     \
+          "SELECT {delivery} FROM delivery WHERE case_number = ?2 AND (" IS_OFF("?3")                                  \
+          " OR state = 2) " NEWEST_FIRST " LIMIT ?1")                                                                  \
         /* people */                                                                                                   \
         X(ABSENCES, LIST, "SELECT {absence} FROM absence")                                                             \
         X(ABSENCE_ADD, TURN, "INSERT INTO absence ({absence}) VALUES ({absence?})")                                    \
@@ -327,9 +324,9 @@
           "UPDATE promoter SET thanked_at = ?1 WHERE number = ?2 AND thanked_at IS NULL "                              \
           "AND (SELECT recipient FROM delivery WHERE number = ?2) = ?3")                                               \
         X(PROMOTERS_TRIM, TURN,                                                                                        \
-          "DELETE FROM promoter WHERE number" AMONG("SELECT number FROM promoter WHERE " THEIRS("?2") " AND " NOT_BY(  \
-                  "submitted_at") " < ?1 "                                                                             \
-                                  "UNION ALL SELECT number FROM promoter WHERE submitted_at < ?1 LIMIT 65"))           \
+          "DELETE FROM promoter WHERE number"                                                                          \
+          AMONG("SELECT number FROM promoter WHERE " THEIRS("?2") " AND " NOT_BY("submitted_at") " < ?1 "              \
+                "UNION ALL SELECT number FROM promoter WHERE submitted_at < ?1 LIMIT 65"))                             \
         /* channels */                                                                                                 \
         X(CHANNEL_SAVE, TURN,                                                                                          \
           "INSERT INTO channel_state ({channel_state}) VALUES ({channel_state?}) ON CONFLICT (name) DO UPDATE "        \
@@ -397,17 +394,16 @@
         X(SIGNALS_UNTOLD, TURN, "SELECT {signal} FROM signal WHERE kind = ? AND is_told = 0 ORDER BY name LIMIT ?")    \
         X(SIGNALS_TOLD, TURN, "UPDATE signal SET is_told = 1 WHERE kind = ? AND is_told = 0")                          \
         X(CASES_OF_UNITS, TURN,                                                                                        \
-          "SELECT {cases} FROM cases WHERE state < 3 AND state = 1 AND mode = 3 AND " ANY_OR("owner",                  \
-                                                                                             "?1") " LIMIT ?2")        \
+          "SELECT {cases} FROM cases WHERE state < 3 AND state = 1 AND mode = 3 AND " ANY_OR("owner", "?1")            \
+          " LIMIT ?2")                                                                                                 \
         /* policies and names */                                                                                       \
         X(POLICIES, LIST, "SELECT {numbered} FROM (SELECT number, name AS text, version FROM policy) AS kept")         \
         X(NAMES, LIST,                                                                                                 \
           "SELECT {numbered} FROM (SELECT number, text, " TYPED("0", "bigint") " AS version FROM name) AS kept")       \
         X(NAME_ADD, TURN, "INSERT INTO name (number, text) VALUES (" NEXT_NUMBER("name") ", ?) RETURNING number")      \
         X(POLICY_ADD, TURN,                                                                                            \
-          "INSERT INTO policy (number, name, version, text, kept_at) VALUES (" NEXT_NUMBER(                            \
-                  "policy") ", ?, ?, ?, ?) "                                                                           \
-                            "RETURNING number")                                                                        \
+          "INSERT INTO policy (number, name, version, text, kept_at) "                                                 \
+          "VALUES (" NEXT_NUMBER("policy") ", ?, ?, ?, ?) RETURNING number")                                           \
         X(POLICY_TEXTS, LIST, "SELECT {policy} FROM policy ORDER BY name, version")                                    \
         X(POLICY_TEXT, TURN, "SELECT {text} FROM policy WHERE name = ? AND version = ?")                               \
         /* dead letters */                                                                                             \
@@ -437,8 +433,8 @@
           "ON CONFLICT (mark) DO UPDATE SET at = excluded.at WHERE excluded.at > forgotten.at")                        \
         /* the newest first: it is the one that another answer would join */                                           \
         X(AGEING_OF_CUSTOMER, TURN,                                                                                    \
-          "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " THEIRS(                                \
-                  "?1") " ON CONFLICT DO NOTHING")                                                                     \
+          "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " THEIRS("?1")                           \
+          " ON CONFLICT DO NOTHING")                                                                                   \
         X(CASE_LAST, TURN, "SELECT max(number) FROM cases")                                                            \
         X(AGEING_OF_CASES, TURN, "INSERT INTO ageing " AGES_OF_CASES(1, "max") " UNION ALL " AGES_OF_CASES(2, "min"))  \
         X(DEAD_LETTER_LAST, TURN, "SELECT max(number) FROM dead_letter")                                               \
@@ -478,22 +474,22 @@
           "UPDATE silence SET " SILENCE_ERASED ", state = 3, "                                                         \
           "ends_at = CASE WHEN state < 2 THEN (SELECT asked_at FROM forgetting) ELSE ends_at END WHERE customer = ?")  \
         X(AGE_SILENCES, LIST,                                                                                          \
-          "UPDATE silence SET " SILENCE_ERASED " WHERE number" AMONG(                                                  \
-                  "SELECT number FROM silence WHERE state = 3 AND "                                                    \
-                  "customer <> '" WORDS_ERASED "' AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3"))           \
+          "UPDATE silence SET " SILENCE_ERASED " WHERE number"                                                         \
+          AMONG("SELECT number FROM silence WHERE state = 3 AND customer <> '" WORDS_ERASED "' "                       \
+                "AND coalesce(source, ?1) = ?1 AND ends_at < ?2 LIMIT ?3"))                                            \
         X(THEIR_PROMOTERS, TURN, "SELECT {promoter} FROM promoter WHERE " THEIRS("?1"))                                \
         X(THEIR_THANKS, TURN,                                                                                          \
           "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 0 AND rung = -1 "                         \
           "AND occurrence = (SELECT number FROM promoter WHERE " THEIRS("?1") ")")                                     \
         X(FORGET_PROMOTERS, TURN, "DELETE FROM promoter WHERE " THEIRS("?1"))                                          \
         X(AGE_PROMOTERS, TURN,                                                                                         \
-          "DELETE FROM promoter WHERE number" AMONG(                                                                   \
-                  "SELECT number FROM promoter WHERE "                                                                 \
-                  "source = (SELECT number FROM name WHERE text = ?) AND submitted_at < ? LIMIT ?"))                   \
+          "DELETE FROM promoter WHERE number"                                                                          \
+          AMONG("SELECT number FROM promoter WHERE source = (SELECT number FROM name WHERE text = ?) "                 \
+                "AND submitted_at < ? LIMIT ?"))                                                                       \
         /* meta and figures */                                                                                         \
         X(TABLES, LIST,                                                                                                \
           EITHER("SELECT name AS {text} FROM sqlite_schema WHERE type = 'table'",                                      \
-                 "SELECT tablename::text AS {text} FROM pg_tables WHERE schemaname = current_schema") " ORDER BY 1")   \
+                "SELECT tablename::text AS {text} FROM pg_tables WHERE schemaname = current_schema") " ORDER BY 1")    \
         X(TABLE_CHECK, LIST, EITHER("SELECT quick_check AS {text} FROM pragma_quick_check(?)", ""))                    \
         X(PAGES, LIST, EITHER("SELECT page_count FROM pragma_page_count", ""))                                         \
         X(META_GET, TURN, "SELECT value AS {text} FROM meta WHERE key = ?")                                            \
