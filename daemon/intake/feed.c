@@ -176,7 +176,7 @@ struct StartLookup {
         int32_t first, count; /* partitions to place */
         bool is_new_topic;
         int64_t *offsets; /* found; one a partition */
-        bool was_known;   /* one of them, to the store: somebody else was first, and theirs counts */
+        int32_t added;    /* if fewer, another instance was first with the next one, and its place counts */
         int error;
 };
 
@@ -199,12 +199,12 @@ static void starts_store(void *userdata, Turn *turn, WallTime now UNUSED)
         StartLookup *l = userdata;
         Store *store = turn_store(turn);
         int r = store_begin(store);
-        for (int32_t i = 0; i < l->count && r >= 0; i++) {
-                OffsetRow row = start_row(l, i);
+        while (l->added < l->count && r >= 0) {
+                OffsetRow row = start_row(l, l->added);
                 r = store_offset_add(store, &row);
+                l->added += r >= 0;
         }
-        l->was_known = r == -EEXIST;
-        l->error = store_end(store, l->was_known ? 0 : r);
+        l->error = store_end(store, r == -EEXIST ? 0 : r);
 }
 
 void bookmark_resume(Feed *f, Bookmark *b)
@@ -220,15 +220,16 @@ void bookmark_resume(Feed *f, Bookmark *b)
 
 static void starts_read(Feed *f, const StartLookup *l)
 {
-        for (int32_t i = 0; i < l->count; i++) {
+        for (int32_t i = 0; i < l->added; i++) {
                 OffsetRow row = start_row(l, i);
-                if (bookmark_find(f, row.topic, row.partition))
-                        continue;
-                bookmark_resume(f, bookmark_add(f, &row));
+                if (f->is_continued && !bookmark_find(f, row.topic, row.partition))
+                        bookmark_resume(f, bookmark_add(f, &row));
                 notice_log(NOTICE_PARTITION_NEW, about_record(row.topic, row.partition, row.next_offset),
                            "\"" TEXT_F "\" partition %d, from offset %lld", TEXT_ARG(row.topic), row.partition,
                            (long long)row.next_offset);
         }
+        if (l->added < l->count || !f->is_continued)
+                feed_forget(f);
 }
 
 static void lookup_free(StartLookup *l)
@@ -243,9 +244,7 @@ static void lookup_free(StartLookup *l)
 static void starts_done(void *userdata)
 {
         StartLookup *l = userdata;
-        if (l->was_known || !l->feed->is_continued)
-                feed_forget(l->feed);
-        else if (l->error == 0)
+        if (l->error == 0)
                 starts_read(l->feed, l);
         intake_ask_again(l->feed->intake, l->source.topic);
         lookup_free(l);

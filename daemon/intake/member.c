@@ -156,7 +156,7 @@ static void events_drain(void *userdata)
 
 /* ---- joining ---------------------------------------------------------------------------------------------------- */
 
-/* Of the topics that are there, and how many partitions they have; 0: none is. */
+/* Of the topics that are there, and how many partitions they have. */
 static uint64_t topics_hash(const Intake *intake)
 {
         uint64_t hash = 0;
@@ -202,7 +202,8 @@ static const char *hindrance_of(const Intake *intake)
         const Member *m = &intake->member;
         if (has_lasted(intake, m->could_store_at, store_patience))
                 return "it cannot write to the database";
-        if (m->state == MEMBER_JOINING && has_lasted(intake, m->since, span_times(m->session, JOIN_IS_HOPELESS)))
+        if (m->state == MEMBER_JOINING && intake_share(intake).all > 0 &&
+            has_lasted(intake, m->since, span_times(m->session, JOIN_IS_HOPELESS)))
                 return "the group does not answer"; /* the client may be waiting for a broker that is gone */
         return NULL;
 }
@@ -214,20 +215,19 @@ void member_follow(Intake *intake)
                 return;
         events_drain(intake); /* also when there are none: a member that does not poll is thrown out */
         MonoTime now = intake_now(intake);
-        uint64_t topics = topics_hash(intake);
         bool can_store = intake->ops->can_store(intake->userdata);
         if (can_store)
                 m->could_store_at = now;
         const char *why = hindrance_of(intake);
         if (why)
                 intake_resign(intake, why);
-        if (!can_store || topics == 0 || intake->is_foreign)
+        if (!can_store || intake_share(intake).all == 0 || intake->is_foreign)
                 m->waits_since = now; /* not for the group */
         else if (!m->client && !mono_before(now, m->joins_at))
                 client_open(intake);
         if (m->state == MEMBER_YIELDING && has_lasted(intake, m->since, yield_patience))
                 intake_yield(intake);
-        if (m->client && m->subscribed != topics)
+        if (m->client && m->subscribed != topics_hash(intake))
                 topics_subscribe(intake);
 }
 
