@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sqlite3
+import time
 from typing import Any, Iterable, Optional, Union
 
 from harness import Daemon, Env, Kafka, Produced, eventually
@@ -23,6 +24,7 @@ def share(daemon: Daemon) -> list[tuple[str, int]]:
 def await_dealt(daemons: Iterable[Daemon], partitions: int) -> None:
     """These read so many, each once, and as many of them as can be have some."""
     def is_dealt() -> bool:
+        time.sleep(0.1)                 # each look is a process for each of them
         shares = [share(daemon) for daemon in daemons]
         read = [partition for own in shares for partition in own]
         return len(read) == len(set(read)) == partitions and sum(map(bool, shares)) == min(len(shares), partitions)

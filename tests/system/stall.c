@@ -9,12 +9,15 @@
 #include <stdio.h>
 #include <string.h>
 #include <sysexits.h>
+#include <time.h>
 #include <unistd.h>
+
+static time_t began; /* makes the group a new one */
 
 static rd_kafka_t *member_new(const char *bootstrap, const char *topic, const char *assignor, const char *patience_ms)
 {
         char group[300];
-        (void)snprintf(group, sizeof(group), "%s-%s", topic, assignor);
+        (void)snprintf(group, sizeof(group), "%s-%s-%lld", topic, assignor, (long long)began);
         const char *const settings[][2] = {
                 { "bootstrap.servers", bootstrap },
                 { "group.id", group },
@@ -79,12 +82,15 @@ int main(int argc, char **argv)
 {
         if (argc != 4)
                 return EX_USAGE;
+        began = time(NULL);
         rd_kafka_t *first = member_new(argv[1], argv[2], argv[3], "6000");
         both_await(first);
         rd_kafka_t *second = member_new(argv[1], argv[2], argv[3], "60000");
         rd_kafka_event_t *asked;
         while (is_assignment(asked = rebalance_await(first)))
                 (void)rebalance_obey(first, asked);
+        if (rd_kafka_assignment_lost(first)) /* the machine is so busy that its session has ended before the stall */
+                return execv(argv[0], argv);
         both_await(second);
         dprintf(STDOUT_FILENO, "%d\n", rebalance_obey(first, asked));
         _exit(0);

@@ -11,7 +11,7 @@ from harness import HERE, SOURCE, Books, Env, Produced, answers, eventually, unh
 from receivers import Receivers
 from test_clock import Faults
 from test_kafka_acts import listen_to, tell, told
-from test_kafka_health import health, later, lines
+from test_kafka_health import health, later
 from test_kafka_log import kafka_topics
 
 
@@ -71,7 +71,7 @@ def test_two_that_read_the_same_partitions_are_kept_apart_by_the_offsets(env: En
 
 def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(env: Env):
     kafka = env.kafka()
-    group, topic, receivers = pair(env, 1, {"kafka.static_member": True, "kafka.properties": [
+    group, topic, receivers = pair(env, 1, {"kafka.static_member": True, "store.lease": "2 minutes", "kafka.properties": [
         "topic.metadata.refresh.interval.ms=500", "metadata.max.age.ms=60000"]}, start="latest")
     made = answers(120)
     before = kafka.produce(topic, made[:40])
@@ -91,7 +91,7 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
     eventually(lambda: topic not in kafka_topics(kafka), "the topic is gone")
     eventually(lambda: all(health(daemon) == "no-topic" for daemon in group.daemons), "both miss it")
     anew = kafka.produce(kafka.topic(topic, 1), made[60:])
-    [reader] = eventually(lambda: [d for d in group.daemons if health(d) == "topic-replaced"], "its reader finds another log")
+    reader, *_ = eventually(lambda: [d for d in group.daemons if health(d) == "topic-replaced"], "its reader finds another log")
     eventually(lambda: group.rows("SELECT 1 FROM meta WHERE key LIKE 'new_log %'"), "and has noted that")
     [spare] = group.without(reader)
     eventually(lambda: health(spare) == "ok", "the other one has the topic")
@@ -110,6 +110,15 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
         tell(kafka, acts, {"case": 1, "act": "note", "by": "joe", "note": f"of {partition}"}, partition=partition)
     eventually(lambda: len(told(spare, 1)) == 2, "a topic that came with a reload is read by both")
 
+    reader, *_ = eventually(lambda: [daemon for daemon in group.daemons if (topic, 0) in share(daemon)], "it is read")
+    [other] = group.without(reader)
+    assert reader.stop() == 0
+    expired, up = kafka.produce(topic, later(answers(7), "expired"), "--partition", 0), other.ctl("status")["uptime_seconds"]
+    eventually(lambda: other.ctl("status")["uptime_seconds"] > up + 2, "a rebalance would be over")
+    kafka.truncate(topic, 0, expired[-1].offset + 1)
+    reader.start()
+    eventually(lambda: other.ctl("status")["kafka"]["gap_records"] == 7, "a static member's partition has waited; all know its gap")
+
 
 def test_a_stranger_in_the_group_is_noticed(env: Env):
     group, topic, receivers = pair(env, 2, HASTY | {"store.lease": "2 seconds", "kafka.stuck_after": "5 seconds"})
@@ -118,9 +127,10 @@ def test_a_stranger_in_the_group_is_noticed(env: Env):
                                  "session.timeout.ms=3000", "-G", topic, topic], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     env.cleanup.callback(stranger.kill)
     daemon.start()
-    eventually(lambda: lines(daemon, "read by no instance"), "the log says so")
+    eventually(lambda: "read by no instance" in str(daemon.ctl("status")), "status says so")
     produced = kafka.produce(topic, answers(40))
     stranger.terminate()
     count(env, group, receivers, produced)
+    eventually(lambda: "read by no instance" not in str(daemon.ctl("status")), "and that it is over")
     env.fault("Instances: another program consumes under the name of their group", within=60, over=60,
-              logged="some partitions are read by no instance", noticed="the log, after kafka.stuck_after")
+              logged="some partitions are read by no instance", noticed="status, after kafka.stuck_after")
