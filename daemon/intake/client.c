@@ -56,14 +56,14 @@ static void *farewell_run(void *client)
 /* librdkafka ends by joining its threads, which has no time limit and has hung in several versions. So a thread of our
  * own waits for it, and is left behind when it takes too long. Without a thread the client stays: a leak of some memory,
  * at a time when there are worse troubles. */
-Ending client_end(rd_kafka_t *client, bool leaves_group)
+ClientEnding client_end(rd_kafka_t *client, bool leaves_group)
 {
-        Ending ending = { 0 };
+        ClientEnding ending = { 0 };
         ending.is_under_way = pthread_create(&ending.thread, NULL, leaves_group ? farewell_run : end_run, client) == 0;
         return ending;
 }
 
-bool client_await(Ending *ending, int seconds)
+bool client_await(ClientEnding *ending, int seconds)
 {
         struct timespec until;
         must(clock_gettime(CLOCK_MONOTONIC, &until) == 0);
@@ -79,6 +79,6 @@ bool client_await(Ending *ending, int seconds)
 
 bool client_destroy(rd_kafka_t *client, int seconds)
 {
-        Ending ending = client_end(client, false);
+        ClientEnding ending = client_end(client, false);
         return client_await(&ending, seconds);
 }

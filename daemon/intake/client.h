@@ -38,9 +38,9 @@ void inbox_close(Inbox *inbox);
 /* Ends the client, but waits so many seconds at most. False: it is still at it, in a thread of its own. */
 bool client_destroy(rd_kafka_t *client, int seconds);
 /* The same in two steps. */
-typedef struct Ending {
+typedef struct ClientEnding {
         pthread_t thread;
         bool is_under_way;
-} Ending;
-Ending client_end(rd_kafka_t *client, bool leaves_group);
-bool client_await(Ending *ending, int seconds);
+} ClientEnding;
+ClientEnding client_end(rd_kafka_t *client, bool leaves_group);
+bool client_await(ClientEnding *ending, int seconds);

@@ -109,7 +109,7 @@ typedef struct Footing {
 } Footing;
 
 /* A shared store at one moment. */
-typedef struct Census {
+typedef struct GroupCensus {
         Arena *arena; /* NULL: it is not being asked */
         bool is_for_reread;
         int error;
@@ -118,7 +118,7 @@ typedef struct Census {
         int64_t gaps, gap_records;
         Text cluster, passed;
         int64_t read; /* partitions, as the instances say */
-} Census;
+} GroupCensus;
 
 /* Rows of the store's meta table. */
 #define CLUSTER_KEY "kafka_cluster"
@@ -145,7 +145,7 @@ struct Feed {
         int64_t (*judged)[JUDGED_MAX]; /* of each source, since they were last asked for */
 
         bool is_shared; /* the store */
-        Census census;
+        GroupCensus census;
         bool is_all_read;     /* each partition, by some instance */
         int64_t unread;       /* partitions that no instance has read for long */
         MonoTime all_read_at; /* or it could not be known */
@@ -180,7 +180,9 @@ struct Feed {
         Judge *reread_judge; /* its own: these answers say nothing of how well a source fits today's messages */
 };
 
-/* feed.c */
+/* bookmark.c */
+int bookmarks_load(Feed *f, Turn *turn) MUST_CHECK; /* and the suspects; before the turn thread has the store */
+Bookmark *bookmark_add(Feed *f, const OffsetRow *row);
 Bookmark *bookmark_find(Feed *f, Text topic, int32_t partition); /* NULL */
 void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on from there */
 void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another instance's partition */

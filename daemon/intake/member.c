@@ -25,7 +25,7 @@ static bool has_lasted(const Intake *intake, MonoTime since, Span span)
 
 static void state_set(Intake *intake, MemberState state)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         if (m->state == MEMBER_SHARING)
                 m->waits_since = intake_now(intake);
         m->state = state;
@@ -45,7 +45,7 @@ void intake_yield(Intake *intake)
 /* Without a farewell the others wait for its session to end; but librdkafka may crash of one that no broker hears. */
 static void client_close(Intake *intake)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         bool says_farewell = !intake->is_down && !rd_kafka_assignment_lost(m->client);
         intake_yield(intake);
         inbox_close(&m->inbox);
@@ -57,7 +57,7 @@ static void client_close(Intake *intake)
 
 void intake_resign(Intake *intake, const char *why)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         if (!m->client)
                 return;
         bool had_share = m->state != MEMBER_JOINING;
@@ -79,7 +79,7 @@ void intake_leave(Intake *intake)
 
 static void share_take(Intake *intake, const rd_kafka_topic_partition_list_t *share)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         rd_kafka_topic_partition_list_t *none = rd_kafka_topic_partition_list_new(0);
         (void)rd_kafka_assign(m->client, none);
         rd_kafka_topic_partition_list_destroy(none);
@@ -115,7 +115,7 @@ static const char *rebalance_follow(Intake *intake, rd_kafka_event_t *event)
 /* What is wrong with connections and topics is told by the client that reads. */
 static const char *error_follow(Intake *intake, rd_kafka_event_t *event)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         rd_kafka_resp_err_t error = rd_kafka_event_error(event);
         if (error == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED)
                 return "it has stood still for longer than max.poll.interval.ms";
@@ -132,7 +132,7 @@ static const char *error_follow(Intake *intake, rd_kafka_event_t *event)
 /* Whoever wakes up has records in its queue before librdkafka has found out that they are somebody else's. */
 void member_wake(Intake *intake)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         if (m->client && has_lasted(intake, m->polled_at, m->session))
                 intake_resign(intake, "it has stood still for longer than its session lasts");
 }
@@ -140,7 +140,7 @@ void member_wake(Intake *intake)
 static void events_drain(void *userdata)
 {
         Intake *intake = userdata;
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         member_wake(intake);
         m->polled_at = intake_now(intake);
         for (rd_kafka_event_t *event; m->client && (event = rd_kafka_queue_poll(m->inbox.queue, 0));) {
@@ -182,7 +182,7 @@ void intake_rebalance(Intake *intake)
 
 static void client_open(Intake *intake)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         char why[ERROR_TEXT_BYTES];
         m->joins_at = mono_add(intake_now(intake), SPAN_SECOND);
         m->client = client_new_member(&m->started_with->kafka, &m->session, why);
@@ -199,7 +199,7 @@ static void client_open(Intake *intake)
 /* Why it cannot stay; NULL: it can. */
 static const char *hindrance_of(const Intake *intake)
 {
-        const Member *m = &intake->member;
+        const Membership *m = &intake->member;
         if (has_lasted(intake, m->could_store_at, store_patience))
                 return "it cannot write to the database";
         if (m->state == MEMBER_JOINING && intake_share(intake).all > 0 &&
@@ -210,7 +210,7 @@ static const char *hindrance_of(const Intake *intake)
 
 void member_follow(Intake *intake)
 {
-        Member *m = &intake->member;
+        Membership *m = &intake->member;
         if (m->state == MEMBER_ALONE)
                 return;
         events_drain(intake); /* also when there are none: a member that does not poll is thrown out */
@@ -234,7 +234,7 @@ void member_follow(Intake *intake)
 /* A rebalance is no trouble, nor is it to get no partition. */
 KafkaHealth member_health(const Intake *intake, const char **ret_why)
 {
-        const Member *m = &intake->member;
+        const Membership *m = &intake->member;
         *ret_why = m->refusal[0] ? m->refusal : "it has not said yet which partitions this instance reads";
         if (m->state == MEMBER_ALONE || m->state == MEMBER_SHARING)
                 return KAFKA_OK;
@@ -246,7 +246,7 @@ KafkaHealth member_health(const Intake *intake, const char **ret_why)
 /* A network that is silent shows first in a session that ends. A refusal is an answer. */
 bool intake_is_cut_off(const Intake *intake)
 {
-        const Member *m = &intake->member;
+        const Membership *m = &intake->member;
         return m->state != MEMBER_ALONE &&
                (!intake->has_met || intake->is_down || intake->is_foreign || (m->has_resigned && !m->refusal[0]));
 }
@@ -259,10 +259,10 @@ bool member_is_spare(const Intake *intake)
 void member_open(Intake *intake)
 {
         if (intake->config->kafka.lease.us > 0)
-                intake->member = (Member){ .state = MEMBER_OUT,
-                                           .started_with = config_ref(intake->config),
-                                           .session = intake->config->kafka.lease,
-                                           .waits_since = intake_now(intake) };
+                intake->member = (Membership){ .state = MEMBER_OUT,
+                                               .started_with = config_ref(intake->config),
+                                               .session = intake->config->kafka.lease,
+                                               .waits_since = intake_now(intake) };
 }
 
 void member_close(Intake *intake)

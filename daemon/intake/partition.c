@@ -241,6 +241,19 @@ static void broker_meet(Intake *intake)
         health_connection_works(intake);
 }
 
+/* Asked for an offset without time to wait, the client looks at what it knows of the topic, asks the brokers for what
+ * it does not know, and gives up. */
+static KafkaHealth topic_missing(rd_kafka_t *consumer, const Topic *topic)
+{
+        rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(1);
+        rd_kafka_topic_partition_t *asked = rd_kafka_topic_partition_list_add(list, topic->name.data, 0);
+        asked->offset = RD_KAFKA_OFFSET_END;
+        (void)rd_kafka_offsets_for_times(consumer, list, 0);
+        KafkaHealth missing = health_of_partition_error(asked->err);
+        rd_kafka_topic_partition_list_destroy(list);
+        return missing == KAFKA_ACL || missing == KAFKA_NO_TOPIC ? missing : topic->missing;
+}
+
 static void topic_look_for(Intake *intake, Topic *topic)
 {
         MonoTime now = intake_now(intake);

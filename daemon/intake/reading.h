@@ -15,13 +15,13 @@ typedef enum MemberState {
         MEMBER_YIELDING,
 } MemberState;
 
-typedef struct Member {
+typedef struct Membership {
         MemberState state;
         MonoTime since;
         Config *started_with; /* no reload takes it into another group */
         rd_kafka_t *client;   /* NULL: it is alone, or out */
         Inbox inbox;
-        Ending ending; /* of the client before */
+        ClientEnding ending; /* of the client before */
         Span session;
         uint64_t subscribed;  /* a hash of the topics as they were then */
         bool has_joined;      /* once */
@@ -30,7 +30,7 @@ typedef struct Member {
         MonoTime joins_at;    /* not before */
         MonoTime polled_at, could_store_at;
         char refusal[TROUBLE_BYTES]; /* the group's; "": none */
-} Member;
+} Membership;
 
 struct Intake {
         sd_event *event;
@@ -45,7 +45,7 @@ struct Intake {
         Inbox reports; /* everything else, so that back-pressure never keeps it waiting */
         sd_event_source *again_source, *tick_source;
 
-        Member member;
+        Membership member;
         Topic *topics;
         Topic *last_topic;      /* of the last record */
         bool is_blocked;        /* has_room() said no */

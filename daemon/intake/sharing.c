@@ -57,7 +57,7 @@ bool feed_may_publish(Feed *f, Duty duty)
 
 /* ---- what the others have done ---------------------------------------------------------------------------------- */
 
-static int readers_count(Census *c, Store *store, WallTime now)
+static int readers_count(GroupCensus *c, Store *store, WallTime now)
 {
         const JsonLimits limits = { 64 * 1024, 8 };
         InstanceRow *rows;
@@ -75,7 +75,7 @@ static int readers_count(Census *c, Store *store, WallTime now)
 
 static void census_run(void *userdata, Turn *turn, WallTime now)
 {
-        Census *c = &((Feed *)userdata)->census;
+        GroupCensus *c = &((Feed *)userdata)->census;
         Store *store = turn_store(turn);
         int r = c->offset_count = store_offsets(store, c->arena, &c->offsets);
         if (r >= 0)
@@ -90,7 +90,7 @@ static void census_run(void *userdata, Turn *turn, WallTime now)
 }
 
 /* An operator may have moved one of ours at another instance: while nothing comes of it, no fence would say so. */
-static void offsets_follow(Feed *f, const Census *c)
+static void offsets_follow(Feed *f, const GroupCensus *c)
 {
         for (int i = 0; i < c->offset_count && f->is_continued; i++) {
                 const OffsetRow *row = &c->offsets[i];
@@ -123,7 +123,7 @@ static void unread_follow(Feed *f, int64_t unread)
 static void census_done(void *userdata)
 {
         Feed *f = userdata;
-        Census *c = &f->census;
+        GroupCensus *c = &f->census;
         int64_t all = intake_share(f->intake).all;
         f->is_all_read = c->error == 0 && c->read >= all;
         unread_follow(f, c->error == 0 && can_store(f) ? all - c->read : 0);
@@ -143,6 +143,6 @@ void census_ask(Feed *f)
 {
         if (f->census.arena)
                 return;
-        f->census = (Census){ .arena = arena_new(4096), .is_for_reread = f->reread_waits };
+        f->census = (GroupCensus){ .arena = arena_new(4096), .is_for_reread = f->reread_waits };
         viewer_ask(f->viewer, f->config, (Call){ .run = census_run, .done = census_done, .userdata = f });
 }

@@ -69,5 +69,3 @@ void topic_renew(Topic *topic, rd_kafka_t *consumer, MonoTime now);
 Partition *topic_partition(Topic *topic, int32_t number);
 /* Asks the client's memory, never the network: has the topic got this partition? */
 bool topic_has_partition(const Topic *topic, int32_t number);
-/* Why a topic has no partitions: does not wait for the network, but makes the client ask again. */
-KafkaHealth topic_missing(rd_kafka_t *consumer, const Topic *topic);

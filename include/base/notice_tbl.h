@@ -307,7 +307,7 @@
           "some partitions are read by no instance", \
           "Kafka gives them to a consumer that has the same kafka.group and is no instance of this store, such as a test " \
           "installation. Their answers wait in Kafka.", \
-          "kafka-consumer-groups --describe --members names its machine. Give it another group.") \
+          "Give it another group; kafka-consumer-groups --describe --members names its machine.") \
         X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
           "the consumer group cannot be joined", \
           "The brokers answer, but the group refuses this instance or has no coordinator. It reads nothing meanwhile.", \

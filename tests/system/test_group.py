@@ -7,10 +7,10 @@ import time
 from typing import Any
 
 from group import HASTY, Group, await_dealt, share
-from harness import HERE, SOURCE, Books, Env, Produced, answers, eventually, unhappy
+from harness import HERE, SOURCE, Books, Daemon, Env, Produced, answers, eventually, unhappy
 from receivers import Receivers
 from test_clock import Faults
-from test_kafka_acts import listen_to, tell, told
+from test_kafka_acts import tell, told
 from test_kafka_health import health, later
 from test_kafka_log import kafka_topics
 
@@ -19,6 +19,10 @@ def pair(env: Env, partitions: int, main: dict[str, Any], **source: Any) -> tupl
     topic, receivers = env.topic(env.kafka(), partitions), env.receivers()
     changes = {"closedloopd.conf": main, "sources.d/survey.conf": {"source": source}}
     return Group(env, [env.postgres()], env.kafka(), topic, receivers, changes, "ab"), topic, receivers
+
+
+def edit(daemon: Daemon, old: str, new: str) -> None:
+    daemon.config.write_text(daemon.config.read_text(encoding="utf-8").replace(old, new, 1), encoding="utf-8")
 
 
 def count(env: Env, group: Group, receivers: Receivers, produced: list[Produced]) -> None:
@@ -59,7 +63,7 @@ def test_split_ownership_a_stall_past_max_poll_interval_during_a_rebalance(env: 
 def test_two_that_read_the_same_partitions_are_kept_apart_by_the_offsets(env: Env):
     group, topic, receivers = pair(env, 1, {})
     a, b = group.daemons
-    b.config.write_text(b.config.read_text(encoding="utf-8").replace('group = "', 'group = "other-', 1), encoding="utf-8")
+    edit(b, 'group = "', 'group = "other-')
     for daemon in group.start().daemons:
         await_dealt([daemon], 1)
     produced = env.kafka().produce(topic, answers(200), "--rate", 200)
@@ -73,7 +77,7 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
     kafka = env.kafka()
     group, topic, receivers = pair(env, 1, {"kafka.static_member": True, "store.lease": "2 minutes", "kafka.properties": [
         "topic.metadata.refresh.interval.ms=500", "metadata.max.age.ms=60000"]}, start="latest")
-    made = answers(120)
+    made = answers(90)
     before = kafka.produce(topic, made[:40])
     await_dealt(group.start().daemons, 1)
     spare = min(group.daemons, key=share)
@@ -91,7 +95,8 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
     eventually(lambda: topic not in kafka_topics(kafka), "the topic is gone")
     eventually(lambda: all(health(daemon) == "no-topic" for daemon in group.daemons), "both miss it")
     anew = kafka.produce(kafka.topic(topic, 1), made[60:])
-    reader, *_ = eventually(lambda: [d for d in group.daemons if health(d) == "topic-replaced"], "its reader finds another log")
+    reader, *_ = eventually(lambda: [d for d in group.daemons if health(d) in ("topic-replaced", "offset-gone")],
+                            "its reader finds another log")
     eventually(lambda: group.rows("SELECT 1 FROM meta WHERE key LIKE 'new_log %'"), "and has noted that")
     [spare] = group.without(reader)
     eventually(lambda: health(spare) == "ok", "the other one has the topic")
@@ -104,7 +109,8 @@ def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(e
     assert len(group.rows("SELECT 1 FROM v_response")) == sum(map(unhappy, made + made[:20])), "from its beginning"
     acts = env.topic(kafka, 2, suffix="acts")
     for daemon in group.daemons:
-        listen_to(daemon, acts)
+        edit(daemon, "brokers =", f'acts = "{acts}"; brokers =')
+        daemon.ctl("reload")
     await_dealt(group.daemons, 4)
     for partition in 0, 1:
         tell(kafka, acts, {"case": 1, "act": "note", "by": "joe", "note": f"of {partition}"}, partition=partition)

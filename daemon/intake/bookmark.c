@@ -1,0 +1,150 @@
+/* bookmark.c - how far each partition has been read, and how that is learnt from the store again. */
+#include "feeding.h"
+
+/* ---- partitions ------------------------------------------------------------------------------------------------- */
+
+Bookmark *bookmark_find(Feed *f, Text topic, int32_t number)
+{
+        if (f->bookmark_last < f->bookmark_count) {
+                Bookmark *b = &f->bookmarks[f->bookmark_last];
+                if (b->at.partition == number && text_equal(topic, b->at.topic))
+                        return b;
+        }
+        for (size_t i = 0; i < f->bookmark_count; i++) {
+                if (f->bookmarks[i].at.partition == number && text_equal(topic, f->bookmarks[i].at.topic)) {
+                        f->bookmark_last = i;
+                        return &f->bookmarks[i];
+                }
+        }
+        return NULL;
+}
+
+Bookmark *bookmark_add(Feed *f, const OffsetRow *row)
+{
+        f->bookmarks = arena_grow(f->bookmark_memory, f->bookmarks, f->bookmark_count, &f->bookmark_capacity,
+                                  sizeof(Bookmark));
+        Bookmark *b = &f->bookmarks[f->bookmark_count++];
+        *b = (Bookmark){ .at = *row, .stored_offset = row->next_offset };
+        b->at.topic = arena_text(f->bookmark_memory, row->topic);
+        return b;
+}
+
+void bookmark_resume(Feed *f, Bookmark *b)
+{
+        const OffsetRow *at = &b->at;
+        int r = intake_resume(f->intake, at->topic, at->partition, at->next_offset,
+                              (Anchor){ at->anchor_offset, at->anchor_hash });
+        b->is_held = false;
+        if (r < 0)
+                notice_log(NOTICE_PARTITION_REFUSED, about_partition(at->topic, at->partition),
+                           "\"" TEXT_F "\" partition %d: %s", TEXT_ARG(at->topic), at->partition, strerror(-r));
+}
+
+void bookmark_follow(Feed *f, const OffsetRow *row)
+{
+        Bookmark *b = bookmark_find(f, row->topic, row->partition);
+        if (!b) {
+                (void)bookmark_add(f, row);
+        } else if (b->at.next_offset ==
+                   b->stored_offset) { /* else it was ours a moment ago, and that has to leave first */
+                Text topic = b->at.topic;
+                *b = (Bookmark){ .at = *row, .stored_offset = row->next_offset };
+                b->at.topic = topic;
+        }
+}
+
+static void bookmarks_forget(Feed *f)
+{
+        arena_reset(f->bookmark_memory);
+        f->bookmarks = NULL;
+        f->bookmark_count = f->bookmark_capacity = f->bookmark_last = f->acts_gathered = 0;
+        f->wants_hold = false;
+}
+
+static void footing_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        Footing *footing = &((Feed *)userdata)->footing;
+        footing->offset_count = store_offsets(turn_store(turn), footing->arena, &footing->offsets);
+        if (footing->offset_count >= 0)
+                footing->suspect_count = store_attempts(turn_store(turn), footing->arena, &footing->suspects);
+}
+
+static int footing_take(Feed *f)
+{
+        Footing *footing = &f->footing;
+        int r = MIN_OF(footing->offset_count, footing->suspect_count);
+        f->is_continued = r >= 0 && !footing->is_stale;
+        for (int i = 0; f->is_continued && i < footing->offset_count; i++)
+                (void)bookmark_add(f, &footing->offsets[i]);
+        for (int i = 0; i < footing->suspect_count; i++)
+                suspect_add(f, &footing->suspects[i]);
+        footing->arena = arena_free(footing->arena);
+        return MIN_OF(r, 0);
+}
+
+int bookmarks_load(Feed *f, Turn *turn)
+{
+        f->footing.arena = arena_new(4096);
+        footing_run(f, turn, WALL_NONE);
+        return footing_take(f);
+}
+
+static void footing_done(void *userdata)
+{
+        Feed *f = userdata;
+        if (footing_take(f) < 0)
+                return; /* the tick asks again */
+        if (!f->is_continued) {
+                feed_forget(f);
+                return;
+        }
+        int r = intake_restart(f->intake);
+        if (r < 0)
+                notice_log(NOTICE_KAFKA_RESTART_FAILED, ABOUT_NOTHING, "%s", strerror(-r));
+}
+
+/* All is read again from the database's offsets: what was gathered from Kafka meanwhile goes. */
+void feed_forget(Feed *f)
+{
+        if (f->footing.arena) { /* the store is being asked already, after all that is committed here */
+                f->footing.is_stale = f->is_shared;
+                return;
+        }
+        f->footing = (Footing){ .arena = arena_new(4096) };
+        committer_forget_records(f->committer);
+        judge_tallies_move(f->judge, NULL);
+        bookmarks_forget(f);
+        f->is_continued = false; /* has_room() says no until the offsets are back */
+        committer_call(f->committer, (Call){ .run = footing_run, .done = footing_done, .userdata = f });
+}
+
+/* ---- words of our own in the store ------------------------------------------------------------------------------ */
+
+typedef struct MetaCall {
+        Arena *arena; /* holds this */
+        const char *key;
+        Text value;
+} MetaCall;
+
+static void meta_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        const MetaCall *call = userdata;
+        Store *store = turn_store(turn);
+        int r = store_begin(store);
+        if (r >= 0)
+                r = store_meta_set(store, call->key, call->value);
+        (void)!store_end(store, r);
+}
+
+static void meta_done(void *userdata)
+{
+        (void)arena_free(((MetaCall *)userdata)->arena);
+}
+
+void feed_keep(Feed *f, const char *key, Text value)
+{
+        Arena *arena = arena_new(1024);
+        MetaCall *call = arena_new_of(arena, MetaCall);
+        *call = (MetaCall){ arena, arena_text(arena, text_from(key)).data, arena_text(arena, value) };
+        committer_call(f->committer, (Call){ .run = meta_run, .done = meta_done, .userdata = call });
+}
