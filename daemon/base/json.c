@@ -339,16 +339,19 @@ static void put_clean(Buffer *b, Text text, bool is_json)
         buffer_put(b, (Text){ start, (size_t)(text.data - start) });
 }
 
+/* The last eight bytes may overlap those before; fewer are filled up with blanks. */
 static bool is_plain(Text text)
 {
-        char last[sizeof(uint64_t)];
-        for (; text.len >= sizeof(last); text = text_from_offset(text, sizeof(last)))
-                if (!are_plain(text.data, false))
+        uint64_t few = UINT64_C(0x2020202020202020);
+        if (text.len < sizeof(few)) {
+                for (size_t i = 0; i < text.len; i++)
+                        few = few << 8 | (uint8_t)text.data[i];
+                return are_plain((const char *)&few, false);
+        }
+        for (size_t i = 0; i + sizeof(few) < text.len; i += sizeof(few))
+                if (!are_plain(text.data + i, false))
                         return false;
-        memset(last, ' ', sizeof(last));
-        for (size_t i = 0; i < text.len; i++)
-                last[i] = text.data[i];
-        return are_plain(last, false);
+        return are_plain(text.data + text.len - sizeof(few), false);
 }
 
 static void put_quoted(Buffer *b, Text text)
