@@ -383,7 +383,8 @@ static const char STATUS[] =
         "{?more_troubles}{more_troubles:+more channel} {?more_troubles=1}fails{;}fail{/}\n{/}{/}\n"
 
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+answer} read{/}\n"
-        "{~13}config       loaded {configuration_loaded_at}{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
+        "{~13}config       {?configuration}{configuration}, {/}loaded {configuration_loaded_at}"
+        "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
         "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, seen {seen_at}, files {files}"
         "{?differs} (NOT IN FORCE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
         "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"

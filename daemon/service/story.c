@@ -96,7 +96,8 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         NoticeId id;
         Text words = text_from(committer_trouble(s->committer, &id));
         if (words.len > 0)
-                trouble_add(troubles, id, "this machine's disk", words, WALL_NONE);
+                trouble_add(troubles, id, service_is_shared(s) ? "PostgreSQL, or the network" : "this machine's disk",
+                            words, WALL_NONE);
         if (s->descriptor_ticks > 0)
                 trouble_add(troubles, NOTICE_DESCRIPTORS_OUT, "this process, or its limit", TEXT_NONE, WALL_NONE);
         KafkaHealth health = intake_health(feed_intake(s->feed), &words);

@@ -410,7 +410,8 @@ static void store_leave(Committer *c, Batch *batch)
 {
         bool is_disk = batch->store_failure == -EIO;
         if (is_disk)
-                notice_log(NOTICE_STORE_FAILED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->error_text));
+                notice_log(c->is_shared ? NOTICE_DATABASE_CHANGED : NOTICE_STORE_FAILED, ABOUT_NOTHING, TEXT_F,
+                           TEXT_ARG(batch->error_text));
         else
                 notice_log(NOTICE_STORE_DAMAGED, ABOUT_NOTHING, TEXT_F ". " STORE_WAY_OUT, TEXT_ARG(batch->error_text));
         (void)sd_event_exit(c->event, is_disk ? EX_IOERR : EX_DATAERR);

@@ -238,7 +238,8 @@ int turn_adopt(Turn *turn, const Config *config, WallTime now, Arena *arena, Tex
         turn_growing_ask(turn); /* its sources may say other times */
         turn_ageing_ask(turn);
         turn_roster_ask(turn);
-        if (!config->rescued.data) /* if it cannot be written, somebody is asked once more than needed */
+        const Config *files = turn->accord.own ? turn->accord.own : config;
+        if (!files->rescued.data) /* if it cannot be written, somebody is asked once more than needed */
                 (void)!in_force_write(turn->store, config);
         return 0;
 }

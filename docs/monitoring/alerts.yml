@@ -135,7 +135,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Somebody else moves the offsets of closedloopd"
-          description: "Two instances on one store? Stop one of them."
+          description: "Nothing is doubled. With several instances: does one of them stall, or has it another kafka.group? closedloopctl status"
 
       - alert: ClosedloopRecordsSetAside
         expr: sum by (instance, source) (increase(closedloop_responses_total{outcome="dead"}[1h])) > 0

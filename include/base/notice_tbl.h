@@ -108,6 +108,11 @@
           "escalations are held on all instances, at most for clock.hold; alerts are not.", \
           "Look at timedatectl on the database's machine. If its clock is wrong, mend it; if it is right, " \
           "closedloopctl clock trust on any instance.") \
+        X(DATABASE_CHANGED, ERR, "95c9b1aecb944b8fa380104f2eccbe9b", \
+          "this instance cannot go on with the database as it is now", \
+          "It has lost what it had committed, as the line says. The service has stopped so that nothing uncertain " \
+          "goes out.", \
+          "Systemd starts it again. docs/machines.md says what is missing after such a loss.") \
         X(CLOCK_DOUBT, WARNING, "e77a4252afb94a728a194c563c53cb11", \
           "the machine's clock is in doubt", \
           "It was set by more than clock.step, also while the service was down. Or the machine was started, and its " \
@@ -142,7 +147,7 @@
         X(STORE_FAILED, ERR, "1dcd5b856fed4edaac4b885a904bbf62", \
           "the disk failed under the store", \
           "A read or a write of the database file was answered with an error. The service has stopped so that " \
-          "nothing uncertain goes out. With PostgreSQL: it has lost what it had committed, as the line says.", \
+          "nothing uncertain goes out.", \
           "Nothing is lost that the file has committed, and systemd starts it again. Look for disk errors with journalctl " \
           "-k; if it comes back, move the state to another disk.") \
         X(STORE_REFUSED, ERR, "c37b13061fbf47228e2344868bc340e5", \

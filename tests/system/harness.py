@@ -4,7 +4,8 @@ and a counter that knows nothing of the daemon but its published interfaces.
 A test is a function test_...(env: Env) in tests/system/test_*.py; tests/system/run calls it. Everything that env starts
 ends with the test. Conditions are polled (eventually), never waited out.
 
-The programs under test are build/closedloopd and build/closedloopctl, or what CLOSEDLOOPD and CLOSEDLOOPCTL name."""
+The programs under test are build/closedloopd and build/closedloopctl, or what CLOSEDLOOPD and CLOSEDLOOPCTL name. With
+STORE=postgresql in the environment a daemon has a PostgreSQL in the place of its file."""
 
 from __future__ import annotations
 
@@ -343,6 +344,7 @@ class Daemon:
         self.listen = settings.get("metrics", {}).get("listen", "")
         self.socket = settings.get("control", {}).get("socket", "")
         self.store = Path(settings.get("store", {}).get("sqlite", ""))
+        self.postgresql = settings.get("store", {}).get("postgresql")
         self.log = log
         self.wrapper = list(wrapper)    # such as valgrind and its options
         self.disk = disk
@@ -454,6 +456,11 @@ class Daemon:
         """A copy of the store as it lies on the disk, with its write-ahead log; only while the daemon is not running,
         which has it for itself."""
         assert self.process is None or self.process.poll() is not None, "the daemon is running"
+        if self.postgresql:
+            path.unlink(missing_ok=True)
+            command = [CTL, "migrate-store", "--postgresql", self.postgresql, "--to", path]
+            eventually(lambda: subprocess.run(command, capture_output=True, check=False).returncode == 0, "its lease is over")
+            return sqlite3.connect(path)
         for suffix in ("", "-wal"):
             copy = path.with_name(path.name + suffix)
             copy.unlink(missing_ok=True)
@@ -681,6 +688,7 @@ class Env:
         self.cleanup = ExitStack()
         self.daemon_class: Callable[..., Daemon] = Daemon
         self.faults: list[dict] = []
+        self.database: Optional[Postgres] = None        # with STORE=postgresql
 
     def fault(self, fault: str, noticed: str, within: float, over: Union[float, str], logged: str, lost: str = "nothing",
               log: Optional[str] = None) -> None:
@@ -755,6 +763,10 @@ class Env:
         bootstrap = kafka if isinstance(kafka, str) else kafka.bootstrap
         hook_url = receivers.url("/hook") if receivers else "http://127.0.0.1:1/hook"
         files = default_config(self.folder, bootstrap, topic, hook_url)
+        if os.environ.get("STORE") == "postgresql":
+            self.database = self.database or self.postgres()
+            files["closedloopd.conf"] = merged(files["closedloopd.conf"], {
+                "store": {"sqlite": None, "postgresql": self.database.conninfo(), "folder": str(self.folder)}, "kafka.group": topic})
         write_config(self.folder / etc, files, changes)
         main = (changes or {}).get("closedloopd.conf", {})
         return merged(files["closedloopd.conf"], main) if isinstance(main, dict) else {}

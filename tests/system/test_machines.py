@@ -35,7 +35,7 @@ class Company:
 
     def instance(self, name: str, main: Optional[dict] = None, files: Optional[dict] = None) -> Daemon:
         web = {"listen": f"127.0.0.1:{free_port()}", "url": "https://loop.example.com", "key": {"file": str(self.env.folder / "hook.key")}}
-        main = {"kafka.group": self.topic, "store.lease": "3 seconds", "operators": ["ines"], "web": web} | (main or {})
+        main = {"store.lease": "6 seconds", "operators": ["ines"], "web": web} | (main or {})
         daemon = self.env.instance(name, self.database.conninfo(), self.kafka, self.topic, self.receivers,
                                    {"closedloopd.conf": main} | (files or {}))
         self.pages[daemon] = f"http://{web['listen']}"
@@ -96,6 +96,12 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
             {"name": f"hook-{name}", "type": "webhook", "url": company.receivers.url(f"/hook/{name}"), "secret": {"env": "NEW_KEY"},
              "private_network": True, "plain_http": True} for name in names)}))
 
+    # An export that was cut off is not even offered; the operator hears of it once.
+    (a.config.parent / "territories.csv").write_text("territory,owner\n")
+    for _ in range(2):
+        assert a.stop() == 0
+        assert "looks like a file that was cut off" in said(a.start(), "status")
+
     # A restart with new files changes nothing, and the instance does its share.
     hire(a, "kim")
     assert a.stop() == 0
@@ -129,6 +135,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     eventually(lambda: in_force(a) == in_force(b) != new and a.ctl("status")["well"], "both go by the newest")
     assert company.database.sql("SELECT owner, count(*) FROM v_case GROUP BY 1 ORDER BY 1") == "joe|12\nkim|24\nlee|12"
     eventually(lambda: [daemon.metric("closedloop_cases") for daemon in (a, b)] == [company.count, 0], "cases are counted once")
+    assert len(company.heard("ines", "cut off")) == 1
 
 
 def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
