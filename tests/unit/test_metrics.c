@@ -317,6 +317,9 @@ static void one_of_each(Metrics *m)
         metrics_set(m, METRIC_STORE_UP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_POISON, TEXT_NONE, TEXT_NONE, 0);
         metrics_set(m, METRIC_DRILL_FAILED, TEXT_NONE, TEXT_NONE, 0);
+        metrics_set(m, METRIC_INSTANCES, TEXT_NONE, TEXT_NONE, 0);
+        metrics_set(m, METRIC_CONFIG_DIFFERS, TEXT_NONE, TEXT_NONE, 0);
+        metrics_set(m, METRIC_CLOCK_SKEW, TEXT_NONE, TEXT_NONE, 0);
         metrics_set(m, METRIC_DEATHS, TEXT_NONE, TEXT_NONE, 0);
         metrics_add(m, METRIC_CLOCK_JUMP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_RUNGS_HELD, TEXT_NONE, TEXT_NONE, 2);
