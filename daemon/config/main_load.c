@@ -151,7 +151,7 @@ static void postgresql_read(Loader *l, const Setting *store, const Setting *conn
         (void)secret_read(l, store, "password", &access->password);
         access->instance = instance_read(l, store);
         access->lease = setting_span(store, "lease");
-        l->config->sqlite_path = loader_path(l, arena_textf(l->arena, TEXT_F "/closedloop.db", TEXT_ARG(folder)));
+        l->config->sqlite_path = loader_path(l, arena_join(l->arena, folder, TEXT("/closedloop.db")));
 }
 
 static void member_read(Loader *l)
