@@ -486,7 +486,7 @@
           "network is cut. Messages that it was sending at that moment are sent again, with the same id.", \
           "Nothing waits for you. Look at that machine's journal, and start closedloopd there again.") \
         X(INSTANCE_BACK, WARNING, "0ba93b9ac8db480fb56e380238331479", \
-          "this instance was taken for gone, and has joined the others again", \
+          "this instance seemed gone, and has joined the others again", \
           "It had not been at the database for store.lease. The others have done its work meanwhile.", \
           "Nothing, if it happens once. Otherwise look for what stalls this machine or its network, or raise " \
           "store.lease.") \
