@@ -26,7 +26,7 @@ from test_events import published
 from wire import Wire
 
 PARTITIONS, ACT_PARTITIONS = 6, 3
-ANSWERS_A_SECOND = 20
+ANSWERS_A_SECOND = 10
 RUNG_SECONDS = (0, 2, 4)
 CLOCKS = (0, 600, -600)                 # seconds by which those of the three machines are wrong, all along
 BROKERS = ("--brief", "default.replication.factor=3", "offsets.topic.replication.factor=3", "min.insync.replicas=2",
