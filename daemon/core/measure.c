@@ -77,7 +77,8 @@ Real measure_score(Response *r)
                 const Value *value = response_value(r, field);
                 if (value->type != VALUE_NUMBER || !(place->scale_max > place->scale_min))
                         break;
-                return (Real){ 10 * (value->number - place->scale_min) / (place->scale_max - place->scale_min), true };
+                const double score = 10 * (value->number - place->scale_min) / (place->scale_max - place->scale_min);
+                return (Real){ score < 1e-9 ? 0 : score, true }; /* PostgreSQL refuses to square 1e-200 */
         }
         return (Real){ 0 };
 }
