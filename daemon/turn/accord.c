@@ -1,6 +1,7 @@
 #include "turn/accord.h"
 
 #include <errno.h>
+#include <unistd.h>
 
 #include "base/clock.h"
 #include "turn/change.h"
@@ -50,9 +51,10 @@ static void own_keep(Turn *turn, const Config *own, bool is_offered)
 /* ---- coming into force ------------------------------------------------------------------------------------------ */
 
 typedef struct Poll {
-        Text against; /* names; absent: nobody */
-        bool is_alone;
-        bool is_new; /* somebody has offered it since the last change */
+        Text against;    /* names; absent: nobody */
+        bool is_alone;   /* but for those that are silent */
+        bool has_silent; /* their rows have run out: they are dead, or the database has only just come back */
+        bool is_new;     /* somebody has offered it since the last change */
 } Poll;
 
 static int others_poll(Work *w, const Config *own, Entry in_force, Poll *ret)
@@ -65,10 +67,12 @@ static int others_poll(Work *w, const Config *own, Entry in_force, Poll *ret)
         Poll poll = { .is_alone = true, .is_new = offer.number == in_force.number };
         const int count = r = r < 0 ? r : store_instances(w->store, w->arena, &rows);
         for (int i = 0; i < count && r >= 0; i++) {
-                if (text_equal(rows[i].name, name) || wall_before(rows[i].expires_at, store_turn(w->store).now))
+                if (text_equal(rows[i].name, name))
                         continue;
+                const bool is_silent = wall_before(rows[i].expires_at, store_turn(w->store).now);
                 r = entry_get(w, offer_key(w, rows[i].name), &offer);
-                poll.is_alone = false;
+                poll.is_alone &= is_silent;
+                poll.has_silent |= is_silent;
                 poll.is_new |= offer.number == in_force.number;
                 if (!text_equal(offer.mark, own->edition.mark))
                         buffer_putf(&against, "%s" TEXT_F, against.len > 0 ? ", " : "", TEXT_ARG(rows[i].name));
@@ -234,8 +238,9 @@ static int own_check(Work *w, Config *own, const Config *in_force, Entry offer)
         return r;
 }
 
-/* 1: its own files are to be in force. loaded: what is; NULL: that cannot be loaded here. */
-static int start_offer(Work *w, Config *own, const Config *loaded)
+/* 1: its own files are to be in force. loaded: what is; NULL: that cannot be loaded here. -EAGAIN: only if those that
+ * are silent stay so. */
+static int start_offer(Work *w, Config *own, const Config *loaded, bool has_waited)
 {
         const char *key = offer_key(w, w->turn->accord.name);
         Entry in_force, offer = { 0 };
@@ -256,6 +261,8 @@ static int start_offer(Work *w, Config *own, const Config *loaded)
         const bool is_last_resort = !in_force.mark.data || (!loaded && poll.is_alone);
         if (!(is_agreed || is_last_resort) || policies_changed(own, w->store, NULL, w->arena).data)
                 return 0;
+        if (!is_agreed && in_force.mark.data && poll.has_silent && !has_waited)
+                return -EAGAIN;
         w->turn->accord.enacts = in_force.number + 1;
         return 1;
 }
@@ -272,7 +279,14 @@ int turn_start_among(Turn *turn, Config *own, Arena *arena, Text *reterr_message
         if (r >= 0 || r == -ENOKEY) {
                 r = store_begin(turn->store);
                 if (r >= 0)
-                        r = start_offer(&w, own, loaded);
+                        r = start_offer(&w, own, loaded, false);
+        }
+        if (r == -EAGAIN) {
+                store_rollback(turn->store);
+                (void)sleep((unsigned)(MIN_OF(own->postgresql.lease.us, SPAN_MINUTE.us / 2) / SPAN_SECOND.us));
+                r = store_begin(turn->store);
+                if (r >= 0)
+                        r = start_offer(&w, own, loaded, true);
         }
         const Config *config = r > 0 ? own : loaded;
         r = store_end(turn->store, r);

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+import signal
 import subprocess
 import threading
 import time
@@ -117,6 +118,14 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     eventually(lambda: in_force(a) != old, "a goes by its own files")
     new = in_force(a)
     assert b.start(is_ready=False).process.wait(60) == 75 and "NEW_KEY" in b.log.read_text()
+
+    # Nor do its files count because it is the first to speak after all have been silent, as in an outage of the database.
+    a.send(signal.SIGSTOP)
+    eventually(lambda: company.database.sql("SELECT max(expires_at) < extract(epoch FROM now()) * 1e6 FROM instance") == "t", "a is silent")
+    b.start(is_ready=False)
+    time.sleep(1)
+    a.send(signal.SIGCONT)
+    assert b.process.wait(60) == 75 and in_force(a) == new
     b.environment["NEW_KEY"] = env.secret()
     b.start()
     assert a.stop() == 0 and b.stop() == 0
