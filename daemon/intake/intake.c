@@ -48,7 +48,7 @@ static void record_hand_out(Intake *intake, const rd_kafka_message_t *message)
                 return;
         if (p->trouble != KAFKA_OK || intake->is_down)
                 partition_works(intake, p);
-        if (p->check.offset >= 0) {
+        if (p->check.offset >= 0 || p->misses == 1) {
                 const Record anchor = { .value = { message->payload, message->len } };
                 partition_check(intake, p, message->offset, record_hash(&anchor));
                 return;

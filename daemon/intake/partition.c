@@ -76,7 +76,7 @@ static void partition_forget(Partition *p)
 {
         p->state = PARTITION_NEW;
         p->trouble = KAFKA_OK;
-        p->retries = p->stalls = 0;
+        p->retries = p->stalls = p->misses = 0;
         p->check.offset = -1;
         p->next_offset = -1;
         p->end_offset = -1;
@@ -114,12 +114,20 @@ static void partition_replaced(Intake *intake, Partition *p, const char *what)
 static void partition_unverified(Intake *intake, Partition *p)
 {
         p->check.offset = -1;
-        intake->ops->unverified(intake->userdata, p->topic->name, p->number);
+        if (p->misses < 2)
+                intake->ops->unverified(intake->userdata, p->topic->name, p->number);
 }
 
 void partition_check(Intake *intake, Partition *p, int64_t offset, uint64_t hash)
 {
         Anchor anchor = p->check;
+        if (p->misses == 1) { /* the log may be a new one that was too short then */
+                p->misses++;
+                p->check = p->missed;
+                p->checked_at = intake_now(intake);
+                (void)!partition_read(intake, p, p->next_offset);
+                return;
+        }
         if (offset < anchor.offset)
                 return;
         if (offset == anchor.offset && hash != anchor.hash) {
@@ -148,6 +156,8 @@ static void partition_check_end(Intake *intake, Partition *p)
 static void partition_gone(Intake *intake, Partition *p)
 {
         if (p->check.offset >= 0) {
+                p->missed = p->check;
+                p->misses += p->misses == 0;
                 partition_unverified(intake, p);
                 (void)!partition_read(intake, p, p->next_offset);
                 return;
@@ -359,6 +369,7 @@ int intake_resume(Intake *intake, Text topic_name, int32_t partition, int64_t of
         p->trouble = KAFKA_OK;
         p->retries = 0;
         p->check = anchor;
+        p->misses = 0;
         p->checked_at = intake_now(intake);
         return partition_read(intake, p, offset);
 }

@@ -32,6 +32,8 @@ typedef struct Partition {
         KafkaHealth trouble;     /* KAFKA_OK: none */
         int64_t next_offset;     /* -1: not known */
         Anchor check;            /* READING: is read from here, to compare; offset -1: it has been, or there is none */
+        Anchor missed;           /* it was not there ... */
+        int misses;              /* 1: ... and is asked for again when a record comes; 2: it has been */
         MonoTime checked_at;     /* since when */
         int64_t end_offset;      /* -1: not known */
         int64_t nothing_to;      /* there is nothing for us before: aborted and control records are not handed out */

@@ -670,6 +670,19 @@ static void another_record_at_the_anchor_stops_the_partition(void **state)
         until(b, b->seen_count == 10 && b->health == KAFKA_OK);
 }
 
+static void a_new_log_that_grows_past_the_anchor_while_that_is_looked_for_stops_the_partition(void **state)
+{
+        Bench *b = *state;
+        topic_make(b, "answers", 1);
+        b->assigns = false;
+        intake_start(b, "answers");
+        produce_numbers(b, "answers", 0, 0, 5);
+        rd_kafka_mock_push_request_errors(b->cluster, API_FETCH, 1, RD_KAFKA_RESP_ERR_OFFSET_OUT_OF_RANGE);
+        assert_int_equal(intake_resume(b->intake, TEXT("answers"), 0, 3, (Anchor){ 2, 1 }), 0);
+        until(b, b->health == KAFKA_TOPIC_REPLACED || b->seen_count > 0);
+        assert_int_equal(b->seen_count, 0);
+}
+
 static void a_log_that_ends_at_the_anchor_stops_the_partition(void **state)
 {
         Bench *b = *state;
@@ -1073,6 +1086,7 @@ int main(int argc, char **argv)
                 with_bench(an_anchor_that_is_the_same_record_is_not_handed_out_and_reading_goes_on),
                 with_bench(another_record_at_the_anchor_stops_the_partition),
                 with_bench(a_log_that_ends_at_the_anchor_stops_the_partition),
+                with_bench(a_new_log_that_grows_past_the_anchor_while_that_is_looked_for_stops_the_partition),
                 with_bench(of_another_cluster_nothing_is_read_until_it_is_accepted),
                 with_bench(a_topic_that_may_not_be_read_is_tried_again),
                 with_bench(brokers_that_go_are_named_and_brokers_that_come_back_are_read),
