@@ -74,7 +74,9 @@ static int shape_read(Store *file, const char *name, Arena *arena, Shape *ret)
         }
         const char *all = buffer_text(&columns).data;
         ret->select = arena_textf(arena, "SELECT %s FROM %s", all, name).data;
-        ret->insert = (Query){ name, arena_textf(arena, "INSERT INTO %s (%s) VALUES (%s)", name, all, buffer_text(&marks).data).data };
+        ret->insert = (Query){
+                name, arena_textf(arena, "INSERT INTO %s (%s) VALUES (%s)", name, all, buffer_text(&marks).data).data
+        };
         return 0;
 }
 
@@ -168,7 +170,8 @@ static int sqlite_walk(Walk *w)
 /* Few at a time: a row may be as large as a record. */
 static int pgsql_walk(Walk *w)
 {
-        int r = sql_run(w->from, arena_textf(w->scratch, "DECLARE whole NO SCROLL CURSOR FOR %s", w->shape->select).data);
+        int r = sql_run(w->from,
+                        arena_textf(w->scratch, "DECLARE whole NO SCROLL CURSOR FOR %s", w->shape->select).data);
         while (r >= 0) {
                 CLEANUP(pgsql_result_freep) PGresult *rows = NULL;
                 r = pgsql_read(w->from, &(Query){ .sql = "FETCH 128 FROM whole" }, NULL, &rows);
@@ -202,8 +205,9 @@ static int table_copy(Store *from, Store *to, const char *name, Arena *arena, Ta
         if (r >= 0)
                 r = table_walk(shape, to, NULL, &back);
         if (r >= 0 && (back.rows != ret->rows || back.digest != ret->digest))
-                return store_refuse(to, -EUCLEAN, "the table %s reads back other than it was written (%lld rows of %lld)",
-                                    name, (long long)back.rows, (long long)ret->rows);
+                return store_refuse(to, -EUCLEAN,
+                                    "the table %s reads back other than it was written (%lld rows of %lld)", name,
+                                    (long long)back.rows, (long long)ret->rows);
         return r;
 }
 
@@ -213,8 +217,10 @@ static int table_make_way(Store *to, Text name, Arena *arena)
                 return sql_run(to, arena_textf(arena, "DELETE FROM %s", name.data).data);
         int r = sql_run(to, arena_textf(arena, "SELECT 1 FROM %s LIMIT 1", name.data).data);
         return r <= 0 ? r
-                      : store_refuse(to, -EEXIST, "it is not empty: the table %s has rows. Two stores cannot be merged; "
-                                     "take a new one, on which no closedloopd has run", name.data);
+                      : store_refuse(to, -EEXIST,
+                                     "it is not empty: the table %s has rows. Two stores cannot be merged; "
+                                     "take a new one, on which no closedloopd has run",
+                                     name.data);
 }
 
 /* ---- the store -------------------------------------------------------------------------------------------------- */
@@ -234,7 +240,8 @@ static int shared_take(Store *shared)
         if (r >= 0)
                 r = sql_run(shared, "SELECT 1 FROM instance WHERE expires_at > extract(epoch FROM now()) * 1000000");
         return r <= 0 ? r
-                      : store_refuse(shared, -EBUSY, "it is in use. Stop closedloopd on every machine; one that was "
+                      : store_refuse(shared, -EBUSY,
+                                     "it is in use. Stop closedloopd on every machine; one that was "
                                      "killed counts until store.lease is over");
 }
 
@@ -279,8 +286,9 @@ static int file_transfer(Transfer *t, const char *path, Store *shared, Arena *ar
 
 static int file_refuse(Transfer *t, int error, Arena *arena)
 {
-        t->message = arena_textf(arena, "\"%s\": %s", t->file,
-                                 error == -EEXIST ? "it is there already, or its -wal; move it away" : strerror(-error));
+        t->message =
+                arena_textf(arena, "\"%s\": %s", t->file,
+                            error == -EEXIST ? "it is there already, or its -wal; move it away" : strerror(-error));
         return error;
 }
 

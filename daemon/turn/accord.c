@@ -159,7 +159,7 @@ static int offer_pursue(Work *w)
 {
         Accord *a = &w->turn->accord;
         Entry in_force;
-        Poll poll;
+        Poll poll = { 0 };
         int r = entry_get(w, IN_FORCE, &in_force);
         if (r >= 0)
                 r = others_poll(w, a->own, in_force, &poll);

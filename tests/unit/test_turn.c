@@ -884,7 +884,7 @@ static void idle_instances_write_their_renewals_and_nothing_else_and_old_news_go
 static void an_alert_does_not_overtake_one_that_another_instance_has_left_in_the_store(void **state)
 {
         Scene *a = *state, *b = a + 1;
-        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        CLEANUP(batch_freep) Batch *first UNUSED = taken(a, batch_in_second(a, 0, 1));
         CLEANUP(batch_freep) Batch *second = taken(b, batch_in_second(b, 0, 1));
         CLEANUP(batch_freep) Batch *third = taken(a, batch_in_second(a, 0, 1));
         assert_null(second->deliveries);
@@ -896,7 +896,7 @@ static void an_alert_does_not_overtake_one_that_another_instance_has_left_in_the
 static void a_takeover_that_was_not_committed_has_taken_nothing(void **state)
 {
         Scene *a = *state, *b = a + 1;
-        CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
+        CLEANUP(batch_freep) Batch *first UNUSED = taken(a, batch_in_second(a, 0, 1));
         seconds_pass(b, 0, 10);
         CLEANUP(batch_freep) Batch *spoilt = batch_in_second(b, 10, 0);
         batch_spoil(spoilt);
@@ -931,7 +931,7 @@ static void a_turn_that_has_waited_long_for_the_store_takes_nobody_for_dead(void
         Scene *a = *state, *b = a + 1;
         seconds_pass(a, 0, 1);
         seconds_pass(b, 0, 30);
-        CLEANUP(batch_freep) Batch *sending = taken(b, batch_in_second(b, 30, 1));
+        CLEANUP(batch_freep) Batch *sending UNUSED = taken(b, batch_in_second(b, 30, 1));
         CLEANUP(batch_freep) Batch *slow = taken(a, batch_in_second(a, 2, 0));
         assert_null(slow->figures.taken_over.data);
 }
