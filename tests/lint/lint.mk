@@ -47,6 +47,6 @@ lint-unit: $(PROGRAMS)
 	@echo '  LINT unit'; tests/lint/unit $(B)
 
 lint-tidy:
-	@echo '  LINT clang-tidy'; tests/lint/tidy -- $(SOURCE_FLAGS)
+	@echo '  LINT clang-tidy'; tests/lint/tidy -- $(SOURCE_FLAGS:-I/%=-isystem /%)
 
 .PHONY: lint format $(LINT_STEPS)
