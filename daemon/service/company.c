@@ -75,12 +75,6 @@ void company_tick(Service *s)
 
 /* ---- all of them ------------------------------------------------------------------------------------------------ */
 
-static int instance_order(const void *a, const void *b)
-{
-        const InstanceRow *left = a, *right = b;
-        return text_compare(left->name, right->name);
-}
-
 Company company_find(Store *store, WallTime now, Arena *arena)
 {
         Company c = { 0 };
@@ -90,7 +84,6 @@ Company company_find(Store *store, WallTime now, Arena *arena)
         for (int i = 0; i < count; i++)
                 if (wall_before(now, c.instances[i].expires_at))
                         c.instances[c.count++] = c.instances[i];
-        qsort(c.instances, c.count, sizeof(*c.instances), instance_order);
         c.lease_count = store_leases(store, arena, &c.leases);
         return c;
 }

@@ -641,7 +641,7 @@ typedef struct InstanceRow {
 } InstanceRow;
 int store_instance_save(Store *store, const InstanceRow *row) MUST_CHECK;
 int store_instance_remove(Store *store, int64_t id) MUST_CHECK;                     /* with its leases */
-int store_instances(Store *store, Arena *arena, InstanceRow **ret_rows) MUST_CHECK; /* also outside a transaction */
+int store_instances(Store *store, Arena *arena, InstanceRow **ret_rows) MUST_CHECK; /* by name; also outside a turn */
 
 /* Work that only this instance may do, as long as it has its row. */
 typedef struct LeaseRow {
