@@ -514,23 +514,6 @@ static void what_comes_back_from_a_slow_channel_waits_in_the_store_and_others_ha
 /* ---- hosts --------------------------------------------------------------------------------------------------------
  */
 
-static void batch_answer_of(Scene *s, Batch *batch, const char *territory)
-{
-        char iso[ISO8601_BYTES];
-        Place place = { .topic = TEXT("survey-responses"), .offset = s->offset++, .record_time = TUESDAY };
-        Text json = arena_textf(s->arena,
-                                "{\"id\":\"r-%lld\",\"submitted\":\"" TEXT_F
-                                "\",\"customer\":\"c-%lld\",\"territory\":\"%s\",\"nps\":2}",
-                                (long long)place.offset, TEXT_ARG(wall_format(TUESDAY, iso)), (long long)place.offset,
-                                territory);
-        Answer answer;
-        const char *reason;
-        assert_int_equal(judge_record(s->judge, s->config, config_source(s->config, TEXT("relationship")), &place, json,
-                                      batch->now, &answer, &reason),
-                         JUDGED_FLAGGED);
-        batch_add(batch, INPUT_ANSWER)->answer = answer;
-}
-
 /* Of what goes to the host of all chats; mail is accepted. */
 static Batch *host_answers(Scene *s, const Batch *from, FateKind fate, WallTime now)
 {
@@ -568,9 +551,9 @@ static Batch *host_breaks(Scene *s)
 {
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 1000);
         for (int i = 0; i < 6; i++) {
-                batch_answer_of(s, first, "BR-S");
-                batch_answer_of(s, first, "DE-N");
-                batch_answer_of(s, first, "UKI");
+                batch_answer_of(s, first, TUESDAY, "BR-S");
+                batch_answer_of(s, first, TUESDAY, "DE-N");
+                batch_answer_of(s, first, TUESDAY, "UKI");
         }
         turn_run(s->turn, first);
         assert_int_equal(deliveries_on(first, "slack-ana"), 6);
@@ -590,9 +573,9 @@ static void a_host_that_does_not_answer_is_tried_by_one_send_for_all_its_channel
                 CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
                 assert_int_equal(probe->delivery_count, 1); /* though two channels lead there, with six each */
                 CLEANUP(batch_freep) Batch *meanwhile = batch_at(s, at, 1000);
-                batch_answer_of(s, meanwhile, "BR-S");
-                batch_answer_of(s, meanwhile, "DE-N");
-                batch_answer_of(s, meanwhile, "UKI");
+                batch_answer_of(s, meanwhile, TUESDAY, "BR-S");
+                batch_answer_of(s, meanwhile, TUESDAY, "DE-N");
+                batch_answer_of(s, meanwhile, TUESDAY, "UKI");
                 turn_run(s->turn, meanwhile);
                 assert_int_equal(meanwhile->delivery_count, 1);
                 assert_int_equal(deliveries_on(meanwhile, "mail"), 1);

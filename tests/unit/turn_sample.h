@@ -56,21 +56,26 @@ static Batch *batch_at(Scene *s, WallTime now, size_t room)
         return batch;
 }
 
-static void batch_answer(Scene *s, Batch *batch, WallTime submitted)
+static void batch_answer_of(Scene *s, Batch *batch, WallTime submitted, const char *territory)
 {
         char iso[ISO8601_BYTES];
         Place place = { .topic = TEXT("survey-responses"), .offset = s->offset++, .record_time = submitted };
-        Text json =
-                arena_textf(s->arena,
-                            "{\"id\":\"r-%lld\",\"submitted\":\"" TEXT_F
-                            "\",\"customer\":\"c-%lld\",\"territory\":\"BR-S\",\"nps\":2}",
-                            (long long)place.offset, TEXT_ARG(wall_format(submitted, iso)), (long long)place.offset);
+        Text json = arena_textf(s->arena,
+                                "{\"id\":\"r-%lld\",\"submitted\":\"" TEXT_F
+                                "\",\"customer\":\"c-%lld\",\"territory\":\"%s\",\"nps\":2}",
+                                (long long)place.offset, TEXT_ARG(wall_format(submitted, iso)), (long long)place.offset,
+                                territory);
         Answer answer;
         const char *reason;
         assert_int_equal(judge_record(s->judge, s->config, config_source(s->config, TEXT("relationship")), &place, json,
                                       batch->now, &answer, &reason),
                          JUDGED_FLAGGED);
         batch_add(batch, INPUT_ANSWER)->answer = answer;
+}
+
+static void batch_answer(Scene *s, Batch *batch, WallTime submitted)
+{
+        batch_answer_of(s, batch, submitted, "BR-S");
 }
 
 /* As the loop does: the table of channels learns first. */
