@@ -17,7 +17,7 @@ LIB_LDLIBS = $(eval LIB_LDLIBS := $$(shell pkg-config --libs $$(filter-out -l%,$
 
 # Ours come first, so that what a packager says counts.
 SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' -Iinclude -I$(B) $(LIB_CFLAGS)
-COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
+COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
         $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
 LINK = @mkdir -p $(@D); echo '  LINK $@'; \
         $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LINK_LTO) $(LDFLAGS) -o $@ $^ $(LIB_LDLIBS)

@@ -30,18 +30,25 @@ void buffer_putf(Buffer *b, const char *format, ...)
         va_end(args);
 }
 
+/* Two digits at a time, from the end: most numbers are times, which have sixteen. */
 void buffer_put_integer(Buffer *b, int64_t value)
 {
-        char digits[24];
-        size_t at = sizeof(digits);
+        static const char pairs[] = "00010203040506070809101112131415161718192021222324252627282930313233343536373839"
+                                    "40414243444546474849505152535455565758596061626364656667686970717273747576777879"
+                                    "8081828384858687888990919293949596979899";
+        char *to = buffer_room(b, sizeof("-9223372036854775808"));
         uint64_t left = value < 0 ? 0 - (uint64_t)value : (uint64_t)value;
-        do {
-                digits[--at] = (char)('0' + left % 10);
-                left /= 10;
-        } while (left > 0);
-        if (value < 0)
-                digits[--at] = '-';
-        buffer_put(b, (Text){ digits + at, sizeof(digits) - at });
+        *to = '-';
+        size_t len = (value < 0) + 1U;
+        for (uint64_t power = 10; left >= power && len < 19U + (value < 0); power *= 10)
+                len++;
+        b->len += len;
+        for (to += len; left >= 100; left /= 100)
+                memcpy(to -= 2, &pairs[left % 100 * 2], 2);
+        if (left >= 10)
+                memcpy(to - 2, &pairs[left * 2], 2);
+        else
+                to[-1] = (char)('0' + left);
 }
 
 void buffer_put_character(Buffer *b, uint32_t code)

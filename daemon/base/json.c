@@ -58,16 +58,15 @@ static bool many_keys_repeat(yyjson_val *object, size_t count, Arena *arena)
 }
 
 enum {
-        MARK_WORDS = 8
+        MARKS = 128
 };
 
-/* One of 512 bits, by the length and three of the bytes. An empty key has its closing NUL. */
-static unsigned key_mark(yyjson_val *key)
+/* By the length and three of the bytes. An empty key has its quote before it, and its closing NUL. */
+static size_t key_mark(yyjson_val *key)
 {
-        size_t len = unsafe_yyjson_get_len(key);
+        const size_t len = unsafe_yyjson_get_len(key);
         const unsigned char *bytes = (const unsigned char *)key->uni.str;
-        return (unsigned)(len * 89 + bytes[0] * 37U + bytes[len / 2] * 11U + bytes[len - (len > 0)] * 3U) %
-               (MARK_WORDS * 64);
+        return (len * 9 + bytes[0] * 5U + bytes[len / 2] * 3U + *(bytes + len - 1)) % MARKS;
 }
 
 /* Is this key of the object one of those before it? */
@@ -80,46 +79,32 @@ static bool key_stands_before(yyjson_val *object, yyjson_val *sought)
         return false;
 }
 
-/* Marks of the keys so far: a key whose mark is new is new. */
-static bool few_keys_repeat(yyjson_val *object, size_t count)
+static JsonFault container_check(yyjson_val *container, unsigned depth_left, Arena *arena)
 {
-        uint64_t seen[MARK_WORDS] = { 0 };
-        for (yyjson_val *key = unsafe_yyjson_get_first(object); count > 0; count--) {
-                unsigned mark = key_mark(key);
-                uint64_t bit = UINT64_C(1) << mark % 64, *word = &seen[mark / 64];
-                if ((*word & bit) != 0 && key_stands_before(object, key))
-                        return true;
-                *word |= bit;
-                key = unsafe_yyjson_get_next(key + 1); /* behind its value */
-        }
-        return false;
-}
-
-static bool keys_repeat(yyjson_val *container, Arena *arena)
-{
-        size_t count = unsafe_yyjson_is_obj(container) ? unsafe_yyjson_get_len(container) : 0;
-        if (count < 2)
-                return false;
-        return count <= FEW_KEYS_MAX ? few_keys_repeat(container, count) : many_keys_repeat(container, count, arena);
-}
-
-/* One pass over the document's values, which stand in a row: a container ends where its offset says.
- * The stack holds the ends of the open containers, so its height is the depth. */
-static JsonFault document_check(const yyjson_doc *doc, unsigned depth_max, Arena *arena)
-{
-        yyjson_val *ends[DEPTH_MAX];
-        unsigned depth = 0;
-        yyjson_val *value = doc->root, *end = doc->root + doc->val_read;
-        for (; value < end; value++) {
-                if (!unsafe_yyjson_is_ctn(value))
+        if (depth_left == 0)
+                return JSON_FAULT_TOO_DEEP;
+        const bool is_object = unsafe_yyjson_is_obj(container);
+        size_t count = unsafe_yyjson_get_len(container);
+        const bool has_few_keys = is_object && count <= FEW_KEYS_MAX;
+        if (is_object && !has_few_keys && many_keys_repeat(container, count, arena))
+                return JSON_FAULT_DUPLICATE_KEY;
+        bool seen[MARKS] = { 0 }; /* a key whose mark is new is new */
+        for (yyjson_val *at = unsafe_yyjson_get_first(container); count > 0; count--) {
+                if (has_few_keys) {
+                        bool *mark = &seen[key_mark(at)];
+                        if (*mark && key_stands_before(container, at))
+                                return JSON_FAULT_DUPLICATE_KEY;
+                        *mark = true;
+                }
+                at += is_object;
+                if (!unsafe_yyjson_is_ctn(at)) {
+                        at++;
                         continue;
-                while (depth > 0 && value >= ends[depth - 1])
-                        depth--;
-                if (depth >= depth_max)
-                        return JSON_FAULT_TOO_DEEP;
-                ends[depth++] = unsafe_yyjson_get_next(value);
-                if (keys_repeat(value, arena))
-                        return JSON_FAULT_DUPLICATE_KEY;
+                }
+                JsonFault fault = container_check(at, depth_left - 1, arena);
+                if (fault != JSON_FAULT_NONE)
+                        return fault;
+                at = unsafe_yyjson_get_next(at);
         }
         return JSON_FAULT_NONE;
 }
@@ -141,11 +126,13 @@ static void arena_forget(void *arena UNUSED, void *pointer UNUSED)
 static JsonFault document_read(Arena *arena, Text text, yyjson_doc **ret, yyjson_read_err *reterr)
 {
         yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, arena };
-        if (text_trim(text).len == 0)
-                return JSON_FAULT_EMPTY;
         /* The bytes are only written with the in-situ flag. */
         *ret = yyjson_read_opts((char *)(uintptr_t)text.data, text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena, reterr);
-        return *ret ? JSON_FAULT_NONE : text_is_utf8(text) ? JSON_FAULT_NOT_JSON : JSON_FAULT_NOT_UTF8;
+        if (*ret)
+                return JSON_FAULT_NONE;
+        return text_trim(text).len == 0 ? JSON_FAULT_EMPTY
+               : text_is_utf8(text)     ? JSON_FAULT_NOT_JSON
+                                        : JSON_FAULT_NOT_UTF8;
 }
 
 JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue **ret_root)
@@ -153,8 +140,8 @@ JsonFault json_read(Arena *arena, Text text, JsonLimits limits, const JsonValue 
         must(limits.depth_max >= 1 && limits.depth_max <= DEPTH_MAX);
         yyjson_doc *doc;
         JsonFault fault = text.len > limits.bytes_max ? JSON_FAULT_TOO_LONG : document_read(arena, text, &doc, NULL);
-        if (fault == JSON_FAULT_NONE)
-                fault = document_check(doc, limits.depth_max, arena);
+        if (fault == JSON_FAULT_NONE && unsafe_yyjson_is_ctn(doc->root))
+                fault = container_check(doc->root, limits.depth_max, arena);
         if (fault == JSON_FAULT_NONE)
                 *ret_root = ours(yyjson_doc_get_root(doc));
         return fault;
@@ -339,29 +326,47 @@ static void put_clean(Buffer *b, Text text, bool is_json)
         buffer_put(b, (Text){ start, (size_t)(text.data - start) });
 }
 
-/* The last eight bytes may overlap those before; fewer are filled up with blanks. */
-static bool is_plain(Text text)
+/* Copies it if it stays as it is. The last eight bytes may overlap those before; fewer are filled up with blanks. */
+static bool plain_copy(char *to, Text text)
 {
         uint64_t few = UINT64_C(0x2020202020202020);
         if (text.len < sizeof(few)) {
                 for (size_t i = 0; i < text.len; i++)
-                        few = few << 8 | (uint8_t)text.data[i];
+                        few = few << 8 | (uint8_t)(to[i] = text.data[i]);
                 return are_plain((const char *)&few, false);
         }
-        for (size_t i = 0; i + sizeof(few) < text.len; i += sizeof(few))
-                if (!are_plain(text.data + i, false))
-                        return false;
-        return are_plain(text.data + text.len - sizeof(few), false);
+        const size_t last = text.len - sizeof(few);
+        bool is_plain = are_plain(memcpy(to + last, text.data + last, sizeof(few)), false);
+        for (size_t i = 0; i < last; i += sizeof(few))
+                is_plain &= are_plain(memcpy(to + i, text.data + i, sizeof(few)), false);
+        return is_plain;
 }
 
 static void put_quoted(Buffer *b, Text text)
 {
+        char *to = buffer_room(b, text.len + 2);
+        to[0] = to[text.len + 1] = '"';
+        if (plain_copy(to + 1, text)) {
+                b->len += text.len + 2;
+                return;
+        }
+        b->len++;
+        put_clean(b, text, false);
         buffer_put_char(b, '"');
-        if (is_plain(text))
-                buffer_put(b, text);
-        else
-                put_clean(b, text, false);
-        buffer_put_char(b, '"');
+}
+
+void json_key_ours(JsonWriter *w, Text key)
+{
+        Buffer *b = w->buffer;
+        char *to = buffer_room(b, key.len + sizeof(",\"\":"));
+        *to = ',';
+        to += w->needs_comma;
+        *to++ = '"';
+        to = mempcpy(to, key.data, key.len);
+        *to++ = '"';
+        *to++ = ':';
+        b->len = (size_t)(to - b->data);
+        w->needs_comma = false;
 }
 
 void json_key_text(JsonWriter *w, Text key)
@@ -442,7 +447,7 @@ static void put_time(JsonWriter *w, WallTime t)
 void json_members_put(JsonWriter *w, const JsonMember *members, size_t count)
 {
         for (const JsonMember *m = members; m < members + count; m++) {
-                json_key(w, m->key);
+                json_key_ours(w, m->key);
                 if (m->type == JSON_TEXT)
                         json_put_text(w, m->text);
                 else if (m->type == JSON_INTEGER)

@@ -166,7 +166,7 @@ static bool count_read(int64_t count, WallTime *ret)
         int64_t ticks = ticks_of((double)count);
         if (ticks == 0)
                 return false;
-        *ret = (WallTime){ ticks > 1000000 ? count / (ticks / 1000000) : count * (1000000 / ticks) };
+        ret->us = ticks == 1 ? count * 1000000 : ticks == 1000 ? count * 1000 : ticks == 1000000 ? count : count / 1000;
         return true;
 }
 

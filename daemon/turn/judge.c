@@ -65,8 +65,8 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
         Buffer trail = buffer_in(arena);
         JsonWriter w = json_writer(&trail);
         rules_write_trail(&config->rules, verdict, r, judge->scratch, &w);
-        Response *kept = arena_new_of(arena, Response);
-        *kept = *r;
+        Response *kept = arena_stretch(arena, NULL, 0, sizeof(*kept));
+        memcpy(kept, r, offsetof(Response, values) + r->fields->count * sizeof(Value)); /* the others hold nothing */
         response_keep(kept, arena);
         *ret = (Answer){
                 .memory = arena,

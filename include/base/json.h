@@ -97,11 +97,9 @@ static inline JsonWriter json_writer(Buffer *buffer)
 }
 void json_open(JsonWriter *w, char bracket);
 void json_close(JsonWriter *w, char bracket);
-void json_key_text(JsonWriter *w, Text key);
-static inline void json_key(JsonWriter *w, const char *key)
-{
-        json_key_text(w, text_from(key));
-}
+void json_key_text(JsonWriter *w, Text key); /* anybody's */
+void json_key_ours(JsonWriter *w, Text key); /* has nothing that is escaped */
+#define json_key(w, key) json_key_ours((w), text_from(key))
 void json_put_text(JsonWriter *w, Text text); /* absent becomes null */
 Text json_inside(Arena *arena, Text text); /* as it stands between the quotes; absent if it is empty */
 void json_put_integer(JsonWriter *w, int64_t value);
@@ -113,19 +111,19 @@ void json_put_raw(JsonWriter *w, Text json); /* a whole value that is JSON alrea
 /* An object in one call, or some of the members of one that is open:
  *     json_object(w, J_TEXT("topic", topic), J_INTEGER("partition", 3), J_TIME("at", now)); */
 typedef struct JsonMember {
-        const char *key;
+        Text key;
         JsonType type; /* JSON_ABSENT: text is JSON already, or null if it is empty */
         union {
                 int64_t integer;
                 Text text;
         };
 } JsonMember;
-#define J_TEXT(key, value) ((JsonMember){ (key), JSON_TEXT, { .text = (value) } })
+#define J_TEXT(key, value) ((JsonMember){ text_from(key), JSON_TEXT, { .text = (value) } })
 #define J_WORD(key, value) J_TEXT(key, text_from(value)) /* a C string; NULL becomes null */
-#define J_INTEGER(key, value) ((JsonMember){ (key), JSON_INTEGER, { .integer = (int64_t)(value) } })
-#define J_BOOL(key, value) ((JsonMember){ (key), JSON_BOOL, { .integer = (value) } })
-#define J_TIME(key, value) ((JsonMember){ (key), JSON_REAL, { .integer = (value).us } }) /* ISO 8601 UTC; unset becomes null */
-#define J_RAW(key, value) ((JsonMember){ (key), JSON_ABSENT, { .text = (value) } })
+#define J_INTEGER(key, value) ((JsonMember){ text_from(key), JSON_INTEGER, { .integer = (int64_t)(value) } })
+#define J_BOOL(key, value) ((JsonMember){ text_from(key), JSON_BOOL, { .integer = (value) } })
+#define J_TIME(key, value) ((JsonMember){ text_from(key), JSON_REAL, { .integer = (value).us } }) /* ISO 8601 UTC; unset becomes null */
+#define J_RAW(key, value) ((JsonMember){ text_from(key), JSON_ABSENT, { .text = (value) } })
 void json_members_put(JsonWriter *w, const JsonMember *members, size_t count);
 #define json_members(w, ...) \
         json_members_put((w), (const JsonMember[]){ __VA_ARGS__ }, COUNT_OF(((const JsonMember[]){ __VA_ARGS__ })))
