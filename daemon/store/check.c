@@ -2,6 +2,7 @@
 #include "backend.h"
 
 enum {
+        NEW_PAGES_MAX = 128,
         CHECK_PAGES_MAX = 32768 /* 256 MiB: a table of 320 MB took 0.2 s, and 2.3 s where nothing of it was in memory */
 };
 
@@ -21,15 +22,19 @@ int store_check_step(Store *store, StoreCheck *check)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Text *names;
-        int64_t pages;
+        int64_t pages, cases;
         must(!store->is_shared);
         int r = check->tables = rows_find(store, STATEMENT_TABLES, NULL, arena, &names);
         if (r >= 0)
                 r = number_find(store, STATEMENT_PAGES, NULL, 0, &pages);
+        if (r >= 0)
+                r = number_find(store, STATEMENT_CASE_LAST, NULL, 0, &cases);
         if (r < 0)
                 return r;
         check->is_too_large = pages > CHECK_PAGES_MAX;
-        if (!check->is_too_large) {
+        const bool is_new = cases == 0 && pages < NEW_PAGES_MAX; /* all of it now, before it has grown */
+        for (int end = is_new ? check->tables : check->checked + 1;
+             !check->is_too_large && r >= 0 && check->checked < end;) {
                 r = table_check(store, names[check->checked], arena);
                 check->checked += r >= 0;
         }
