@@ -28,6 +28,11 @@ enum {
 };
 void store_library_configure(void); /* before the first connection */
 
+/* ---- sqlite_log.c ---- */
+
+void gathering_start(Store *store); /* once the log is open */
+void gathering_drop(Store *store);  /* after a rollback */
+
 /* ---- sqlite_wipe.c ---- */
 
 int blanking_start(Store *store) MUST_CHECK; /* gives SQLite's result code */

@@ -126,9 +126,31 @@ Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
         return (Cursor *)s;
 }
 
+/* A text is not copied, so its bytes may be the same ones and yet say something else: SQLite remembers what it knew of them. */
+static bool is_bound(const BoundValue *v, const BoundValue *before)
+{
+        if (v->kind != before->kind)
+                return false;
+        if (v->kind == BOUND_REAL)
+                return !v->real.is_known && !before->real.is_known;
+        return v->kind < BOUND_REAL ? v->integer == before->integer : !v->text.data && !before->text.data;
+}
+
+/* Marks keep their values, and most of a row is as in the one before: nothing, or the time of the turn. */
 static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long UNUSED)
 {
-        return sqlite_bind(store->statements[id], marks);
+        sqlite3_stmt *s = store->statements[id];
+        if (!store->bound[id])
+                store->bound[id] = calloc((size_t)sqlite3_bind_parameter_count(s) + 1, sizeof(BoundValue));
+        BoundValue *before = store->bound[id];
+        must(before);
+        for (int i = 0; marks && marks[i].kind != BOUND_END; i++) {
+                if (is_bound(&marks[i], &before[i]))
+                        continue;
+                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+                before[i] = marks[i];
+        }
+        return (Cursor *)s;
 }
 
 static int step(Store *store, Cursor *cursor)
@@ -249,6 +271,7 @@ static void rollback(Store *store)
 {
         if (!sqlite3_get_autocommit(store->db))
                 (void)run(store, STATEMENT_ROLLBACK, NULL);
+        gathering_drop(store);
 }
 
 /* ---- the connection ---------------------------------------------------------------------------------------------- */
@@ -266,13 +289,16 @@ static void interrupt(Store *reader)
 
 static void disconnect(Store *store)
 {
-        for (size_t i = 0; i < STATEMENT_MAX; i++)
+        for (size_t i = 0; i < STATEMENT_MAX; i++) {
                 (void)sqlite3_finalize(store->statements[i]);
+                free(store->bound[i]);
+        }
         (void)sqlite3_close(store->copied);
         if (store->db && atomic_load(&store->failure->error) != 0)
                 (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         (void)sqlite3_close(store->db); /* the writer's is the last: it brings the log into the file and removes it */
         free(store->blanking);
+        free(store->gathering);
 }
 
 const Driver sqlite_driver = {

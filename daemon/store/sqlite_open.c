@@ -231,6 +231,7 @@ static int store_start(const Opening *o)
                 r = log_settle(o);
         if (r < 0)
                 return r;
+        gathering_start(o->store);
         r = store_prepare(o->store);
         if (r >= 0)
                 r = figures_load(o->store);
