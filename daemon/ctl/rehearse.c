@@ -136,22 +136,34 @@ static void record_take(void *userdata, const Record *record)
         }
 }
 
-/* It has no time but the one that it names. */
-static Record message_date(const Rehearsing *x, const Source *source, Text value, int64_t number, Arena *scratch)
+/* Most files have a message a line: who has read that need not look for its end. *ret_root NULL: it is no JSON. */
+static bool message_next(Text *rest, Arena *scratch, Text *ret, const JsonValue **ret_root)
 {
-        Record record = { .source = source,
-                          .place = { source->topic, 0, number, wall_add(x->now, SPAN_DAY), .is_undated = true },
-                          .value = value };
-        const JsonValue *root;
-        Response r;
+        const char *end = text_starts(*rest, TEXT("\n{")) ? memchr(rest->data + 1, '\n', rest->len - 1) : NULL;
+        *ret_root = NULL;
         arena_reset(scratch);
-        if (json_read_in(scratch, value, &root) == JSON_FAULT_NONE &&
-            !response_read(source, &x->config->fields, root, &record.place, scratch, &r)) {
-                response_date(&r);
-                record.place.record_time = r.submitted;
-                record.place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
+        if (end) {
+                *ret = text_trim((Text){ rest->data, (size_t)(end - rest->data) });
+                if (json_read_in(scratch, *ret, ret_root) == JSON_FAULT_NONE) {
+                        *rest = text_from_offset(*rest, (size_t)(end - rest->data));
+                        return true;
+                }
         }
-        return record;
+        if (!messages_next(rest, ret))
+                return false;
+        (void)!json_read_in(scratch, *ret, ret_root);
+        return true;
+}
+
+/* It has no time but the one that it names. */
+static void record_date(const Rehearsing *x, const JsonValue *root, Arena *scratch, Record *record)
+{
+        Response r;
+        if (response_read(record->source, &x->config->fields, root, &record->place, scratch, &r))
+                return;
+        response_date(&r);
+        record->place.record_time = r.submitted;
+        record->place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
 }
 
 typedef struct FilePiece {
@@ -177,6 +189,7 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
         CLEANUP(arena_freep) Arena *memory = arena_new(64 * 1024);
         FilePiece next = { x, arena_alloc(memory, PIECE_BYTES) }, dated = { x, arena_alloc(memory, PIECE_BYTES) };
         Text rest = TEXT(""), message;
+        const JsonValue *root;
         int64_t number = 0;
         for (bool is_last = false; !is_last;) {
                 pthread_t thread;
@@ -186,9 +199,14 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
                 is_last = rest.len < PIECE_BYTES;
                 if (number == 0)
                         rest = messages_begin(rest);
-                while ((is_last || rest.len > PIECE_BYTES / 2) && messages_next(&rest, &message)) {
+                while ((is_last || rest.len > PIECE_BYTES / 2) && message_next(&rest, scratch, &message, &root)) {
                         next.records = arena_grow(memory, next.records, next.count, &next.capacity, sizeof(Record));
-                        next.records[next.count++] = message_date(x, source, message, number++, scratch);
+                        next.records[next.count] = (Record){
+                                .source = source,
+                                .place = { source->topic, 0, number++, wall_add(x->now, SPAN_DAY), .is_undated = true },
+                                .value = message,
+                        };
+                        record_date(x, root, scratch, &next.records[next.count++]);
                 }
                 must(pthread_join(thread, NULL) == 0);
                 const FilePiece empty = dated;

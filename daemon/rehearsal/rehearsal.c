@@ -26,35 +26,12 @@ typedef struct PlayedCase {
 
 typedef struct PlannedCall {
         WallTime at;
-        const Person *by;
         int64_t case_number;
+        const Person *by;
         int32_t epoch;
 } PlannedCall;
 
 /* ---- people who call -------------------------------------------------------------------------------------------- */
-
-static void calls_push(Rehearsal *r, PlannedCall call)
-{
-        r->calls = arena_grow(r->stage.arena, r->calls, r->call_count, &r->call_capacity, sizeof(PlannedCall));
-        size_t i = r->call_count++;
-        for (; i > 0 && wall_before(call.at, r->calls[(i - 1) / 2].at); i = (i - 1) / 2)
-                r->calls[i] = r->calls[(i - 1) / 2];
-        r->calls[i] = call;
-}
-
-static PlannedCall calls_pop(Rehearsal *r)
-{
-        const PlannedCall first = r->calls[0], last = r->calls[--r->call_count];
-        size_t i = 0;
-        for (size_t child = 1; child < r->call_count; i = child, child = 2 * i + 1) {
-                child += child + 1 < r->call_count && wall_before(r->calls[child + 1].at, r->calls[child].at);
-                if (!wall_before(r->calls[child].at, last.at))
-                        break;
-                r->calls[i] = r->calls[child];
-        }
-        r->calls[i] = last;
-        return first;
-}
 
 /* By the answer and the rung, not by the order of things: two configurations meet the same luck, and differ only by what
  * they say. All readers of a rung share it, or a large group would never fail. The mixing is SplitMix64's. */
@@ -73,15 +50,14 @@ static void call_plan(Rehearsal *r, const Case *c, const Delivery *d, const Pers
         const uint64_t luck = luck_of(c, d);
         const Span after = { (int64_t)(luck / 100 % (uint64_t)(r->reaction.within.us + 1)) };
         if ((int64_t)(luck % 100) < r->reaction.percent)
-                calls_push(r, (PlannedCall){ hours_add(&reader->hours, reader->zone, r->stage.now, after), reader,
-                                             c->number, d->epoch });
+                heap_push(&r->calls, &(PlannedCall){ hours_add(&reader->hours, reader->zone, r->stage.now, after),
+                                                     c->number, reader, d->epoch });
 }
 
 static void act_add(Batch *batch, Act act)
 {
         Act *kept = arena_new_of(batch->arena, Act);
         *kept = act;
-        kept->is_played = true;
         batch_add(batch, INPUT_ACT)->act = kept;
 }
 
@@ -96,8 +72,10 @@ static bool call_takes_place(Rehearsal *r, const PlannedCall *call)
 static void calls_make(void *userdata, Batch *batch)
 {
         Rehearsal *r = userdata;
-        while (r->call_count > 0 && r->calls[0].at.us <= batch->now.us) {
-                const PlannedCall call = calls_pop(r);
+        batch->is_played = true;
+        while (heap_next_at(&r->calls).us <= batch->now.us) {
+                PlannedCall call;
+                heap_pop(&r->calls, &call);
                 PlayedCase *played = &r->cases[call.case_number];
                 if (!call_takes_place(r, &call))
                         continue;
@@ -238,8 +216,7 @@ static void turn_review(void *userdata, const Batch *batch)
         r->turns.repeated += batch->figures.repeated;
         r->turns.anonymous += batch->figures.anonymous;
         r->turns.too_old += batch->figures.too_old;
-        if (r->call_count > 0)
-                r->stage.wake_at = wall_earlier(r->stage.wake_at, r->calls[0].at);
+        r->stage.wake_at = wall_earlier(r->stage.wake_at, heap_next_at(&r->calls));
 }
 
 static Hindrance *holiday_named(Rehearsal *r, Text name)
@@ -304,6 +281,7 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
                             .userdata = r,
                             .outbox_room = OUTBOX_ROOM };
         r->reaction = reaction;
+        r->calls = heap_of(PlannedCall, arena);
         r->people = arena_array(arena, Burden, config->roster.person_count);
         r->sieve = judge_new();
         return r;

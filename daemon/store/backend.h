@@ -43,14 +43,7 @@ typedef struct Tickets {
 typedef struct Table Table; /* table.h */
 typedef struct Driver Driver;
 typedef struct Ahead Ahead;
-
-typedef struct RecentCase {
-        Arena *memory; /* NULL: none */
-        Case c;
-} RecentCase;
-enum {
-        RECENT_CASES = 4096
-};
+typedef struct Hurry Hurry;
 
 struct Store {
         const Driver *driver;
@@ -64,8 +57,7 @@ struct Store {
         int numbered_error; /* why they could not be read, the last time that one was looked for */
         int64_t case_next; /* 0: not known */
         int64_t event_out_last; /* likewise */
-        bool is_hurried; /* all is one transaction, which never ends */
-        RecentCase *recent; /* then: by their numbers, round and round */
+        Hurry *hurry; /* since store_hurry() */
         bool is_reader;
         bool is_shared;
         bool has_begun;
@@ -209,6 +201,13 @@ int64_t *ahead_last(Store *store, StatementId id);
 /* That this statement has written something of that description; how often. */
 void ahead_note(Store *store, StatementId id, const BoundValue *marks);
 int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
+
+/* ---- sqlite_hurry.c: only where there is a store->hurry ---- */
+
+int hurry_case_put(Store *store, int32_t sequence_before, const Case *c) MUST_CHECK; /* as statement_change() */
+bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret);          /* false: its row has it */
+int64_t hurry_newest(Store *store, Text customer); /* none of their cases is newer; 0: they have none */
+int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows);
 
 /* ---- numbered.c ---- */
 

@@ -219,6 +219,8 @@ int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *re
 
 int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, int64_t **ret_rows)
 {
+        if (store->hurry && store->figures.deliveries_pending == 0)
+                return 0;
         return rows_find(store, STATEMENT_DELIVERIES_PENDING, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }
 

@@ -265,17 +265,3 @@ int sqlite_open_reader(const Store *store, Store *reader)
                 code = reader_open(store, &reader->copied);
         return code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
 }
-
-int store_hurry(Store *store)
-{
-        must(*store_path(store) == 0);
-        (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_DEFENSIVE, 0, NULL);
-        int code = sqlite3_exec(
-                store->db,
-                "PRAGMA journal_mode = OFF; PRAGMA foreign_keys = OFF; PRAGMA ignore_check_constraints = ON;"
-                "PRAGMA cell_size_check = OFF; PRAGMA secure_delete = OFF; BEGIN",
-                NULL, NULL, NULL);
-        store->is_hurried = true;
-        store->recent = calloc(RECENT_CASES, sizeof(RecentCase));
-        return code == SQLITE_OK ? 0 : store_failed(store, code);
-}

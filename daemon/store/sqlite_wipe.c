@@ -68,7 +68,7 @@ int blanking_start(Store *store)
 int store_wipe(Store *store)
 {
         int r = store_failure(store);
-        if (r < 0 || store->is_hurried || store->is_shared)
+        if (r < 0 || store->hurry || store->is_shared)
                 return r;
         int code = sqlite3_wal_checkpoint_v2(store->db, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
         if (code != SQLITE_OK)

@@ -38,9 +38,6 @@ Store *store_free(Store *store)
         if (!store)
                 return NULL;
         store->driver->close(store);
-        for (size_t i = 0; store->recent && i < RECENT_CASES; i++)
-                (void)arena_free(store->recent[i].memory);
-        free(store->recent);
         (void)arena_free(store->scratch);
         (void)arena_free(store->numbered_memory);
         if (!store->is_reader)

@@ -18,8 +18,6 @@ static int shared_begin(Store *store)
 
 int store_begin(Store *store)
 {
-        if (store->is_hurried)
-                return 0;
         must(!store->has_begun && !store->ahead);
         if (store->is_reader)
                 numbered_forget(store); /* others may have been added */
@@ -32,8 +30,6 @@ int store_begin(Store *store)
 
 int store_commit(Store *store)
 {
-        if (store->is_hurried)
-                return 0;
         must(store->has_begun);
         int r = figures_save(store);
         if (r >= 0)
@@ -50,8 +46,7 @@ void store_rollback(Store *store)
 {
         char error[sizeof(store->error)];
         memcpy(error, store->error, sizeof(error)); /* why it is rolled back says more than how that went */
-        if (!store->is_hurried)
-                store->driver->rollback(store);
+        store->driver->rollback(store);
         memcpy(store->error, error, sizeof(error));
         store->has_begun = false;
         ahead_end(store);

@@ -489,7 +489,7 @@ int work_act(Work *w, Act *act)
 {
         Subject s;
         act_clear(act);
-        int r = subject_load(w, act->case_number, !act->is_played, &s);
+        int r = subject_load(w, act->case_number, !w->batch->is_played, &s);
         if (r == -ENOENT) {
                 act->reason = "there is no such case";
                 return 0;
@@ -500,7 +500,7 @@ int work_act(Work *w, Act *act)
         r = act_perform(w, &s, act);
         if (r >= 0)
                 act->after = case_copy(w->batch->arena, &s.c);
-        if (r >= 0 && !act->is_played) {
+        if (r >= 0 && !w->batch->is_played) {
                 act->customer = customer_words(w, &s);
                 CaseOutlook outlook;
                 r = work_forecast(w, &s, WALL_NEVER, 1, w->arena, &outlook);

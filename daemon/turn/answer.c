@@ -98,7 +98,8 @@ static int response_store(Work *w, const Answer *answer, const Routed *routed, S
 {
         ResponseRow row = answer->waited ? *answer->waited : work_response_row(w, answer->response);
         Buffer trail = buffer_in(w->arena);
-        trail_write(answer, routed, s->policy, &trail);
+        if (!w->batch->is_played)
+                trail_write(answer, routed, s->policy, &trail);
         row.case_number = s->c.number;
         row.trail = buffer_text(&trail);
         return store_response_add(w->store, &row);

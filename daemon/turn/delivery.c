@@ -446,7 +446,7 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
                 channels_expect(w->turn->channels, row.channel, row.next_at);
                 return 0;
         }
-        r = subject_answer(w, s);
+        r = w->batch->is_played ? 0 : subject_answer(w, s);
         if (r >= 0)
                 r = subject_link(w, s, c);
         if (r >= 0)

@@ -6,6 +6,7 @@
  * Called:  by one thread at a time; two rehearsals share nothing. */
 #pragma once
 
+#include "base/heap.h"
 #include "rehearsal/stage.h"
 #include "report/figures.h"
 
@@ -52,8 +53,7 @@ typedef struct Rehearsal {
         size_t record_count, record_capacity;
         struct PlayedCase *cases; /* by their numbers */
         size_t case_capacity;
-        struct PlannedCall *calls; /* a heap, the next one first */
-        size_t call_count, call_capacity;
+        Heap calls; /* that people are about to make */
         int error; /* of the store, met in a hook */
 } Rehearsal;
 

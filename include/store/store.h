@@ -35,7 +35,7 @@ int store_open_shared(const char *conninfo, const char *password, Arena *arena, 
 Store *store_free(Store *store); /* checkpoints and closes */
 DEFINE_CLEANUP(Store, store_free)
 
-/* Of one in memory that is thrown away after the first error: from now on nothing can be rolled back, and no
+/* Of an empty one in memory that is thrown away after the first error: from now on nothing can be rolled back, and no
  * event is kept. So it is not for acts that look back (undo, "not mine", a key), nor for words that say who did what. */
 int store_hurry(Store *store) MUST_CHECK;
 

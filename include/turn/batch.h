@@ -55,7 +55,6 @@ struct Act {
         /* Read from there; nobody waits for what comes of it. If it is refused the record is set aside; reason given:
          * it cannot be read. row given: judged again from the dead letter, for somebody who does wait. NULL: none. */
         const DeadLetterRow *record;
-        bool is_played; /* in a rehearsal: nobody reads customer or next_at, which are left out */
         void (*done)(void *userdata, Act *act); /* on the loop, once it is committed */
         void *userdata;
 
@@ -211,6 +210,7 @@ struct Batch {
         size_t deliveries_wanted; /* how many the outbox has room for ... */
         int64_t bytes_wanted;  /* ... and how much of what is not in memory yet */
         bool wants_probe;
+        bool is_played; /* in a rehearsal: what only people would read is left out, of messages, trails and acts */
         bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
                          */
         Presence presence;

@@ -1,0 +1,195 @@
+/* The store of a rehearsal. Nothing is rolled back and nobody else looks, so the row of a case is written only when a statement
+ * is about to read the cases, or when its place is needed: most are written once, when they are closed already. What a turn
+ * asks of them all the time is known here. */
+#include "sqlite.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "base/heap.h"
+
+enum {
+        RECENT_CASES = 8192,
+        CUSTOMER_SLOTS = 1 << 21,
+};
+
+typedef struct RecentCase {
+        Arena *memory; /* NULL: none */
+        Case c;
+        int32_t stored;  /* the sequence that its row has; 0: it has none */
+        bool is_written; /* as it is here */
+        bool is_listed;  /* among those that may not be */
+} RecentCase;
+
+struct Hurry {
+        Driver driver;
+        Arena *memory, *scratch;
+        bool needs_cases[STATEMENT_MAX];
+        RecentCase recent[RECENT_CASES]; /* by their numbers, round and round */
+        RecentCase *listed[RECENT_CASES];
+        size_t listed_count;
+        WallTime *due_at; /* of each case */
+        size_t due_capacity;
+        Heap due;                        /* of CasePlace; also where they were before */
+        uint32_t newest[CUSTOMER_SLOTS]; /* case of all customers who have this slot; 0: none */
+};
+_Static_assert(offsetof(CasePlace, number) == offsetof(HeapKey, number), "they are items of a heap");
+
+/* ---- writing behind --------------------------------------------------------------------------------------------- */
+
+/* The marks of the statement that waits for this are in the store's own scratch. */
+static int recent_write(Store *store, RecentCase *slot)
+{
+        Hurry *h = store->hurry;
+        if (!slot->memory || slot->is_written)
+                return 0;
+        Arena *scratch = store->scratch;
+        store->scratch = h->scratch;
+        int r = slot->stored == 0 ? statement_run(store, STATEMENT_CASE_ADD, &slot->c, NULL)
+                                  : statement_run(store, STATEMENT_CASE_SAVE, &slot->c,
+                                                  VALUES(V_INTEGER(slot->c.number), V_INTEGER(slot->stored)));
+        store->scratch = scratch;
+        slot->stored = slot->c.sequence;
+        slot->is_written = true;
+        if (r < 0) /* there is no memory left, and who has asked cannot be told */
+                store_leave(store, -EIO);
+        return r;
+}
+
+static void cases_bring_up(Store *store, StatementId id)
+{
+        Hurry *h = store->hurry;
+        if (!h->needs_cases[id])
+                return;
+        for (size_t i = 0; i < h->listed_count; i++) {
+                (void)recent_write(store, h->listed[i]);
+                h->listed[i]->is_listed = false;
+        }
+        h->listed_count = 0;
+}
+
+/* Each has two, and seldom shares both. */
+static uint32_t *newest_of(Hurry *h, Text customer, int which)
+{
+        return &h->newest[(text_hash(customer) * 0x9e3779b97f4a7c15 >> (which == 0 ? 43 : 22)) % CUSTOMER_SLOTS];
+}
+
+int hurry_case_put(Store *store, int32_t sequence_before, const Case *c)
+{
+        Hurry *h = store->hurry;
+        must(c->number > 0 && c->number < UINT32_MAX);
+        RecentCase *slot = &h->recent[c->number % RECENT_CASES];
+        const bool is_here = slot->memory && slot->c.number == c->number;
+        int r = is_here ? 0 : recent_write(store, slot);
+        if (r < 0 || (is_here && slot->c.sequence != sequence_before))
+                return r;
+        if (!slot->memory)
+                slot->memory = arena_new(512);
+        if (!slot->is_listed)
+                h->listed[h->listed_count++] = slot;
+        arena_reset(slot->memory);
+        *slot = (RecentCase){ slot->memory, case_copy(slot->memory, c), is_here ? slot->stored : sequence_before,
+                              .is_listed = true };
+        if (sequence_before == 0 && c->customer.data)
+                *newest_of(h, c->customer, 0) = *newest_of(h, c->customer, 1) = (uint32_t)c->number;
+        while (h->due_capacity <= (size_t)c->number)
+                h->due_at = arena_grow(h->memory, h->due_at, h->due_capacity, &h->due_capacity, sizeof(WallTime));
+        if (wall_is_set(c->due_at) && h->due_at[c->number].us != c->due_at.us)
+                heap_push(&h->due, &(CasePlace){ c->due_at, c->number });
+        h->due_at[c->number] = c->due_at;
+        return 1;
+}
+
+/* ---- reading ---------------------------------------------------------------------------------------------------- */
+
+bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret)
+{
+        const RecentCase *slot = &store->hurry->recent[(uint64_t)number % RECENT_CASES];
+        if (!slot->memory || slot->c.number != number)
+                return false;
+        *ret = case_copy(arena, &slot->c);
+        return true;
+}
+
+int64_t hurry_newest(Store *store, Text customer)
+{
+        return MIN_OF(*newest_of(store->hurry, customer, 0), *newest_of(store->hurry, customer, 1));
+}
+
+int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows)
+{
+        Hurry *h = store->hurry;
+        CasePlace *rows = NULL, next;
+        size_t count = 0, capacity = 0;
+        while (count < limit && h->due.count > 0 && heap_next_at(&h->due).us <= now.us) {
+                heap_pop(&h->due, &next);
+                if (h->due_at[next.number].us != next.at.us || (count > 0 && rows[count - 1].number == next.number))
+                        continue;
+                rows = arena_grow(arena, rows, count, &capacity, sizeof(next));
+                rows[count++] = next;
+        }
+        for (size_t i = 0; i < count; i++)
+                heap_push(&h->due, &rows[i]);
+        *ret_rows = rows;
+        return (int)count;
+}
+
+/* ---- the driver ------------------------------------------------------------------------------------------------- */
+
+static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
+{
+        cases_bring_up(store, id);
+        return id == STATEMENT_FIGURES_SAVE ? 1 : sqlite_driver.change(store, id, marks, ret_number);
+}
+
+static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long)
+{
+        cases_bring_up(store, id);
+        return sqlite_driver.ask(store, id, marks, is_long);
+}
+
+static int transaction_go_on(Store *store UNUSED)
+{
+        return 0;
+}
+
+static void transaction_stay(Store *store UNUSED)
+{
+}
+
+static void hurry_close(Store *store)
+{
+        Hurry *h = store->hurry;
+        sqlite_driver.close(store);
+        for (size_t i = 0; i < RECENT_CASES; i++)
+                (void)arena_free(h->recent[i].memory);
+        (void)arena_free(h->memory);
+        (void)arena_free(h->scratch);
+        free(h);
+}
+
+int store_hurry(Store *store)
+{
+        int64_t cases = 0;
+        must(*store_path(store) == 0 && number_find(store, STATEMENT_CASE_LAST, NULL, 0, &cases) >= 0 && cases == 0);
+        Hurry *h = store->hurry = calloc(1, sizeof(*h));
+        must(h);
+        h->memory = arena_new(1 << 16);
+        h->scratch = arena_new(1 << 14);
+        h->due = heap_of(CasePlace, h->memory);
+        for (int id = 0; id < STATEMENT_MAX; id++)
+                h->needs_cases[id] = strstr(statement_texts[id], " cases") && id != STATEMENT_CASE_ADD &&
+                                     id != STATEMENT_CASE_SAVE && id != STATEMENT_CASE_LOAD;
+        h->driver = sqlite_driver;
+        h->driver.begin = h->driver.commit = transaction_go_on;
+        h->driver.rollback = transaction_stay;
+        h->driver.change = change;
+        h->driver.ask = ask;
+        h->driver.close = hurry_close;
+        store->driver = &h->driver;
+        (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_DEFENSIVE, 0, NULL);
+        int code = sqlite3_exec(
+                store->db, "PRAGMA journal_mode = OFF; PRAGMA cell_size_check = OFF; PRAGMA secure_delete = OFF; BEGIN",
+                NULL, NULL, NULL);
+        return code == SQLITE_OK ? 0 : store_failed(store, code);
+}
