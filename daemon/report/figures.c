@@ -20,6 +20,7 @@ typedef struct GroupSet {
         Figures *items;
         size_t count, capacity;
         uint16_t slots[SLOTS]; /* by the hash of a name; 0: free */
+        uint16_t last;         /* that was found */
         WallTime from, until;  /* the day of the case before, and its name in this grouping */
         char day_name[ISO8601_BYTES];
 } GroupSet;
@@ -95,12 +96,14 @@ static uint16_t group_find(GroupSet *set, Text name, Arena *arena)
                 return 0;
         if (name.len > TALLY_NAME_BYTES_MAX)
                 name = text_cut(name, TALLY_NAME_BYTES_MAX);
+        if (text_equal(set->items[set->last].name, name))
+                return set->last;
         size_t slot = text_hash(name) % SLOTS;
         while (set->slots[slot] != 0 && !text_equal(set->items[set->slots[slot]].name, name))
                 slot = (slot + 1) % SLOTS;
         if (set->slots[slot] == 0 && set->count < GROUPS_MAX)
                 set->slots[slot] = group_add(set, name, arena);
-        return set->slots[slot];
+        return set->last = set->slots[slot];
 }
 
 static uint16_t group_of(Counting *k, size_t i, const Fact *f)
@@ -150,24 +153,42 @@ static int waiting_count(const Fact *fact, void *userdata)
         return 0;
 }
 
-static void figures_add(Figures *to, const Fact *f, const double *values)
+/* What a case adds to each group that it is in. */
+typedef struct Contribution {
+        bool is_claimed, is_sampled, is_excused, is_delayed;
+        unsigned figures; /* that it has a value of, a bit each */
+        double values[FIGURE_MAX];
+} Contribution;
+
+static void contribution_find(const Fact *f, WallTime now, Contribution *ret)
 {
-        to->cases++;
-        to->claimed += wall_is_set(f->reached_at);
-        to->sampled += wall_is_set(f->reached_at) && f->confirmation != CONFIRMATION_NONE;
-        to->excused += fact_is_excused(f);
-        to->delayed += fact_is_delayed(f);
+        ret->is_claimed = wall_is_set(f->reached_at);
+        ret->is_sampled = ret->is_claimed && f->confirmation != CONFIRMATION_NONE;
+        ret->is_excused = fact_is_excused(f);
+        ret->is_delayed = fact_is_delayed(f);
+        ret->figures = 0;
+        fact_values(f, now, ret->values);
         for (int id = 0; id < FIGURE_MAX; id++)
-                if (!isnan(values[id]))
-                        moments_add(&to->of[id].moments, values[id]);
+                ret->figures |= (unsigned)!isnan(ret->values[id]) << id;
 }
 
-static void group_count(const Counting *k, Figures *group, Grouping by, const Fact *f, const double *values)
+static void figures_add(Figures *to, const Contribution *c)
+{
+        to->cases++;
+        to->claimed += c->is_claimed;
+        to->sampled += c->is_sampled;
+        to->excused += c->is_excused;
+        to->delayed += c->is_delayed;
+        for (unsigned left = c->figures; left != 0; left &= left - 1)
+                moments_add(&to->of[__builtin_ctz(left)].moments, c->values[__builtin_ctz(left)]);
+}
+
+static void group_count(const Counting *k, Figures *group, Grouping by, const Fact *f, const Contribution *c)
 {
         if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
             (!group->unit.data || text_compare(f->unit, group->unit) < 0))
                 group->unit = arena_text(k->arena, f->unit);
-        figures_add(group, f, values);
+        figures_add(group, c);
 }
 
 static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool has_ended)
@@ -191,34 +212,48 @@ static int fact_count(const Fact *f, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
-        double values[FIGURE_MAX];
+        Contribution c;
         WaitSample sample = { 0 };
         int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
         if (!fact_was_promised(f) || !is_under(k, f->rep))
                 return r;
-        fact_values(f, q->now, values);
+        contribution_find(f, q->now, &c);
         if (q->scope && q->sees_others) {
                 uint16_t group = group_find(&k->scope, name_of(k, &k->scope, q->scope, f), k->arena);
-                group_count(k, &k->scope.items[group], q->scope, f, values);
+                group_count(k, &k->scope.items[group], q->scope, f, &c);
         }
         if (!is_in_scope(k, f))
                 return r;
-        figures_add(&k->all, f, values);
+        figures_add(&k->all, &c);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
                 sample.groups[i] = group_of(k, i, f);
-                group_count(k, &k->by[i].items[sample.groups[i]], q->by[i], f, values);
+                group_count(k, &k->by[i].items[sample.groups[i]], q->by[i], f, &c);
         }
         for (int i = 0; i < CLOCKS && r >= 0; i++)
-                if (!isnan(values[FIGURE_WAIT + i]))
-                        r = wait_keep(&k->waits[i], sample, values[FIGURE_WAIT + i], wall_is_set(f->reached_at));
+                if (!isnan(c.values[FIGURE_WAIT + i]))
+                        r = wait_keep(&k->waits[i], sample, c.values[FIGURE_WAIT + i], c.is_claimed);
         return r;
 }
 
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
 
+static void few_waits_sort(WaitSample *items, size_t count)
+{
+        for (size_t i = 1, at; i < count; i++) {
+                const WaitSample moved = items[i];
+                for (at = i; at > 0 && items[at - 1].key > moved.key; at--)
+                        items[at] = items[at - 1];
+                items[at] = moved;
+        }
+}
+
 /* By one byte of the key after the other, in place: qsort() would take as long as the store, and twice the memory. */
 static void waits_sort(WaitSample *items, size_t count, int shift)
 {
+        if (count <= 32) {
+                few_waits_sort(items, count);
+                return;
+        }
         size_t next[256], ends[256] = { 0 };
         for (size_t i = 0; i < count; i++)
                 ends[items[i].key >> shift & 255]++;

@@ -197,12 +197,13 @@ static Real real_of(Cursor *cursor, int column)
 static Text text_of(Cursor *cursor, int column)
 {
         sqlite3_value *v = sqlite3_column_value((sqlite3_stmt *)cursor, column);
+        const char *data = sqlite3_value_blob(v);
+        if (data)
+                return (Text){ data, (size_t)sqlite3_value_bytes(v) };
         if (sqlite3_value_type(v) == SQLITE_NULL)
                 return TEXT_NONE;
-        const char *data = sqlite3_value_blob(v);
-        size_t len = (size_t)sqlite3_value_bytes(v);
-        must(data || len == 0);                       /* no memory */
-        return data ? (Text){ data, len } : TEXT(""); /* an empty blob has no address */
+        must(sqlite3_value_bytes(v) == 0); /* else there was no memory */
+        return TEXT("");                   /* which has no address */
 }
 
 /* ---- transactions ------------------------------------------------------------------------------------------------ */
