@@ -146,12 +146,15 @@ static bool lane_pauses(Way *lane, ErrandKind kind, WallTime now)
         return true;
 }
 
+static size_t fetch_count(const Way *lane, size_t room)
+{
+        return MIN_OF(room, MIN_OF(way_room(lane), way_room(lane->host)));
+}
+
 static bool lane_errand(Channels *t, Way *lane, WallTime now, size_t room, Errand *ret)
 {
         ErrandKind kind = lane_errand_kind(lane, now);
-        size_t count = kind == ERRAND_TRY     ? 1
-                       : kind == ERRAND_FETCH ? MIN_OF(room, MIN_OF(way_room(lane), way_room(lane->host)))
-                                              : (size_t)AT_ONCE;
+        size_t count = kind == ERRAND_TRY ? 1 : kind == ERRAND_FETCH ? fetch_count(lane, room) : (size_t)AT_ONCE;
         if (count == 0 || lane_pauses(lane, kind, now))
                 return false;
         if (kind == ERRAND_WAKE) {
@@ -194,6 +197,24 @@ bool channels_errand(Channels *table, WallTime now, size_t room, Errand *ret)
                 way_schedule(t, way);
         }
         return false;
+}
+
+size_t channels_errands_ahead(Channels *table, WallTime now, size_t room, Errand ret[static ERRANDS_AHEAD])
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        Way *next[ERRANDS_AHEAD];
+        size_t taken = 0, count = 0;
+        while (taken < ERRANDS_AHEAD && first_due_at(t, now).us <= now.us) {
+                Way *way = next[taken++] = t->due[0];
+                const WallTime due_at = way->due_at;
+                heap_remove(t, way);
+                way->due_at = due_at;
+                if (!way->is_host && lane_errand_kind(way, now) == ERRAND_FETCH && fetch_count(way, room) > 0)
+                        ret[count++] = (Errand){ ERRAND_FETCH, way->name, fetch_count(way, room) };
+        }
+        while (taken > 0)
+                heap_rise(t, next[--taken], t->due_count++);
+        return count;
 }
 
 /* None left to try: the next message shows whether the receiver works. What was found and is not on its way had a

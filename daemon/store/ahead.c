@@ -25,6 +25,7 @@ typedef struct Lookup {
 } Lookup;
 
 static const Lookup LOOKUPS[] = {
+        { STATEMENT_NEWS, "news " },
         { STATEMENT_CASE_NEXT, "cases " },
         { STATEMENT_CASE_LOAD, "cases ", { KEY(Case, number) } },
         { STATEMENT_CASE_OF_CUSTOMER, "cases ", { KEY(Case, customer) } },
@@ -39,6 +40,9 @@ static const Lookup LOOKUPS[] = {
         { STATEMENT_DELIVERY_LOAD, "delivery ", { KEY(Delivery, row) } },
         { STATEMENT_DELIVERY_STATE, "delivery ", { KEY(Delivery, row) } },
         { STATEMENT_ALERT, "delivery ", { KEY(Delivery, case_number) } },
+        { STATEMENT_ENTRIES_OF_CASE, "delivery ", { KEY(Delivery, case_number) } },
+        { STATEMENT_DELIVERIES_DUE, "delivery ", { KEY(Delivery, channel) } },
+        { STATEMENT_DELIVERY_NEXT, "delivery ", { KEY(Delivery, channel) } },
         { STATEMENT_DELIVERY_KEYS, NULL, { KEY(Delivery, case_number) } },
         { STATEMENT_FORGOTTEN_AT, "forgotten ", { { COLUMN_TEXT } } },
         { STATEMENT_LIST, "delivery ", { KEY(Delivery, occurrence) }, .recurs = true },
@@ -59,7 +63,8 @@ struct Known {
         uint64_t subject; /* hash of statement and keys */
         Text whole;       /* statement and all marks */
         int64_t era;      /* of its look-up */
-        Cursor *cursor;   /* NULL: a note */
+        Cursor *cursor;   /* NULL: a note, or ... */
+        bool is_learnt;   /* ... what it would find is as the one who has said so knows */
         int64_t written;  /* the one of its rows that was, since; 0: none; -1: who knows */
 };
 
@@ -108,7 +113,7 @@ static void known_add(Ahead *a, Known known)
         **first = known;
 }
 
-static Cursor *answer_find(Ahead *a, const Lookup *q, const BoundValue *marks, int64_t but_for)
+static const Known *known_find(Ahead *a, const Lookup *q, const BoundValue *marks, int64_t but_for)
 {
         ArenaMark start = arena_mark(a->memory);
         Text whole = whole_of(a, q->id, marks);
@@ -117,6 +122,12 @@ static Cursor *answer_find(Ahead *a, const Lookup *q, const BoundValue *marks, i
                      !text_equal(k->whole, whole)))
                 k = k->next;
         arena_rewind(a->memory, start);
+        return k;
+}
+
+static Cursor *answer_find(Ahead *a, const Lookup *q, const BoundValue *marks, int64_t but_for)
+{
+        const Known *k = known_find(a, q, marks, but_for);
         return k ? k->cursor : NULL;
 }
 
@@ -124,7 +135,7 @@ static Cursor *answer_find(Ahead *a, const Lookup *q, const BoundValue *marks, i
 
 void store_ask_ahead(Store *store, bool is_asking)
 {
-        must(store->is_shared && store->has_begun);
+        must(store->is_shared && (store->has_begun || store->asks_first));
         if (!store->ahead) {
                 Arena *memory = arena_new(1 << 16);
                 store->ahead = arena_new_of(memory, Ahead);
@@ -133,13 +144,20 @@ void store_ask_ahead(Store *store, bool is_asking)
         store->ahead->is_asking = is_asking;
 }
 
+void store_ask_first(Store *store, void (*ask)(void *userdata), void *userdata)
+{
+        store->asks_first = ask;
+        store->asker = userdata;
+}
+
 bool ahead_ask(Store *store, StatementId id, const BoundValue *marks)
 {
         Ahead *a = store->ahead;
         const Lookup *q = a ? lookup_of(id) : NULL;
         if (q && (a->is_asking || q->recurs) && !answer_find(a, q, marks, 0))
                 known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, id, marks), a->eras[q - LOOKUPS],
-                                      store->driver->ask(store, id, marks, false) });
+                                      a->is_asking ? store->driver->ask_ahead(store, id, marks)
+                                                   : store->driver->ask(store, id, marks, false) });
         return q && a->is_asking;
 }
 
@@ -153,14 +171,30 @@ bool ahead_finds_only(Store *store, StatementId id, const BoundValue *marks, int
 {
         const Driver *d = store->driver;
         Ahead *a = store->ahead;
-        Cursor *s = a && !a->is_asking ? answer_find(a, lookup_of(id), marks, number) : NULL;
-        if (!s)
-                return false;
+        const Known *k = a && !a->is_asking ? known_find(a, lookup_of(id), marks, number) : NULL;
+        if (!k || k->is_learnt)
+                return k != NULL;
+        Cursor *s = k->cursor;
         int r = d->step(store, d->again(s));
         if (r > 0 && d->integer(s, 0) == number)
                 r = d->step(store, s);
         d->done(store, s);
         return r == 0;
+}
+
+void ahead_learn(Store *store, StatementId id, const BoundValue *marks)
+{
+        Ahead *a = store->ahead;
+        const Lookup *q = lookup_of(id);
+        if (a)
+                known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, id, marks), a->eras[q - LOOKUPS],
+                                      .is_learnt = true });
+}
+
+bool ahead_has_learnt(Store *store, StatementId id, const BoundValue *marks)
+{
+        const Known *k = store->ahead ? known_find(store->ahead, lookup_of(id), marks, 0) : NULL;
+        return k && k->is_learnt;
 }
 
 int64_t *ahead_last(Store *store, StatementId id)
@@ -196,7 +230,7 @@ static void row_forget(Ahead *a, const Lookup *q, const Table *t, const void *ro
         }
         const uint64_t subject = subject_of(q, marks);
         for (Known *k = a->buckets[subject % BUCKETS]; k; k = k->next)
-                if (k->subject == subject && k->cursor)
+                if (k->subject == subject && (k->cursor || k->is_learnt))
                         k->written = number > 0 && (k->written == 0 || k->written == number) ? number : -1;
 }
 

@@ -63,6 +63,8 @@ struct Store {
         bool has_begun;
         StoreTurn turn;
         Ahead *ahead; /* NULL: this transaction has asked nothing ahead */
+        void (*asks_first)(void *asker); /* store_ask_first() */
+        void *asker;
         int64_t doubt;               /* store_doubt() */
         Tickets committed_after_all; /* one for each answer to a commit that was lost */
         WallTime probed_at;          /* of a shared one: its next turn counts what is overdue by then */
@@ -174,6 +176,7 @@ struct Driver {
         int (*defer)(Store *store, StatementId id, const BoundValue *marks, bool changes_one);
         /* is_long: there may be more rows than memory. What goes wrong shows at the first step. */
         Cursor *(*ask)(Store *store, StatementId id, const BoundValue *marks, bool is_long);
+        Cursor *(*ask_ahead)(Store *store, StatementId id, const BoundValue *marks); /* one of many; of a shared store */
         int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
         void (*done)(Store *store, Cursor *cursor);
         Cursor *(*again)(Cursor *cursor); /* from its first row, until one more done(); of a shared store */
@@ -195,6 +198,9 @@ Cursor *ahead_answer(Store *store, StatementId id, const BoundValue *marks); /* 
 void ahead_end(Store *store);                                                /* after the transaction */
 /* Is it known to find no other row than that, whatever was written to that one? */
 bool ahead_finds_only(Store *store, StatementId id, const BoundValue *marks, int64_t number);
+/* What it would find is known from what this turn has written or read: of a delivery that it is pending, else nothing. */
+void ahead_learn(Store *store, StatementId id, const BoundValue *marks);
+bool ahead_has_learnt(Store *store, StatementId id, const BoundValue *marks); /* and it is still so */
 /* The rest only where there is a store->ahead. */
 void ahead_written(Store *store, StatementId id, const void *row);
 int64_t *ahead_last(Store *store, StatementId id);

@@ -17,8 +17,10 @@ int store_case_add(Store *store, const Case *c)
         int r = store->hurry ? hurry_case_put(store, 0, c) : statement_change_one(store, STATEMENT_CASE_ADD, c, NULL);
         if (r < 0)
                 return r;
-        if (store->ahead)
+        if (store->ahead) {
                 ahead_note(store, STATEMENT_CASE_ADD, VALUES(V_INTEGER(c->number)));
+                ahead_learn(store, STATEMENT_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
+        }
         if (store->case_next > 0)
                 store->case_next = MAX_OF(store->case_next, c->number + 1);
         figures_count_case(&store->figures, 1, c);

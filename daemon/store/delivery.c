@@ -46,6 +46,8 @@ static bool has_state_ahead(Store *store, int64_t row, DeliveryState wanted)
 {
         const BoundValue *marks = VALUES(V_INTEGER(row));
         int64_t state;
+        if (ahead_has_learnt(store, STATEMENT_DELIVERY_STATE, marks))
+                return wanted == DELIVERY_PENDING;
         return ahead_answer(store, STATEMENT_DELIVERY_STATE, marks) &&
                number_find(store, STATEMENT_DELIVERY_STATE, marks, -1, &state) >= 0 && state == wanted;
 }
@@ -70,6 +72,8 @@ int store_delivery_add(Store *store, Delivery *row)
                                         : row_add(store, STATEMENT_DELIVERY_ADD, row);
         if (r > 0 && store->ahead)
                 ahead_note(store, STATEMENT_DELIVERY_ADD, MESSAGE_OF(row));
+        if (r > 0 && store->ahead && row->state == DELIVERY_PENDING)
+                ahead_learn(store, STATEMENT_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
         if (r > 0)
                 figures_count_delivery(&store->figures, 1, row->state);
         return r;

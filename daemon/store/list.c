@@ -54,9 +54,12 @@ int store_entries(Store *store, int64_t list, bool only_pending, Page page, Aren
                          arena, ret_rows);
 }
 
-int store_entries_of_case(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows)
+int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
 {
-        return rows_find(store, STATEMENT_ENTRIES_OF_CASE, VALUES(V_INTEGER(case_number)), arena, ret_rows);
+        const BoundValue *marks = VALUES(V_INTEGER(case_number));
+        return ahead_finds_only(store, STATEMENT_ENTRIES_OF_CASE, marks, beside)
+                       ? 0
+                       : rows_find(store, STATEMENT_ENTRIES_OF_CASE, marks, arena, ret_rows);
 }
 
 int store_sweep_save(Store *store, const SweepRow *sweep)
@@ -71,10 +74,13 @@ int store_sweep_next(Store *store, SweepRow *ret)
 
 int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena *arena, Delivery **ret_rows)
 {
-        return rows_find(
+        int count = rows_find(
                 store, STATEMENT_SWEEP_ENTRIES,
                 VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state), V_INTEGER(sweep->after), V_INTEGER(limit)),
                 arena, ret_rows);
+        for (int i = 0; i < count && sweep->state == DELIVERY_PENDING; i++)
+                ahead_learn(store, STATEMENT_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
+        return count;
 }
 
 int store_sweep_end(Store *store, const SweepRow *sweep)

@@ -18,9 +18,21 @@ typedef struct Query {
 typedef struct PgsqlRequest {
         Query *query;
         PGresult **ret_result; /* has to be there until pgsql_wait(); NULL: nobody wants it */
-        bool changes_one;      /* if it does not: -ESTALE */
+        bool counts_rows;      /* see pgsql_set_query(); if it misses one: -ESTALE */
         bool only_prepares;
 } PgsqlRequest;
+
+typedef struct PgsqlStatement {
+        Query query;
+        uint64_t touches, writes; /* tables, a bit for the hash of each name */
+        const char *bare;         /* its text, where it hands out no number */
+        Query of_one, of_set;     /* see pgsql_set_query() */
+} PgsqlStatement;
+
+typedef struct Set Set;
+enum {
+        SETS_MAX = 32
+};
 
 typedef struct Pgsql {
         Arena *memory, *scratch;
@@ -37,8 +49,13 @@ typedef struct Pgsql {
         bool is_open; /* a transaction, though its connection may be gone */
         int error;    /* with these words, and PostgreSQL's code if it gave one */
         char words[256], code[6];
-        Query queries[STATEMENT_MAX], settings;
+        PgsqlStatement statements[STATEMENT_MAX];
+        Query settings;
         int walks; /* cursors that are open at the server */
+        /* pgsql_set.c */
+        Arena *set_memory;
+        Set *sets[SETS_MAX]; /* that are not sent yet, in their order */
+        size_t set_count;
         /* pgsql_turn.c */
         Query lock, look, pass;
         bool has_written;
@@ -65,6 +82,7 @@ typedef struct Parameters {
         uint64_t numbers[MARKS_MAX];
 } Parameters;
 void pgsql_parameters(const BoundValue *marks, Arena *arena, Parameters *ret);
+Oid pgsql_array_type(Oid of);
 
 /* Any bytes as a text that PostgreSQL takes, and back; nearly always the text itself. */
 Text pgsql_escape(Text text, Arena *arena);
@@ -81,6 +99,7 @@ void pgsql_new(Store *store, const char *conninfo, const char *password);
 void pgsql_free(Store *store);
 void pgsql_disconnect(Pgsql *pg);
 void pgsql_send(Store *store, PgsqlRequest request, const BoundValue *marks);
+void pgsql_queue(Pgsql *pg, PgsqlRequest request, const Parameters *p); /* likewise, within a transaction */
 void pgsql_say(Store *store, const char *sql, const BoundValue *marks, PGresult **ret_result); /* one statement */
 int pgsql_wait(Store *store) MUST_CHECK; /* for all that was sent */
 /* Both, for what only reads. */
@@ -89,6 +108,17 @@ void pgsql_start(Store *store, bool writes); /* a transaction; nothing is waited
 void pgsql_end(Store *store);                /* rolls back what is left of it */
 Span pgsql_patience(const Store *store);     /* the usual one */
 
+/* ---- pgsql_set.c ---- */
+
+bool pgsql_set_writes(StatementId id); /* one row, which can be gathered */
+/* Gathers such a write (result NULL), or a look-up. Gives its place in its set, which is the last column of the rows that it
+ * finds. *result: where these are to go; if the set has a place for that already, it becomes that. */
+int pgsql_set_add(Store *store, StatementId id, const BoundValue *marks, PGresult ***result);
+void pgsql_sets_send(Store *store);
+void pgsql_sets_precede(Store *store, StatementId id); /* the same, if this statement has to come after any of them */
+void pgsql_sets_drop(Pgsql *pg);
+Query *pgsql_set_query(Pgsql *pg, StatementId id, int marks, bool is_one);
+
 /* ---- pgsql_turn.c ---- */
 
 #define PGSQL_LOCK "SELECT 1 FROM turn FOR UPDATE"
@@ -96,6 +126,7 @@ extern const char pgsql_turn_tables[];
 void pgsql_turn_init(Pgsql *pg);
 int pgsql_begin(Store *store) MUST_CHECK;
 int pgsql_commit(Store *store) MUST_CHECK;
+void pgsql_rollback(Store *store);
 int pgsql_peek(Store *store, StoreTurn *ret) MUST_CHECK;
 /* After pgsql_end(): was it only that a lock could not be had in time? If its holder has stalled, that is cut off. */
 bool pgsql_make_way(Store *store);

@@ -10,8 +10,12 @@ enum {
 };
 
 struct Cursor {
-        PGresult *result; /* NULL: it has not come yet */
+        PGresult *result; /* NULL: it has not come yet; first, so that its address is the cursor's */
         int row, users;
+        int first, end; /* its rows there; end 0: not known yet */
+        bool is_of_set;
+        int place;      /* in that set */
+        Cursor *holder; /* of the result, if that is another one of the set */
         Arena *texts;
         int walk, fetched;    /* of a long one: its number at the server, and how many rows come at a time */
         bool has_transaction; /* of its own */
@@ -37,6 +41,18 @@ static const char *marks_rewrite(const char *sql, const Table *numbered, Arena *
         return buffer_text(&b).data;
 }
 
+/* The tables that are named behind this word. */
+static uint64_t tables_behind(const char *sql, const char *word)
+{
+        uint64_t tables = 0;
+        while ((sql = strstr(sql, word)) != NULL) {
+                sql += strlen(word);
+                const size_t len = strspn(sql, "abcdefghijklmnopqrstuvwxyz_");
+                tables |= len > 0 ? UINT64_C(1) << text_hash((Text){ sql, len }) % 64 : 0;
+        }
+        return tables;
+}
+
 #define STATEMENT_NAME(id, kind, sql) #id,
 
 void pgsql_attach(Store *store, const char *conninfo, const char *password)
@@ -51,26 +67,39 @@ void pgsql_attach(Store *store, const char *conninfo, const char *password)
                 Text sql = table_statement(store->scratch, statement_texts[i], &store->tables[i], &store->binds[i]);
                 sql = sql_in(DIALECT_PGSQL, sql.data, store->scratch);
                 bool is_numbered = store->binds[i] == '?' && store->tables[i]->columns->kind == COLUMN_NUMBER;
-                pg->queries[i] =
-                        (Query){ names[i], marks_rewrite(sql.data, is_numbered ? store->tables[i] : NULL, pg->memory) };
+                PgsqlStatement *s = &pg->statements[i];
+                s->bare = marks_rewrite(sql.data, NULL, pg->memory);
+                s->query = (Query){ names[i],
+                                    is_numbered ? marks_rewrite(sql.data, store->tables[i], pg->memory) : s->bare };
+                s->writes = tables_behind(s->bare, "INTO ") | tables_behind(s->bare, "UPDATE ") |
+                            tables_behind(s->bare, "DELETE FROM ");
+                s->touches = s->writes | tables_behind(s->bare, "FROM ") | tables_behind(s->bare, "JOIN ");
         }
 }
 
 /* ---- writing ----------------------------------------------------------------------------------------------------- */
 
-static int change_send(Store *store, PgsqlRequest request, const BoundValue *marks)
+/* ret_result NULL: it is not waited for. */
+static int change_send(Store *store, StatementId id, const BoundValue *marks, PGresult **ret_result)
 {
+        Pgsql *pg = store->pgsql;
         if (!store->has_begun)
-                return store_refuse(store, -EINVAL, "nothing is written outside a turn (at %s)", request.query->name);
-        store->pgsql->has_written = true;
-        pgsql_send(store, request, marks);
-        return request.ret_result || store->pgsql->error < 0 ? pgsql_wait(store) : 0;
+                return store_refuse(store, -EINVAL, "nothing is written outside a turn (at %s)",
+                                    pg->statements[id].query.name);
+        pg->has_written = true;
+        if (!ret_result && store->ahead && pgsql_set_writes(id)) {
+                (void)pgsql_set_add(store, id, marks, NULL);
+        } else {
+                pgsql_sets_precede(store, id);
+                pgsql_send(store, (PgsqlRequest){ &pg->statements[id].query, ret_result }, marks);
+        }
+        return ret_result || pg->error < 0 ? pgsql_wait(store) : 0;
 }
 
 static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
 {
         CLEANUP(pgsql_result_freep) PGresult *result = NULL;
-        int r = change_send(store, (PgsqlRequest){ &store->pgsql->queries[id], &result }, marks);
+        int r = change_send(store, id, marks, &result);
         if (r < 0)
                 return r;
         if (ret_number && PQntuples(result) > 0)
@@ -80,7 +109,8 @@ static int change(Store *store, StatementId id, const BoundValue *marks, int64_t
 
 static int defer(Store *store, StatementId id, const BoundValue *marks, bool changes_one)
 {
-        return change_send(store, (PgsqlRequest){ &store->pgsql->queries[id], .changes_one = changes_one }, marks);
+        must(!changes_one || pgsql_set_writes(id));
+        return change_send(store, id, marks, NULL);
 }
 
 /* ---- reading ----------------------------------------------------------------------------------------------------- */
@@ -96,36 +126,92 @@ static void walk_begin(Store *store, Cursor *c, StatementId id, const BoundValue
 {
         Pgsql *pg = store->pgsql;
         c->walk = ++pg->walks;
+        c->texts = arena_new(128);
         c->fetched = store->tables[id] && store->tables[id]->is_large ? FETCH_LARGE_ROWS : FETCH_ROWS;
         c->has_transaction = !pg->is_open;
         if (c->has_transaction)
                 pgsql_start(store, false);
-        Text sql = arena_textf(c->texts, "DECLARE walk%d NO SCROLL CURSOR FOR %s", c->walk, pg->queries[id].sql);
+        Text sql =
+                arena_textf(c->texts, "DECLARE walk%d NO SCROLL CURSOR FOR %s", c->walk, pg->statements[id].query.sql);
         pgsql_say(store, sql.data, marks, NULL);
         fetch_send(store, c);
 }
 
-static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long)
+static Cursor *cursor_new(void)
 {
-        Query *query = &store->pgsql->queries[id];
         Cursor *c = malloc(sizeof(*c));
         must(c);
-        *c = (Cursor){ .row = -1, .users = 1, .texts = arena_new(128) };
-        store->pgsql->has_written |= text_starts(text_from(query->sql), TEXT("INSERT"));
+        *c = (Cursor){ .row = -1, .users = 1 };
+        return c;
+}
+
+static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long)
+{
+        PgsqlStatement *s = &store->pgsql->statements[id];
+        Cursor *c = cursor_new();
+        store->pgsql->has_written |= s->writes != 0;
+        pgsql_sets_precede(store, id);
         if (is_long)
                 walk_begin(store, c, id, marks);
         else
-                pgsql_send(store, (PgsqlRequest){ query, &c->result }, marks);
+                pgsql_send(store, (PgsqlRequest){ &s->query, &c->result }, marks);
         return c;
+}
+
+static Cursor *ask_ahead(Store *store, StatementId id, const BoundValue *marks)
+{
+        if (!marks)
+                return ask(store, id, marks, false);
+        Cursor *c = cursor_new();
+        PGresult **result = &c->result;
+        c->is_of_set = true;
+        c->place = pgsql_set_add(store, id, marks, &result);
+        if (result != &c->result) {
+                c->holder = (Cursor *)(void *)result;
+                c->holder->users++;
+        }
+        return c;
+}
+
+static const PGresult *result_of(const Cursor *c)
+{
+        return c->holder ? c->holder->result : c->result;
+}
+
+/* The first row that this place of the set has found, or a later one. */
+static int row_of_place(const PGresult *result, int place)
+{
+        int low = 0;
+        for (int high = PQntuples(result), column = PQnfields(result) - 1; low < high;) {
+                const int middle = (low + high) / 2;
+                if (pgsql_integer(result, middle, column) < place)
+                        low = middle + 1;
+                else
+                        high = middle;
+        }
+        return low;
 }
 
 static int step(Store *store, Cursor *c)
 {
-        arena_reset(c->texts);
+        if (c->texts)
+                arena_reset(c->texts);
         if (c->walk > 0 && c->row + 1 == c->fetched)
                 fetch_send(store, c);
-        int r = c->result ? 0 : pgsql_wait(store);
-        return r < 0 ? r : ++c->row < PQntuples(c->result);
+        if (c->is_of_set && !result_of(c))
+                pgsql_sets_send(store);
+        int r = result_of(c) ? 0 : pgsql_wait(store);
+        if (r < 0)
+                return r;
+        if (!result_of(c)) /* somebody else has been told why */
+                return store_refuse(store, -ENOTCONN, "%s", store->pgsql->words);
+        if (!c->is_of_set) {
+                c->end = PQntuples(c->result);
+        } else if (c->end == 0) {
+                c->first = row_of_place(result_of(c), c->place);
+                c->end = row_of_place(result_of(c), c->place + 1);
+        }
+        return c->first + ++c->row < c->end;
 }
 
 static Cursor *again(Cursor *c)
@@ -144,6 +230,8 @@ static void done(Store *store, Cursor *c)
         else if (c->walk > 0)
                 pgsql_say(store, arena_textf(c->texts, "CLOSE walk%d", c->walk).data, NULL, NULL);
         store->pgsql->walks -= c->walk > 0;
+        if (c->holder)
+                done(store, c->holder);
         PQclear(c->result);
         (void)arena_free(c->texts);
         free(c);
@@ -151,17 +239,19 @@ static void done(Store *store, Cursor *c)
 
 static int64_t integer_of(Cursor *c, int column)
 {
-        return pgsql_integer(c->result, c->row, column);
+        return pgsql_integer(result_of(c), c->first + c->row, column);
 }
 
 static Real real_of(Cursor *c, int column)
 {
-        return pgsql_real(c->result, c->row, column);
+        return pgsql_real(result_of(c), c->first + c->row, column);
 }
 
 static Text text_of(Cursor *c, int column)
 {
-        return pgsql_text(c->result, c->row, column, c->texts);
+        if (!c->texts)
+                c->texts = arena_new(128);
+        return pgsql_text(result_of(c), c->first + c->row, column, c->texts);
 }
 
 /* ---- readers ----------------------------------------------------------------------------------------------------- */
@@ -180,10 +270,11 @@ static void interrupt(Store *reader)
 const Driver pgsql_driver = {
         .begin = pgsql_begin,
         .commit = pgsql_commit,
-        .rollback = pgsql_end,
+        .rollback = pgsql_rollback,
         .change = change,
         .defer = defer,
         .ask = ask,
+        .ask_ahead = ask_ahead,
         .step = step,
         .done = done,
         .again = again,

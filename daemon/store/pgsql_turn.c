@@ -110,6 +110,9 @@ static int turn_take(Store *store)
         const Driver *d = store->driver;
         CLEANUP(pgsql_result_freep) PGresult *look = NULL;
         pgsql_send(store, (PgsqlRequest){ &pg->lock }, NULL);
+        if (store->asks_first)
+                store->asks_first(store->asker);
+        pgsql_sets_send(store);
         Cursor *figures = d->ask(store, STATEMENT_FIGURES_LOAD, NULL, false);
         int r = look_take(store, &look, &store->turn);
         if (r >= 0)
@@ -140,6 +143,12 @@ bool pgsql_make_way(Store *store)
         return pgsql_read(store, &(Query){ .sql = CUT_OFF }, VALUES(V_INTEGER(pgsql_stall.us)), NULL) != -ENOTCONN;
 }
 
+void pgsql_rollback(Store *store)
+{
+        pgsql_sets_drop(store->pgsql);
+        pgsql_end(store);
+}
+
 int pgsql_begin(Store *store)
 {
         store->doubt = 0;
@@ -148,7 +157,8 @@ int pgsql_begin(Store *store)
                 int r = store->is_reader ? moment_take(store) : turn_take(store);
                 if (r >= 0)
                         return 0;
-                pgsql_end(store);
+                pgsql_rollback(store);
+                ahead_end(store);
                 if (store->is_reader || !pgsql_make_way(store))
                         return r;
         }
@@ -176,14 +186,6 @@ static int doubt_resolve(Store *store, int64_t ticket)
                                         "recorded");
 }
 
-static bool has_expectations(const Pgsql *pg)
-{
-        for (size_t i = 0; i < pg->request_count; i++)
-                if (pg->requests[i].changes_one)
-                        return true;
-        return false;
-}
-
 static int written_commit(Store *store)
 {
         Pgsql *pg = store->pgsql;
@@ -193,7 +195,7 @@ static int written_commit(Store *store)
                 pgsql_say(store, WRITERS_TRIM, NULL, NULL);
         pgsql_send(store, (PgsqlRequest){ &pg->pass, &passed },
                    VALUES(V_INTEGER(pg->writer), V_INTEGER(ticket), V_INTEGER(store->event_out_last)));
-        int r = pg->error < 0 || has_expectations(pg) ? pgsql_wait(store) : 0;
+        int r = pg->error < 0 ? pgsql_wait(store) : 0;
         if (r < 0)
                 return r;
         pgsql_say(store, "COMMIT", NULL, NULL);
@@ -214,6 +216,7 @@ int pgsql_commit(Store *store)
 {
         Pgsql *pg = store->pgsql;
         const int64_t number = store->turn.number + pg->has_written, connection = pg->connections;
+        pgsql_sets_send(store);
         int r = pg->has_written ? written_commit(store) : pgsql_wait(store);
         pgsql_end(store);
         if (r >= 0) {

@@ -89,6 +89,11 @@ void pgsql_parameters(const BoundValue *marks, Arena *arena, Parameters *ret)
         ret->count = i;
 }
 
+Oid pgsql_array_type(Oid of)
+{
+        return of == TYPE_BYTEA ? 1001 : of == TYPE_TEXT ? 1009 : of == TYPE_BIGINT ? 1016 : 1022;
+}
+
 int64_t pgsql_integer(const PGresult *result, int row, int column)
 {
         const char *value = PQgetvalue(result, row, column);

@@ -68,8 +68,9 @@ static int code_errno(const char *code)
 }
 
 /* Values are quoted in the details of an error, and in the first line of those of class 22 and of triggers. */
-static void refusal_note(Pgsql *pg, const PGresult *result, const Query *query)
+static void refusal_note(Pgsql *pg, const PGresult *result, const PgsqlRequest *request)
 {
+        const Query *query = request->query;
         const char *code = PQresultErrorField(result, PG_DIAG_SQLSTATE);
         const char *said = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
         if (!code || !said) {
@@ -78,6 +79,8 @@ static void refusal_note(Pgsql *pg, const PGresult *result, const Query *query)
         }
         int error = code_errno(code);
         bool may_quote = strncmp(code, "22", 2) == 0 || code[0] == 'P', is_named = error != -ENOTCONN && query->name;
+        if (request->counts_rows && strcmp(code, "22P02") == 0)
+                fail(pg, -ESTALE, "a row has been changed by somebody else (at %s)", query->name);
         fail(pg, error, "PostgreSQL says: %s (%s%s%s)", may_quote ? "a value is refused" : said, code,
              is_named ? " at " : "", is_named ? query->name : "");
         (void)snprintf(pg->code, sizeof(pg->code), "%s", code);
@@ -130,9 +133,7 @@ static void answer_take(Pgsql *pg, const PgsqlRequest *request)
         if (!is_good && request->only_prepares)
                 request->query->prepared_on = 0;
         if (!is_good && pg->error == 0)
-                refusal_note(pg, result, request->query);
-        if (is_good && request->changes_one && strcmp(PQcmdTuples(result), "1") != 0)
-                fail(pg, -ESTALE, "a row has been changed by somebody else (at %s)", request->query->name);
+                refusal_note(pg, result, request);
         if (pg->error == 0 && request->ret_result)
                 *request->ret_result = steal(result);
         PQclear(result_await(pg));
@@ -165,32 +166,37 @@ int pgsql_wait(Store *store)
 
 /* ---- requests ---------------------------------------------------------------------------------------------------- */
 
-static void request_queue(Pgsql *pg, PgsqlRequest request, const BoundValue *marks)
+void pgsql_queue(Pgsql *pg, PgsqlRequest request, const Parameters *p)
 {
         static Query nameless; /* stands for those that are gone when their answer comes */
         if (pg->request_count + 2 > REQUESTS_MAX)
                 round_trip(pg);
         if (pg->error < 0)
                 return;
-        Parameters p;
         Query *q = request.query;
-        arena_reset(pg->scratch);
-        pgsql_parameters(marks, pg->scratch, &p);
         bool is_kept = q->name && !pg->is_pooled, is_sent = true;
         if (is_kept && q->prepared_on != pg->connections) {
-                is_sent = PQsendPrepare(pg->connection, q->name, q->sql, p.count, p.types);
+                is_sent = PQsendPrepare(pg->connection, q->name, q->sql, p->count, p->types);
                 pg->requests[pg->request_count++] = (PgsqlRequest){ q, .only_prepares = true };
                 q->prepared_on = pg->connections;
         }
         if (is_sent)
-                is_sent = is_kept ? PQsendQueryPrepared(pg->connection, q->name, p.count, p.values, p.lengths,
-                                                        p.formats, 0)
-                                  : PQsendQueryParams(pg->connection, q->sql, p.count, p.types, p.values, p.lengths,
-                                                      p.formats, 0);
+                is_sent = is_kept ? PQsendQueryPrepared(pg->connection, q->name, p->count, p->values, p->lengths,
+                                                        p->formats, 0)
+                                  : PQsendQueryParams(pg->connection, q->sql, p->count, p->types, p->values, p->lengths,
+                                                      p->formats, 0);
         request.query = q->name ? q : &nameless;
         pg->requests[pg->request_count++] = request;
         if (!is_sent)
                 connection_lost(pg);
+}
+
+static void request_queue(Pgsql *pg, PgsqlRequest request, const BoundValue *marks)
+{
+        Parameters p;
+        arena_reset(pg->scratch);
+        pgsql_parameters(marks, pg->scratch, &p);
+        pgsql_queue(pg, request, &p);
 }
 
 /* A reader keeps nobody from their turn, and may think for longer. */
@@ -374,6 +380,7 @@ void pgsql_new(Store *store, const char *conninfo, const char *password)
         Pgsql *pg = store->pgsql = arena_new_of(memory, Pgsql);
         pg->memory = memory;
         pg->scratch = arena_new(1024);
+        pg->set_memory = arena_new(1 << 18);
         pg->conninfo = arena_text(memory, text_from(conninfo)).data;
         pg->password = arena_text(memory, text_from(password)).data;
         pg->patience = pgsql_patience(store);
@@ -386,5 +393,6 @@ void pgsql_free(Store *store)
         Pgsql *pg = store->pgsql;
         pgsql_disconnect(pg);
         (void)arena_free(pg->scratch);
+        (void)arena_free(pg->set_memory);
         (void)arena_free(pg->memory);
 }

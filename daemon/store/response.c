@@ -13,8 +13,7 @@ void store_response_foresee(Store *store, Text source, Text id, const Place *pla
                 (void)ahead_ask(store, STATEMENT_RESPONSE_FIND, BY_ID(id, number));
         if (number_of_name(store, place->topic, &number) >= 0)
                 (void)ahead_ask(store, STATEMENT_RESPONSE_AT, BY_PLACE(*place, number));
-        if (store->case_next == 0)
-                (void)ahead_ask(store, STATEMENT_CASE_NEXT, NULL);
+        (void)ahead_ask(store, STATEMENT_CASE_NEXT, NULL);
         (void)ahead_ask(store, STATEMENT_RESPONSE_LAST, NULL);
         (void)ahead_ask(store, STATEMENT_DELIVERY_LAST, NULL);
 }

@@ -267,9 +267,11 @@
           "UPDATE delivery SET next_at = next_at + " EITHER("min(?1, 0)", "least(?1::bigint, 0)") ", "                 \
           "first_tried_at = first_tried_at + ?1 WHERE state = 0")                                                      \
         X(DELIVERY_CHANNELS, TURN, PENDING_CHANNELS "SELECT {text} FROM pending WHERE text IS NOT NULL")               \
+        /* where the channels are many, it is quicker to pass by all that waits */                                     \
         X(DELIVERY_OLDEST, TURN,                                                                                       \
-          PENDING_CHANNELS "SELECT min((SELECT min(next_at) FROM delivery WHERE state = 0 "                            \
-          "AND channel = text)) FROM pending")                                                                         \
+          PENDING_CHANNELS "SELECT CASE WHEN count(*) > 64 THEN (SELECT min(next_at) FROM delivery WHERE state = 0) "  \
+          "ELSE min((SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text)) END "                      \
+          "FROM (SELECT text FROM pending LIMIT 65) AS pending")                                                       \
         X(DELIVERIES_WAKE, TURN,                                                                                       \
           "UPDATE delivery SET next_at = ?1 WHERE number"                                                              \
           AMONG("SELECT number FROM delivery WHERE state = 0 AND channel = ?2 AND next_at > ?1 AND "                   \

@@ -24,6 +24,7 @@ int store_begin(Store *store)
         int r = store_failure(store);
         if (r >= 0)
                 r = store->driver->begin(store);
+        store->asks_first = NULL;
         store->has_begun = r >= 0;
         return r >= 0 && store->is_shared ? shared_begin(store) : r;
 }

@@ -5,7 +5,8 @@
 #include "work.h"
 
 enum {
-        ROWS_MAX = 2048,    /* a turn looks at no more of them: somebody may be waiting for its end */
+        ROWS_MAX = 2048, /* a turn looks at no more of them: somebody may be waiting for its end */
+        ROWS_AHEAD = 256,
         ROWS_AT_ONCE = 128, /* of those that wait: whoever wants 200 of 100,000 does not pay for all of them */
 };
 
@@ -103,15 +104,46 @@ static int errand_run(Work *w, const Errand *errand, size_t *rows)
         return errand->kind == ERRAND_TRY ? errand_try(w, errand) : errand_due(w, errand, rows);
 }
 
+/* Of a shared store, for many channels at once: each may have only a message or two. */
+static void errands_foresee(Work *w)
+{
+        Errand errands[ERRANDS_AHEAD];
+        const size_t count = channels_errands_ahead(w->turn->channels, w->now, batch_room(w->batch), errands);
+        size_t most = 0; /* they may all be of one host, and share its room */
+        int64_t *rows;
+        WallTime next;
+        Fetch all = { 0 };
+        store_ask_ahead(w->store, true);
+        for (size_t i = 0; i < count; i++) {
+                (void)!store_deliveries_due(w->store, errands[i].channel, w->now, (Page){ .limit = ROWS_AT_ONCE },
+                                            w->arena, &rows);
+                (void)!store_delivery_next(w->store, errands[i].channel, w->now, &next);
+                most = MAX_OF(most, errands[i].count);
+        }
+        store_ask_ahead(w->store, false);
+        for (size_t i = 0; count > 1 && i < count && all.count < MIN_OF(most, (size_t)ROWS_AHEAD); i++) {
+                int found = store_deliveries_due(w->store, errands[i].channel, w->now, (Page){ .limit = ROWS_AT_ONCE },
+                                                 w->arena, &rows);
+                for (int j = 0, taken = 0; j < found && (size_t)taken < errands[i].count; j++)
+                        if (!work_is_out(w, rows[j])) {
+                                fetch_add(w, &all, rows[j]);
+                                taken++;
+                        }
+        }
+        work_foresee_deliveries(w, all.rows, all.count, true);
+}
+
 int work_fetch(Work *w)
 {
         const MonoTime end = work_slice(w);
         Errand errand;
-        size_t rows = 0;
         int r = 0;
-        while (r >= 0 && rows < ROWS_MAX && !slice_is_over(end) &&
-               channels_errand(w->turn->channels, w->now, batch_room(w->batch), &errand)) {
-                rows++;
+        for (size_t rows = 0, done = 0; r >= 0 && rows < ROWS_MAX && (done == 0 || !slice_is_over(end));
+             rows++, done++) {
+                if (done % ERRANDS_AHEAD == 0 && store_is_shared(w->store))
+                        errands_foresee(w);
+                if (!channels_errand(w->turn->channels, w->now, batch_room(w->batch), &errand))
+                        break;
                 r = errand_run(w, &errand, &rows);
         }
         return r;

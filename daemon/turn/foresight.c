@@ -34,21 +34,6 @@ static void result_foresee(Work *w, const Delivery *sent)
                 (void)!store_case_load(w->store, sent->case_number, w->arena, &c);
 }
 
-void work_foresee_inputs(Work *w)
-{
-        if (!store_is_shared(w->store))
-                return;
-        store_ask_ahead(w->store, true);
-        for (size_t i = 0; i < w->batch->input_count; i++) {
-                const Input *input = &w->batch->inputs[i];
-                if (input->kind == INPUT_ANSWER)
-                        answer_foresee(w, &input->answer);
-                else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
-                        result_foresee(w, input->sent);
-        }
-        store_ask_ahead(w->store, false);
-}
-
 static void case_foresee(Work *w, int64_t number, bool with_answer)
 {
         Case c;
@@ -56,6 +41,45 @@ static void case_foresee(Work *w, int64_t number, bool with_answer)
         (void)!store_case_load(w->store, number, w->arena, &c);
         if (with_answer)
                 (void)!store_response_of_case(w->store, number, w->arena, &answer);
+}
+
+static void inputs_foresee(Work *w)
+{
+        for (size_t i = 0; i < w->batch->input_count; i++) {
+                const Input *input = &w->batch->inputs[i];
+                if (input->kind == INPUT_ANSWER)
+                        answer_foresee(w, &input->answer);
+                else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
+                        result_foresee(w, input->sent);
+                else if (input->kind == INPUT_ACT)
+                        case_foresee(w, input->act->case_number, true);
+        }
+}
+
+static void first_foresee(void *userdata)
+{
+        Work *w = userdata;
+        store_ask_ahead(w->store, true);
+        news_foresee(w->turn);
+        if (!w->config->links_cases)
+                inputs_foresee(w);
+        store_ask_ahead(w->store, false);
+}
+
+void work_foresee_begin(Work *w)
+{
+        if (store_is_shared(w->store))
+                store_ask_first(w->store, first_foresee, w);
+}
+
+/* Who else is in touch depends on the time, which is not known before the turn has begun. */
+void work_foresee_inputs(Work *w)
+{
+        if (!store_is_shared(w->store) || !w->config->links_cases)
+                return;
+        store_ask_ahead(w->store, true);
+        inputs_foresee(w);
+        store_ask_ahead(w->store, false);
 }
 
 /* What can be asked only when the case has come. */
@@ -77,12 +101,15 @@ static void around_foresee(Work *w, int64_t case_number, bool is_due, bool is_to
 
 void work_foresee_due(Work *w, const CasePlace *due, int count)
 {
+        Delivery *entries;
         if (!store_is_shared(w->store))
                 return;
         store_ask_ahead(w->store, true);
         for (int i = 0; i < count; i++) {
                 case_foresee(w, due[i].number, (size_t)i < batch_room(w->batch));
                 store_deliveries_foresee(w->store, due[i].number);
+                if (quiet_is_on(&w->config->quiet))
+                        (void)!store_entries_of_case(w->store, due[i].number, 0, w->arena, &entries);
         }
         store_ask_ahead(w->store, false);
         for (int i = 0; i < count; i++)

@@ -104,7 +104,7 @@ static int list_hurry(Work *w, Delivery *list, WallTime at)
 static int entry_add(Work *w, Subject *s, const Case *c, Delivery *row)
 {
         Delivery *others;
-        int count = row->rung >= 0 ? store_entries_of_case(w->store, row->case_number, w->arena, &others) : 0;
+        int count = row->rung >= 0 ? store_entries_of_case(w->store, row->case_number, row->row, w->arena, &others) : 0;
         int r = count < 0 ? count : subject_answer(w, s);
         for (int i = 0; i < count && r >= 0; i++)
                 if (others[i].list == row->list && others[i].rung >= 0)
@@ -168,7 +168,7 @@ int work_entries_follow(Work *w, Subject *s, const CaseEvent *event, const Case 
                 work_wake(w, now->number); /* its alert may wait for a morning */
         if (!has_moved && !(is_at_it && quiet_is_on(&w->config->quiet)))
                 return 0;
-        int count = store_entries_of_case(w->store, now->number, w->arena, &rows);
+        int count = store_entries_of_case(w->store, now->number, 0, w->arena, &rows);
         int r = count > 0 ? subject_answer(w, s) : count;
         for (int i = 0; i < count && r >= 0; i++) {
                 rows[i].rank = list_rank(now, s->response);

@@ -152,6 +152,13 @@ static void row_hear(Turn *turn, const NewsRow *row, Arena *memory)
                 changes_hear(turn, news);
 }
 
+void news_foresee(Turn *turn)
+{
+        NewsRow *rows;
+        if (turn->instance)
+                (void)!store_news(turn->store, turn->instance->heard, NEWS_AT_ONCE, turn->scratch, &rows);
+}
+
 /* The last one that it knows is read again. If that is gone, it was away for too long; if it is another one, the database
  * has gone back in time. 1: there is more. */
 static int page_hear(Turn *turn)

@@ -502,6 +502,7 @@ static void returned_expect(Work *w)
 
 static int work_all(Work *w)
 {
+        work_foresee_begin(w);
         int r = work_begin(w);
         if (r >= 0 && !w->turn->knows_silences)
                 r = silences_load(w->turn);

@@ -334,6 +334,7 @@ int work_commit(Work *w) MUST_CHECK;
  * times as much on one day as on another. 0: counts alone bound it. */
 MonoTime work_slice(const Work *w);
 bool slice_is_over(MonoTime end);
+void news_foresee(Turn *turn);
 void news_undo(Turn *turn);
 /* To the others, with the transaction under way. */
 void news_stale(Turn *turn, Stale what);
@@ -548,6 +549,7 @@ int work_second_score(Work *w, const Answer *answer) MUST_CHECK; /* once it is k
 
 /* ---- foresight.c ---- */
 
+void work_foresee_begin(Work *w); /* before work_begin() */
 void work_foresee_inputs(Work *w);
 void work_foresee_due(Work *w, const CasePlace *due, int count);
 void work_foresee_deliveries(Work *w, const int64_t *rows, size_t count, bool are_sent); /* or else put off */

@@ -104,8 +104,14 @@ typedef struct Errand {
         size_t count;
 } Errand;
 
+enum {
+        ERRANDS_AHEAD = 128
+};
+
 /* The next one that is due; room: for messages on the loop. Each has to be done before the next is asked for. */
 bool channels_errand(Channels *table, WallTime now, size_t room, Errand *ret);
+/* Of the next few, those that fetch; they are still to be asked for, and may be for fewer rows then. Gives how many. */
+size_t channels_errands_ahead(Channels *table, WallTime now, size_t room, Errand ret[static ERRANDS_AHEAD]);
 /* found: rows there were. more_at: when there is more for it, as far as the store knows. */
 void channels_errand_done(Channels *table, const Errand *errand, size_t found, WallTime more_at, WallTime now);
 /* When there is one next; what waits for a place needs no clock: a result makes the place, and comes in a batch. */

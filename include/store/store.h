@@ -101,6 +101,8 @@ bool store_room_release(Store *store);
  * case, its answers and its deliveries are only sent on their way, and what they give means nothing; made again later, they
  * need not wait. */
 void store_ask_ahead(Store *store, bool is_asking);
+/* The next store_begin() calls this, perhaps more than once: what it asks ahead needs no round trip of its own. */
+void store_ask_first(Store *store, void (*ask)(void *userdata), void *userdata);
 /* Likewise, so that no write has to be waited for: of this answer, of new deliveries of this case, of this delivery. */
 void store_response_foresee(Store *store, Text source, Text id, const Place *place);
 void store_deliveries_foresee(Store *store, int64_t case_number);
@@ -454,8 +456,8 @@ int store_list_counts(Store *store, int64_t list, ListCounts *ret) MUST_CHECK;
 int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 /* By rank; never those that were dropped. */
 int store_entries(Store *store, int64_t list, bool only_pending, Page page, Arena *arena, Delivery **ret_rows) MUST_CHECK;
-/* The pending ones, on whatever list. */
-int store_entries_of_case(Store *store, int64_t case_number, Arena *arena, Delivery **ret_rows) MUST_CHECK;
+/* The pending ones, on whatever list. beside: one that may be left out; 0: none. */
+int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows) MUST_CHECK;
 
 /* The entries of a list that are in this state have to hear what became of it. */
 typedef struct SweepRow {

@@ -120,7 +120,7 @@ def ways(plan: dict, is_limited: bool = False) -> Iterator[str]:
     """The indexes of a plan. One that is neither searched nor read for its first entries is walked."""
     if plan["Node Type"] == "Sort":
         yield "sort"
-    if plan["Node Type"].endswith("Scan") and "Relation Name" in plan:
+    if plan["Node Type"].endswith("Scan") and "Relation Name" in plan and "TID Cond" not in plan:
         name = plan.get("Index Name", plan["Relation Name"])
         yield name if "Index Cond" in plan or (is_limited and "Filter" not in plan) else f"all of {name}"
     for below in plan.get("Plans", []):
@@ -151,10 +151,14 @@ def test_each_statement_of_a_turn_takes_the_indexes_that_sqlite_takes_whenever_i
     with closing(sqlite3.connect(first)) as store:
         for name, kind, ours, theirs in (line.split("\t") for line in lines):
             marks = max(map(int, re.findall(r"\$(\d+)", theirs)), default=0)
-            script += [f'PREPARE "{name}" AS {theirs}'] if theirs else []
+            if name.endswith("_SET") and name.removesuffix("_SET") in allowed:     # its marks are arrays of those of one row
+                script.append(f"DO $do$ BEGIN EXECUTE (SELECT format('PREPARE %I (%s[]) AS %s', '{name}', array_to_string(parameter_types, "
+                              f"'[], '), $sql${theirs}$sql$) FROM pg_prepared_statements WHERE name = '{name.removesuffix('_SET')}'); END $do$")
+            elif theirs:
+                script.append(f'PREPARE "{name}" AS {theirs}')
             if kind == "TURN" and theirs:
                 script.append(f'EXPLAIN (FORMAT JSON) EXECUTE "{name}"' + f"({', '.join(['NULL'] * marks)})" * (marks > 0))
-                allowed[name] = {*sqlite_ways(store, ours, marks), AS_GOOD.get(name)}
+                allowed[name] = {*sqlite_ways(store, ours, marks), AS_GOOD.get(name.removesuffix("_SET"))}
     for when in "new", "empty", "filled":
         if when == "filled":
             migrate(server.conninfo(), "--from", first)

@@ -300,7 +300,7 @@ typedef struct Trips {
         int64_t answers, repeated, results, rungs;
 } Trips;
 
-static Trips trips_of(size_t count)
+static Trips trips_of(size_t count, bool links_cases)
 {
         Trips trips;
         other = store_free(other);
@@ -308,6 +308,7 @@ static Trips trips_of(size_t count)
         postgres_empty();
         assert_int_equal(open_with("", &store), 0);
         void *s = scene_on(store);
+        ((Scene *)s)->config->links_cases = links_cases;
         Batch *batches[] = { batch_at(s, TUESDAY, 999), batch_at(s, TUESDAY, 999), batch_at(s, TUESDAY, 999), NULL,
                              batch_at(s, wall_add(TUESDAY, (Span){ 25 * SPAN_HOUR.us }), 999) };
         batch_answer(s, batches[0], TUESDAY); /* the first one has names to make */
@@ -340,10 +341,56 @@ static Trips trips_of(size_t count)
 
 static void a_large_batch_takes_no_more_round_trips_than_a_small_one(void **state UNUSED)
 {
-        const Trips few = trips_of(3), many = trips_of(60);
-        assert_memory_equal(&few, &many, sizeof(few));
-        assert_in_range(many.answers, 1, 4);
-        assert_in_range(many.results, 1, 4);
+        for (int links = 0; links < 2; links++) {
+                const Trips few = trips_of(3, links), many = trips_of(250, links);
+                assert_memory_equal(&few, &many, sizeof(few));
+                assert_int_equal(many.answers, 2 + links); /* one that reads, one that writes and commits */
+                assert_int_equal(many.results, 2 + links);
+        }
+}
+
+/* Rows are gathered by statement, but what is done to one of them stays in its order, and is there for who reads it. */
+static void what_is_gathered_is_written_as_if_it_were_not(void **state UNUSED)
+{
+        Case cases[700] = { 0 }, found;
+        begin();
+        store_ask_ahead(store, false);
+        for (int i = 0; i < 2100; i++) {
+                Case *c = &cases[i % 3 == 0 ? i / 3 : i / 3 * 7 % (i / 3 + 1) / (i % 3)], before = *c;
+                if (i % 3 == 0) {
+                        *c = sample_case(i / 3 + 1);
+                        assert_int_equal(store_case_add(store, c), 0);
+                        continue;
+                }
+                c->sequence++;
+                c->owner = i % 5 == 0 ? arena_textf(arena, "owner %d", i) : c->owner;
+                c->cause = i % 4 == 0 ? TEXT_NONE : i % 4 == 1 ? TEXT("") : TEXT("{\"a\", \\ NULL}");
+                assert_int_equal(store_case_save(store, &before, c), 0);
+                if (i % 500 == 1) {
+                        assert_int_equal(store_case_load(store, c->number, arena, &found), 0);
+                        assert_int_equal(found.sequence, c->sequence);
+                }
+        }
+        commit();
+        begin();
+        for (int pass = 0; pass < 2; pass++) {
+                store_ask_ahead(store, pass == 0);
+                for (int64_t number = 702; number > 0; number--) {
+                        int r = store_case_load(store, number, arena, &found);
+                        assert_int_equal(r, pass == 0 ? -EAGAIN : number > 700 ? -ENOENT : 0);
+                        if (r < 0)
+                                continue;
+                        assert_int_equal(found.sequence, cases[number - 1].sequence);
+                        assert_same_text(found.owner, cases[number - 1].owner);
+                        assert_same_text(found.cause, cases[number - 1].cause);
+                }
+        }
+        cases[1].sequence++; /* one of a set that misses its row ends all */
+        assert_int_equal(store_case_save(store, &cases[0], &cases[0]), 0);
+        assert_int_equal(store_case_save(store, &cases[1], &cases[1]), 0);
+        assert_int_equal(store_end(store, store_meta_set(store, "a", TEXT("x"))), -ESTALE);
+        assert_int_equal(store_doubt(store), 0);
+        assert_false(has_word("a"));
 }
 
 static void what_was_asked_ahead_is_not_believed_once_it_was_written(void **state)
@@ -433,6 +480,7 @@ int main(int argc UNUSED, char **argv)
                 SHARED(a_batch_in_doubt_that_was_committed_does_not_happen_again),
                 SHARED(a_batch_in_doubt_that_was_not_committed_happens_later),
                 SHARED(a_large_batch_takes_no_more_round_trips_than_a_small_one),
+                SHARED(what_is_gathered_is_written_as_if_it_were_not),
                 SHARED(what_was_asked_ahead_is_not_believed_once_it_was_written),
                 SHARED(instances_that_start_together_make_one_schema),
                 SHARED(a_newer_schema_is_refused_by_who_starts_and_stops_nobody_who_runs),
