@@ -165,7 +165,8 @@ void *arena_grow(Arena *arena, void *items, size_t count, size_t *capacity, size
 {
         if (count < *capacity)
                 return items;
-        size_t before = *capacity * item_bytes, larger = *capacity ? *capacity * 2 : 8;
+        const size_t first = item_bytes > 256 ? 1 : 8; /* most lists of large things have one */
+        size_t before = *capacity * item_bytes, larger = *capacity ? *capacity * 2 : first;
         char *grown = arena_stretch(arena, items, before, larger * item_bytes);
         memset(grown + before, 0, larger * item_bytes - before);
         *capacity = larger;
