@@ -74,6 +74,7 @@ struct Store {
         /* sqlite.h */
         struct sqlite3 *db;
         struct sqlite3_stmt *statements[STATEMENT_MAX];
+        int uncompiled; /* the error, if the last one could not be compiled */
         struct BoundValue *bound[STATEMENT_MAX]; /* to each, the last time */
         struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
         int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */

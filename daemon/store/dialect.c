@@ -16,3 +16,8 @@ Text sql_in(Dialect dialect, const char *sql, Arena *arena)
         }
         return buffer_text(&b);
 }
+
+bool sql_is_about_old_rows(Text sql)
+{
+        return text_starts(sql, TEXT("UPDATE ")) || text_starts(sql, TEXT("DELETE ")) || strstr(sql.data, "SELECT ");
+}

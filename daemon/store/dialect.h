@@ -27,6 +27,8 @@ typedef enum Dialect {
 
 /* As that database is told it. */
 Text sql_in(Dialect dialect, const char *sql, Arena *arena);
+/* Of one statement of a migration: a new store can do without it. */
+bool sql_is_about_old_rows(Text sql);
 
 /* ---- schema_pgsql.c ---- */
 

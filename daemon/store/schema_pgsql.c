@@ -62,11 +62,6 @@ static const char *index_with_number(const char *sql, Arena *arena)
                 .data;
 }
 
-static bool is_about_old_rows(Text sql)
-{
-        return text_starts(sql, TEXT("UPDATE ")) || text_starts(sql, TEXT("DELETE ")) || strstr(sql.data, "SELECT ");
-}
-
 /* ANALYZE would keep samples of what customers wrote, where nothing forgets them. */
 static void put_no_samples(Buffer *b)
 {
@@ -84,7 +79,7 @@ Text pgsql_migration(int version, Arena *arena)
         Text rest = sql_in(DIALECT_PGSQL, schema_migrations[version - 1], arena), sql;
         while (text_split(&rest, ';', &sql)) {
                 sql = arena_text(arena, text_trim(sql));
-                if (sql.len == 0 || (version <= VERSION_FIRST && is_about_old_rows(sql)))
+                if (sql.len == 0 || (version <= VERSION_FIRST && sql_is_about_old_rows(sql)))
                         continue;
                 put_words(&b, text_starts(sql, TEXT("CREATE INDEX ")) ? index_with_number(sql.data, arena) : sql.data);
                 buffer_put_literal(&b, ";\n");

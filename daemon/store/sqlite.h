@@ -11,6 +11,7 @@
 extern const Driver sqlite_driver;
 Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks);
 int store_prepare(Store *store) MUST_CHECK;
+int sqlite_compile(Store *store, StatementId id) MUST_CHECK; /* unless it is */
 /* The errno of a result code; keeps SQLite's words. */
 int store_failed(Store *store, int code);
 /* The whole write-ahead log goes into the file and both onto the disk. */

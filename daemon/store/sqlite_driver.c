@@ -1,4 +1,5 @@
-/* Statements and transactions, as SQLite has them. A cursor is the prepared statement itself. */
+/* Statements and transactions, as SQLite has them. A cursor is the prepared statement itself; of one that could not be
+ * compiled, the store. */
 #include "sqlite.h"
 
 #include <errno.h>
@@ -81,22 +82,39 @@ const char *store_path(const Store *store)
 
 /* ---- statements ------------------------------------------------------------------------------------------------- */
 
+static Text statement_sql(Store *store, StatementId id, Arena *arena)
+{
+        const char *text = store->is_reader && id == STATEMENT_BEGIN ? "BEGIN" : statement_texts[id];
+        return table_statement(arena, text, &store->tables[id], &store->binds[id]);
+}
+
+int sqlite_compile(Store *store, StatementId id)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(8192);
+        const Text sql = sql_in(DIALECT_SQLITE, statement_sql(store, id, arena).data, arena);
+        int code = store->statements[id] ? SQLITE_OK
+                                         : sqlite3_prepare_v3(store->db, sql.data, -1, SQLITE_PREPARE_PERSISTENT,
+                                                              &store->statements[id], NULL);
+        return code == SQLITE_OK ? 0 : store_failed(store, code);
+}
+
+/* Tables that are not as this program has made them are to show at the start, so all statements are compiled then; unless
+ * this process has seen them fit the same tables before. Else each is compiled when it is first needed. */
 int store_prepare(Store *store)
 {
-        for (int i = 0; i < STATEMENT_MAX; i++) {
-                sqlite3_stmt **s = &store->statements[i];
-                const char *text = store->is_reader && i == STATEMENT_BEGIN ? "BEGIN" : statement_texts[i];
-                Text sql = table_statement(store->scratch, text, &store->tables[i], &store->binds[i]);
-                sql = sql_in(DIALECT_SQLITE, sql.data, store->scratch);
-                int code = sqlite3_prepare_v3(store->db, sql.data, -1, SQLITE_PREPARE_PERSISTENT, s, NULL);
-                if (code != SQLITE_OK)
-                        return store_failed(store, code);
-                if (store->is_reader && !sqlite3_stmt_readonly(*s)) {
-                        (void)sqlite3_finalize(*s);
-                        *s = NULL;
-                }
+        static _Atomic uint64_t known_to_fit;
+        Text schema;
+        int code = sql_ask(store->db, "SELECT group_concat(sql) FROM sqlite_schema", store->scratch, &schema);
+        int r = code == SQLITE_OK ? 0 : store_failed(store, code);
+        const uint64_t hash = text_hash(schema);
+        for (StatementId id = 0; id < STATEMENT_MAX && r >= 0; id++) {
+                (void)statement_sql(store, id, store->scratch);
+                r = hash == known_to_fit && id > STATEMENT_ROLLBACK ? 0 : sqlite_compile(store, id);
         }
-        return 0;
+        arena_reset(store->scratch);
+        if (r >= 0)
+                known_to_fit = hash;
+        return r;
 }
 
 static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
@@ -139,6 +157,8 @@ static bool is_bound(const BoundValue *v, const BoundValue *before)
 /* Marks keep their values, and most of a row is as in the one before: nothing, or the time of the turn. */
 static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long UNUSED)
 {
+        if (!store->statements[id] && (store->uncompiled = sqlite_compile(store, id)) < 0)
+                return (Cursor *)store;
         sqlite3_stmt *s = store->statements[id];
         if (!store->bound[id])
                 store->bound[id] = calloc((size_t)sqlite3_bind_parameter_count(s) + 1, sizeof(BoundValue));
@@ -155,13 +175,16 @@ static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool i
 
 static int step(Store *store, Cursor *cursor)
 {
+        if (cursor == (Cursor *)store)
+                return store->uncompiled;
         int code = sqlite3_step((sqlite3_stmt *)cursor);
         return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : store_failed(store, code);
 }
 
-static void done(Store *store UNUSED, Cursor *cursor)
+static void done(Store *store, Cursor *cursor)
 {
-        (void)sqlite3_reset((sqlite3_stmt *)cursor); /* repeats the error of the step, which has been seen */
+        if (cursor != (Cursor *)store)
+                (void)sqlite3_reset((sqlite3_stmt *)cursor); /* repeats the error of the step, which has been seen */
 }
 
 static int run(Store *store, StatementId id, const BoundValue *marks)

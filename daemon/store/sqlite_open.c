@@ -143,14 +143,46 @@ static int connect_file(const Opening *o)
 
 /* ---- the schema ------------------------------------------------------------------------------------------------- */
 
-static int migrate_one(const Opening *o, int version)
+/* The columns that later statements add to this table, each behind a comma. */
+static void put_later_columns(Buffer *b, Text table, Text later)
 {
-        int r = run_sql(o, sql_in(DIALECT_SQLITE, schema_migrations[version - 1], o->arena).data);
-        if (r < 0)
-                return r;
-        return run_sql(o, arena_textf(o->arena, "PRAGMA user_version = %d; PRAGMA application_id = %d", version,
-                                      STORE_APPLICATION_ID)
-                                  .data);
+        const Text head = arena_join(b->arena, TEXT("ALTER TABLE "), table, TEXT(" ADD COLUMN"));
+        for (Text sql; text_split(&later, ';', &sql);)
+                if (text_starts(text_trim(sql), head))
+                        buffer_putf(b, "," TEXT_F, TEXT_ARG(text_from_offset(text_trim(sql), head.len)));
+}
+
+/* For each column that is added SQLite reads all of the schema again, which is most of a first start. A new store's tables
+ * have theirs from the beginning. */
+static Text migrations_folded(Text all, Arena *arena)
+{
+        const Text create = TEXT("CREATE TABLE ");
+        Buffer b = buffer_in(arena);
+        for (Text sql; text_split(&all, ';', &sql);) {
+                sql = arena_text(arena, text_trim(sql));
+                if (sql.len == 0 || sql_is_about_old_rows(sql) || strstr(sql.data, " ADD COLUMN "))
+                        continue;
+                if (text_starts(sql, create)) {
+                        const char *key = strstr(sql.data, ", PRIMARY KEY ("),
+                                   *end = key ? key : strrchr(sql.data, ')');
+                        buffer_put(&b, (Text){ sql.data, (size_t)(end - sql.data) });
+                        put_later_columns(&b, (Text){ sql.data + create.len, strcspn(sql.data + create.len, " ") },
+                                          all);
+                        sql = text_from(end);
+                }
+                buffer_putf(&b, TEXT_F ";", TEXT_ARG(sql));
+        }
+        return buffer_text(&b);
+}
+
+static int migrate_from(const Opening *o, int64_t version)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        Buffer b = buffer_in(arena);
+        for (int64_t next = version; next < schema_version; next++)
+                buffer_put(&b, sql_in(DIALECT_SQLITE, schema_migrations[next], arena));
+        buffer_putf(&b, "PRAGMA user_version = %d; PRAGMA application_id = %d", schema_version, STORE_APPLICATION_ID);
+        return run_sql(o, version == 0 ? migrations_folded(buffer_text(&b), arena).data : buffer_text(&b).data);
 }
 
 static int schema_check(const Opening *o, int64_t *ret_version)
@@ -197,8 +229,8 @@ static int schema_refresh(const Opening *o)
         int r = run_sql(o, "BEGIN IMMEDIATE");
         if (r >= 0)
                 r = schema_check(o, &version);
-        for (int next = (int)version + 1; r >= 0 && next <= schema_version; next++)
-                r = migrate_one(o, next);
+        if (r >= 0 && version < schema_version)
+                r = migrate_from(o, version);
         if (r >= 0)
                 r = views_refresh(o);
         if (r >= 0)

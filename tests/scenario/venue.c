@@ -10,6 +10,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "../../daemon/ctl/views.h"
 #include "../../daemon/desk/answers.h"
@@ -117,7 +118,10 @@ static bool file_play(Venue venue, const char *file)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         Buffer words = buffer_in(arena);
         Text story;
-        char folder[] = "/tmp/closedloop-scenario-XXXXXX";
+        char folder
+                [64]; /* in memory, if it can be: no story is about a disk, which would take its time over each commit */
+        (void)snprintf(folder, sizeof(folder), "%s/closedloop-scenario-XXXXXX",
+                       access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
         venue.place = mkdtemp(folder);
         must(venue.place != NULL);
         venue.is_shared = postgres_conninfo() != NULL;

@@ -200,7 +200,9 @@ static int64_t database_steps(void)
 {
         int64_t steps = 0;
         for (int i = 0; i < STATEMENT_MAX; i++)
-                steps += sqlite3_stmt_status(store->statements[i], SQLITE_STMTSTATUS_VM_STEP, true);
+                steps += store->statements[i]
+                                 ? sqlite3_stmt_status(store->statements[i], SQLITE_STMTSTATUS_VM_STEP, true)
+                                 : 0;
         return steps;
 }
 

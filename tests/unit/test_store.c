@@ -657,6 +657,7 @@ static bool step_walks(const char *sql, const char *step)
 
 static void assert_no_walk(StatementId id)
 {
+        assert_int_equal(sqlite_compile(store, id), 0);
         const char *sql = sqlite3_sql(store->statements[id]);
         bool scans = false, sorts = false;
         sqlite3_stmt *s;

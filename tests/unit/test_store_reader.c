@@ -44,8 +44,7 @@ static void it_sees_what_was_committed_when_it_began_and_nothing_later(void **st
 static void it_cannot_write(void **state UNUSED)
 {
         assert_int_equal(sqlite3_exec(reader->db, "DELETE FROM cases", NULL, NULL, NULL), SQLITE_READONLY);
-        assert_null(reader->statements[STATEMENT_CASE_ADD]);
-        assert_non_null(reader->statements[STATEMENT_CASE_LOAD]);
+        assert_int_equal(store_meta_set(reader, "a", TEXT("x")), -EROFS);
 }
 
 static void a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards(void **state UNUSED)
