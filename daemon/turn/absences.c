@@ -1,5 +1,7 @@
 /* absences.c - who is away: what the files say, what feeds have said, and what people tell. */
-#include "work.h"
+#include "kept.h"
+#include "news.h"
+#include "subject.h"
 
 Staff turn_staff(Turn *turn, WallTime now)
 {

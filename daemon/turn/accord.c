@@ -5,7 +5,10 @@
 
 #include "base/clock.h"
 #include "turn/change.h"
-#include "work.h"
+#include "kept.h"
+#include "news.h"
+#include "rounds.h"
+#include "telling.h"
 
 /* In the store's meta. What is in force is "MARK NUMBER", and counts up; what an instance offers is "MARK NUMBER" as
  * well, with the number of what was in force when it began to. */

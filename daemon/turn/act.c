@@ -3,7 +3,10 @@
 
 #include "core/fold.h"
 #include "core/outside.h"
-#include "work.h"
+#include "deciding.h"
+#include "inputs.h"
+#include "owners.h"
+#include "rounds.h"
 
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
 static bool by_is_known(const Work *w, Text by)

@@ -3,7 +3,8 @@
  * cases there are, and a reload that changes a period has nothing to work out again. */
 #include <errno.h>
 
-#include "work.h"
+#include "erasing.h"
+#include "news.h"
 
 enum {
         ROWS_A_TURN = 256,

@@ -3,7 +3,10 @@
 
 #include "store/id.h"
 #include "turn/judge.h"
-#include "work.h"
+#include "deciding.h"
+#include "erasing.h"
+#include "inputs.h"
+#include "owners.h"
 
 static bool is_joinable(const Work *w, const Case *c, const Policy *of_case)
 {

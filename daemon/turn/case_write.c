@@ -1,6 +1,11 @@
 /* case_write.c - what case_step() decided becomes rows; nothing else writes a case. */
 #include "deliver/cloud_event.h"
-#include "work.h"
+#include "deciding.h"
+#include "erasing.h"
+#include "lists.h"
+#include "news.h"
+#include "rounds.h"
+#include "telling.h"
 
 static void figures_count(Work *w, const Delivery *told)
 {

@@ -3,7 +3,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "work.h"
+#include "kept.h"
+#include "owners.h"
 
 enum {
         MANY = 20,  /* of anything */

@@ -2,7 +2,10 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "work.h"
+#include "kept.h"
+#include "news.h"
+#include "rounds.h"
+#include "telling.h"
 
 /* The last time that was believed; since boot, at that moment; which boot. While in doubt also: since boot, when it
  * ends; what the clock showed; whether operators were spared. Earlier versions wrote the first, in doubt also when it

@@ -2,7 +2,7 @@
  * say stands beside the case and is no event of it: whoever works on the case does not see it. */
 #include "deliver/cloud_event.h"
 #include "turn/judge.h"
-#include "work.h"
+#include "deciding.h"
 
 /* By the hash at the end of its id: no undo and no restored backup draws again. */
 static bool is_drawn(const Case *c, int64_t percent)

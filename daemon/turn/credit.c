@@ -2,7 +2,7 @@
 
 #include "core/fold.h"
 #include "core/outside.h"
-#include "work.h"
+#include "subject.h"
 
 enum {
         ACTS_MAX = 256,

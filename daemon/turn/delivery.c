@@ -4,7 +4,10 @@
 #include "core/retry.h"
 #include "deliver/link.h"
 #include "store/id.h"
-#include "work.h"
+#include "kept.h"
+#include "lists.h"
+#include "news.h"
+#include "telling.h"
 
 /* What waits for a broken channel looks at its patience, and at its end, at least so often. */
 static const Span PUT_OFF = { INT64_C(1800) * 1000000 };

@@ -2,7 +2,10 @@
  * worked out here. */
 #include <errno.h>
 
-#include "work.h"
+#include "lists.h"
+#include "news.h"
+#include "rounds.h"
+#include "telling.h"
 
 enum {
         READERS_AT_ONCE = 32, /* a turn */

@@ -8,7 +8,11 @@
 
 #include "core/timestamp.h"
 #include "turn/judge.h"
-#include "work.h"
+#include "deciding.h"
+#include "inputs.h"
+#include "news.h"
+#include "rounds.h"
+#include "telling.h"
 
 #define DUE "drill_due" /* in the store, so that a start knows of one that it has missed */
 

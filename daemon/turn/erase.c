@@ -5,7 +5,9 @@
 
 #include "store/id.h"
 #include "turn/forget.h"
-#include "work.h"
+#include "deciding.h"
+#include "erasing.h"
+#include "inputs.h"
 
 enum {
         ROWS_AT_ONCE = 32

@@ -1,5 +1,5 @@
 /* explain.c - the owner's working time, so that anybody can add it up again. */
-#include "work.h"
+#include "deciding.h"
 
 typedef struct ClockMoments {
         ClockLine items[RUNGS_MAX + 5]; /* in order */

@@ -2,7 +2,8 @@
  * does not work are put off. */
 #include <errno.h>
 
-#include "work.h"
+#include "news.h"
+#include "telling.h"
 
 enum {
         ROWS_MAX = 2048, /* a turn looks at no more of them: somebody may be waiting for its end */

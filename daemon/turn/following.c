@@ -5,7 +5,7 @@
 #include <errno.h>
 
 #include "core/measure.h"
-#include "work.h"
+#include "deciding.h"
 
 /* 1: they were followed from then or before; 0: they were not. */
 static int followed_find(const Work *w, Text customer, WallTime at, Followed *ret)

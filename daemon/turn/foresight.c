@@ -1,6 +1,8 @@
 /* foresight.c - tells a shared store what a turn is about to ask, so that a batch takes a few round trips however large it is.
  * What is forgotten here only costs time. No error is looked at: the turn meets it again. */
-#include "work.h"
+#include "erasing.h"
+#include "news.h"
+#include "subject.h"
 
 static void linked_foresee(Work *w, const Case *c)
 {

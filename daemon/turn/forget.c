@@ -5,7 +5,9 @@
 
 #include "base/base64.h"
 #include "store/id.h"
-#include "work.h"
+#include "erasing.h"
+#include "news.h"
+#include "rounds.h"
 
 enum {
         LETTERS_AT_ONCE = 64,

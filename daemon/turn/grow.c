@@ -9,7 +9,10 @@
 #include <errno.h>
 
 #include "turn/judge.h"
-#include "work.h"
+#include "deciding.h"
+#include "erasing.h"
+#include "inputs.h"
+#include "news.h"
 
 enum {
         SETTLED_AT_ONCE = 256, /* a turn */

@@ -1,7 +1,10 @@
 /* hand_out.c - what waited in the store goes to the loop, or to its end. */
 #include <errno.h>
 
-#include "work.h"
+#include "lists.h"
+#include "owners.h"
+#include "rounds.h"
+#include "telling.h"
 
 static bool has_left(const Work *w, const Delivery *row)
 {

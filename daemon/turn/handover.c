@@ -1,7 +1,9 @@
 /* handover.c - a case whose owner is no longer there goes to whom the routes name today (promise S3); that of
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "core/follow_up.h"
-#include "work.h"
+#include "deciding.h"
+#include "owners.h"
+#include "telling.h"
 
 static Party successor_by_territory(Work *w, const Case *c)
 {

@@ -9,7 +9,7 @@
 
 #include "config/file.h"
 #include "turn/change.h"
-#include "work.h"
+#include "kept.h"
 
 enum {
         BYTES_MAX = 64 << 20

@@ -2,7 +2,7 @@
  * what, and news.c, which keeps their memories alike. */
 #pragma once
 
-#include "work.h"
+#include "news.h"
 
 /* Another instance, by the last news from it. */
 typedef struct Peer {

@@ -1,5 +1,6 @@
 /* kept.c - what a turn keeps in memory of the store, and how that is read again. */
-#include "work.h"
+#include "kept.h"
+#include "news.h"
 
 /* Of a feed that is no longer subscribed to, nothing counts. */
 bool absence_counts(const Config *config, const Absence *a)

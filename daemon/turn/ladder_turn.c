@@ -1,7 +1,8 @@
 /* ladder_turn.c - what the clock makes of a case that is due. */
 #include <errno.h>
 
-#include "work.h"
+#include "deciding.h"
+#include "owners.h"
 
 int work_forecast(Work *w, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret)
 {

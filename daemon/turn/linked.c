@@ -1,6 +1,6 @@
 /* linked.c - who else is in touch with a customer, or with their account. Nothing of it is stored with a case: it is
  * looked up when it is said, and is true then. */
-#include "work.h"
+#include "subject.h"
 
 enum {
         CUSTOMERS_MAX = 32, /* cases that are looked at */

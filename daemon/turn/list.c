@@ -6,7 +6,8 @@
  * it is not with a transport. What becomes of it is passed on to them by a sweep, some hundreds a turn. */
 #include <errno.h>
 
-#include "work.h"
+#include "lists.h"
+#include "telling.h"
 
 enum {
         SHOWN_MAX = 10, /* entries in a message; the page has all */

@@ -1,6 +1,6 @@
 /* measuring.c - what figures will need of the roster, the calendars and the answer is written down while it is true. */
 #include "core/measure.h"
-#include "work.h"
+#include "deciding.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
 static Span working_time(const Work *w, Text owner, WallTime from, WallTime until)

@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "instance.h"
+#include "kept.h"
 
 enum {
         NEWS_AT_ONCE = 64,

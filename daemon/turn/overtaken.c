@@ -1,6 +1,6 @@
 /* overtaken.c - what a chat can change does not stay as it was sent: a call that somebody has made is no longer asked for. */
 #include "deliver/receiver.h"
-#include "work.h"
+#include "telling.h"
 
 enum {
         ROWS_MAX = 64,   /* the newest messages of a case that are looked at */

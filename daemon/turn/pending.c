@@ -1,5 +1,5 @@
 /* pending.c - what is asked of, and done with, a message or a list that waits in the store. */
-#include "work.h"
+#include "lists.h"
 
 int work_drop(Work *w, Delivery *row, Text why)
 {

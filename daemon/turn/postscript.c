@@ -1,5 +1,6 @@
 /* postscript.c - what follows for a case although nobody has done anything with it. */
-#include "work.h"
+#include "deciding.h"
+#include "owners.h"
 
 enum {
         ROWS_MAX = 64 /* the newest messages of a case that are looked at */

@@ -2,7 +2,8 @@
  * severe, and they go on when it is taken back. Their owners hear of both (promise S3). */
 #include <errno.h>
 
-#include "work.h"
+#include "deciding.h"
+#include "inputs.h"
 
 enum {
         CASES_MAX = 64, /* the newest of a customer */

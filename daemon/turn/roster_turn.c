@@ -4,7 +4,10 @@
 
 #include "core/wording.h"
 #include "turn/change.h"
-#include "work.h"
+#include "deciding.h"
+#include "kept.h"
+#include "news.h"
+#include "owners.h"
 
 enum {
         CASES_AT_ONCE = 512, /* a turn */

@@ -2,7 +2,9 @@
  * the unit's. Nobody is to be called in it, so it has neither window nor ladder; its leader looks for the common cause. */
 #include "report/shifts.h"
 #include "store/id.h"
-#include "work.h"
+#include "deciding.h"
+#include "owners.h"
+#include "rounds.h"
 
 enum {
         DAYS_BACK_MAX = 7 /* of those on which the service did not look */

@@ -2,7 +2,7 @@
 #include <errno.h>
 
 #include "core/outside.h"
-#include "work.h"
+#include "deciding.h"
 
 enum {
         COMMENT_CHARACTERS = 4000

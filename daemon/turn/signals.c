@@ -5,7 +5,10 @@
 #include "core/outside.h"
 #include "core/rhythm.h"
 #include "report/shifts.h"
-#include "work.h"
+#include "news.h"
+#include "owners.h"
+#include "rounds.h"
+#include "telling.h"
 
 #define LOOKED "signals_day" /* of the last whole round */
 

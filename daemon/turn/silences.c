@@ -1,6 +1,11 @@
 /* silences.c - the life of a silence: begun, its author reminded, ended, its cases looked at again. It costs nothing to begin
  * one: a case learns of it with its next event (silence_step()). */
-#include "work.h"
+#include "deciding.h"
+#include "kept.h"
+#include "news.h"
+#include "owners.h"
+#include "rounds.h"
+#include "telling.h"
 
 enum {
         CASES_AT_ONCE = 256, /* a turn */

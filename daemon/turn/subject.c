@@ -1,7 +1,8 @@
 /* subject.c - what a decision is about: the case as it is stored, who owns it today, what its policy says. */
 #include <errno.h>
 
-#include "work.h"
+#include "news.h"
+#include "subject.h"
 
 Party work_catch_all(Work *w)
 {

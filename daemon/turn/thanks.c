@@ -1,5 +1,7 @@
 /* thanks.c - a promoter has no case, no window and no ladder: only a place on the weekly list of who would own their case. */
-#include "work.h"
+#include "erasing.h"
+#include "inputs.h"
+#include "telling.h"
 
 enum {
         FRESH_DAYS =

@@ -5,7 +5,15 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "work.h"
+#include "deciding.h"
+#include "erasing.h"
+#include "inputs.h"
+#include "kept.h"
+#include "lists.h"
+#include "news.h"
+#include "owners.h"
+#include "rounds.h"
+#include "telling.h"
 
 enum {
         DUE_CASES_MAX = 256,         /* a turn */

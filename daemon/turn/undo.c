@@ -6,7 +6,9 @@
  * late, but it comes. */
 #include <errno.h>
 
-#include "work.h"
+#include "deciding.h"
+#include "inputs.h"
+#include "owners.h"
 
 enum {
         MESSAGES_LOOKED_AT = 512, /* the newest of the case */

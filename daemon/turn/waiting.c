@@ -1,5 +1,5 @@
 /* waiting.c - what waits for channels that do not work, and what becomes of it next. */
-#include "work.h"
+#include "telling.h"
 
 enum {
         LOOKED_AT_MAX = 1000 /* messages of one channel */
