@@ -50,7 +50,9 @@ static int numbered_find(Store *store, NumberedList *list, Numbered wanted, cons
 {
         store->numbered_error = 0;
         *ret = list_find(list, wanted);
-        if (!*ret && (!list->is_read || list->may_lack || (store->is_shared && !store->has_begun))) {
+        /* Outside a turn others may add names at any time. What is only asked ahead can do without. */
+        const bool is_outside = store->is_shared && !store->has_begun && !store->asks_first;
+        if (!*ret && (!list->is_read || list->may_lack || is_outside)) {
                 store->numbered_error = list_read(store, list);
                 *ret = list_find(list, wanted);
         }

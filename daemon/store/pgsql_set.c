@@ -57,7 +57,8 @@ static void put_set(Buffer *b, int marks)
         buffer_put_literal(b, "generate_series(0, cardinality($1) - 1) AS i) AS s");
 }
 
-/* A plan is for ever, and may be made while a table is empty: OFFSET leaves it no way but to look up row after row. */
+/* A plan is for ever, and may be made while a table is empty: OFFSET leaves it no way but to look up row after row.
+ * So what is found also comes in the order of the set, which row_of_place() relies on. */
 static void put_statement(Buffer *b, const char *sql, int marks)
 {
         const char *end = sql + strlen(sql), *values = strstr(sql, " VALUES ("), *where = strstr(sql, " WHERE ");

@@ -297,8 +297,27 @@ static int64_t trips_since(int64_t *before)
 }
 
 typedef struct Trips {
-        int64_t answers, repeated, results, rungs;
+        int64_t answers, repeated, results, rungs, strangers;
 } Trips;
+
+/* Answers that confirm contacts, of a source and a topic whose names the store never gets. */
+static int64_t trips_of_strangers(Scene *s, size_t count)
+{
+        const Source *source = s->config->reports.confirm.source = config_source(s->config, TEXT("shop"));
+        Batch *batch = batch_at(s, TUESDAY, 0);
+        for (size_t i = 0; i < count; i++) {
+                const Place place = { .topic = TEXT("shop-responses"), .offset = (int64_t)i, .record_time = TUESDAY };
+                const Text json = arena_textf(s->arena, "{\"id\":\"s-%zu\",\"customer\":\"s-%zu\",\"nps\":10}", i, i);
+                Answer *answer = &batch_add(batch, INPUT_ANSWER)->answer;
+                const char *why;
+                assert_int_equal(judge_record(s->judge, s->config, source, &place, json, TUESDAY, answer, &why),
+                                 JUDGED_SATISFIED);
+        }
+        int64_t so_far = store->pgsql->round_trips;
+        assert_int_equal(batch_run(s, batch), 0);
+        (void)batch_free(batch);
+        return trips_since(&so_far);
+}
 
 static Trips trips_of(size_t count, bool links_cases)
 {
@@ -329,6 +348,7 @@ static Trips trips_of(size_t count, bool links_cases)
         trips.results = trips_since(&so_far);
         assert_int_equal(batch_run(s, batches[4]), 0);
         trips.rungs = trips_since(&so_far);
+        trips.strangers = trips_of_strangers(s, count);
         assert_int_equal(query("SELECT count(DISTINCT case_number) FROM delivery WHERE rung > 0"), count + 1);
         for (size_t i = 0; i < COUNT_OF(batches); i++)
                 (void)batch_free(batches[i]);
