@@ -285,6 +285,7 @@ static const IntakeOps INTAKE_OPS = {
         .event = on_event,
         .drill = on_drill,
         .can_store = can_store,
+        .others_can_read = others_can_read,
         .given = on_given,
         .recalled = on_recalled,
         .lost = on_lost,

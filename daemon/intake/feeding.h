@@ -117,7 +117,8 @@ typedef struct GroupCensus {
         int offset_count;
         int64_t gaps, gap_records;
         Text cluster, passed;
-        int64_t read; /* partitions, as the instances say */
+        int64_t read;    /* partitions, as the instances say */
+        int64_t members; /* of the group, likewise */
 } GroupCensus;
 
 /* Rows of the store's meta table. */
@@ -146,6 +147,7 @@ struct Feed {
 
         bool is_shared; /* the store */
         GroupCensus census;
+        int64_t members;      /* instances that are in the group */
         bool is_all_read;     /* each partition, by some instance */
         int64_t unread;       /* partitions that no instance has read for long */
         MonoTime all_read_at; /* or it could not be known */
@@ -190,6 +192,7 @@ void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another i
 void feed_keep(Feed *f, const char *key, Text value);
 /* sharing.c */
 bool can_store(void *userdata);
+bool others_can_read(void *userdata);
 void on_given(void *userdata);
 void on_recalled(void *userdata);
 void on_lost(void *userdata, const char *why);

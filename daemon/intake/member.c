@@ -12,10 +12,16 @@
 static const Span yield_patience = { 2 * INT64_C(1000000) }; /* all others wait meanwhile */
 static const Span store_patience = { 2 * INT64_C(1000000) }; /* a connection that is made anew is worth no rebalance */
 
+static const char APART[] =
+        "it does not reach a broker that leads partitions, and leaves the reading to others for a while";
+
 /* In sessions. No rebalance takes longer than one, which is how long a dead member is waited for. */
 enum {
         JOIN_IS_LATE = 2,
         JOIN_IS_HOPELESS = 3,
+        APART_FOR_GOOD = 3, /* a broker that has died is nobody's leader by then */
+        STANDS_BACK = 5,    /* the first time; then twice as long each time, up to ... */
+        DOUBLINGS_MAX = 4,
 };
 
 static bool has_lasted(const Intake *intake, MonoTime since, Span span)
@@ -30,6 +36,7 @@ static void state_set(Intake *intake, MemberState state)
                 m->waits_since = intake_now(intake);
         m->state = state;
         m->since = intake_now(intake);
+        m->apart_since.us = 0;
 }
 
 /* ---- leaving ---------------------------------------------------------------------------------------------------- */
@@ -71,6 +78,7 @@ void intake_resign(Intake *intake, const char *why)
 void intake_leave(Intake *intake)
 {
         intake->member.joins_at = (MonoTime){ INT64_MAX };
+        intake->member.stands_back = false;
         if (intake->member.client)
                 client_close(intake);
 }
@@ -191,6 +199,7 @@ static void client_open(Intake *intake)
                 return;
         }
         m->subscribed = 0;
+        m->stands_back = false;
         state_set(intake, MEMBER_JOINING);
         if (inbox_open(&m->inbox, intake->event, rd_kafka_queue_get_consumer(m->client), events_drain, intake) < 0)
                 client_close(intake);
@@ -208,6 +217,37 @@ static const char *hindrance_of(const Intake *intake)
         return NULL;
 }
 
+void member_reaches(Intake *intake, bool all_leaders)
+{
+        Membership *m = &intake->member;
+        if (m->state != MEMBER_SHARING)
+                return;
+        if (all_leaders && m->apart_since.us == 0 && has_lasted(intake, m->since, span_times(m->session, STANDS_BACK)))
+                m->stood_back = 0;
+        if (all_leaders || m->apart_since.us == 0)
+                m->apart_since = all_leaders ? (MonoTime){ 0 } : intake_now(intake);
+}
+
+/* Kafka deals a partition to whoever reaches the group's coordinator, whether or not they reach its leader. Who does not
+ * keeps out of the group for a while, as long as others are in it. */
+static void reach_follow(Intake *intake)
+{
+        Membership *m = &intake->member;
+        const bool others_can = intake->ops->others_can_read(intake->userdata);
+        if (others_can)
+                m->others_could_at = intake_now(intake);
+        if (m->stands_back && has_lasted(intake, m->others_could_at, span_times(m->session, JOIN_IS_LATE)))
+                m->joins_at = intake_now(intake);
+        if (m->state != MEMBER_SHARING || m->apart_since.us == 0 || !others_can ||
+            !has_lasted(intake, m->apart_since, span_times(m->session, APART_FOR_GOOD)))
+                return;
+        intake_resign(intake, APART);
+        m->stands_back = true;
+        m->joins_at = mono_add(intake_now(intake),
+                               span_times(m->session, STANDS_BACK << MIN_OF(m->stood_back, (int)DOUBLINGS_MAX)));
+        m->stood_back++;
+}
+
 void member_follow(Intake *intake)
 {
         Membership *m = &intake->member;
@@ -221,6 +261,7 @@ void member_follow(Intake *intake)
         const char *why = hindrance_of(intake);
         if (why)
                 intake_resign(intake, why);
+        reach_follow(intake);
         if (!can_store || intake_share(intake).all == 0 || intake->is_foreign)
                 m->waits_since = now; /* not for the group */
         else if (!m->client && !mono_before(now, m->joins_at))
@@ -235,10 +276,12 @@ void member_follow(Intake *intake)
 KafkaHealth member_health(const Intake *intake, const char **ret_why)
 {
         const Membership *m = &intake->member;
-        *ret_why = m->refusal[0] ? m->refusal : "it has not said yet which partitions this instance reads";
+        *ret_why = m->refusal[0]    ? m->refusal
+                   : m->stands_back ? APART
+                                    : "it has not said yet which partitions this instance reads";
         if (m->state == MEMBER_ALONE || m->state == MEMBER_SHARING)
                 return KAFKA_OK;
-        if (m->refusal[0] || has_lasted(intake, m->waits_since, span_times(m->session, JOIN_IS_LATE)))
+        if (m->refusal[0] || m->stands_back || has_lasted(intake, m->waits_since, span_times(m->session, JOIN_IS_LATE)))
                 return KAFKA_NO_GROUP;
         return m->has_joined ? KAFKA_OK : KAFKA_CONNECTING;
 }

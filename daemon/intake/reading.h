@@ -29,6 +29,10 @@ typedef struct Membership {
         MonoTime waits_since; /* for partitions */
         MonoTime joins_at;    /* not before */
         MonoTime polled_at, could_store_at;
+        MonoTime apart_since;     /* from a broker that leads one of its partitions; 0: it is not */
+        MonoTime others_could_at; /* read in its place */
+        int stood_back;           /* for that reason, so many times in a row */
+        bool stands_back;
         char refusal[TROUBLE_BYTES]; /* the group's; "": none */
 } Membership;
 
@@ -98,6 +102,7 @@ static inline bool partition_is_ours(const Intake *intake, const Partition *p)
 void member_open(Intake *intake);
 void member_close(Intake *intake);
 void member_follow(Intake *intake); /* each tick */
+void member_reaches(Intake *intake, bool all_leaders); /* of what it reads, as the client reports */
 void member_wake(Intake *intake);   /* before records are handed out */
 /* The group answers, and has given it nothing: then the client that reads needs no connection. */
 bool member_is_spare(const Intake *intake);

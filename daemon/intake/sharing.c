@@ -11,6 +11,12 @@ bool can_store(void *userdata)
         return committer_trouble(f->committer, NULL)[0] == '\0';
 }
 
+bool others_can_read(void *userdata)
+{
+        const Feed *f = userdata;
+        return f->members > intake_share(f->intake).is_dealt;
+}
+
 void on_given(void *userdata)
 {
         Feed *f = userdata;
@@ -67,8 +73,10 @@ static int readers_count(GroupCensus *c, Store *store, WallTime now)
                 int64_t partitions;
                 if (wall_before(now, rows[i].expires_at) && rows[i].state.data &&
                     json_read(c->arena, rows[i].state, limits, &state) == JSON_FAULT_NONE &&
-                    json_integer(json_get(state, TEXT("partitions")), &partitions))
+                    json_integer(json_get(state, TEXT("partitions")), &partitions)) {
                         c->read += partitions;
+                        c->members += json_is_true(json_get(state, TEXT("is_in_group")));
+                }
         }
         return count;
 }
@@ -125,6 +133,7 @@ static void census_done(void *userdata)
         Feed *f = userdata;
         GroupCensus *c = &f->census;
         int64_t all = intake_share(f->intake).all;
+        f->members = c->error == 0 ? c->members : 0;
         f->is_all_read = c->error == 0 && c->read >= all;
         unread_follow(f, c->error == 0 && can_store(f) ? all - c->read : 0);
         if (c->error == 0) {

@@ -41,18 +41,21 @@ static void partition_update(Intake *intake, Topic *topic, const JsonValue *stat
         progress_read(intake, p, integer_of(statistics, "next_offset", -1));
 }
 
-static bool topic_is_led(const Topic *topic, const JsonValue *brokers)
+/* *ret_is_apart: one that is not has a leader all the same, which others may well reach. */
+static bool topic_is_led(const Topic *topic, const JsonValue *brokers, bool *ret_is_apart)
 {
         int64_t last_up = -1;
+        bool is_led = true;
         for (size_t i = 0; i < topic->count && i < (size_t)topic->known_count; i++) {
                 const Partition *p = &topic->partitions[i];
                 if (p->state != PARTITION_READING || (last_up >= 0 && p->leader == last_up))
                         continue;
-                if (p->leader < 0 || !broker_is_up(brokers, p->leader))
-                        return false;
-                last_up = p->leader;
+                const bool is_up = p->leader >= 0 && broker_is_up(brokers, p->leader);
+                is_led &= is_up;
+                *ret_is_apart |= !is_up && p->leader >= 0;
+                last_up = is_up ? p->leader : last_up;
         }
-        return true;
+        return is_led;
 }
 
 void statistics_read(Intake *intake, Text json)
@@ -64,13 +67,14 @@ void statistics_read(Intake *intake, Text json)
                 return;
         const JsonValue *brokers = json_get(root, TEXT("brokers"));
         const JsonValue *topics = json_get(root, TEXT("topics"));
-        bool is_led = broker_is_up(brokers, -1);
+        bool is_led = broker_is_up(brokers, -1), is_apart = false;
         for (Topic *topic = intake->topics; topic; topic = topic->next) {
                 const JsonValue *partitions = json_get(json_get(topics, topic->name), TEXT("partitions"));
                 for (JsonWalk w = json_walk(partitions); json_next(&w);)
                         partition_update(intake, topic, w.value);
-                is_led = is_led && topic_is_led(topic, brokers);
+                is_led &= topic_is_led(topic, brokers, &is_apart);
         }
+        member_reaches(intake, !is_apart);
         if (is_led || member_is_spare(intake))
                 health_connection_works(intake);
         else if (intake->has_met)

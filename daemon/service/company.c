@@ -48,7 +48,8 @@ static void partitions_write(const Service *s, JsonWriter *w, Arena *arena)
         }
         if (names.len > PARTITIONS_BYTES_MAX)
                 buffer_put_literal(&names, " ...");
-        json_members(w, J_INTEGER("partitions", count), J_TEXT("reads", buffer_text(&names)), J_INTEGER("lag", lag));
+        json_members(w, J_INTEGER("partitions", count), J_TEXT("reads", buffer_text(&names)), J_INTEGER("lag", lag),
+                     J_BOOL("is_in_group", intake_share(feed_intake(s->feed)).is_dealt));
 }
 
 void company_tick(Service *s)

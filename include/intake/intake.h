@@ -98,6 +98,7 @@ typedef struct IntakeOps {
 
         /* The rest only in a group. Whoever cannot store what it reads leaves its partitions to others. */
         bool (*can_store)(void *userdata);
+        bool (*others_can_read)(void *userdata); /* in its place: they are in the group */
         /* It has its partitions, perhaps none. Others may have read them: only the store knows where they stand. */
         void (*given)(void *userdata);
         /* Nothing more of them is handed out. Store what was, then intake_yield(); that is waited for some seconds. */

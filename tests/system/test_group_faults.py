@@ -207,6 +207,23 @@ def instances_fail(site: Site) -> None:
         daemon.send(signal.SIGCONT)
 
 
+def leader_of(site: Site, topic: str, partition: int) -> int:
+    [partitions] = (each["partitions"] for each in metadata(site.kafka)["topics"] if each["topic"] == topic)
+    return next(each["leader"] for each in partitions if each["partition"] == partition)
+
+
+def leaders(site: Site, daemon: Daemon) -> set[int]:
+    """The brokers from which it reads answers."""
+    return {leader_of(site, topic, partition) for topic, partition in share(daemon) if topic == site.topic}
+
+
+def coordinator(site: Site) -> int:
+    """The leader of the one partition of Kafka's own topic that has the group's records."""
+    found = subprocess.run(["kcat", "-C", "-e", "-q", "-f", r"%p\n", "-b", site.kafka.bootstrap, "-t", "__consumer_offsets"],
+                           capture_output=True, check=True).stdout.split()
+    return leader_of(site, "__consumer_offsets", int(found[-1]))
+
+
 def networks_fail(site: Site) -> None:
     for to, (harm, how) in itertools.product(("the database", "Kafka"), ((Wire.cut, "cut"), (Wire.silence, "silent"))):
         with site.phase(f"the network between an instance and {to} is {how}"):
@@ -218,6 +235,12 @@ def networks_fail(site: Site) -> None:
             eventually(lambda: not share(daemon), "it knows that it has no partitions")
             for wire in site.wires[daemon, to]:
                 wire.mend()
+    with site.phase("the network between an instance and one broker is cut, which is not the group's coordinator"):
+        daemon, wire = next((daemon, site.wires[daemon, "Kafka"][leader - 1]) for daemon in site.group.daemons
+                            for leader in leaders(site, daemon) - {coordinator(site)})
+        wire.cut()
+        site.goes_on(site.group.without(daemon))
+        wire.mend()
     with site.phase("the network between an instance and the receiver is cut"):
         with site.sender() as daemon:
             [wire] = site.wires[daemon, "the receiver"]
