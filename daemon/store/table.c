@@ -152,7 +152,8 @@ static bool json_take(Arena *arena, const Column *c, Text text, void *row)
 static bool column_read(Store *store, Cursor *s, int column, const Column *c, Arena *arena, void *row)
 {
         void *at = (char *)row + c->offset;
-        int64_t number = c->kind < COLUMN_TEXT && c->kind != COLUMN_REAL ? store->driver->integer(s, column) : 0; /* of NULL: 0 */
+        int64_t number = c->kind < COLUMN_TEXT && c->kind != COLUMN_REAL ? store->driver->integer(s, column)
+                                                                         : 0; /* of NULL: 0 */
         Text text = c->kind < COLUMN_TEXT ? TEXT_NONE : store->driver->text(s, column);
         switch (c->kind) {
         case COLUMN_OF_VIEW:

@@ -4,11 +4,11 @@
 #include <unistd.h>
 
 #include "base/clock.h"
-#include "turn/change.h"
 #include "kept.h"
 #include "news.h"
 #include "rounds.h"
 #include "telling.h"
+#include "turn/change.h"
 
 /* In the store's meta. What is in force is "MARK NUMBER", and counts up; what an instance offers is "MARK NUMBER" as
  * well, with the number of what was in force when it began to. */

@@ -1,12 +1,12 @@
 /* answer.c - a flagged response becomes a case, joins one, or opens one again. */
 #include <errno.h>
 
-#include "store/id.h"
-#include "turn/judge.h"
 #include "deciding.h"
 #include "erasing.h"
 #include "inputs.h"
 #include "owners.h"
+#include "store/id.h"
+#include "turn/judge.h"
 
 static bool is_joinable(const Work *w, const Case *c, const Policy *of_case)
 {

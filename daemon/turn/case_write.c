@@ -1,6 +1,6 @@
 /* case_write.c - what case_step() decided becomes rows; nothing else writes a case. */
-#include "deliver/cloud_event.h"
 #include "deciding.h"
+#include "deliver/cloud_event.h"
 #include "erasing.h"
 #include "lists.h"
 #include "news.h"

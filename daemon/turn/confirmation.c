@@ -1,8 +1,8 @@
 /* confirmation.c - a sample of first contacts is put to the customer: "did we get in touch?". Like a second score, what they
  * say stands beside the case and is no event of it: whoever works on the case does not see it. */
+#include "deciding.h"
 #include "deliver/cloud_event.h"
 #include "turn/judge.h"
-#include "deciding.h"
 
 /* By the hash at the end of its id: no undo and no restored backup draws again. */
 static bool is_drawn(const Case *c, int64_t percent)

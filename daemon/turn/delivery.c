@@ -3,10 +3,10 @@
 
 #include "core/retry.h"
 #include "deliver/link.h"
-#include "store/id.h"
 #include "kept.h"
 #include "lists.h"
 #include "news.h"
+#include "store/id.h"
 #include "telling.h"
 
 /* What waits for a broken channel looks at its patience, and at its end, at least so often. */

@@ -7,12 +7,12 @@
 #include <errno.h>
 
 #include "core/timestamp.h"
-#include "turn/judge.h"
 #include "deciding.h"
 #include "inputs.h"
 #include "news.h"
 #include "rounds.h"
 #include "telling.h"
+#include "turn/judge.h"
 
 #define DUE "drill_due" /* in the store, so that a start knows of one that it has missed */
 

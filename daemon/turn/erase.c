@@ -3,11 +3,11 @@
  * not part of it, promises only until they are kept, and who the customer is goes by an event of its own. */
 #include <errno.h>
 
-#include "store/id.h"
-#include "turn/forget.h"
 #include "deciding.h"
 #include "erasing.h"
 #include "inputs.h"
+#include "store/id.h"
+#include "turn/forget.h"
 
 enum {
         ROWS_AT_ONCE = 32

@@ -4,10 +4,10 @@
 #include <errno.h>
 
 #include "base/base64.h"
-#include "store/id.h"
 #include "erasing.h"
 #include "news.h"
 #include "rounds.h"
+#include "store/id.h"
 
 enum {
         LETTERS_AT_ONCE = 64,

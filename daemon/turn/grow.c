@@ -8,11 +8,11 @@
  * offset like any other, and has no case. */
 #include <errno.h>
 
-#include "turn/judge.h"
 #include "deciding.h"
 #include "erasing.h"
 #include "inputs.h"
 #include "news.h"
+#include "turn/judge.h"
 
 enum {
         SETTLED_AT_ONCE = 256, /* a turn */

@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "config/file.h"
-#include "turn/change.h"
 #include "kept.h"
+#include "turn/change.h"
 
 enum {
         BYTES_MAX = 64 << 20

@@ -3,11 +3,11 @@
 #include <errno.h>
 
 #include "core/wording.h"
-#include "turn/change.h"
 #include "deciding.h"
 #include "kept.h"
 #include "news.h"
 #include "owners.h"
+#include "turn/change.h"
 
 enum {
         CASES_AT_ONCE = 512, /* a turn */

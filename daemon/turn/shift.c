@@ -1,10 +1,10 @@
 /* shift.c - a unit's share of unhappy answers, or the cases of one cause there, went beyond the control limit: one case, which is
  * the unit's. Nobody is to be called in it, so it has neither window nor ladder; its leader looks for the common cause. */
-#include "report/shifts.h"
-#include "store/id.h"
 #include "deciding.h"
 #include "owners.h"
+#include "report/shifts.h"
 #include "rounds.h"
+#include "store/id.h"
 
 enum {
         DAYS_BACK_MAX = 7 /* of those on which the service did not look */

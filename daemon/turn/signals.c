@@ -4,9 +4,9 @@
 
 #include "core/outside.h"
 #include "core/rhythm.h"
-#include "report/shifts.h"
 #include "news.h"
 #include "owners.h"
+#include "report/shifts.h"
 #include "rounds.h"
 #include "telling.h"
 
