@@ -15,7 +15,7 @@
 
 const Verb REHEARSE = {
         "rehearse -c NEW --from DAY [--until DAY] [--against OLD] [--html|--csv]" GO_ON
-        "[--file FILE] [--source NAME] [--react PERCENT] [--within TIME]",
+        "[--file FILE] [--source NAME] [--react PERCENT] [--within TIME] [--minutes N]",
         "what a configuration would have made of past answers, from Kafka or a file; sends nothing and needs no "
         "daemon. "
         "It assumes that 60 % (--react) of the requests to call are followed within \"4 working hours\" (--within)",
@@ -32,7 +32,7 @@ static const char VIEW[] =
         "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To see their load, "
         "rehearse a copy in which these are live.{/}\n{/}{/}"
         "{~0}Assumed: {assumed.react} % of the alerts, reminders and requests for help lead to a call within {assumed.within}, "
-        "and every call reaches the customer (--react, --within).{/}\n\n"
+        "and every call reaches the customer (--react, --within). A case is {assumed.minutes} minutes of work (--minutes).{/}\n\n"
         "{?is_compared}{<28}{/}         new         old   difference\n{/}"
         "{%totals}{title:28}{?text}{text:>12}{;}           -{/}"
         "{?is_compared}{?old_text}{old_text:>12}{;}           -{/}{?change}{change:>13}{/}{/}\n{/}"
@@ -63,15 +63,17 @@ typedef struct Rehearsing {
 
 static bool reaction_take(Ask *q, Reaction *ret)
 {
-        Text percent = ask_option(q, "react"), within = ask_option(q, "within");
+        Text percent = ask_option(q, "react"), within = ask_option(q, "within"), work = ask_option(q, "minutes");
         Delay delay = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
-        int64_t share = 60;
+        int64_t share = 60, minutes = 30;
         percent.len -= text_ends(percent, TEXT("%"));
         if (percent.data && (!text_integer(percent, &share) || share < 0 || share > 100))
                 return ask_fail(q, EX_USAGE, "--react takes a number from 0 to 100");
+        if (work.data && (!text_integer(work, &minutes) || minutes < 1 || minutes > 1440))
+                return ask_fail(q, EX_USAGE, "--minutes takes a number from 1 to 1440");
         if (within.data && (!delay_parse(within, false, true, &delay) || delay.kind != DELAY_WORKING_TIME))
                 return ask_fail(q, EX_USAGE, "--within takes working time, such as \"2 working hours\"");
-        *ret = (Reaction){ share, delay.span };
+        *ret = (Reaction){ share, delay.span, minutes };
         return true;
 }
 

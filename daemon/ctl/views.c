@@ -203,10 +203,12 @@ static const char SIGNALS[] =
 #define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: {all.cases:+case}\n"
-        "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n\n"
+        "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n"
+        "{?untold}not counted: {untold:+case} of units in which nobody is told\n{/}\n"
         "{<46}{/}  cases  95 % interval\n"
         "{*definitions}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}"
+        "{?added}{~0}{added}{/}\n{/}"
         "{?groups}\n{by:17}  cases       in time   median wait      won back          kept\n"
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
@@ -228,7 +230,7 @@ static const char PILOT[] =
         "{?gain.range}  kept in the live units {kept.text:>18}\n  less kept anyway       {anyway.text:>18}\n"
         "  margin on the rest     {gain.text:>18}\n{?won.text}  won, only in the range {won.text:>18}\n{/}{/}"
         "{?cost.text}  cost of the calls      {cost.text:>18}\n{/}"
-        "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it\n{/}{/}{/}"
+        "{*break_even}{?text}  it pays if {text} of {n} customers stayed because of it{?stayed.text}; about {stayed.text} did{/}\n{/}{/}{/}"
         "{?outlook}  {outlook}\n{/}\n{*method}{~0}{.}{/}\n{/}{/}";
 
 static const char BASELINE[] =

@@ -2,6 +2,7 @@
 
 #include <time.h>
 
+#include "core/reply.h"
 #include "core/sink.h"
 #include "store/id.h"
 
@@ -154,6 +155,7 @@ static void put_quoted(Buffer *b, Text text)
 
 static Text part_text(const Delivery *d, const Wording *wording, Text small_print, Arena *arena)
 {
+        const Language *language = delivery_language(d);
         Buffer b = buffer_in(arena);
         buffer_put(&b, wording->title);
         if (wording->body.len > 0)
@@ -162,10 +164,13 @@ static Text part_text(const Delivery *d, const Wording *wording, Text small_prin
                 buffer_putf(&b, "\n\n" TEXT_F "%s\n" TEXT_F,
                             TEXT_ARG(wording->lead.data ? wording->lead : wording->label),
                             wording->lead.data ? "" : ":", TEXT_ARG(wording->link));
-        if (wording->asks_for_call)
-                buffer_putf(&b, "\n\n%s",
-                            phrase(delivery_language(d), PHRASE("You can answer this mail in your own words: \"I spoke "
-                                                                "to them\", \"no answer\".")));
+        if (wording->asks_for_call) {
+                buffer_put_literal(&b, "\n\n");
+                buffer_put(&b, phrase_with(arena, language,
+                                           PHRASE("You can answer this mail in your own words: \"%yes%\", \"%no%\"."),
+                                           { "yes", text_from(phrase(language, reply_ready(REPLY_SPOKE))) },
+                                           { "no", text_from(phrase(language, reply_ready(REPLY_NO_ANSWER))) }));
+        }
         if (small_print.len > 0)
                 buffer_putf(&b, "\n\n-- \n" TEXT_F, TEXT_ARG(small_print));
         buffer_put_char(&b, '\n');

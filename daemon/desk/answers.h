@@ -3,6 +3,7 @@
 
 #include "desk/ask.h"
 #include "desk/map_test.h"
+#include "report/figures.h"
 
 #define DECLARE_look(function) void function(Ask *q, Turn *turn, WallTime now);
 #define DECLARE_work(function) void function(Ask *q, Turn *turn, WallTime now);
@@ -40,7 +41,11 @@ void page_case_write(const PageView *p, const Case *c); /* a line of a list */
 typedef bool (*FactTest)(const Fact *f, const void *userdata);
 void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata);
 
+/* pilots.c: what has to stand beside "revenue kept"; for four weeks or more of the whole company with what the pilot finds */
+int desk_return_words(Turn *turn, const FigureQuery *query, const Notation *notation, Arena *arena, Text *ret) MUST_CHECK;
+
 /* sheet.c */
+Text sheet_scope(const FigureQuery *query, Arena *arena);         /* "&only=...", for a link; absent: it has none */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */
 

@@ -214,10 +214,13 @@ static int tale_read(Tale *tale)
         for (size_t i = 0; i < deeds->answer_count; i++)
                 step_add(tale, deeds->answers[i].submitted, PHRASE("They answered the survey."), TEXT_NONE, TEXT_NONE,
                          false);
+        if (case_mode_tells_nobody(tale->fact.mode))
+                step_add(tale, at, PHRASE("Nobody was told: calling back had not begun there."), TEXT_NONE, TEXT_NONE,
+                         true);
         r = messages_add(tale);
         for (size_t i = deeds->act_count; i-- > 0;)
                 act_add(tale, &deeds->acts[i].event);
-        if (is_missed(&tale->fact, t->now))
+        if (is_missed(&tale->fact, t->now) && fact_was_promised(&tale->fact))
                 step_add(tale, tale->fact.promised_at, PHRASE("The promised time ran out."), TEXT_NONE, TEXT_NONE,
                          true);
         return r;
@@ -304,9 +307,11 @@ static void tale_write(const Tale *tale, const char *key)
         const Teller *t = tale->by;
         JsonWriter *w = &t->q->json;
         const Credit credit = case_is_won(&tale->c) ? tale->deeds.credit : (Credit){ 0 };
-        const char *ending = tale->fact.outcome != OUTCOME_MAX ? outcome_words(tale->fact.outcome)
-                             : tale->c.state == CASE_OPEN      ? PHRASE("waits for a call")
-                                                               : PHRASE("reached");
+        const char *ending = tale->fact.outcome == OUTCOME_RECOVERED ? PHRASE("won back")
+                             : tale->fact.outcome != OUTCOME_MAX     ? outcome_words(tale->fact.outcome)
+                             : tale->c.state == CASE_OPEN            ? PHRASE("waits for a call")
+                             : is_missed(&tale->fact, t->now)        ? PHRASE("reached late")
+                                                                     : PHRASE("reached");
         json_field_open(w, key, '{');
         json_members(w, J_INTEGER("number", tale->c.number),
                      J_INTEGER("year", zone_local(t->eyes.zone, tale->fact.asked_at).year),

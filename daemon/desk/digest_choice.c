@@ -55,24 +55,38 @@ bool digest_covers(const Fact *f, const void *digesting)
 
 static int tables_make(Digesting *g)
 {
+        const Zone *zone = g->reader->zone;
         int r = 0;
         g->days[0] = g->digest.end;
         for (int i = 0; i < DIGEST_PERIODS; i++)
                 g->days[i + 1] = digest_first_day(g->digest.kind, g->days[i]);
-        for (int i = g->digest.kind == DIGEST_FIRST ? 1 : DIGEST_PERIODS - 1; i >= 0 && r >= 0; i--) {
-                g->query.from = zone_day_begins(g->reader->zone, g->days[i + 1]);
-                g->query.until = zone_day_begins(g->reader->zone, g->days[i]);
-                r = figures_make(turn_store(g->turn), g->config, &g->query, g->arena, &g->tables[i]);
+        g->query.from = zone_day_begins(zone, g->days[1]);
+        g->query.until = zone_day_begins(zone, g->days[0]);
+        for (int i = 0; i < (g->digest.kind == DIGEST_FIRST ? 2 : DIGEST_PERIODS) && r >= 0; i++) {
+                const FigureQuery query = i == 0 ? g->query
+                                                 : figures_before(g->query, zone_day_begins(zone, g->days[i + 1]),
+                                                                  zone_day_begins(zone, g->days[i]));
+                r = figures_make(turn_store(g->turn), g->config, &query, g->arena, &g->tables[i]);
         }
+        if (r >= 0 && (g->role == ROLE_DIRECTOR || g->role == ROLE_FINANCE) &&
+            g->tables[0].all.of[FIGURE_KEPT].is_enough)
+                r = desk_return_words(g->turn, &g->query, &g->notation, g->arena, &g->added);
         return r;
 }
 
 /* ---- customers -------------------------------------------------------------------------------------------------- */
 
-/* Consent is recorded at the close, so until it is read closed ones come before others. */
+void name_add(Arena *arena, NameList *names, Text name)
+{
+        if (!name.data || text_is_among(name, names->items, names->count))
+                return;
+        names->items = arena_grow(arena, names->items, names->count, &names->capacity, sizeof(Text));
+        names->items[names->count++] = name;
+}
+
 static int voice_rank(const Voice *v)
 {
-        return 4 * v->may_quote + 2 * (v->words.data != NULL) + v->is_closed - v->is_forgotten;
+        return 8 * v->may_quote + 4 * (v->words.data != NULL) + 2 * v->is_in_time - v->is_forgotten;
 }
 
 static int voice_order(const void *a, const void *b)
@@ -86,10 +100,19 @@ static int voice_order(const void *a, const void *b)
         return (x->number < y->number) - (x->number > y->number);
 }
 
-static void voice_offer(Voices *voices, const Fact *f)
+static void voice_offer(const Digesting *g, Voices *voices, const Fact *f)
 {
-        const Voice v = { f->number,   f->outcome != OUTCOME_MAX, f->worth.number, f->asked_at, f->reached_at,
-                          f->closed_at };
+        double in_time, second = 0;
+        const bool has_second = voices == &g->won && fact_value(f, FIGURE_SECOND_SCORE, g->now, &second);
+        const bool is_in_time = voices == &g->won && fact_value(f, FIGURE_IN_TIME, g->now, &in_time) && in_time > 0;
+        const Voice v = { f->number,
+                          is_in_time,
+                          f->worth.number,
+                          f->asked_at,
+                          f->reached_at,
+                          f->closed_at,
+                          { .number = second, .is_known = has_second },
+                          .may_quote = f->outcome != OUTCOME_MAX && number_set_has(&g->consents, f->number) };
         size_t i = voices->count;
         for (; i > 0 && voice_order(&v, &voices->items[i - 1]) < 0; i--)
                 voices->items[i] = voices->items[i - 1];
@@ -108,10 +131,12 @@ static int fact_offer(const Fact *f, void *userdata)
         if (!digest_covers(f, g))
                 return 0;
         const bool is_unhappy = f->outcome == OUTCOME_MAX || f->outcome == OUTCOME_PARTLY || f->outcome == OUTCOME_LOST;
-        if (f->outcome == OUTCOME_RECOVERED && is_in_period(g, f->closed_at))
-                voice_offer(&g->won, f);
-        else if (is_unhappy && (is_in_period(g, f->asked_at) || is_in_period(g, f->closed_at)))
-                voice_offer(&g->unhappy, f);
+        if (f->outcome == OUTCOME_RECOVERED && is_in_period(g, f->closed_at)) {
+                voice_offer(g, &g->won, f);
+                number_set_add(&g->wins, f->number);
+        } else if (is_unhappy && (is_in_period(g, f->asked_at) || is_in_period(g, f->closed_at))) {
+                voice_offer(g, &g->unhappy, f);
+        }
         for (size_t i = 0; g->role == ROLE_PROGRAMME && i < g->config->rules.count; i++)
                 if (f->outcome < OUTCOME_WITHDRAWN && text_equal(f->rule, g->config->rules.rules[i].name)) {
                         g->rules[i].closed++;
@@ -158,6 +183,8 @@ static int voice_read(const Digesting *g, Voice *v)
                 v->reached_at = case_event_done_at(e);
         }
         v->is_forgotten = case_is_forgotten(&c);
+        v->may_quote = false;
+        v->cause = arena_text(g->arena, config_cause(g->config, c.cause));
         if (!v->is_forgotten)
                 words_take(g, &deeds, v, scratch);
         return 0;
@@ -170,6 +197,40 @@ static int voices_read(const Digesting *g, Voices *voices)
                 r = voice_read(g, &voices->items[i]);
         qsort(voices->items, voices->count, sizeof(Voice), voice_order);
         return r;
+}
+
+static int consent_note(int64_t number, Text by UNUSED, void *userdata)
+{
+        number_set_add(&((Digesting *)userdata)->consents, number);
+        return 0;
+}
+
+/* One case is read for each caller, not each that they have won. */
+static int caller_note(int64_t number, Text by, void *userdata)
+{
+        Digesting *g = userdata;
+        Voice v = { number };
+        if (!number_set_has(&g->wins, number) || text_is_among(by, g->callers.items, g->callers.count))
+                return 0;
+        int r = voice_read(g, &v);
+        name_add(g->arena, &g->callers, v.caller);
+        return r;
+}
+
+static int customers_find(Digesting *g)
+{
+        Store *store = turn_store(g->turn);
+        const WallTime since = zone_day_begins(g->reader->zone, MIN_OF(g->days[1], g->days[0] - RULE_DAYS));
+        int r = store_fact_acts(store, since, g->query.until, EVENT_CLOSE, consent_note, g);
+        if (r >= 0)
+                r = store_facts(store, since, g->query.until, fact_offer, g);
+        if (r >= 0 && g->role == ROLE_MANAGER && g->wins.count > 0)
+                r = store_fact_acts(store, since, g->query.until, EVENT_CONTACT, caller_note, g);
+        number_set_done(&g->consents);
+        number_set_done(&g->wins);
+        if (r >= 0)
+                r = voices_read(g, &g->won);
+        return r < 0 ? r : voices_read(g, &g->unhappy);
 }
 
 /* ---- the oldest promise ----------------------------------------------------------------------------------------- */
@@ -213,20 +274,16 @@ int digest_choose(Digesting *g)
                 return -ENOENT;
         const DigestReader *plan = digest_reader(&g->config->digest, g->reader->id) ?: &ANYBODY;
         g->role = plan->role;
+        g->notation = (Notation){ language_find(g->reader->language), g->config->reports.currency };
         g->query = query_of(g, plan);
         if (g->digest.kind == DIGEST_FIRST) /* what the programme has done, whatever they will follow later */
                 g->role = ROLE_DIRECTOR;
         g->rules = arena_array(g->arena, RuleCount, g->config->rules.count + 1);
         g->promise.due_at = g->now;
         int r = tables_make(g);
-        const WallTime since = zone_day_begins(g->reader->zone, MIN_OF(g->days[1], g->days[0] - RULE_DAYS));
-        if (r >= 0)
-                r = store_facts(store, since, g->query.until, fact_offer, g);
         if (r >= 0)
                 r = store_facts_waiting(store, g->now, g->now, call_offer, g);
         if (r >= 0)
                 r = store_facts_followed_up(store, commitments_offer, g);
-        if (r >= 0)
-                r = voices_read(g, &g->won);
-        return r < 0 ? r : voices_read(g, &g->unhappy);
+        return r < 0 ? r : customers_find(g);
 }

@@ -58,9 +58,9 @@ static Text url_of(const Digesting *g, const char *page, Text query)
         return arena_join(g->arena, web->url, text_from(page), link_token(web->key.value, &link, g->arena), query);
 }
 
-static Text sheet_url(const Digesting *g, Text query)
+static Text leaders_url(const Digesting *g, const char *page, Text query)
 {
-        return desk_has_board(g->config, g->reader->id, g->now) ? url_of(g, "/report/", query) : TEXT_NONE;
+        return desk_has_board(g->config, g->reader->id, g->now) ? url_of(g, page, query) : TEXT_NONE;
 }
 
 /* ---- numbers ---------------------------------------------------------------------------------------------------- */
@@ -79,9 +79,10 @@ static void number_write(const Digesting *g, const char *key, Text name, Text te
         static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figure%"),
                                                              PHRASE("month before: %figure%"),
                                                              PHRASE("year before: %figure%") };
-        json_object(g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text),
-                    J_BOOL("is_number", is_number),
-                    J_TEXT("before", say_with(g, BEFORE[g->digest.kind], { "figure", before })));
+        const bool has_before = g->digest.kind != DIGEST_FIRST || g->tables[1].all.cases > 0;
+        json_object(
+                g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text), J_BOOL("is_number", is_number),
+                J_TEXT("before", has_before ? say_with(g, BEFORE[g->digest.kind], { "figure", before }) : TEXT_NONE));
 }
 
 /* The most costly first, or where no cost is known the most frequent; as far as there is enough to say it. */
@@ -151,6 +152,8 @@ static void bars_write(const Digesting *g)
 {
         const bool is_of_causes =
                 g->role == ROLE_FINANCE || g->role == ROLE_OPERATIONS || g->digest.kind == DIGEST_FIRST;
+        /* The programme's has more notes, and as little room. */
+        const bool has_course = !is_of_causes && g->role != ROLE_PROGRAMME && g->tables[2].all.cases > 0;
         const FigureGroups causes = causes_of(g);
         json_field_text(g->json, "bars_title",
                         say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Reached in time")));
@@ -158,7 +161,7 @@ static void bars_write(const Digesting *g)
         for (size_t i = 0; is_of_causes && i < MIN_OF(causes.count, (size_t)BARS_MAX); i++)
                 bar_write(g, cause_text(g, &causes.items[i]), &causes.items[i], FIGURE_COST,
                           fmax(1, causes.items[0].of[FIGURE_COST].estimate.value));
-        for (int i = DIGEST_PERIODS - 1; !is_of_causes && g->tables[2].all.cases > 0 && i >= 0; i--)
+        for (int i = DIGEST_PERIODS - 1; has_course && i >= 0; i--)
                 bar_write(g,
                           say_with(g, PHRASE("from %day%"),
                                    { "day", day_text(g, zone_day_begins(g->reader->zone, g->days[i + 1])) }),
@@ -189,6 +192,11 @@ static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
         int r = customer_text(g, v, &who);
         who = both(g, say_with(g, sentence, { "customer", who }), " ",
                    v->may_quote ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
+        if (v->second_score.is_known && v->may_quote)
+                who = both(g, who, " ",
+                           say_with(g, PHRASE("Their next score: %score% of 10."),
+                                    { "score",
+                                      quantity_text(QUANTITY_COUNT, v->second_score.number, &g->notation, g->arena) }));
         json_object(g->json, J_TEXT(v->may_quote ? "words" : "masked", v->words), J_TEXT("who", who));
         return r;
 }
@@ -223,21 +231,8 @@ static void note_write(const Digesting *g, DigestNote note)
                             J_BOOL("is_in_mail", !note.is_left_out));
 }
 
-typedef struct NameList {
-        Text *items;
-        size_t count, capacity;
-} NameList;
-
-static void name_add(const Digesting *g, NameList *names, Text name)
-{
-        if (!name.data || text_is_among(name, names->items, names->count))
-                return;
-        names->items = arena_grow(g->arena, names->items, names->count, &names->capacity, sizeof(Text));
-        names->items[names->count++] = name;
-}
-
 /* By the alphabet, which ranks nobody. */
-static void names_write(const Digesting *g, const char *title, NameList names, Text why)
+static void names_write(const Digesting *g, const char *title, NameList names, Text why, Text url)
 {
         Buffer b = buffer_in(g->arena);
         Text first = TEXT_NONE;
@@ -252,7 +247,7 @@ static void names_write(const Digesting *g, const char *title, NameList names, T
                 buffer_putf(&b, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(names.items[i]));
         }
         const Text all = both(g, buffer_text(&b), ". ", why);
-        note_write(g, (DigestNote){ title, first.data ? both(g, first, " ", why) : all, .in_full = all });
+        note_write(g, (DigestNote){ title, first.data ? both(g, first, " ", why) : all, url, all });
 }
 
 /* Absent: they do not want to be named, or it is no person. */
@@ -264,7 +259,7 @@ static Text colleague_text(const Digesting *g, Text id)
 
 static int story_write(const Digesting *g, const Voice *v)
 {
-        Text customer = TEXT_NONE, caller = colleague_text(g, v->caller);
+        Text customer = TEXT_NONE, caller = v->is_in_time ? colleague_text(g, v->caller) : TEXT_NONE;
         int r = customer_text(g, v, &customer);
         const double waited = (double)MAX_OF(wall_since(v->reached_at, v->asked_at).us, SPAN_MINUTE.us) / 1e6;
         const Text story =
@@ -273,7 +268,11 @@ static int story_write(const Digesting *g, const Voice *v)
                          { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
                          { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
                          { "end", day_text(g, v->closed_at) });
-        const Text note = v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending }) : TEXT_NONE;
+        const Text cause =
+                v->cause.data ? say_with(g, PHRASE("Cause: %cause%."), { "cause", name_text(g, v->cause) }) : TEXT_NONE;
+        const Text note =
+                both(g, cause, " ",
+                     v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending }) : TEXT_NONE);
         const Text url = url_of(g, "/story/", arena_textf(g->arena, "?%lld", (long long)v->number));
         note_write(g,
                    (DigestNote){ PHRASE("One story"), both(g, story, " ", note), v->is_forgotten ? TEXT_NONE : url });
@@ -312,13 +311,18 @@ static void decision_write(const Digesting *g)
 {
         const Text cause = cause_question(g), promise = promise_question(g);
         const bool is_promise = promise.data && (!cause.data || g->role == ROLE_MANAGER || g->role == ROLE_SERVICE);
-        note_write(g,
-                   (DigestNote){
-                           PHRASE("To decide"),
-                           is_promise   ? promise
-                           : cause.data ? cause
-                                        : say(g, PHRASE("Nothing: no promise is overdue, and no cause stands out.")) });
-        note_write(g, (DigestNote){ PHRASE("Also open"), is_promise ? cause : promise, .is_left_out = true });
+        const Figures *all = &g->tables[0].all;
+        const Text nothing = all->cases == 0 && all->untold > 0
+                                     ? TEXT_NONE
+                                     : say(g, PHRASE("Nothing: no promise is overdue, and no cause stands out."));
+        const Text board = leaders_url(g, "/board/", TEXT(""));
+        note_write(g, (DigestNote){ PHRASE("To decide"),
+                                    is_promise   ? promise
+                                    : cause.data ? cause
+                                                 : nothing,
+                                    is_promise ? board : TEXT_NONE });
+        note_write(g, (DigestNote){ PHRASE("Also open"), is_promise ? cause : promise, is_promise ? TEXT_NONE : board,
+                                    .is_left_out = true });
 }
 
 static void praise_write(const Digesting *g)
@@ -328,13 +332,13 @@ static void praise_write(const Digesting *g)
         for (size_t i = 0; i < reps.count; i++) {
                 const Figure *f = &reps.items[i].of[FIGURE_IN_TIME_OWN];
                 if (f->is_enough && 100 * (int64_t)f->moments.sum >= WELL_PERCENT * f->moments.n)
-                        name_add(g, &names, colleague_text(g, reps.items[i].name));
+                        name_add(g->arena, &names, colleague_text(g, reps.items[i].name));
         }
-        for (size_t i = 0; i < g->won.count; i++)
-                if (!text_equal(g->won.items[i].caller, g->reader->id))
-                        name_add(g, &names, colleague_text(g, g->won.items[i].caller));
+        for (size_t i = 0; i < g->callers.count; i++)
+                if (!text_equal(g->callers.items[i], g->reader->id))
+                        name_add(g->arena, &names, colleague_text(g, g->callers.items[i]));
         names_write(g, PHRASE("Worth a thank-you"), names,
-                    say(g, PHRASE("For a customer won back, or nine in ten reached in time.")));
+                    say(g, PHRASE("For a customer won back, or nine in ten reached in time.")), TEXT_NONE);
 }
 
 /* A cause is a common one if it went beyond its limit in none of the reader's units. */
@@ -344,6 +348,7 @@ static int variation_write(const Digesting *g)
                 UNITS_MAX = 50 /* among more, some chart is always beyond its limit by chance */
         };
         NameList common = { 0 }, special = { 0 };
+        Text first = TEXT_NONE; /* unit with a special cause */
         size_t count = g->query.scope == BY_UNIT;
         if (g->config->signals.reader_count == 0 || g->digest.kind == DIGEST_FIRST)
                 return 0;
@@ -358,15 +363,16 @@ static int variation_write(const Digesting *g)
                         if (r < 0)
                                 return r;
                         if (found == VARIATION_SPECIAL)
-                                name_add(g, &special, series_name(name_text(g, units[j]), said, g->arena));
+                                name_add(g->arena, &special, series_name(name_text(g, units[j]), said, g->arena));
+                        first = special.count == 0 || first.data ? first : units[j];
                         most = MAX_OF(most, found);
                 }
-                name_add(g, &common, most == VARIATION_COMMON ? said : TEXT_NONE);
+                name_add(g->arena, &common, most == VARIATION_COMMON ? said : TEXT_NONE);
         }
-        names_write(g, PHRASE("Special causes"), special, say(g, PHRASE("More often than chance explains.")));
+        names_write(g, PHRASE("Special causes"), special, say(g, PHRASE("More often than chance explains.")),
+                    leaders_url(g, "/report/", both(g, TEXT("?page=chart"), "&unit=", sink_url(g->arena, first))));
         names_write(g, PHRASE("Common causes"), common,
-                    both(g, say(g, PHRASE("No more than usual: only a new way of working lowers them.")), " ",
-                         say(g, PHRASE("The last seven days are not judged yet."))));
+                    say(g, PHRASE("No more than usual; the last week is not judged yet.")), TEXT_NONE);
         return 0;
 }
 
@@ -379,14 +385,14 @@ static void rules_write(const Digesting *g)
                 const RuleCount *c = &g->rules[i];
                 if (c->no_complaint >= g->config->reports.at_least &&
                     100 * c->no_complaint >= NO_COMPLAINT_PERCENT * c->closed)
-                        name_add(g, &names,
+                        name_add(g->arena, &names,
                                  say_with(g, PHRASE("%rule% (%n% of %all%)"),
                                           { "rule", name_text(g, g->config->rules.rules[i].name) },
                                           { "n", count_text(g, c->no_complaint) },
                                           { "all", count_text(g, c->closed) }));
         }
         names_write(g, PHRASE("Rules to look at"), names,
-                    say(g, PHRASE("So many of their recent cases were closed as not a complaint.")));
+                    say(g, PHRASE("So many of their recent cases were closed as not a complaint.")), TEXT_NONE);
 }
 
 /* The last that they have said of their last few digests; RATING_MAX: nothing, but they have not had enough of them. */
@@ -415,12 +421,12 @@ static int ratings_write(const Digesting *g)
                 if (r < 0)
                         return r;
                 if (person && person != g->reader)
-                        name_add(g, &names[rating], name_text(g, party_name((Party){ person })));
+                        name_add(g->arena, &names[rating], name_text(g, party_name((Party){ person })));
         }
         names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL],
-                    say(g, PHRASE("Ask what is missing.")));
+                    say(g, PHRASE("Ask what is missing.")), TEXT_NONE);
         names_write(g, PHRASE("Digests that may go unread"), names[RATING_NONE],
-                    say(g, PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")));
+                    say(g, PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")), TEXT_NONE);
         return 0;
 }
 
@@ -443,10 +449,16 @@ static int notes_write(const Digesting *g)
 
 /* ---- around it -------------------------------------------------------------------------------------------------- */
 
-static Text aside_text(const Digesting *g, int64_t delayed)
+/* What the numbers do not say by themselves. */
+static Text aside_text(const Digesting *g, const Figures *all)
 {
-        const char *words = PHRASE("Cases that this service passed on late, through no fault of a rep: %delayed%.");
-        return delayed > 0 ? say_with(g, words, { "delayed", count_text(g, delayed) }) : TEXT_NONE;
+        const char *late = PHRASE("Cases that this service passed on late, through no fault of a rep: %delayed%.");
+        const char *left_out = PHRASE("Cases that are not counted, of units in which nobody is told: %untold%.");
+        const Text delayed =
+                all->delayed > 0 ? say_with(g, late, { "delayed", count_text(g, all->delayed) }) : TEXT_NONE;
+        const Text untold =
+                all->untold > 0 ? say_with(g, left_out, { "untold", count_text(g, all->untold) }) : TEXT_NONE;
+        return both(g, both(g, g->added, " ", untold), " ", delayed);
 }
 
 static void head_write(const Digesting *g)
@@ -474,7 +486,7 @@ static void head_write(const Digesting *g)
                                               { "day", day_text(g, wall_sub(g->query.until, SPAN_SECOND)) })),
                      J_TEXT("scope", both(g, whose, " \u00b7 ", cases)),
                      J_TEXT("welcome", is_first ? both(g, say(g, WELCOME[0]), " ", say(g, WELCOME[1])) : TEXT_NONE),
-                     J_TEXT("aside", aside_text(g, all->delayed)));
+                     J_TEXT("aside", aside_text(g, all)));
 }
 
 static void link_write(const Digesting *g, const char *name, Text query)
@@ -486,10 +498,9 @@ static void links_write(const Digesting *g)
 {
         Text query = arena_join(g->arena, TEXT("?from="), tally_day_text(g->arena, g->days[1]), TEXT("&until="),
                                 tally_day_text(g->arena, g->days[0] - 1));
-        if (g->query.name.data)
-                query = arena_textf(g->arena, TEXT_F "&only=%s%%3D" TEXT_F, TEXT_ARG(query),
-                                    grouping_text(g->query.scope), TEXT_ARG(sink_url(g->arena, g->query.name)));
-        json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))), J_TEXT("report", sheet_url(g, query)),
+        query = both(g, query, "", sheet_scope(&g->query, g->arena));
+        json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))),
+                     J_TEXT("report", leaders_url(g, "/report/", query)),
                      J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));
         json_field_open(g->json, "links", '[');
         link_write(g, PHRASE("All figures, and how they are counted"), TEXT("#all"));
@@ -501,7 +512,6 @@ static void links_write(const Digesting *g)
 int digest_write(Digesting *g, JsonWriter *w)
 {
         g->json = w;
-        g->notation = (Notation){ language_find(g->reader->language), g->config->reports.currency };
         head_write(g);
         numbers_write(g);
         bars_write(g);

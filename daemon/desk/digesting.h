@@ -3,10 +3,11 @@
 
 #include "answers.h"
 #include "report/figures.h"
+#include "turn/number_set.h"
 
 enum {
         DIGEST_PERIODS = 4, /* its own, and those before it */
-        VOICES_MAX = 32,    /* of a kind: the weightiest cases, among which one with consent is looked for */
+        VOICES_MAX = 32,    /* of a kind: the best cases by what is known before they are read */
         RULE_DAYS = 91      /* so far back rules are judged, and cases looked for that were won back in its days */
 };
 enum { DIGEST_BY_CAUSE, DIGEST_BY_REP };
@@ -14,10 +15,12 @@ enum { DIGEST_BY_CAUSE, DIGEST_BY_REP };
 /* A customer of whom it may speak. */
 typedef struct Voice {
         int64_t number; /* of the case */
-        bool is_closed;
+        bool is_in_time; /* it was won back, and reached as promised */
         double worth;
         WallTime asked_at, reached_at, closed_at;
+        Real second_score;
         Text caller; /* id of who reached them first */
+        Text cause;
         bool may_quote, is_forgotten;
         Text words, ending; /* theirs, and the note of the close; without consent masked, and absent */
 } Voice;
@@ -26,6 +29,13 @@ typedef struct Voices {
         Voice items[VOICES_MAX + 1];
         size_t count;
 } Voices;
+
+typedef struct NameList {
+        Text *items;
+        size_t count, capacity;
+} NameList;
+
+void name_add(Arena *arena, NameList *names, Text name); /* unless it is absent, or there already */
 
 typedef struct RuleCount {
         int64_t closed, no_complaint;
@@ -46,16 +56,18 @@ typedef struct Digesting {
         int64_t days[DIGEST_PERIODS + 1]; /* its end, its first day, the first day of the period before, ... */
         FigureTable tables[DIGEST_PERIODS];
         Voices won, unhappy; /* who may be quoted first, then by weight */
+        NameList callers;    /* ids, of all that were won back; only for a manager */
+        NumberSet consents, wins; /* cases; only while it is chosen */
+        Text added;          /* desk_return_words(), where it shows what was kept */
         RuleCount *rules;    /* as the configuration has them */
         struct {
                 int64_t number; /* of the case; 0: nothing is overdue */
                 WallTime due_at;
                 bool is_call;
         } promise;
-
-        /* by digest_write() */
-        JsonWriter *json;
         Notation notation;
+
+        JsonWriter *json; /* by digest_write() */
 } Digesting;
 
 int digest_choose(Digesting *g) MUST_CHECK; /* -ENOENT: there is no such person */

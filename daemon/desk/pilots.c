@@ -168,11 +168,10 @@ static bool pilot_take(Ask *q, Turn *turn, WallTime now, PilotSheet *s)
 
 /* ---- pilot ------------------------------------------------------------------------------------------------------ */
 
-static void finding_write(const PilotSheet *s, PilotFinding finding, const char *words, Quantity quantity, Estimate e)
+static Text finding_text(const PilotSheet *s, const char *words, Quantity quantity, Estimate e)
 {
-        const Text range = difference_text(s, quantity, e.low > 0 ? e.low : -e.high, e.low > 0 ? e.high : -e.low);
-        json_members(s->w, J_WORD("finding", FINDINGS[finding].key),
-                     J_TEXT("words", SAY(s, words, { "range", range })));
+        return SAY(s, words,
+                   { "range", difference_text(s, quantity, e.low > 0 ? e.low : -e.high, e.low > 0 ? e.high : -e.low) });
 }
 
 static void effect_write(const PilotSheet *s, Gauge g)
@@ -181,7 +180,8 @@ static void effect_write(const PilotSheet *s, Gauge g)
         const Quantity quantity = GAUGES[g].quantity;
         json_open(s->w, '{');
         gauge_write(s, g);
-        finding_write(s, e->finding, FINDINGS[e->finding].words, quantity, e->difference);
+        json_members(s->w, J_WORD("finding", FINDINGS[e->finding].key),
+                     J_TEXT("words", finding_text(s, FINDINGS[e->finding].words, quantity, e->difference)));
         estimate_write(s, "difference", quantity, e->difference, true);
         estimate_write(s, "drift", quantity, e->drift, true);
         for (Arm arm = 0; arm <= ARM_LIVE; arm++) {
@@ -232,17 +232,46 @@ static Text outlook_text(const PilotSheet *s)
         return SAY(s, PHRASE("Whether customers stay will not show before %day%."), { "day", day });
 }
 
+static Text return_text(const PilotSheet *s)
+{
+        const PilotReturn *r = &s->pilot.roi;
+        return finding_text(s,
+                            r->finding == FINDING_BETTER  ? PHRASE("a gain of %range%")
+                            : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
+                                                          : FINDINGS[r->finding].words,
+                            QUANTITY_MONEY,
+                            (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
+}
+
+int desk_return_words(Turn *turn, const FigureQuery *query, const Notation *notation, Arena *arena, Text *ret)
+{
+        PilotSheet s = { arena, NULL, turn_config(turn), *notation };
+        const Zone *zone = s.config->zone;
+        *ret = WORDS(&s, PHRASE("Some of the revenue kept would have stayed without a call."));
+        if (!s.config->pilot.is_on || query->under.data || query->scope ||
+            wall_since(query->until, query->from).us < 27 * SPAN_DAY.us)
+                return 0;
+        const int64_t until = zone_day(zone, wall_earlier(wall_sub(query->until, SPAN_SECOND), query->now)) + 1;
+        int r = pilot_make(turn_store(turn), s.config, 0, until, query->now, arena, &s.pilot);
+        if (r >= 0 && s.pilot.roi.finding >= FINDING_TOO_EARLY && s.pilot.live_day < s.pilot.until)
+                *ret = SAY(&s,
+                           PHRASE("Much of the revenue kept might have stayed anyway. What the calls have added in the "
+                                  "pilot, after their cost: %finding%."),
+                           { "finding", return_text(&s) });
+        return r;
+}
+
 static void return_write(const PilotSheet *s)
 {
         const PilotReturn *r = &s->pilot.roi;
+        const double stayed = s->pilot.effects[GAUGE_KEPT].difference.value * (double)r->customers;
         json_field_open(s->w, "roi", '{');
-        finding_write(s, r->finding,
-                      r->finding == FINDING_BETTER  ? PHRASE("a gain of %range%")
-                      : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
-                                                    : FINDINGS[r->finding].words,
-                      QUANTITY_MONEY, (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
+        json_members(s->w, J_WORD("finding", FINDINGS[r->finding].key), J_TEXT("words", return_text(s)));
         amount_write(s, "kept", QUANTITY_MONEY, r->customers, r->kept);
         amount_write(s, "anyway", QUANTITY_MONEY, r->customers, r->anyway);
+        amount_write(s, "rest", QUANTITY_MONEY, r->customers, r->kept - r->anyway);
+        amount_write(s, "stayed", QUANTITY_COUNT, r->customers,
+                     r->finding == FINDING_BETTER ? two_digits(stayed) : NAN);
         amount_write(s, "won", QUANTITY_MONEY, r->buyers, r->won);
         estimate_write(s, "gain", QUANTITY_MONEY, r->gain, false);
         amount_write(s, "cost", QUANTITY_MONEY, r->customers, r->cost);

@@ -24,6 +24,7 @@ typedef struct Reporting {
         Text period; /* absent: it was given by its days */
         FigureQuery query;
         FigureTable table, before;
+        Text added; /* desk_return_words() */
 } Reporting;
 
 /* ---- what is asked ---------------------------------------------------------------------------------------------- */
@@ -102,11 +103,9 @@ static FigureQuery query_before(FigureQuery query)
         const int64_t first = a.day == 1 && b.day == 1 ? month_begins(month) : 2 * from - until;
         const int64_t tomorrow = zone_day(query.zone, query.now) + 1;
         const int64_t end = tomorrow < until ? MIN_OF(first + tomorrow - from, from) : from;
-        query.until = zone_day_begins(query.zone, MAX_OF(end, INT64_C(1)));
-        query.from = zone_day_begins(query.zone, MAX_OF(first, INT64_C(1)));
         query.by[0] = BY_NOTHING;
-        query.with_all_waiting = false;
-        return query;
+        return figures_before(query, zone_day_begins(query.zone, MAX_OF(first, INT64_C(1))),
+                              zone_day_begins(query.zone, MAX_OF(end, INT64_C(1))));
 }
 
 /* ---- the answer ------------------------------------------------------------------------------------------------- */
@@ -150,6 +149,16 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
         plot_write(&p->q->json, &plot, &p->reader.notation);
 }
 
+/* What the page's links keep of the question. */
+static void links_write(const Reporting *p, Text from, Text until)
+{
+        Arena *arena = p->q->arena;
+        const Text days = arena_join(arena, TEXT("from="), from.data ? from : TEXT(""), TEXT("&until="), until);
+        json_members(&p->q->json,
+                     J_TEXT("same_days", p->period.data ? arena_join(arena, TEXT("period="), p->period) : days),
+                     J_TEXT("same_scope", sheet_scope(&p->query, arena)));
+}
+
 static void answer_write(const Reporting *p)
 {
         JsonWriter *w = &p->q->json;
@@ -159,17 +168,19 @@ static void answer_write(const Reporting *p)
         if (p->config->signals.reader_count > 0)
                 (void)units_under(p->config, query->under, query->now, p->q->arena, &units);
         const int64_t last = MIN_OF(zone_day(query->zone, query->until) - 1, zone_day(query->zone, query->now));
+        const Text from =
+                wall_is_set(query->from) ? tally_day_text(p->q->arena, zone_day(query->zone, query->from)) : TEXT_NONE;
+        const Text until = tally_day_text(p->q->arena, last);
         json_open(w, '{');
         json_members(w, J_TIME("at", query->now), J_INTEGER("at_us", query->now.us), J_TEXT("period", p->period),
-                     J_TEXT("from", wall_is_set(query->from)
-                                            ? tally_day_text(p->q->arena, zone_day(query->zone, query->from))
-                                            : TEXT_NONE),
-                     J_TEXT("until", tally_day_text(p->q->arena, last)),
-                     J_WORD("by", grouping_text(query->by[OF_GROUPS])), J_TEXT("only", query->name),
+                     J_TEXT("from", from), J_TEXT("until", until), J_WORD("by", grouping_text(query->by[OF_GROUPS])),
+                     J_TEXT("only", query->name),
                      J_TEXT("reader", p->reader.person ? p->reader.person->name : TEXT_NONE),
                      J_WORD("language", language_tag(p->reader.notation.language)),
                      J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
-                     J_INTEGER("at_least", p->config->reports.at_least));
+                     J_INTEGER("at_least", p->config->reports.at_least), J_INTEGER("untold", p->table.all.untold),
+                     J_TEXT("added", p->added));
+        links_write(p, from, until);
         object_write(p, "all", &p->table.all);
         list_write(p, "groups", p->table.by[OF_GROUPS], query->by[OF_GROUPS] == BY_REP);
         causes.count -= causes.count > 0 && !causes.items[causes.count - 1].name.data;
@@ -191,6 +202,8 @@ void desk_report(Ask *q, Turn *turn, WallTime now)
                 const FigureQuery before = query_before(p.query);
                 r = figures_make(turn_store(turn), p.config, &before, q->arena, &p.before);
         }
+        if (r >= 0 && p.table.all.of[FIGURE_KEPT].is_enough)
+                r = desk_return_words(turn, &p.query, &p.reader.notation, q->arena, &p.added);
         if (r == -E2BIG)
                 (void)ask_fail(q, EX_USAGE,
                                "this period has more cases than there is memory for: ask for a shorter one");

@@ -134,6 +134,13 @@ bool sheet_reader(Ask *q, const Config *config, WallTime now, SheetReader *ret)
         return true;
 }
 
+Text sheet_scope(const FigureQuery *query, Arena *arena)
+{
+        return query->name.data ? arena_textf(arena, "&only=%s%%3D" TEXT_F, grouping_text(query->scope),
+                                              TEXT_ARG(sink_url(arena, query->name)))
+                                : TEXT_NONE;
+}
+
 static bool day_take(Ask *q, const char *option, const Zone *zone, int later, WallTime *at)
 {
         int64_t day = 0;

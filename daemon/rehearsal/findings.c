@@ -58,6 +58,8 @@ static const Total *totals_of(const Rehearsal *r, Arena *arena)
                 { "alerts", "alerts", QUANTITY_COUNT, (double)r->all.alerts },
                 { "per_week", "alerts per rep and week", QUANTITY_SCORE,
                   reps > 0 ? per_week(r, r->all.alerts) / (double)reps : 0 },
+                { "work", "work per rep and week", QUANTITY_SECONDS,
+                  reps > 0 ? per_week(r, r->figures.cases * r->reaction.minutes * 60) / (double)reps : 0 },
                 { "most", "most for one rep in a week", QUANTITY_COUNT, (double)most },
                 { "reminders", "reminders", QUANTITY_COUNT, (double)r->all.reminders },
                 { "escalated", "cases that needed help", QUANTITY_COUNT, (double)r->escalated },
@@ -224,7 +226,7 @@ void findings_write(JsonWriter *w, const Rehearsal *r, const Rehearsal *old, Are
                      J_TEXT("until", tally_day_text(arena, first + days_of(r) - 1)), J_BOOL("is_compared", old != NULL),
                      J_INTEGER("calendars_not_read", config->absence_feed_count));
         json_key(w, "assumed");
-        json_object(w, J_INTEGER("react", r->reaction.percent),
+        json_object(w, J_INTEGER("react", r->reaction.percent), J_INTEGER("minutes", r->reaction.minutes),
                     J_TEXT("within", delay_text(arena, (Delay){ DELAY_WORKING_TIME, r->reaction.within })));
         answers_write(w, r);
         totals_write(w, totals_of(r, arena), old ? totals_of(old, arena) : NULL, arena);

@@ -208,16 +208,40 @@ static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool
         return 0;
 }
 
+/* Without what has happened since. An amount that was given at the close stays, and so does a confirmation. */
+static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
+{
+        *ret = *f;
+        if (wall_before(then, f->reached_at))
+                ret->reached_at = WALL_NONE;
+        if (wall_before(then, f->second_at))
+                ret->second_score.is_known = false;
+        if (wall_before(then, f->closed_at)) {
+                ret->closed_at = WALL_NONE;
+                ret->outcome = OUTCOME_MAX;
+                ret->cause = TEXT_NONE;
+        }
+        return ret;
+}
+
 static int fact_count(const Fact *f, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
+        const WallTime then = wall_sub(q->now, q->ago);
         Contribution c;
+        Fact earlier;
         WaitSample sample = { 0 };
         int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
-        if (!fact_was_promised(f) || !is_under(k, f->rep))
+        if (!is_under(k, f->rep))
                 return r;
-        contribution_find(f, q->now, &c);
+        if (!fact_was_promised(f)) {
+                k->all.untold += is_in_scope(k, f);
+                return r;
+        }
+        if (q->ago.us > 0)
+                f = fact_as_of(f, then, &earlier);
+        contribution_find(f, then, &c);
         if (q->scope && q->sees_others) {
                 uint16_t group = group_find(&k->scope, name_of(k, &k->scope, q->scope, f), k->arena);
                 group_count(k, &k->scope.items[group], q->scope, f, &c);
@@ -411,6 +435,17 @@ static int others_count(Store *store, Counting *k)
         return r < 0 || counts.cases[CASE_OPEN] == k->waiting_seen
                        ? r
                        : store_facts_waiting(store, k->query->from, k->query->until, waiting_count, k);
+}
+
+FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
+{
+        const Zone *zone = query.zone;
+        const WallTime tomorrow = zone_day_begins(zone, zone_day(zone, query.now) + 1);
+        query.ago = wall_since(wall_earlier(query.until, tomorrow), until);
+        query.from = from;
+        query.until = until;
+        query.with_all_waiting = false;
+        return query;
 }
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)

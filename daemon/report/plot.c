@@ -146,8 +146,9 @@ static void row_put(const Drawing *d, const JsonValue *point)
 void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language)
 {
         enum {
-                ROWS_BESIDE_MAX = 13
-        }; /* more would not fit on the sheet: they are a click away */
+                ROWS_BESIDE_MAX = 13, /* more are a click away */
+                ROWS_PRINTED_MAX = 27 /* in two columns */
+        };
         const Drawing d = { b, plot, json_get(plot, TEXT("points")),
                             (PlotKind)text_index(json_text(json_get(plot, TEXT("kind"))), KINDS, COUNT_OF(KINDS)),
                             language };
@@ -158,7 +159,9 @@ void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language)
         if (d.kind != PLOT_BARS)
                 course_put(&d);
         if (is_folded)
-                buffer_putf(b, "<details><summary>%s</summary>", phrase(language, PHRASE("As a table")));
+                buffer_putf(b, "<details%s><summary>%s</summary>",
+                            json_count(d.points) <= ROWS_PRINTED_MAX ? " class=\"short\"" : "",
+                            phrase(language, PHRASE("As a table")));
         buffer_put_literal(b, "<table>");
         for (JsonWalk walk = json_walk(d.points); json_next(&walk);)
                 row_put(&d, walk.value);

@@ -33,6 +33,9 @@ static Text seconds_text(double seconds, const Language *language, Arena *arena)
         const double minutes = round(seconds / 60), rest = fmod(fabs(minutes), 60);
         if (fabs(minutes) < 60)
                 return phrase_with(arena, language, PHRASE("%minutes% min"), { "minutes", whole_text(minutes, arena) });
+        if (fabs(minutes) >= 11 * 1440)
+                return phrase_with(arena, language, PHRASE("%days% days"),
+                                   { "days", whole_text(minutes / 1440, arena) });
         if (fabs(minutes) >= 600 || rest < 1)
                 return phrase_with(arena, language, PHRASE("%hours% h"), { "hours", whole_text(minutes / 60, arena) });
         return phrase_with(arena, language, PHRASE("%hours% h %minutes% min"),

@@ -167,9 +167,10 @@ static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sig
         const Text before = share_write(w, "before", &sight->before, notation, arena);
         const Text during = share_write(w, "during", &sight->during, notation, arena);
         const Text after = share_write(w, "after", &sight->after, notation, arena);
-        const Text words = phrase_with(arena, notation->language,
-                                       PHRASE("Four weeks before: %before%. Then: %during%. The weeks after: %after%."),
-                                       { "before", before }, { "during", during }, { "after", after });
+        const Text words = phrase_with(
+                arena, notation->language,
+                PHRASE("Of all answers, four weeks before: %before%. Then: %during%. The weeks after: %after%."),
+                { "before", before }, { "during", during }, { "after", after });
         json_members(w, J_INTEGER("case", shift->case_number), J_TEXT("cause", shift->cause),
                      J_TEXT("from", tally_day_text(arena, shift->first_day)),
                      J_TEXT("to", tally_day_text(arena, shift->last_day)), J_TEXT("words", words),

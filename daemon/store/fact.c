@@ -99,6 +99,21 @@ int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, vo
         return r < 0 ? r : facts_walk(&w, STATEMENT_FACTS_WOKEN);
 }
 
+int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata)
+{
+        const Driver *d = store->driver;
+        FactWalk w = { store, from, until };
+        int r = numbers_find(&w);
+        if (r < 0)
+                return r;
+        Cursor *s = d->ask(store, STATEMENT_FACT_ACTS, VALUES(V_INTEGER(w.first), V_INTEGER(w.last), V_INTEGER(kind)),
+                           true);
+        while (r >= 0 && (r = d->step(store, s)) > 0)
+                r = visit(d->integer(s, 0), text_of(d, s, 1), userdata);
+        d->done(store, s);
+        return r;
+}
+
 int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
         return facts_walk(&(FactWalk){ store, from, until, .visit = visit, .userdata = userdata },

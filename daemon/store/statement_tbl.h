@@ -176,6 +176,9 @@
         X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
         X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
+        X(FACT_ACTS, LIST,                                                                                             \
+          "SELECT case_number, " MEMBER("detail", "by") " FROM case_event WHERE case_number BETWEEN ?1 AND ?2 "        \
+          "AND kind = ?3 AND (kind <> 6 OR " MEMBER("detail", "may_quote") " IS NOT NULL)")                            \
         X(SECOND_SCORE_OF, TURN, "SELECT {second_score} FROM cases WHERE number = ?")                                  \
         X(SECOND_SCORE, TURN,                                                                                          \
           "UPDATE cases SET {second_score=} WHERE asked_at >= ?5 AND asked_at < ?2 "                                   \

@@ -18,7 +18,7 @@ void desk_digest_rate(Ask *q, Turn *turn, WallTime now);
 /* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
 #define DIGEST_TEXT(begin, end)                                                                                        \
         "{?welcome}\n" begin "{welcome}" end "{/}"                                                                     \
-        "\n{*numbers}{name}: {text} ({before})\n{/}{?aside}" begin "{aside}" end "{/}"                                 \
+        "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
         "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
         "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \
         "{*notes}{?is_in_mail}\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{/}{/}"                                  \

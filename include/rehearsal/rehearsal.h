@@ -14,6 +14,7 @@
 typedef struct Reaction {
         int64_t percent;
         Span within;
+        int64_t minutes; /* of work that a case is; it changes nothing else */
 } Reaction;
 
 /* What one person gets, or all. */

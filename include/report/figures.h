@@ -61,6 +61,7 @@ enum {
 typedef struct FigureQuery {
         WallTime from, until; /* of the customer's answer, half-open; unset: no bound */
         WallTime now;
+        Span ago;         /* the cases count as they stood so long before now: see figures_before() */
         const Zone *zone; /* of weeks, months and years; NULL: the company's */
         Text under;       /* only what is under this manager or director; absent: all */
         Grouping scope;   /* only the group of this grouping ... */
@@ -82,6 +83,7 @@ typedef struct Figures {
         int64_t cases;
         int64_t excused; /* closed within the window as needing no call */
         int64_t delayed; /* by us */
+        int64_t untold;  /* only of `all`: shadows and controls, which are not among `cases` */
         int64_t claimed, sampled; /* were reached, it is said; of these, the customer was asked */
         int64_t waiting, overdue; /* now */
         Figure of[FIGURE_MAX];
@@ -99,6 +101,10 @@ typedef struct FigureTable {
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,
                  FigureTable *ret) MUST_CHECK;
+
+/* The same question about earlier days, whose cases get no more time to be reached and closed than those of `query` have had.
+ * Otherwise each week would look worse than the one before. It must have a zone and an end. */
+FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until);
 
 bool fact_was_promised(const Fact *fact); /* a call: only these cases count */
 

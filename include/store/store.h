@@ -832,6 +832,10 @@ int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) M
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
+/* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
+ * those with `may_quote`. */
+typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
+int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata) MUST_CHECK;
 /* Those of any time about which somebody is still to be asked: see FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
 /* Those from any other time that wait for a call. */

@@ -4,6 +4,7 @@ service. Each function gives the part of a verb's JSON answer that is numbers.""
 from __future__ import annotations
 
 import sqlite3
+from copy import copy
 from pathlib import Path
 from typing import Any
 
@@ -106,6 +107,13 @@ class Views:
                 for name in hidden(parts, self.least(key), unit in hidden(n.sum(), self.least(key))):
                     groups[name][key] = estimate(parts[name])
         return list(groups.values())
+
+    def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
+        then = copy(self)
+        then.now -= days_ago * 86400 * 10 ** 6
+        return then.figures(f.assign(reached_at_us=f.reached_at_us.mask(f.reached_at_us > then.now),
+                                     second_at_us=f.second_at_us.mask(f.second_at_us > then.now),
+                                     **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")}))
 
     def period(self, first: Any, last: Any) -> pd.DataFrame:
         return self.promised[self.promised.day.between(first, last)]
