@@ -10,7 +10,7 @@
  * the end the store is the same, row for row, as one that no fault has touched. */
 
 enum {
-        TURNS = 5,
+        TURNS = 8,
         CHECKPOINT_AFTER = 2,
         TRIES_MAX = 3,
         STARTS_MAX = 6,
