@@ -24,4 +24,4 @@ def test_a_bare_debian_gets_all_that_the_tests_need_and_the_lints_pass_there(env
 
 def test_the_other_release_of_debian_builds_it_and_passes_unit_tests_and_scenarios(env: Env):
     other, = set(RELEASES.values()) - {running_release()}
-    tried(other, "tests/deps unit; make -j2 all; tests/check unit")
+    tried(other, "tests/deps unit; make -j2 all; tests/check libraries")
