@@ -79,6 +79,7 @@ struct Store {
         struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
         int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */
         int log_frames; /* ... and those behind them */
+        struct RowWalk *walk; /* that is under way */
         struct Blanking *blanking;
         struct Gathering *gathering;
 };
@@ -166,6 +167,8 @@ int number_find(Store *store, StatementId id, const BoundValue *values, int64_t 
 
 typedef struct Cursor Cursor; /* the rows that a statement has found */
 
+typedef int (*RowVisit)(const Driver *reads, Cursor *row, void *userdata); /* below 0: the walk ends with that */
+
 struct Driver {
         int (*begin)(Store *store);
         int (*commit)(Store *store);
@@ -181,6 +184,8 @@ struct Driver {
         int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
         void (*done)(Store *store, Cursor *cursor);
         Cursor *(*again)(Cursor *cursor); /* from its first row, until one more done(); of a shared store */
+        /* To its end, for a statement whose columns stand in EACH(). NULL: step() gives its rows like any others. */
+        int (*walk)(Store *store, Cursor *cursor, RowVisit visit, void *userdata);
         /* Of NULL: 0, unknown, absent. A text lasts until the next step. */
         int64_t (*integer)(Cursor *cursor, int column);
         Real (*real)(Cursor *cursor, int column);

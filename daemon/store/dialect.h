@@ -12,6 +12,7 @@ typedef enum Dialect {
 /* In a statement, a view or a migration; not within each other. */
 #define EITHER(sqlite, pgsql) "\001" sqlite "\002" pgsql "\003"
 #define IN_PGSQL(sql) EITHER("", sql)
+#define EACH(columns) EITHER("each_row(", "") columns EITHER(")", "") /* see Driver.walk */
 
 /* Where PostgreSQL cannot tell the type from the place, or would take 32 bits or decimals. Each mark, and each column that
  * a statement finds, is then a bigint, a float8, a text or a bytea. */

@@ -19,9 +19,8 @@ static Text text_of(const Driver *d, Cursor *s, int column)
 }
 
 /* The columns of FACTS_WHERE. False: this program cannot have written them. */
-static bool fact_read(Store *store, Cursor *s, Fact *f)
+static bool fact_read(Store *store, const Driver *d, Cursor *s, Fact *f)
 {
-        const Driver *d = store->driver;
         int i = 0;
         f->number = d->integer(s, i++);
         f->mode = (CaseMode)d->integer(s, i++);
@@ -52,7 +51,15 @@ static bool fact_read(Store *store, Cursor *s, Fact *f)
                name_of_number(store, source, NULL, &f->source);
 }
 
-static int facts_walk(const FactWalk *w, StatementId id)
+static int fact_visit(const Driver *reads, Cursor *row, void *userdata)
+{
+        const FactWalk *w = userdata;
+        Fact fact;
+        return fact_read(w->store, reads, row, &fact) ? w->visit(&fact, w->userdata)
+                                                      : row_unreadable(w->store, "case", fact.number);
+}
+
+static int facts_walk(FactWalk *w, StatementId id)
 {
         const Driver *d = w->store->driver;
         const int64_t until = wall_is_set(w->until) ? w->until.us : INT64_MAX;
@@ -62,11 +69,9 @@ static int facts_walk(const FactWalk *w, StatementId id)
                 has_numbers ? VALUES(V_INTEGER(w->from.us), V_INTEGER(until), V_INTEGER(w->first), V_INTEGER(w->last))
                             : VALUES(V_INTEGER(w->from.us), V_INTEGER(until)),
                 true);
-        Fact fact;
-        int r = 0;
-        while (r >= 0 && (r = d->step(w->store, s)) > 0)
-                r = fact_read(w->store, s, &fact) ? w->visit(&fact, w->userdata)
-                                                  : row_unreadable(w->store, "case", fact.number);
+        int r = d->walk ? d->walk(w->store, s, fact_visit, w) : 0;
+        while (!d->walk && r >= 0 && (r = d->step(w->store, s)) > 0)
+                r = fact_visit(d, s, w);
         d->done(w->store, s);
         return r;
 }

@@ -10,6 +10,7 @@
 
 extern const Driver sqlite_driver;
 Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks);
+int sqlite_functions_add(Store *store); /* that statements call; gives SQLite's result code */
 int store_prepare(Store *store) MUST_CHECK;
 int sqlite_compile(Store *store, StatementId id) MUST_CHECK; /* unless it is */
 /* The errno of a result code; keeps SQLite's words. */

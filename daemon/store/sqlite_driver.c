@@ -105,6 +105,8 @@ int store_prepare(Store *store)
         static _Atomic uint64_t known_to_fit;
         Text schema;
         int code = sql_ask(store->db, "SELECT group_concat(sql) FROM sqlite_schema", store->scratch, &schema);
+        if (code == SQLITE_OK)
+                code = sqlite_functions_add(store);
         int r = code == SQLITE_OK ? 0 : store_failed(store, code);
         const uint64_t hash = text_hash(schema);
         for (StatementId id = 0; id < STATEMENT_MAX && r >= 0; id++) {
@@ -211,15 +213,13 @@ static int64_t integer_of(Cursor *cursor, int column)
         return sqlite3_column_int64((sqlite3_stmt *)cursor, column);
 }
 
-static Real real_of(Cursor *cursor, int column)
+static Real real_from(sqlite3_value *v)
 {
-        sqlite3_value *v = sqlite3_column_value((sqlite3_stmt *)cursor, column);
         return sqlite3_value_type(v) == SQLITE_NULL ? (Real){ 0 } : (Real){ sqlite3_value_double(v), true };
 }
 
-static Text text_of(Cursor *cursor, int column)
+static Text text_from_value(sqlite3_value *v)
 {
-        sqlite3_value *v = sqlite3_column_value((sqlite3_stmt *)cursor, column);
         const char *data = sqlite3_value_blob(v);
         if (data)
                 return (Text){ data, (size_t)sqlite3_value_bytes(v) };
@@ -227,6 +227,69 @@ static Text text_of(Cursor *cursor, int column)
                 return TEXT_NONE;
         must(sqlite3_value_bytes(v) == 0); /* else there was no memory */
         return TEXT("");                   /* which has no address */
+}
+
+static Real real_of(Cursor *cursor, int column)
+{
+        return real_from(sqlite3_column_value((sqlite3_stmt *)cursor, column));
+}
+
+static Text text_of(Cursor *cursor, int column)
+{
+        return text_from_value(sqlite3_column_value((sqlite3_stmt *)cursor, column));
+}
+
+/* ---- walks: SQLite hands a row to an aggregate function for less than it takes to step to it and ask for each column ---- */
+
+typedef struct RowWalk {
+        RowVisit visit;
+        void *userdata;
+        int result; /* of the last visit */
+} RowWalk;
+
+static int64_t argument_integer(Cursor *row, int column)
+{
+        return sqlite3_value_int64(((sqlite3_value **)row)[column]);
+}
+
+static Real argument_real(Cursor *row, int column)
+{
+        return real_from(((sqlite3_value **)row)[column]);
+}
+
+static Text argument_text(Cursor *row, int column)
+{
+        return text_from_value(((sqlite3_value **)row)[column]);
+}
+
+static void each_row(sqlite3_context *context, int count UNUSED, sqlite3_value **row)
+{
+        static const Driver reads = { .integer = argument_integer, .real = argument_real, .text = argument_text };
+        RowWalk *w = ((Store *)sqlite3_user_data(context))->walk;
+        w->result = w->visit(&reads, (Cursor *)row, w->userdata);
+        if (w->result < 0)
+                sqlite3_result_error(context, "the walk was ended", -1);
+}
+
+static void after_all_rows(sqlite3_context *context UNUSED)
+{
+}
+
+int sqlite_functions_add(Store *store)
+{
+        return sqlite3_create_function(store->db, "each_row", -1, SQLITE_UTF8 | SQLITE_DIRECTONLY, store, NULL,
+                                       each_row, after_all_rows);
+}
+
+static int walk(Store *store, Cursor *cursor, RowVisit visit, void *userdata)
+{
+        if (cursor == (Cursor *)store)
+                return store->uncompiled;
+        RowWalk w = { visit, userdata }, *outer = store->walk;
+        store->walk = &w;
+        const int code = sqlite3_step((sqlite3_stmt *)cursor);
+        store->walk = outer;
+        return w.result < 0 ? w.result : code == SQLITE_ROW ? 0 : store_failed(store, code);
 }
 
 /* ---- transactions ------------------------------------------------------------------------------------------------ */
@@ -333,6 +396,7 @@ const Driver sqlite_driver = {
         .ask = ask,
         .step = step,
         .done = done,
+        .walk = walk,
         .integer = integer_of,
         .real = real_of,
         .text = text_of,

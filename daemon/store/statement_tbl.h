@@ -61,10 +61,11 @@
 /* In the order of fact.c. */
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 #define FACTS_WHERE                                                                                                  \
-        "SELECT number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                            \
-        "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, department, "         \
-        "territory, rule, source, outcome, cause, coalesce(amount, value), our_delay, worked, score, second_score, " \
-        "second_at, confirmation FROM cases WHERE " IS_FACT " AND "
+        "SELECT " EACH("number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                    \
+                       "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, "      \
+                       "department, territory, rule, source, outcome, cause, coalesce(amount, value), our_delay, "   \
+                       "worked, score, second_score, second_at, confirmation")                                       \
+        " FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "(asked_at >= ?1 AND asked_at < ?2)"
 
 #define STORE_STATEMENTS(X)                                                                                            \

@@ -83,6 +83,30 @@ static void an_interrupted_look_is_no_damage(void **state UNUSED)
         assert_int_equal(store_failure(store), 0);
 }
 
+static int fact_take(const Fact *fact UNUSED, void *room)
+{
+        return --*(int *)room >= 0 ? 0 : -E2BIG;
+}
+
+static void a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage(void **state UNUSED)
+{
+        begin();
+        for (int i = 1; i <= 5; i++) {
+                Case c = sample_case(1000 + i);
+                c.measure.asked_at = NOON;
+                add(&c);
+        }
+        commit();
+        int room = 2;
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(store_facts(reader, WALL_NONE, WALL_NEVER, fact_take, &room), -E2BIG);
+        assert_int_equal(room, -1);
+        room = 5;
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NEVER, fact_take, &room)), 0);
+        assert_int_equal(room, 0);
+        assert_int_equal(store_failure(store), 0);
+}
+
 static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSED)
 {
         assert_int_equal(store_damaged(reader, "row %d is missing", 7), -EUCLEAN);
@@ -118,6 +142,7 @@ int main(void)
         const struct CMUnitTest tests[] = {
                 BESIDE(it_sees_what_was_committed_when_it_began_and_nothing_later),
                 BESIDE(a_look_forgets_nothing_that_operators_are_just_told),
+                BESIDE(a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage),
                 BESIDE(damage_that_one_connection_meets_ends_all_writing),
         };
         const struct CMUnitTest of_sqlite[] = {
