@@ -77,6 +77,7 @@ struct Store {
         int uncompiled; /* the error, if the last one could not be compiled */
         struct BoundValue *bound[STATEMENT_MAX]; /* to each, the last time */
         struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
+        Store *twin;            /* a reader's: reads half of the cases of a long report, on another processor */
         int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */
         int log_frames; /* ... and those behind them */
         struct RowWalk *walk; /* that is under way */
@@ -160,7 +161,8 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
 /* One number; absent or NULL: otherwise. */
 int number_find(Store *store, StatementId id, const BoundValue *values, int64_t otherwise, int64_t *ret) MUST_CHECK;
 /* For "LIMIT ?" of a list that somebody looks at, and for "LIMIT ? OFFSET ?". */
-#define V_LIMIT(limit) V_INTEGER((limit) > 0 ? MIN_OF((size_t)(limit), (size_t)STORE_LIST_MAX) : STORE_LIST_MAX)
+#define LIMIT_OF(limit) ((limit) > 0 ? MIN_OF((size_t)(limit), (size_t)STORE_LIST_MAX) : (size_t)STORE_LIST_MAX)
+#define V_LIMIT(limit) V_INTEGER(LIMIT_OF(limit))
 #define V_PAGE(page) V_INTEGER((page).limit > 0 ? (int64_t)(page).limit : -1), V_INTEGER((page).skip)
 
 /* ---- what each database does in its own way ---- */
@@ -184,7 +186,7 @@ struct Driver {
         int (*step)(Store *store, Cursor *cursor); /* 1: a row is there; 0: the end */
         void (*done)(Store *store, Cursor *cursor);
         Cursor *(*again)(Cursor *cursor); /* from its first row, until one more done(); of a shared store */
-        /* To its end, for a statement whose columns stand in EACH(). NULL: step() gives its rows like any others. */
+        /* To its end, for a statement whose columns stand in EACH(). */
         int (*walk)(Store *store, Cursor *cursor, RowVisit visit, void *userdata);
         /* Of NULL: 0, unknown, absent. A text lasts until the next step. */
         int64_t (*integer)(Cursor *cursor, int column);
@@ -220,6 +222,11 @@ int hurry_case_put(Store *store, int32_t sequence_before, const Case *c) MUST_CH
 bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret);          /* false: its row has it */
 int64_t hurry_newest(Store *store, Text customer); /* none of their cases is newer; 0: they have none */
 int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows);
+int hurry_delivery_add(Store *store, Delivery *row) MUST_CHECK; /* as row_add() */
+int64_t hurry_delivery_last(const Store *store);
+/* All that the case has, the newest first, by `next`. False: their rows have them, as in each store that is in no hurry. */
+bool hurry_deliveries(Store *store, int64_t case_number, Delivery **ret_first);
+int hurry_delivery_save(Store *store, Delivery *first, const Delivery *row, DeliveryState from); /* rows that it changed */
 
 /* ---- numbered.c ---- */
 

@@ -1,12 +1,13 @@
 /* The store of a rehearsal. Nothing is rolled back and nobody else looks, so the row of a case is written only when a statement
  * is about to read the cases, or when its place is needed: most are written once, when they are closed already. What a turn
- * asks of them all the time is known here. */
+ * asks of them all the time is known here. Deliveries likewise, and many a rehearsal never needs their rows. */
 #include "sqlite.h"
 
 #include <errno.h>
 #include <stdlib.h>
 
 #include "base/heap.h"
+#include "table.h"
 
 enum {
         RECENT_CASES = 8192,
@@ -24,7 +25,11 @@ typedef struct RecentCase {
 struct Hurry {
         Driver driver;
         Arena *memory, *scratch;
-        bool needs_cases[STATEMENT_MAX];
+        bool needs_cases[STATEMENT_MAX], needs_deliveries[STATEMENT_MAX];
+        Arena *delivery_memory;
+        Delivery **deliveries; /* of each case from first_case on, none of which has a row; see hurry_deliveries() */
+        size_t case_count, case_capacity;
+        int64_t first_case, last_delivery;
         RecentCase recent[RECENT_CASES]; /* by their numbers, round and round */
         RecentCase *listed[RECENT_CASES];
         size_t listed_count;
@@ -56,9 +61,29 @@ static int recent_write(Store *store, RecentCase *slot)
         return r;
 }
 
-static void cases_bring_up(Store *store, StatementId id)
+/* From here on the rows have those of all cases that there are. */
+static void deliveries_write(Store *store)
 {
         Hurry *h = store->hurry;
+        for (size_t i = 0; i < h->case_count; i++)
+                for (const Delivery *d = h->deliveries[i]; d; d = d->next)
+                        if (statement_run(store, STATEMENT_DELIVERY_ADD, d, NULL) < 0)
+                                store_leave(store, -EIO);
+        h->first_case += (int64_t)h->case_count;
+        h->case_count = h->case_capacity = 0;
+        h->deliveries = NULL;
+        arena_reset(h->delivery_memory);
+}
+
+static void rows_bring_up(Store *store, StatementId id)
+{
+        Hurry *h = store->hurry;
+        if (h->needs_deliveries[id] && h->case_count > 0) {
+                Arena *scratch = store->scratch;
+                store->scratch = h->scratch;
+                deliveries_write(store);
+                store->scratch = scratch;
+        }
         if (!h->needs_cases[id])
                 return;
         for (size_t i = 0; i < h->listed_count; i++) {
@@ -100,6 +125,40 @@ int hurry_case_put(Store *store, int32_t sequence_before, const Case *c)
         return 1;
 }
 
+int hurry_delivery_add(Store *store, Delivery *row)
+{
+        Hurry *h = store->hurry;
+        Delivery *first;
+        row->row = h->last_delivery + 1;
+        if (!hurry_deliveries(store, row->case_number, &first)) {
+                int r = row_add(store, STATEMENT_DELIVERY_ADD, row);
+                h->last_delivery += r > 0;
+                return r;
+        }
+        for (const Delivery *d = first; d; d = d->next)
+                if (d->epoch == row->epoch && d->rung == row->rung && d->occurrence == row->occurrence &&
+                    text_equal(d->recipient, row->recipient) && text_equal(d->channel, row->channel))
+                        return 0;
+        const size_t place = (size_t)(row->case_number - h->first_case);
+        for (; h->case_count <= place; h->case_count++)
+                h->deliveries = arena_grow(h->delivery_memory, h->deliveries, h->case_count, &h->case_capacity,
+                                           sizeof(Delivery *));
+        Delivery *kept = h->deliveries[place] = arena_new_of(h->delivery_memory, Delivery);
+        delivery_row_copy(h->delivery_memory, row, false, kept);
+        kept->next = first;
+        h->last_delivery++;
+        return 1;
+}
+
+int hurry_delivery_save(Store *store, Delivery *first, const Delivery *row, DeliveryState from)
+{
+        while (first && (first->row != row->row || first->state != from))
+                first = first->next;
+        if (first)
+                delivery_row_copy(store->hurry->delivery_memory, row, true, first);
+        return first != NULL;
+}
+
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
 
 bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret)
@@ -109,6 +168,19 @@ bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret)
                 return false;
         *ret = case_copy(arena, &slot->c);
         return true;
+}
+
+bool hurry_deliveries(Store *store, int64_t case_number, Delivery **ret_first)
+{
+        const Hurry *h = store->hurry;
+        const int64_t place = h ? case_number - h->first_case : -1;
+        *ret_first = place >= 0 && (size_t)place < h->case_count ? h->deliveries[place] : NULL;
+        return place >= 0;
+}
+
+int64_t hurry_delivery_last(const Store *store)
+{
+        return store->hurry->last_delivery;
 }
 
 int64_t hurry_newest(Store *store, Text customer)
@@ -138,13 +210,13 @@ int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, Case
 
 static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
 {
-        cases_bring_up(store, id);
+        rows_bring_up(store, id);
         return id == STATEMENT_FIGURES_SAVE ? 1 : sqlite_driver.change(store, id, marks, ret_number);
 }
 
 static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long)
 {
-        cases_bring_up(store, id);
+        rows_bring_up(store, id);
         return sqlite_driver.ask(store, id, marks, is_long);
 }
 
@@ -165,21 +237,30 @@ static void hurry_close(Store *store)
                 (void)arena_free(h->recent[i].memory);
         (void)arena_free(h->memory);
         (void)arena_free(h->scratch);
+        (void)arena_free(h->delivery_memory);
         free(h);
 }
 
 int store_hurry(Store *store)
 {
-        int64_t cases = 0;
+        int64_t cases = 0, last_delivery = 0;
         must(*store_path(store) == 0 && number_find(store, STATEMENT_CASE_LAST, NULL, 0, &cases) >= 0 && cases == 0);
+        must(store_delivery_last(store, &last_delivery) >= 0);
         Hurry *h = store->hurry = calloc(1, sizeof(*h));
         must(h);
+        h->last_delivery = last_delivery;
         h->memory = arena_new(1 << 16);
         h->scratch = arena_new(1 << 14);
         h->due = heap_of(CasePlace, h->memory);
-        for (int id = 0; id < STATEMENT_MAX; id++)
+        h->delivery_memory = arena_new(1 << 20);
+        h->first_case = 1;
+        for (int id = 0; id < STATEMENT_MAX; id++) { /* but for those that are asked only of what has its row */
                 h->needs_cases[id] = strstr(statement_texts[id], " cases") && id != STATEMENT_CASE_ADD &&
                                      id != STATEMENT_CASE_SAVE && id != STATEMENT_CASE_LOAD;
+                h->needs_deliveries[id] = strstr(statement_texts[id], " delivery") && id != STATEMENT_DELIVERY_ADD &&
+                                          id != STATEMENT_DELIVERY_SAVE && id != STATEMENT_DELIVERIES_OF_CASE &&
+                                          id != STATEMENT_ALERT && id != STATEMENT_DELIVERIES_PENDING;
+        }
         h->driver = sqlite_driver;
         h->driver.begin = h->driver.commit = transaction_go_on;
         h->driver.rollback = transaction_stay;

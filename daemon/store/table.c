@@ -224,6 +224,24 @@ void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *
         json_close(w, '}');
 }
 
+void delivery_row_copy(Arena *arena, const Delivery *from, bool is_change, Delivery *to)
+{
+        for (const Column *c = DELIVERY; c < DELIVERY + COUNT_OF(DELIVERY); c++) {
+                const void *there = (const char *)from + c->offset;
+                void *here = (char *)to + c->offset;
+                if (c->kind == COLUMN_OF_VIEW || (is_change && c->is_fixed))
+                        continue;
+                if (c->kind == COLUMN_TEXT)
+                        *(Text *)here = arena_text(arena, *(const Text *)there);
+                else if (c->kind == COLUMN_BOOL)
+                        *(bool *)here = *(const bool *)there;
+                else if (c->kind == COLUMN_INT32)
+                        memcpy(here, there, sizeof(int32_t));
+                else
+                        memcpy(here, there, sizeof(int64_t));
+        }
+}
+
 Case case_copy(Arena *arena, const Case *c)
 {
         Case copy = *c;

@@ -87,6 +87,9 @@ int row_bind(Store *store, const Table *t, char how, const void *row, BoundValue
 /* The columns of "{TABLE}", into zeros. -EUCLEAN: this program cannot have written them. */
 int row_read(Store *store, Cursor *s, const Table *t, Arena *arena, void *ret) MUST_CHECK;
 
+/* What its row would keep of it; is_change: only what a change writes. */
+void delivery_row_copy(Arena *arena, const Delivery *from, bool is_change, Delivery *to);
+
 /* As an object; what is PERSONAL only if it is asked for. */
 void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w);
 

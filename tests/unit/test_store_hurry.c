@@ -2,7 +2,9 @@
 
 #include <errno.h>
 
-/* A store in a hurry knows most of its cases by heart. Whatever is done to them, it answers as an ordinary one does. */
+#include "../../daemon/store/table.h"
+
+/* A store in a hurry knows most of its cases and their deliveries by heart. Whatever is done to them, it answers as an ordinary one does. */
 
 enum {
         STEPS = 30000, /* so that cases have to give up their places */
@@ -59,6 +61,55 @@ static void one_change(Store *both[static 2], int64_t number)
         }
 }
 
+/* Some have a key that is taken. */
+static void one_tell(Store *both[static 2], int64_t number)
+{
+        Delivery d[2] = { sample_delivery(0, number) };
+        d->epoch = 1 + (int32_t)below(2);
+        d->occurrence = below(9) == 0 ? OCCURRENCE_OWN : 0;
+        d->channel = below(2) == 0 ? TEXT("mail") : TEXT("chat");
+        d->message = (Message)(below(2) * below(MESSAGE_MAX));
+        d->why = (RecipientKind)below(2);
+        d->note = some_customer();
+        d[1] = d[0];
+        const int added = store_delivery_add(both[0], &d[0]);
+        assert_int_equal(store_delivery_add(both[1], &d[1]), added);
+        assert_true(added == 0 || (added == 1 && d[0].row == d[1].row));
+}
+
+static void one_try(Store *both[static 2], int64_t number, bool reads_rows)
+{
+        Delivery *d;
+        const DeliveryFilter filter = { .case_number = number };
+        const int count = store_deliveries(both[0], &filter, arena, &d);
+        d = count > 0 ? &d[below(count)] : NULL;
+        if (!d || (d->state != DELIVERY_PENDING && !reads_rows))
+                return;
+        const bool drops = reads_rows && below(20) == 0;
+        delivery_end(d, below(3) > 0 ? DELIVERY_ACCEPTED : DELIVERY_FAILED, noon_plus(below(100)));
+        d->note = d->detail = some_customer(); /* the note stays as it was */
+        for (int i = 0; i < 2; i++)
+                assert_int_equal(drops ? store_delivery_drop(both[i], d->row, NOON) : store_delivery_save(both[i], d),
+                                 0);
+}
+
+static Text deliveries_told(Store *from, const DeliveryFilter *filter)
+{
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        Delivery *rows;
+        AlertState alert;
+        WallTime told_at;
+        int64_t *pending, sum = 0;
+        for (int i = 0, count = store_deliveries(from, filter, arena, &rows); i < count; i++)
+                row_write(from->tables[STATEMENT_DELIVERY_ADD], &rows[i], true, &w);
+        for (int i = 0, count = store_deliveries_pending(from, filter->case_number, arena, &pending); i < count; i++)
+                sum += pending[i];
+        assert_int_equal(store_alert_state(from, filter->case_number, 1, &alert, &told_at), 0);
+        buffer_putf(&b, "%lld %d %lld", (long long)sum, alert, (long long)told_at.us);
+        return buffer_text(&b);
+}
+
 static void both_ask(Store *both[static 2], bool reads_rows)
 {
         const Text source = some_source(), customer = some_customer();
@@ -94,7 +145,15 @@ static void it_answers_as_an_ordinary_store_does(void **state)
                         one_add(both, ++cases);
                 else
                         one_change(both, below(2) == 0 ? 1 + below(cases) : cases - below(MIN_OF(cases, INT64_C(20))));
-                both_ask(both, step < 1000 || step > STEPS - 3000); /* in between no row is needed */
+                const bool reads_rows = step < 1000 || step > STEPS - 3000; /* in between no row is needed */
+                const int64_t recent = cases - below(MIN_OF(cases, INT64_C(8)));
+                const DeliveryFilter filter = { .case_number = below(2) == 0 ? recent : 1 + below(cases),
+                                                .only_failed = below(4) == 0,
+                                                .limit = (size_t)below(4) };
+                one_tell(both, recent);
+                one_try(both, filter.case_number, reads_rows);
+                assert_same_text(deliveries_told(both[1], &filter), deliveries_told(both[0], &filter));
+                both_ask(both, reads_rows);
         }
         (void)store_free(both[0]);
         (void)arena_free(first);
