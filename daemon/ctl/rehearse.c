@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <sysexits.h>
 
+#include "base/beside.h"
 #include "base/clock.h"
 #include "core/sink.h"
 #include "desk/map_test.h"
@@ -258,9 +259,15 @@ static bool answers_read(Rehearsing *x)
 
 /* ---- the plays -------------------------------------------------------------------------------------------------- */
 
-static void *play_beside(void *rehearsal)
+typedef struct Play {
+        Rehearsal *rehearsal;
+        int error;
+} Play;
+
+static void play_run(void *userdata)
 {
-        return rehearsal_play(rehearsal) < 0 ? rehearsal : NULL;
+        Play *play = userdata;
+        play->error = rehearsal_play(play->rehearsal);
 }
 
 /* Only the days of which there are answers: months that Kafka has forgotten would look quiet. */
@@ -275,15 +282,12 @@ static bool plays_run(Rehearsing *x)
         const WallTime from = zone_day_begins(zone, zone_day(zone, x->first));
         const WallTime until =
                 ask_option(&x->q, "until").data ? x->until : zone_day_begins(zone, zone_day(zone, x->last) + 1);
-        void *failed = NULL;
-        pthread_t thread;
         for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++)
                 if (rehearsal_begin(x->plays[i], from, until) < 0)
                         return ask_fail(&x->q, EX_CONFIG, TEXT_F, TEXT_ARG(x->plays[i]->stage.fault));
-        must(!x->plays[1] || pthread_create(&thread, NULL, play_beside, x->plays[1]) == 0);
-        int error = rehearsal_play(x->plays[0]);
-        must(!x->plays[1] || pthread_join(thread, &failed) == 0);
-        const Rehearsal *broken = error < 0 ? x->plays[0] : failed;
+        Play new = { x->plays[0] }, old = { x->plays[1] };
+        run_beside(play_run, &new, old.rehearsal ? &old : NULL);
+        const Rehearsal *broken = new.error < 0 ? new.rehearsal : old.error < 0 ? old.rehearsal : NULL;
         return !broken || ask_fail(&x->q, EX_SOFTWARE, TEXT_F, TEXT_ARG(broken->stage.fault));
 }
 

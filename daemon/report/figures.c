@@ -1,10 +1,11 @@
 /* figures.c - one walk through the cases adds each to its groups. Only waits are kept one by one: they are sorted once, and
- * one pass over them gives the medians of all groups. */
+ * one pass over them gives the medians of all groups. Very many cases are counted in two halves, side by side. */
 #include <errno.h>
 #include <math.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 
+#include "base/beside.h"
 #include "base/memory.h"
 #include "core/tally.h"
 #include "definitions.h"
@@ -31,8 +32,8 @@ typedef struct WaitSample {
 } WaitSample;
 
 typedef struct WaitSamples {
-        WaitSample *items; /* mapped: only what is filled takes memory, and unlike the heap it is given back */
-        size_t count, capacity;
+        WaitSample *items;      /* mapped: only what is filled takes memory, and unlike the heap it is given back */
+        size_t count, capacity; /* which is set from the start */
 } WaitSamples;
 
 typedef struct Counting {
@@ -183,27 +184,30 @@ static void figures_add(Figures *to, const Contribution *c)
                 moments_add(&to->of[__builtin_ctz(left)].moments, c->values[__builtin_ctz(left)]);
 }
 
+static void unit_note(Figures *group, Text unit, Arena *arena)
+{
+        if (unit.len > 0 && (!group->unit.data || text_compare(unit, group->unit) < 0))
+                group->unit = arena_text(arena, unit);
+}
+
 static void group_count(const Counting *k, Figures *group, Grouping by, const Fact *f, const Contribution *c)
 {
-        if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
-            (!group->unit.data || text_compare(f->unit, group->unit) < 0))
-                group->unit = arena_text(k->arena, f->unit);
+        if (by == BY_REP || by == BY_TERRITORY)
+                unit_note(group, f->unit, k->arena);
         figures_add(group, c);
 }
 
-static int wait_keep(WaitSamples *waits, WaitSample sample, double seconds, bool has_ended)
+static int wait_keep(WaitSamples *waits, WaitSample sample)
 {
         if (!waits->items) {
-                const size_t capacity = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(sample);
-                void *items = mmap(NULL, capacity * sizeof(sample), PROT_READ | PROT_WRITE,
+                void *items = mmap(NULL, waits->capacity * sizeof(sample), PROT_READ | PROT_WRITE,
                                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
                 if (items == MAP_FAILED)
                         return -E2BIG;
-                *waits = (WaitSamples){ items, 0, capacity };
+                waits->items = items;
         }
         if (waits->count == waits->capacity)
                 return -E2BIG;
-        sample.key = (uint32_t)MIN_OF(seconds, (double)INT32_MAX) << 1 | !has_ended;
         waits->items[waits->count++] = sample;
         return 0;
 }
@@ -254,9 +258,96 @@ static int fact_count(const Fact *f, void *userdata)
                 group_count(k, &k->by[i].items[sample.groups[i]], q->by[i], f, &c);
         }
         for (int i = 0; i < CLOCKS && r >= 0; i++)
-                if (!isnan(c.values[FIGURE_WAIT + i]))
-                        r = wait_keep(&k->waits[i], sample, c.values[FIGURE_WAIT + i], c.is_claimed);
+                if (!isnan(c.values[FIGURE_WAIT + i])) {
+                        sample.key =
+                                (uint32_t)MIN_OF(c.values[FIGURE_WAIT + i], (double)INT32_MAX) << 1 | !c.is_claimed;
+                        r = wait_keep(&k->waits[i], sample);
+                }
         return r;
+}
+
+/* ---- two halves ------------------------------------------------------------------------------------------------- */
+
+static void figures_join(Figures *to, const Figures *more, Arena *arena)
+{
+        to->cases += more->cases;
+        to->excused += more->excused;
+        to->delayed += more->delayed;
+        to->untold += more->untold;
+        to->claimed += more->claimed;
+        to->sampled += more->sampled;
+        to->waiting += more->waiting;
+        to->overdue += more->overdue;
+        unit_note(to, more->unit, arena);
+        for (int id = 0; id < FIGURE_MAX; id++)
+                moments_join(&to->of[id].moments, more->of[id].moments);
+}
+
+/* Gives the place that each of the groups has now. */
+static uint16_t *groups_join(GroupSet *to, const GroupSet *more, Arena *arena)
+{
+        uint16_t *places = arena_array(arena, uint16_t, more->count + 1);
+        for (size_t i = 0; i < more->count; i++) {
+                places[i] = group_find(to, more->items[i].name, arena);
+                figures_join(&to->items[places[i]], &more->items[i], arena);
+        }
+        return places;
+}
+
+/* -ERANGE: a half had no room for all groups, and may have counted as nameless what the other one knows by name. */
+static int counting_join(Counting *k, const Counting *more)
+{
+        const uint16_t *places[GROUPINGS_MAX];
+        bool is_full = more->scope.count == GROUPS_MAX || k->scope.count == GROUPS_MAX;
+        for (size_t i = 0; i < GROUPINGS_MAX; i++) {
+                is_full |= more->by[i].count == GROUPS_MAX || k->by[i].count == GROUPS_MAX;
+                places[i] = groups_join(&k->by[i], &more->by[i], k->arena);
+        }
+        (void)groups_join(&k->scope, &more->scope, k->arena);
+        figures_join(&k->all, &more->all, k->arena);
+        k->waiting_seen += more->waiting_seen;
+        int r = is_full && more->all.cases + more->all.waiting + (int64_t)more->scope.count > 0 ? -ERANGE : 0;
+        for (int clock = 0; clock < CLOCKS; clock++)
+                for (size_t at = 0; at < more->waits[clock].count && r >= 0; at++) {
+                        WaitSample sample = more->waits[clock].items[at];
+                        for (size_t i = 0; i < GROUPINGS_MAX; i++)
+                                sample.groups[i] = places[i][sample.groups[i]];
+                        r = wait_keep(&k->waits[clock], sample);
+                }
+        return r;
+}
+
+static Counting *counting_new(const Config *config, const FigureQuery *query, size_t waits_max)
+{
+        Arena *arena = arena_new(2 * sizeof(Counting));
+        Counting *k = arena_new_of(arena, Counting);
+        k->config = config;
+        k->query = query;
+        k->arena = arena;
+        for (int i = 0; i < CLOCKS; i++)
+                k->waits[i].capacity = waits_max;
+        return k;
+}
+
+static void counting_freep(Counting **k)
+{
+        if (!*k)
+                return;
+        for (int i = 0; i < CLOCKS; i++)
+                if ((*k)->waits[i].items)
+                        (void)munmap((*k)->waits[i].items, (*k)->waits[i].capacity * sizeof(WaitSample));
+        (void)arena_free((*k)->arena);
+}
+
+static int period_count(Store *store, Counting *k, bool may_halve)
+{
+        const FigureQuery *q = k->query;
+        CLEANUP(counting_freep) Counting *older = may_halve ? counting_new(k->config, q, k->waits->capacity / 2) : NULL;
+        bool is_brief = q->scope < BY_DEPARTMENT || q->scope > BY_SOURCE;
+        for (size_t i = 0; i < GROUPINGS_MAX; i++)
+                is_brief &= q->by[i] < BY_DEPARTMENT || q->by[i] > BY_SOURCE;
+        int r = store_facts_halved(store, q->from, q->until, is_brief, fact_count, k, older);
+        return r >= 0 && older ? counting_join(k, older) : r;
 }
 
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
@@ -297,20 +388,43 @@ static void waits_sort(WaitSample *items, size_t count, int shift)
         }
 }
 
-/* grouping: which of a sample's groups these are. */
-static void groups_estimate(const Counting *k, Figures *groups, size_t count, size_t grouping)
+typedef struct MedianWork {
+        Counting *k;
+        int clock;
+} MedianWork;
+
+/* Touches nothing but what is of its own clock. */
+static void medians_find(void *userdata)
 {
-        Survival *curves = arena_array(k->arena, Survival, count);
-        for (int clock = 0; clock < CLOCKS; clock++) {
-                for (size_t i = 0; i < count; i++)
-                        curves[i] = survival_of(groups[i].of[FIGURE_WAIT + clock].moments.n);
-                for (size_t i = 0; i < k->waits[clock].count; i++) {
-                        const WaitSample *s = &k->waits[clock].items[i];
-                        survival_add(&curves[count > 1 ? s->groups[grouping] : 0], s->key >> 1, !(s->key & 1));
-                }
-                for (size_t i = 0; i < count; i++)
-                        groups[i].of[FIGURE_WAIT + clock].estimate = survival_median(curves[i]);
+        const MedianWork *work = userdata;
+        Counting *k = work->k;
+        const WaitSamples *waits = &k->waits[work->clock];
+        const int id = FIGURE_WAIT + work->clock;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Survival all = survival_of(k->all.of[id].moments.n), *curves[GROUPINGS_MAX];
+        size_t groupings = 0;
+        for (; groupings < GROUPINGS_MAX && k->query->by[groupings]; groupings++) {
+                const GroupSet *set = &k->by[groupings];
+                curves[groupings] = arena_array(arena, Survival, set->count);
+                for (size_t i = 0; i < set->count; i++)
+                        curves[groupings][i] = survival_of(set->items[i].of[id].moments.n);
         }
+        waits_sort(waits->items, waits->count, 24);
+        for (size_t at = 0; at < waits->count; at++) {
+                const WaitSample *s = &waits->items[at];
+                survival_add(&all, s->key >> 1, !(s->key & 1));
+                for (size_t by = 0; by < groupings; by++)
+                        survival_add(&curves[by][s->groups[by]], s->key >> 1, !(s->key & 1));
+        }
+        k->all.of[id].estimate = survival_median(all);
+        for (size_t by = 0; by < groupings; by++)
+                for (size_t i = 0; i < k->by[by].count; i++)
+                        k->by[by].items[i].of[id].estimate = survival_median(curves[by][i]);
+}
+
+/* All but the medians. */
+static void groups_estimate(Figures *groups, size_t count)
+{
         for (size_t i = 0; i < count; i++)
                 for (int id = 0; id < FIGURE_MAX; id++) {
                         Figure *f = &groups[i].of[id];
@@ -415,14 +529,14 @@ static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
 
 static void table_make(Counting *k, Arena *arena, FigureTable *ret)
 {
-        for (int i = 0; i < CLOCKS; i++)
-                waits_sort(k->waits[i].items, k->waits[i].count, 24);
+        MedianWork clocks[CLOCKS] = { { k, 0 }, { k, 1 } };
+        run_beside(medians_find, &clocks[0], &clocks[1]);
         for (FigureId id = 0; id < FIGURE_MAX; id++)
                 figure_hide(k, id);
-        groups_estimate(k, &k->all, 1, 0);
+        groups_estimate(&k->all, 1);
         *ret = (FigureTable){ .all = k->all };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
-                groups_estimate(k, k->by[i].items, k->by[i].count, i);
+                groups_estimate(k->by[i].items, k->by[i].count);
                 ret->by[i] = groups_take(&k->by[i], k->query->by[i], arena);
         }
 }
@@ -450,18 +564,15 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
-        Counting *k = arena_new_of(scratch, Counting);
-        k->config = config;
-        k->query = query;
-        k->arena = scratch;
-        int r = store_facts(store, query->from, query->until, fact_count, k);
-        if (r >= 0 && query->with_all_waiting)
-                r = others_count(store, k);
-        if (r >= 0)
-                table_make(k, arena, ret);
-        for (int i = 0; i < CLOCKS; i++)
-                if (k->waits[i].items)
-                        (void)munmap(k->waits[i].items, k->waits[i].capacity * sizeof(WaitSample));
+        const size_t waits_max = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(WaitSample);
+        int r = -ERANGE;
+        for (int round = 0; round < 2 && r == -ERANGE; round++) {
+                CLEANUP(counting_freep) Counting *k = counting_new(config, query, waits_max);
+                r = period_count(store, k, round == 0);
+                if (r >= 0 && query->with_all_waiting)
+                        r = others_count(store, k);
+                if (r >= 0)
+                        table_make(k, arena, ret);
+        }
         return MIN_OF(r, 0);
 }

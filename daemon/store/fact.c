@@ -1,8 +1,14 @@
-/* Cases for figures, a million a second: nothing is copied, and there is no index for them, which each answer would pay
- * for. An id begins with the time of the first answer, so the index of ids says between which numbers a period lies. */
+/* Cases for figures: nothing is copied, and there is no index for them, which each answer would pay for.
+ * An id begins with the time of the first answer, so the index of ids says between which numbers a period lies. */
 #include "backend.h"
 
 #include <errno.h>
+
+#include "base/beside.h"
+
+enum {
+        HALVED_CASES_MIN = 1024 /* fewer are not worth a thread */
+};
 
 typedef struct FactWalk {
         Store *store;
@@ -10,6 +16,9 @@ typedef struct FactWalk {
         int64_t first, last; /* numbers */
         FactVisit visit;
         void *userdata;
+        StatementId id; /* that is under way */
+        bool is_twin;   /* its store is, and has no transaction yet */
+        int result;
 } FactWalk;
 
 static Text text_of(const Driver *d, Cursor *s, int column)
@@ -19,7 +28,7 @@ static Text text_of(const Driver *d, Cursor *s, int column)
 }
 
 /* The columns of FACTS_WHERE. False: this program cannot have written them. */
-static bool fact_read(Store *store, const Driver *d, Cursor *s, Fact *f)
+static bool fact_read(const FactWalk *w, const Driver *d, Cursor *s, Fact *f)
 {
         int i = 0;
         f->number = d->integer(s, i++);
@@ -32,10 +41,6 @@ static bool fact_read(Store *store, const Driver *d, Cursor *s, Fact *f)
         f->owner = text_of(d, s, i++);
         f->rep = text_of(d, s, i++);
         f->unit = text_of(d, s, i++);
-        f->department = text_of(d, s, i++);
-        f->territory = text_of(d, s, i++);
-        f->rule = text_of(d, s, i++);
-        const int64_t source = d->integer(s, i++);
         const Text outcome = text_of(d, s, i++);
         f->cause = text_of(d, s, i++);
         f->worth = d->real(s, i++);
@@ -44,34 +49,37 @@ static bool fact_read(Store *store, const Driver *d, Cursor *s, Fact *f)
         f->score = d->real(s, i++);
         f->second_score = d->real(s, i++);
         f->second_at.us = d->integer(s, i++);
-        f->confirmation = (Confirmation)d->integer(s, i);
+        f->confirmation = (Confirmation)d->integer(s, i++);
+        const bool is_brief = w->id == STATEMENT_FACTS_BRIEF;
+        f->department = is_brief ? TEXT_NONE : text_of(d, s, i++);
+        f->territory = is_brief ? TEXT_NONE : text_of(d, s, i++);
+        f->rule = is_brief ? TEXT_NONE : text_of(d, s, i++);
         f->rep = f->rep.data ? f->rep : f->owner;
         f->outcome = OUTCOME_MAX;
         return f->mode < MODE_MAX && (!outcome.data || outcome_parse(outcome, &f->outcome)) &&
-               name_of_number(store, source, NULL, &f->source);
+               name_of_number(w->store, is_brief ? 0 : d->integer(s, i), NULL, &f->source);
 }
 
 static int fact_visit(const Driver *reads, Cursor *row, void *userdata)
 {
         const FactWalk *w = userdata;
         Fact fact;
-        return fact_read(w->store, reads, row, &fact) ? w->visit(&fact, w->userdata)
-                                                      : row_unreadable(w->store, "case", fact.number);
+        return fact_read(w, reads, row, &fact) ? w->visit(&fact, w->userdata)
+                                               : row_unreadable(w->store, "case", fact.number);
 }
 
 static int facts_walk(FactWalk *w, StatementId id)
 {
         const Driver *d = w->store->driver;
-        const int64_t until = wall_is_set(w->until) ? w->until.us : INT64_MAX;
-        bool has_numbers = id == STATEMENT_FACTS || id == STATEMENT_FACTS_WOKEN;
+        const int64_t until = wall_is_set(w->until) ? w->until.us - 1 : INT64_MAX;
+        const bool has_numbers = id == STATEMENT_FACTS || id == STATEMENT_FACTS_BRIEF || id == STATEMENT_FACTS_WOKEN;
         Cursor *s = d->ask(
                 w->store, id,
                 has_numbers ? VALUES(V_INTEGER(w->from.us), V_INTEGER(until), V_INTEGER(w->first), V_INTEGER(w->last))
                             : VALUES(V_INTEGER(w->from.us), V_INTEGER(until)),
                 true);
-        int r = d->walk ? d->walk(w->store, s, fact_visit, w) : 0;
-        while (!d->walk && r >= 0 && (r = d->step(w->store, s)) > 0)
-                r = fact_visit(d, s, w);
+        w->id = id;
+        int r = d->walk(w->store, s, fact_visit, w);
         d->done(w->store, s);
         return r;
 }
@@ -79,6 +87,8 @@ static int facts_walk(FactWalk *w, StatementId id)
 static int numbers_find(FactWalk *w)
 {
         const Driver *d = w->store->driver;
+        if (w->from.us <= 0)
+                return number_find(w->store, STATEMENT_CASE_LAST, NULL, 0, &w->last);
         const int64_t most = (INT64_C(1) << 48) - 1;
         const int64_t ms[] = { w->from.us / 1000, wall_is_set(w->until) ? MIN_OF(w->until.us / 1000 + 1, most) : most };
         char ids[2][6];
@@ -97,11 +107,34 @@ static int numbers_find(FactWalk *w)
 
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
-        FactWalk w = { store, from, until, 0, INT64_MAX, visit, userdata };
-        int r = from.us > 0 ? numbers_find(&w) : 0;
-        if (r >= 0)
-                r = facts_walk(&w, STATEMENT_FACTS);
-        return r < 0 ? r : facts_walk(&w, STATEMENT_FACTS_WOKEN);
+        return store_facts_halved(store, from, until, false, visit, userdata, NULL);
+}
+
+static void half_walk(void *userdata)
+{
+        FactWalk *w = userdata;
+        w->result = w->is_twin ? store_begin(w->store) : 0;
+        if (w->result >= 0)
+                w->result = facts_walk(w, w->id);
+        if (w->is_twin)
+                store_rollback(w->store);
+}
+
+int store_facts_halved(Store *store, WallTime from, WallTime until, bool is_brief, FactVisit visit, void *userdata,
+                       void *older_userdata)
+{
+        FactWalk w = { store, from, until, 0, 0, visit, userdata, is_brief ? STATEMENT_FACTS_BRIEF : STATEMENT_FACTS };
+        int r = numbers_find(&w);
+        if (r < 0)
+                return r;
+        const bool is_halved = store->twin && older_userdata && w.last - w.first >= HALVED_CASES_MIN;
+        const int64_t middle = w.first + (w.last - w.first) / 2;
+        FactWalk newer = w, older = { store->twin, from, until, w.first, middle, visit, older_userdata, w.id, true };
+        newer.first = is_halved ? middle + 1 : w.first;
+        run_beside(half_walk, &newer, is_halved ? &older : NULL);
+        if (older.result < 0)
+                return store_refuse(store, older.result, "%s", store->twin->error);
+        return newer.result < 0 ? newer.result : facts_walk(&w, STATEMENT_FACTS_WOKEN);
 }
 
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata)

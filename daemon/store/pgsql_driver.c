@@ -254,6 +254,14 @@ static Text text_of(Cursor *c, int column)
         return pgsql_text(result_of(c), c->first + c->row, column, c->texts);
 }
 
+static int walk(Store *store, Cursor *c, RowVisit visit, void *userdata)
+{
+        int r = 0;
+        while (r >= 0 && (r = step(store, c)) > 0)
+                r = visit(store->driver, c, userdata);
+        return r;
+}
+
 /* ---- readers ----------------------------------------------------------------------------------------------------- */
 
 static int open_reader(const Store *store, Store *reader)
@@ -278,6 +286,7 @@ const Driver pgsql_driver = {
         .step = step,
         .done = done,
         .again = again,
+        .walk = walk,
         .integer = integer_of,
         .real = real_of,
         .text = text_of,

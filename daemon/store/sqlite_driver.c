@@ -372,6 +372,7 @@ static int peek(Store *store, StoreTurn *ret)
 static void interrupt(Store *reader)
 {
         sqlite3_interrupt(reader->db);
+        sqlite3_interrupt(reader->twin->db);
 }
 
 static void disconnect(Store *store)
@@ -381,6 +382,7 @@ static void disconnect(Store *store)
                 free(store->bound[i]);
         }
         (void)sqlite3_close(store->copied);
+        (void)store_free(store->twin);
         if (store->db && atomic_load(&store->failure->error) != 0)
                 (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         (void)sqlite3_close(store->db); /* the writer's is the last: it brings the log into the file and removes it */

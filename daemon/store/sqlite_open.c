@@ -295,5 +295,9 @@ int sqlite_open_reader(const Store *store, Store *reader)
         int code = reader_open(store, &reader->db);
         if (code == SQLITE_OK)
                 code = reader_open(store, &reader->copied);
-        return code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
+        reader->twin = store_new(reader->driver, store);
+        if (code == SQLITE_OK)
+                code = reader_open(store, &reader->twin->db);
+        int r = code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
+        return r < 0 ? r : store_prepare(reader->twin);
 }

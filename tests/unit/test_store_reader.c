@@ -1,3 +1,6 @@
+#include <math.h>
+
+#include "report/figures.h"
 #include "store_turns.h"
 #include "turn/turn.h"
 
@@ -107,6 +110,75 @@ static void a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage(v
         assert_int_equal(store_failure(store), 0);
 }
 
+/* Some reps and units are in one half only, and there are more territories than a report has room for. */
+static void many_cases_add(void)
+{
+        begin();
+        for (int i = 1; i <= 12000; i++) {
+                Case c = sample_case(i);
+                c.territory = arena_textf(arena, "T-%d", i * 7 % 5000);
+                c.owner = c.measure.rep = arena_textf(arena, "rep-%d", i / 2500 + i % 7);
+                c.measure.unit = arena_textf(arena, "unit-%d", 9 - i / 4000);
+                c.measure.asked_at = noon_plus(i);
+                c.measure.promised_at = c.window_ends_at = noon_plus(i + 5000);
+                c.first_contact_at = i % 5 > 0 ? noon_plus(i + i * 31 % 9000) : WALL_NONE;
+                add(&c);
+        }
+        commit();
+        assert_int_equal(
+                sqlite3_exec(
+                        store->db,
+                        "UPDATE cases SET value = number % 97, worked = number % 1013, our_delay = (number % 11 = 0) "
+                        "* 1000000000, confirmation = number % 4, first_mode = iif(number % 13, 0, 1)",
+                        NULL, NULL, NULL),
+                SQLITE_OK);
+}
+
+static Text table_text(Store *from, const FigureQuery *query)
+{
+        const Config config = { .reports.at_least = 5 };
+        FigureTable table;
+        Buffer b = buffer_in(arena);
+        assert_int_equal(figures_make(from, &config, query, arena, &table), 0);
+        assert_true(table.all.cases > 1000 && table.all.untold > 0 && table.all.of[FIGURE_WAIT].estimate.value > 0);
+        for (size_t i = 0; i <= table.by[0].count; i++) {
+                const Figures *g = i == 0 ? &table.all : &table.by[0].items[i - 1];
+                JsonWriter w = json_writer(&b);
+                json_open(&w, '{');
+                json_members(&w, J_TEXT("unit", g->unit), J_INTEGER("untold", g->untold));
+                figures_write(&w, g, &(Notation){ 0 });
+                json_close(&w, '}');
+        }
+        return buffer_text(&b);
+}
+
+/* The writer has no twin, and reads them one by one. */
+static void figures_that_are_counted_in_two_halves_are_the_same(void **state UNUSED)
+{
+        const WallTime now = noon_plus(15000);
+        const FigureQuery queries[] = {
+                { .now = now, .by = { BY_REP } },
+                { .now = now, .by = { BY_TERRITORY } },
+                { .now = now, .by = { BY_RULE }, .scope = BY_UNIT, .name = TEXT("unit-8"), .sees_others = true },
+        };
+        many_cases_add();
+        for (size_t i = 0; i < COUNT_OF(queries); i++)
+                assert_true(text_equal(table_text(reader, &queries[i]), table_text(store, &queries[i])));
+}
+
+static void what_ends_either_half_ends_the_walk(void **state UNUSED)
+{
+        many_cases_add();
+        for (int short_of = 0; short_of <= 2; short_of++) {
+                int rooms[3] = { 6000, 6000 };
+                rooms[short_of]--;
+                assert_int_equal(
+                        store_facts_halved(reader, WALL_NONE, WALL_NONE, true, fact_take, &rooms[0], &rooms[1]),
+                        short_of < 2 ? -E2BIG : 0);
+                assert_int_equal(rooms[0] + rooms[1], -(short_of < 2));
+        }
+}
+
 static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSED)
 {
         assert_int_equal(store_damaged(reader, "row %d is missing", 7), -EUCLEAN);
@@ -148,6 +220,8 @@ int main(void)
         const struct CMUnitTest of_sqlite[] = {
                 BESIDE(it_cannot_write),
                 BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
+                BESIDE(figures_that_are_counted_in_two_halves_are_the_same),
+                BESIDE(what_ends_either_half_ends_the_walk),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
         int failed = cmocka_run_group_tests(tests, NULL, NULL);
