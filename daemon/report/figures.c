@@ -55,6 +55,13 @@ static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit", 
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
+/* For each loop over all waits: alerts go first. */
+static void pause_at(size_t place)
+{
+        if (place % 4096 == 4095)
+                give_way();
+}
+
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
 static Text time_name(Counting *k, GroupSet *set, Grouping by, WallTime at)
@@ -310,6 +317,7 @@ static int counting_join(Counting *k, const Counting *more)
         for (int clock = 0; clock < CLOCKS; clock++)
                 for (size_t at = 0; at < more->waits[clock].count && r >= 0; at++) {
                         WaitSample sample = more->waits[clock].items[at];
+                        pause_at(at);
                         for (size_t i = 0; i < GROUPINGS_MAX; i++)
                                 sample.groups[i] = places[i][sample.groups[i]];
                         r = wait_keep(&k->waits[clock], sample);
@@ -376,12 +384,13 @@ static void waits_sort(WaitSample *items, size_t count, int shift)
                 next[byte] = sum;
                 ends[byte] = sum += ends[byte];
         }
-        for (size_t byte = 0, first = 0; byte < 256; first = ends[byte++]) {
+        for (size_t byte = 0, first = 0, moves = 0; byte < 256; first = ends[byte++]) {
                 while (next[byte] < ends[byte]) {
                         WaitSample *here = &items[next[byte]], moved = *here;
                         WaitSample *there = &items[next[moved.key >> shift & 255]++];
                         *here = *there;
                         *there = moved;
+                        pause_at(++moves);
                 }
                 if (shift >= 8 && ends[byte] - first > 1)
                         waits_sort(items + first, ends[byte] - first, shift - 8);
@@ -412,6 +421,7 @@ static void medians_find(void *userdata)
         waits_sort(waits->items, waits->count, 24);
         for (size_t at = 0; at < waits->count; at++) {
                 const WaitSample *s = &waits->items[at];
+                pause_at(at);
                 survival_add(&all, s->key >> 1, !(s->key & 1));
                 for (size_t by = 0; by < groupings; by++)
                         survival_add(&curves[by][s->groups[by]], s->key >> 1, !(s->key & 1));

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "base/beside.h"
+
 /* Before the first access: a page size is for ever. Nobody ever trusts what the file says about itself. EXTRA is FULL
  * (an alert may leave only after its case is on the disk) and syncs the folder when the journal of a new file is
  * removed: one that came back after a power cut would undo all that was written since. An erased answer leaves no bytes
@@ -281,12 +283,20 @@ int store_open(const char *path, Arena *arena, Store **ret, Text *reterr_message
         return 0;
 }
 
+static int reader_pause(void *userdata UNUSED)
+{
+        give_way();
+        return 0;
+}
+
 /* Not opened as read-only: SQLite would lock the file apart then, and let go of what the process holds. What it must
  * not do is bring the log into the file: in versions before 3.51.3 two who do so can lose what was committed. */
 static int reader_open(const Store *store, sqlite3 **db)
 {
         int code = connection_open(store_path(store), db);
         (void)sqlite3_db_config(*db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+        if (code == SQLITE_OK)
+                sqlite3_progress_handler(*db, 2000, reader_pause, NULL); /* steps of its machine: some 50 cases */
         return code == SQLITE_OK ? sqlite3_exec(*db, READER_SETTINGS, NULL, NULL, NULL) : code;
 }
 
