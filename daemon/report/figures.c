@@ -301,19 +301,19 @@ static uint16_t *groups_join(GroupSet *to, const GroupSet *more, Arena *arena)
         return places;
 }
 
-/* -ERANGE: a half had no room for all groups, and may have counted as nameless what the other one knows by name. */
+/* -E2BIG also where there is no room for all groups: which of them are nameless then depends on the order of the cases. */
 static int counting_join(Counting *k, const Counting *more)
 {
         const uint16_t *places[GROUPINGS_MAX];
-        bool is_full = more->scope.count == GROUPS_MAX || k->scope.count == GROUPS_MAX;
-        for (size_t i = 0; i < GROUPINGS_MAX; i++) {
-                is_full |= more->by[i].count == GROUPS_MAX || k->by[i].count == GROUPS_MAX;
-                places[i] = groups_join(&k->by[i], &more->by[i], k->arena);
-        }
         (void)groups_join(&k->scope, &more->scope, k->arena);
+        bool is_full = k->scope.count == GROUPS_MAX;
+        for (size_t i = 0; i < GROUPINGS_MAX; i++) {
+                places[i] = groups_join(&k->by[i], &more->by[i], k->arena);
+                is_full |= k->by[i].count == GROUPS_MAX;
+        }
         figures_join(&k->all, &more->all, k->arena);
         k->waiting_seen += more->waiting_seen;
-        int r = is_full && more->all.cases + more->all.waiting + (int64_t)more->scope.count > 0 ? -ERANGE : 0;
+        int r = is_full && more->all.cases + more->all.waiting + (int64_t)more->scope.count > 0 ? -E2BIG : 0;
         for (int clock = 0; clock < CLOCKS; clock++)
                 for (size_t at = 0; at < more->waits[clock].count && r >= 0; at++) {
                         WaitSample sample = more->waits[clock].items[at];
@@ -575,8 +575,8 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
         const size_t waits_max = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(WaitSample);
-        int r = -ERANGE;
-        for (int round = 0; round < 2 && r == -ERANGE; round++) {
+        int r = -E2BIG;
+        for (int round = 0; round < 2 && r == -E2BIG; round++) { /* what does not fit in halves may in one piece */
                 CLEANUP(counting_freep) Counting *k = counting_new(config, query, waits_max);
                 r = period_count(store, k, round == 0);
                 if (r >= 0 && query->with_all_waiting)

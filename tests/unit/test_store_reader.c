@@ -110,7 +110,8 @@ static void a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage(v
         assert_int_equal(store_failure(store), 0);
 }
 
-/* Some reps and units are in one half only, and there are more territories than a report has room for. */
+/* Some reps and units are in one half only, and there are more territories than a half has room for, more
+ * departments than the whole. */
 static void many_cases_add(void)
 {
         begin();
@@ -119,6 +120,7 @@ static void many_cases_add(void)
                 c.territory = arena_textf(arena, "T-%d", i * 7 % 5000);
                 c.owner = c.measure.rep = arena_textf(arena, "rep-%d", i / 2500 + i % 7);
                 c.measure.unit = arena_textf(arena, "unit-%d", 9 - i / 4000);
+                c.measure.department = arena_textf(arena, "D-%d", i / 2);
                 c.measure.asked_at = noon_plus(i);
                 c.measure.promised_at = c.window_ends_at = noon_plus(i + 5000);
                 c.first_contact_at = i % 5 > 0 ? noon_plus(i + i * 31 % 9000) : WALL_NONE;
@@ -159,6 +161,7 @@ static void figures_that_are_counted_in_two_halves_are_the_same(void **state UNU
         const FigureQuery queries[] = {
                 { .now = now, .by = { BY_REP } },
                 { .now = now, .by = { BY_TERRITORY } },
+                { .now = now, .by = { BY_DEPARTMENT } },
                 { .now = now, .by = { BY_RULE }, .scope = BY_UNIT, .name = TEXT("unit-8"), .sees_others = true },
         };
         many_cases_add();
