@@ -346,12 +346,12 @@ const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, 
 {
         IcsReader r = { .arena = arena, .zones = zone_cache_new(arena, NULL), .from = from, .until = until };
         Buffer kept = buffer_in(arena);
-        r.worked_before = clock_worked();
         content = text_without_bom(content);
         content = lines_unfold(content, arena);
         r.fault = text_is_utf8(content) ? lines_sift(content, &kept) : "it is not UTF-8";
         if (r.fault)
                 return r.fault;
+        r.worked_before = clock_worked(); /* so far it took as long as the text is, whatever its dates are */
         r.calendar = icalparser_parse_string(buffer_text(&kept).data);
         if (!r.calendar || icalcomponent_isa(r.calendar) != ICAL_VCALENDAR_COMPONENT)
                 r.fault = NOT_WHOLE;
