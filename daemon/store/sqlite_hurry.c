@@ -43,32 +43,36 @@ _Static_assert(offsetof(CasePlace, number) == offsetof(HeapKey, number), "they a
 /* ---- writing behind --------------------------------------------------------------------------------------------- */
 
 /* The marks of the statement that waits for this are in the store's own scratch. */
-static int recent_write(Store *store, RecentCase *slot)
+static int late_write(Store *store, StatementId id, const void *row, const BoundValue *values)
 {
-        Hurry *h = store->hurry;
-        if (!slot->memory || slot->is_written)
-                return 0;
         Arena *scratch = store->scratch;
-        store->scratch = h->scratch;
-        int r = slot->stored == 0 ? statement_run(store, STATEMENT_CASE_ADD, &slot->c, NULL)
-                                  : statement_run(store, STATEMENT_CASE_SAVE, &slot->c,
-                                                  VALUES(V_INTEGER(slot->c.number), V_INTEGER(slot->stored)));
+        store->scratch = store->hurry->scratch;
+        int r = statement_run(store, id, row, values);
         store->scratch = scratch;
-        slot->stored = slot->c.sequence;
-        slot->is_written = true;
         if (r < 0) /* there is no memory left, and who has asked cannot be told */
                 store_leave(store, -EIO);
         return r;
 }
 
-/* From here on the rows have those of all cases that there are. */
+static int recent_write(Store *store, RecentCase *slot)
+{
+        if (!slot->memory || slot->is_written)
+                return 0;
+        int r = slot->stored == 0 ? late_write(store, STATEMENT_CASE_ADD, &slot->c, NULL)
+                                  : late_write(store, STATEMENT_CASE_SAVE, &slot->c,
+                                               VALUES(V_INTEGER(slot->c.number), V_INTEGER(slot->stored)));
+        slot->stored = slot->c.sequence;
+        slot->is_written = true;
+        return r;
+}
+
+/* The cases that have any keep theirs in rows from now on, and so do all older ones. */
 static void deliveries_write(Store *store)
 {
         Hurry *h = store->hurry;
         for (size_t i = 0; i < h->case_count; i++)
                 for (const Delivery *d = h->deliveries[i]; d; d = d->next)
-                        if (statement_run(store, STATEMENT_DELIVERY_ADD, d, NULL) < 0)
-                                store_leave(store, -EIO);
+                        (void)late_write(store, STATEMENT_DELIVERY_ADD, d, NULL);
         h->first_case += (int64_t)h->case_count;
         h->case_count = h->case_capacity = 0;
         h->deliveries = NULL;
@@ -78,12 +82,8 @@ static void deliveries_write(Store *store)
 static void rows_bring_up(Store *store, StatementId id)
 {
         Hurry *h = store->hurry;
-        if (h->needs_deliveries[id] && h->case_count > 0) {
-                Arena *scratch = store->scratch;
-                store->scratch = h->scratch;
+        if (h->needs_deliveries[id] && h->case_count > 0)
                 deliveries_write(store);
-                store->scratch = scratch;
-        }
         if (!h->needs_cases[id])
                 return;
         for (size_t i = 0; i < h->listed_count; i++) {
