@@ -832,7 +832,7 @@ int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) M
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The same in half the time, where there are many and a processor is free: the older ones, as they are at this moment, may go
+/* The same on two processors, where a reader of SQLite finds many: the older ones, as they are at this moment, may go
  * to `visit` with older_userdata (NULL: never) in another thread. is_brief: department, territory, rule and source may lack. */
 int store_facts_halved(Store *store, WallTime from, WallTime until, bool is_brief, FactVisit visit, void *userdata,
                        void *older_userdata) MUST_CHECK;

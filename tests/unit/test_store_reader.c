@@ -1,5 +1,3 @@
-#include <math.h>
-
 #include "report/figures.h"
 #include "store_turns.h"
 #include "turn/turn.h"
