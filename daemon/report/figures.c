@@ -1,5 +1,5 @@
 /* figures.c - one walk through the cases adds each to its groups. Only waits are kept one by one: they are sorted once, and
- * one pass over them gives the medians of all groups. Very many cases are counted in two halves, side by side. */
+ * one pass over them gives the medians of all groups. */
 #include <errno.h>
 #include <math.h>
 #include <stdlib.h>
@@ -32,8 +32,8 @@ typedef struct WaitSample {
 } WaitSample;
 
 typedef struct WaitSamples {
-        WaitSample *items;      /* mapped: only what is filled takes memory, and unlike the heap it is given back */
-        size_t count, capacity; /* which is set from the start */
+        WaitSample *items; /* mapped: only what is filled takes memory, and unlike the heap it is given back */
+        size_t count, capacity;
 } WaitSamples;
 
 typedef struct Counting {
@@ -164,8 +164,8 @@ static int waiting_count(const Fact *fact, void *userdata)
 /* What a case adds to each group that it is in. */
 typedef struct Contribution {
         bool is_claimed, is_sampled, is_excused, is_delayed;
-        unsigned figures; /* that it has a value of, a bit each */
         double values[FIGURE_MAX];
+        Moments moments[FIGURE_MAX]; /* of nothing where it has no value: adding that takes less than asking */
 } Contribution;
 
 static void contribution_find(const Fact *f, WallTime now, Contribution *ret)
@@ -174,10 +174,12 @@ static void contribution_find(const Fact *f, WallTime now, Contribution *ret)
         ret->is_sampled = ret->is_claimed && f->confirmation != CONFIRMATION_NONE;
         ret->is_excused = fact_is_excused(f);
         ret->is_delayed = fact_is_delayed(f);
-        ret->figures = 0;
         fact_values(f, now, ret->values);
-        for (int id = 0; id < FIGURE_MAX; id++)
-                ret->figures |= (unsigned)!isnan(ret->values[id]) << id;
+        for (int id = 0; id < FIGURE_MAX; id++) {
+                const bool has_value = !isnan(ret->values[id]);
+                const double x = has_value ? ret->values[id] : 0;
+                ret->moments[id] = (Moments){ has_value, x, x * x };
+        }
 }
 
 static void figures_add(Figures *to, const Contribution *c)
@@ -187,31 +189,28 @@ static void figures_add(Figures *to, const Contribution *c)
         to->sampled += c->is_sampled;
         to->excused += c->is_excused;
         to->delayed += c->is_delayed;
-        for (unsigned left = c->figures; left != 0; left &= left - 1)
-                moments_add(&to->of[__builtin_ctz(left)].moments, c->values[__builtin_ctz(left)]);
-}
-
-static void unit_note(Figures *group, Text unit, Arena *arena)
-{
-        if (unit.len > 0 && (!group->unit.data || text_compare(unit, group->unit) < 0))
-                group->unit = arena_text(arena, unit);
+#pragma GCC unroll 16
+        for (int id = 0; id < FIGURE_MAX; id++)
+                moments_join(&to->of[id].moments, c->moments[id]);
 }
 
 static void group_count(const Counting *k, Figures *group, Grouping by, const Fact *f, const Contribution *c)
 {
-        if (by == BY_REP || by == BY_TERRITORY)
-                unit_note(group, f->unit, k->arena);
+        if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
+            (!group->unit.data || text_compare(f->unit, group->unit) < 0))
+                group->unit = arena_text(k->arena, f->unit);
         figures_add(group, c);
 }
 
 static int wait_keep(WaitSamples *waits, WaitSample sample)
 {
         if (!waits->items) {
-                void *items = mmap(NULL, waits->capacity * sizeof(sample), PROT_READ | PROT_WRITE,
+                const size_t capacity = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(sample);
+                void *items = mmap(NULL, capacity * sizeof(sample), PROT_READ | PROT_WRITE,
                                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
                 if (items == MAP_FAILED)
                         return -E2BIG;
-                waits->items = items;
+                *waits = (WaitSamples){ items, 0, capacity };
         }
         if (waits->count == waits->capacity)
                 return -E2BIG;
@@ -273,91 +272,6 @@ static int fact_count(const Fact *f, void *userdata)
         return r;
 }
 
-/* ---- two halves ------------------------------------------------------------------------------------------------- */
-
-static void figures_join(Figures *to, const Figures *more, Arena *arena)
-{
-        to->cases += more->cases;
-        to->excused += more->excused;
-        to->delayed += more->delayed;
-        to->untold += more->untold;
-        to->claimed += more->claimed;
-        to->sampled += more->sampled;
-        to->waiting += more->waiting;
-        to->overdue += more->overdue;
-        unit_note(to, more->unit, arena);
-        for (int id = 0; id < FIGURE_MAX; id++)
-                moments_join(&to->of[id].moments, more->of[id].moments);
-}
-
-/* Gives the place that each of the groups has now. */
-static uint16_t *groups_join(GroupSet *to, const GroupSet *more, Arena *arena)
-{
-        uint16_t *places = arena_array(arena, uint16_t, more->count + 1);
-        for (size_t i = 0; i < more->count; i++) {
-                places[i] = group_find(to, more->items[i].name, arena);
-                figures_join(&to->items[places[i]], &more->items[i], arena);
-        }
-        return places;
-}
-
-/* -E2BIG also where there is no room for all groups: which of them are nameless then depends on the order of the cases. */
-static int counting_join(Counting *k, const Counting *more)
-{
-        const uint16_t *places[GROUPINGS_MAX];
-        (void)groups_join(&k->scope, &more->scope, k->arena);
-        bool is_full = k->scope.count == GROUPS_MAX;
-        for (size_t i = 0; i < GROUPINGS_MAX; i++) {
-                places[i] = groups_join(&k->by[i], &more->by[i], k->arena);
-                is_full |= k->by[i].count == GROUPS_MAX;
-        }
-        figures_join(&k->all, &more->all, k->arena);
-        k->waiting_seen += more->waiting_seen;
-        int r = is_full && more->all.cases + more->all.waiting + (int64_t)more->scope.count > 0 ? -E2BIG : 0;
-        for (int clock = 0; clock < CLOCKS; clock++)
-                for (size_t at = 0; at < more->waits[clock].count && r >= 0; at++) {
-                        WaitSample sample = more->waits[clock].items[at];
-                        pause_at(at);
-                        for (size_t i = 0; i < GROUPINGS_MAX; i++)
-                                sample.groups[i] = places[i][sample.groups[i]];
-                        r = wait_keep(&k->waits[clock], sample);
-                }
-        return r;
-}
-
-static Counting *counting_new(const Config *config, const FigureQuery *query, size_t waits_max)
-{
-        Arena *arena = arena_new(2 * sizeof(Counting));
-        Counting *k = arena_new_of(arena, Counting);
-        k->config = config;
-        k->query = query;
-        k->arena = arena;
-        for (int i = 0; i < CLOCKS; i++)
-                k->waits[i].capacity = waits_max;
-        return k;
-}
-
-static void counting_freep(Counting **k)
-{
-        if (!*k)
-                return;
-        for (int i = 0; i < CLOCKS; i++)
-                if ((*k)->waits[i].items)
-                        (void)munmap((*k)->waits[i].items, (*k)->waits[i].capacity * sizeof(WaitSample));
-        (void)arena_free((*k)->arena);
-}
-
-static int period_count(Store *store, Counting *k, bool may_halve)
-{
-        const FigureQuery *q = k->query;
-        CLEANUP(counting_freep) Counting *older = may_halve ? counting_new(k->config, q, k->waits->capacity / 2) : NULL;
-        bool is_brief = q->scope < BY_DEPARTMENT || q->scope > BY_SOURCE;
-        for (size_t i = 0; i < GROUPINGS_MAX; i++)
-                is_brief &= q->by[i] < BY_DEPARTMENT || q->by[i] > BY_SOURCE;
-        int r = store_facts_halved(store, q->from, q->until, is_brief, fact_count, k, older);
-        return r >= 0 && older ? counting_join(k, older) : r;
-}
-
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
 
 static void few_waits_sort(WaitSample *items, size_t count)
@@ -384,37 +298,30 @@ static void waits_sort(WaitSample *items, size_t count, int shift)
                 next[byte] = sum;
                 ends[byte] = sum += ends[byte];
         }
-        for (size_t byte = 0, first = 0, moves = 0; byte < 256; first = ends[byte++]) {
-                while (next[byte] < ends[byte]) {
-                        WaitSample *here = &items[next[byte]], moved = *here;
-                        WaitSample *there = &items[next[moved.key >> shift & 255]++];
-                        *here = *there;
-                        *there = moved;
-                        pause_at(++moves);
-                }
-                if (shift >= 8 && ends[byte] - first > 1)
+        /* Each swap puts one in its place. What it gets for it waits for the next sweep, so no swap waits for another. */
+        for (size_t placed = 0; placed < count;)
+                for (size_t byte = 0; byte < 256; byte++)
+                        for (size_t at = next[byte]; at < ends[byte]; at++) {
+                                const WaitSample moved = items[at];
+                                WaitSample *there = &items[next[moved.key >> shift & 255]++];
+                                items[at] = *there;
+                                *there = moved;
+                                pause_at(++placed);
+                        }
+        for (size_t byte = 0, first = 0; shift >= 8 && byte < 256; first = ends[byte++])
+                if (ends[byte] - first > 1)
                         waits_sort(items + first, ends[byte] - first, shift - 8);
-        }
 }
 
-typedef struct MedianWork {
-        Counting *k;
-        int clock;
-} MedianWork;
-
-/* Touches nothing but what is of its own clock. */
-static void medians_find(void *userdata)
+static void medians_find(Counting *k, int clock)
 {
-        const MedianWork *work = userdata;
-        Counting *k = work->k;
-        const WaitSamples *waits = &k->waits[work->clock];
-        const int id = FIGURE_WAIT + work->clock;
-        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const WaitSamples *waits = &k->waits[clock];
+        const int id = FIGURE_WAIT + clock;
         Survival all = survival_of(k->all.of[id].moments.n), *curves[GROUPINGS_MAX];
         size_t groupings = 0;
         for (; groupings < GROUPINGS_MAX && k->query->by[groupings]; groupings++) {
                 const GroupSet *set = &k->by[groupings];
-                curves[groupings] = arena_array(arena, Survival, set->count);
+                curves[groupings] = arena_array(k->arena, Survival, set->count);
                 for (size_t i = 0; i < set->count; i++)
                         curves[groupings][i] = survival_of(set->items[i].of[id].moments.n);
         }
@@ -539,8 +446,8 @@ static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
 
 static void table_make(Counting *k, Arena *arena, FigureTable *ret)
 {
-        MedianWork clocks[CLOCKS] = { { k, 0 }, { k, 1 } };
-        run_beside(medians_find, &clocks[0], &clocks[1]);
+        for (int clock = 0; clock < CLOCKS; clock++)
+                medians_find(k, clock);
         for (FigureId id = 0; id < FIGURE_MAX; id++)
                 figure_hide(k, id);
         groups_estimate(&k->all, 1);
@@ -574,15 +481,18 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
-        const size_t waits_max = (size_t)memory_share(8, 1 << 20, 256 << 20) / sizeof(WaitSample);
-        int r = -E2BIG;
-        for (int round = 0; round < 2 && r == -E2BIG; round++) { /* what does not fit in halves may in one piece */
-                CLEANUP(counting_freep) Counting *k = counting_new(config, query, waits_max);
-                r = period_count(store, k, round == 0);
-                if (r >= 0 && query->with_all_waiting)
-                        r = others_count(store, k);
-                if (r >= 0)
-                        table_make(k, arena, ret);
-        }
+        CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
+        Counting *k = arena_new_of(scratch, Counting);
+        k->config = config;
+        k->query = query;
+        k->arena = scratch;
+        int r = store_facts(store, query->from, query->until, fact_count, k);
+        if (r >= 0 && query->with_all_waiting)
+                r = others_count(store, k);
+        if (r >= 0)
+                table_make(k, arena, ret);
+        for (int i = 0; i < CLOCKS; i++)
+                if (k->waits[i].items)
+                        (void)munmap(k->waits[i].items, k->waits[i].capacity * sizeof(WaitSample));
         return MIN_OF(r, 0);
 }

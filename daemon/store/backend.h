@@ -44,6 +44,7 @@ typedef struct Table Table; /* table.h */
 typedef struct Driver Driver;
 typedef struct Ahead Ahead;
 typedef struct Hurry Hurry;
+typedef struct Shelf Shelf;
 
 struct Store {
         const Driver *driver;
@@ -77,7 +78,8 @@ struct Store {
         int uncompiled; /* the error, if the last one could not be compiled */
         struct BoundValue *bound[STATEMENT_MAX]; /* to each, the last time */
         struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
-        Store *twin;            /* a reader's: reads half of the cases of a long report, on another processor */
+        Shelf *shelf;           /* a reader's */
+        struct Changes *changes; /* the writer's, for the shelves */
         int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */
         int log_frames; /* ... and those behind them */
         struct RowWalk *walk; /* that is under way */
@@ -227,6 +229,21 @@ int64_t hurry_delivery_last(const Store *store);
 /* All that the case has, the newest first, by `next`. False: their rows have them, as in each store that is in no hurry. */
 bool hurry_deliveries(Store *store, int64_t case_number, Delivery **ret_first);
 int hurry_delivery_save(Store *store, Delivery *first, const Delivery *row, DeliveryState from); /* rows that it changed */
+
+/* ---- sqlite_shelf.c: only where there is a store->shelf ---- */
+
+enum {
+        BLOCK_CASES = 256 /* the block of a case is its number divided by this */
+};
+
+/* These three within a transaction that has read something. */
+bool shelf_has(Shelf *shelf, int64_t block); /* and none of its cases has changed since */
+Text shelf_get(Shelf *shelf, int64_t block, Arena *arena); /* absent: it has not */
+void shelf_put(Shelf *shelf, int64_t block, Text bytes);   /* as this transaction sees them; what goes wrong empties it */
+bool shelf_is_interrupted(Shelf *shelf);                   /* since the transaction began */
+/* Around a round that puts what it lacks. False: it lacks nothing. */
+bool shelf_round_begin(Shelf *shelf);
+const char *shelf_fault(const Shelf *shelf); /* why it takes nothing until the next round; NULL: it does */
 
 /* ---- numbered.c ---- */
 

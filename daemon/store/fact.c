@@ -1,5 +1,6 @@
-/* Cases for figures: nothing is copied, and there is no index for them, which each answer would pay for.
- * An id begins with the time of the first answer, so the index of ids says between which numbers a period lies. */
+/* Cases for figures. There is no index for them, which each answer would pay for: an id begins with the time of the first
+ * answer, so the index of ids says between which numbers a period lies. Most of a long report would be SQLite taking rows of
+ * sixty columns apart, so a reader packs the facts of each block of numbers, and keeps them on its shelf. */
 #include "backend.h"
 
 #include <errno.h>
@@ -7,7 +8,7 @@
 #include "base/beside.h"
 
 enum {
-        HALVED_CASES_MIN = 1024 /* fewer are not worth a thread */
+        BLOCK_ARENA_BYTES = 96 * 1024
 };
 
 typedef struct FactWalk {
@@ -16,10 +17,34 @@ typedef struct FactWalk {
         int64_t first, last; /* numbers */
         FactVisit visit;
         void *userdata;
-        StatementId id; /* that is under way */
-        bool is_twin;   /* its store is, and has no transaction yet */
-        int result;
 } FactWalk;
+
+typedef struct FactMember {
+        size_t offset;
+        enum {
+                AS_INTEGER,
+                AS_REAL,
+                AS_ENUM,
+                AS_OUTCOME,
+                AS_TEXT,
+                AS_NAME
+        } kind;
+} FactMember;
+
+/* The columns of FACTS_WHERE. */
+#define AT(member) offsetof(Fact, member)
+static const FactMember MEMBERS[] = {
+        { AT(number), AS_INTEGER },      { AT(mode), AS_ENUM },          { AT(asked_at), AS_INTEGER },
+        { AT(promised_at), AS_INTEGER }, { AT(reached_at), AS_INTEGER }, { AT(closed_at), AS_INTEGER },
+        { AT(waits_until), AS_INTEGER }, { AT(owner), AS_TEXT },         { AT(rep), AS_TEXT },
+        { AT(unit), AS_TEXT },           { AT(department), AS_TEXT },    { AT(territory), AS_TEXT },
+        { AT(rule), AS_TEXT },           { AT(source), AS_NAME },        { AT(outcome), AS_OUTCOME },
+        { AT(cause), AS_TEXT },          { AT(worth), AS_REAL },         { AT(our_delay), AS_INTEGER },
+        { AT(worked), AS_REAL },         { AT(score), AS_REAL },         { AT(second_score), AS_REAL },
+        { AT(second_at), AS_INTEGER },   { AT(confirmation), AS_ENUM },
+};
+
+/* ---- from their rows -------------------------------------------------------------------------------------------- */
 
 static Text text_of(const Driver *d, Cursor *s, int column)
 {
@@ -27,43 +52,46 @@ static Text text_of(const Driver *d, Cursor *s, int column)
         return text.len > 0 ? text : TEXT_NONE;
 }
 
-/* The columns of FACTS_WHERE. False: this program cannot have written them. */
+static bool member_read(Store *store, const Driver *d, Cursor *s, int i, void *to)
+{
+        Text text;
+        switch (MEMBERS[i].kind) {
+        case AS_INTEGER:
+                *(int64_t *)to = d->integer(s, i);
+                break;
+        case AS_REAL:
+                *(Real *)to = d->real(s, i);
+                break;
+        case AS_ENUM:
+                *(unsigned *)to = (unsigned)d->integer(s, i);
+                break;
+        case AS_OUTCOME:
+                *(Outcome *)to = OUTCOME_MAX;
+                text = text_of(d, s, i);
+                return !text.data || outcome_parse(text, to);
+        case AS_TEXT:
+                *(Text *)to = text_of(d, s, i);
+                break;
+        case AS_NAME:
+                return name_of_number(store, d->integer(s, i), NULL, to);
+        }
+        return true;
+}
+
+/* False: this program cannot have written them. */
 static bool fact_read(const FactWalk *w, const Driver *d, Cursor *s, Fact *f)
 {
-        int i = 0;
-        f->number = d->integer(s, i++);
-        f->mode = (CaseMode)d->integer(s, i++);
-        f->asked_at.us = d->integer(s, i++);
-        f->promised_at.us = d->integer(s, i++);
-        f->reached_at.us = d->integer(s, i++);
-        f->closed_at.us = d->integer(s, i++);
-        f->waits_until.us = d->integer(s, i++);
-        f->owner = text_of(d, s, i++);
-        f->rep = text_of(d, s, i++);
-        f->unit = text_of(d, s, i++);
-        const Text outcome = text_of(d, s, i++);
-        f->cause = text_of(d, s, i++);
-        f->worth = d->real(s, i++);
-        f->our_delay.us = d->integer(s, i++);
-        f->worked = d->real(s, i++);
-        f->score = d->real(s, i++);
-        f->second_score = d->real(s, i++);
-        f->second_at.us = d->integer(s, i++);
-        f->confirmation = (Confirmation)d->integer(s, i++);
-        const bool is_brief = w->id == STATEMENT_FACTS_BRIEF;
-        f->department = is_brief ? TEXT_NONE : text_of(d, s, i++);
-        f->territory = is_brief ? TEXT_NONE : text_of(d, s, i++);
-        f->rule = is_brief ? TEXT_NONE : text_of(d, s, i++);
+        for (int i = 0; i < (int)COUNT_OF(MEMBERS); i++)
+                if (!member_read(w->store, d, s, i, (char *)f + MEMBERS[i].offset))
+                        return false;
         f->rep = f->rep.data ? f->rep : f->owner;
-        f->outcome = OUTCOME_MAX;
-        return f->mode < MODE_MAX && (!outcome.data || outcome_parse(outcome, &f->outcome)) &&
-               name_of_number(w->store, is_brief ? 0 : d->integer(s, i), NULL, &f->source);
+        return f->mode < MODE_MAX;
 }
 
 static int fact_visit(const Driver *reads, Cursor *row, void *userdata)
 {
         const FactWalk *w = userdata;
-        Fact fact;
+        Fact fact = { 0 };
         return fact_read(w, reads, row, &fact) ? w->visit(&fact, w->userdata)
                                                : row_unreadable(w->store, "case", fact.number);
 }
@@ -72,13 +100,12 @@ static int facts_walk(FactWalk *w, StatementId id)
 {
         const Driver *d = w->store->driver;
         const int64_t until = wall_is_set(w->until) ? w->until.us - 1 : INT64_MAX;
-        const bool has_numbers = id == STATEMENT_FACTS || id == STATEMENT_FACTS_BRIEF || id == STATEMENT_FACTS_WOKEN;
+        const bool has_numbers = id == STATEMENT_FACTS || id == STATEMENT_FACTS_WOKEN;
         Cursor *s = d->ask(
                 w->store, id,
                 has_numbers ? VALUES(V_INTEGER(w->from.us), V_INTEGER(until), V_INTEGER(w->first), V_INTEGER(w->last))
                             : VALUES(V_INTEGER(w->from.us), V_INTEGER(until)),
                 true);
-        w->id = id;
         int r = d->walk(w->store, s, fact_visit, w);
         d->done(w->store, s);
         return r;
@@ -105,37 +132,177 @@ static int numbers_find(FactWalk *w)
         return r;
 }
 
+/* ---- packed: of each fact a bit for each member that is not as in the one before, then these; a text behind its length ---- */
+
+typedef uint32_t MemberBits;
+_Static_assert(COUNT_OF(MEMBERS) <= 8 * sizeof(MemberBits), "a bit for each");
+
+enum {
+        REAL_BYTES = offsetof(Real, is_known) + sizeof(bool) /* without its padding */
+};
+
+typedef struct Packing {
+        Buffer bytes;
+        Fact before;
+} Packing;
+
+/* False: it is as before. */
+static bool member_pack(Packing *p, const Fact *f, FactMember member)
+{
+        const void *from = (const char *)f + member.offset;
+        void *before = (char *)&p->before + member.offset;
+        if (member.kind < AS_TEXT) {
+                const size_t bytes = member.kind == AS_INTEGER ? sizeof(int64_t)
+                                     : member.kind == AS_REAL  ? REAL_BYTES
+                                                               : sizeof(unsigned);
+                if (memcmp(before, from, bytes) == 0)
+                        return false;
+                buffer_put(&p->bytes, (Text){ memcpy(before, from, bytes), bytes });
+                return true;
+        }
+        const Text text = *(const Text *)from;
+        const uint32_t len = (uint32_t)text.len;
+        if (text_compare(text, *(Text *)before) == 0)
+                return false;
+        buffer_put(&p->bytes, (Text){ (const char *)&len, sizeof(len) });
+        buffer_put(&p->bytes, text);
+        *(Text *)before = (Text){ p->bytes.data + p->bytes.len - len, len }; /* also when the buffer has grown */
+        return true;
+}
+
+static int fact_pack(const Fact *f, void *userdata)
+{
+        Packing *p = userdata;
+        const size_t start = p->bytes.len;
+        MemberBits changed = 0;
+        buffer_put(&p->bytes, (Text){ (const char *)&changed, sizeof(changed) });
+        for (size_t i = 0; i < COUNT_OF(MEMBERS); i++)
+                changed |= (MemberBits)member_pack(p, f, MEMBERS[i]) << i;
+        memcpy(p->bytes.data + start, &changed, sizeof(changed));
+        return 0;
+}
+
+static const char *bytes_take(const char *at, void *to, size_t count)
+{
+        memcpy(to, at, count);
+        return at + count;
+}
+
+/* Over the one before; gives where the next begins. The shelf gives back nothing but what was put there. */
+static const char *fact_unpack(const char *at, Fact *f)
+{
+        MemberBits changed;
+        for (at = bytes_take(at, &changed, sizeof(changed)); changed != 0; changed &= changed - 1) {
+                const FactMember member = MEMBERS[__builtin_ctz(changed)];
+                void *to = (char *)f + member.offset;
+                if (member.kind == AS_INTEGER) {
+                        at = bytes_take(at, to, sizeof(int64_t));
+                } else if (member.kind == AS_REAL) {
+                        at = bytes_take(at, to, REAL_BYTES);
+                } else if (member.kind < AS_TEXT) {
+                        at = bytes_take(at, to, sizeof(unsigned));
+                } else {
+                        uint32_t len;
+                        at = bytes_take(at, &len, sizeof(len));
+                        *(Text *)to = (Text){ len > 0 ? at : NULL, len };
+                        at += len;
+                }
+        }
+        return at;
+}
+
+/* ---- in blocks -------------------------------------------------------------------------------------------------- */
+
+/* The first one that has a case from this number on. 0: there is none. */
+static int block_find(Store *reader, int64_t number, int64_t *ret)
+{
+        give_way();
+        if (shelf_is_interrupted(reader->shelf))
+                return store_refuse(reader, -ECANCELED, "interrupted");
+        int r = number_find(reader, STATEMENT_CASE_FROM, VALUES(V_INTEGER(number)), -1, &number);
+        *ret = number / BLOCK_CASES;
+        return r < 0 ? r : number >= 0;
+}
+
+static int block_pack(Store *reader, int64_t block, Arena *arena, Text *ret)
+{
+        const int64_t first = block * BLOCK_CASES;
+        Packing p = { buffer_in(arena) };
+        FactWalk w = { reader, { INT64_MIN }, WALL_NONE, first, first + BLOCK_CASES - 1, fact_pack, &p };
+        int r = facts_walk(&w, STATEMENT_FACTS);
+        *ret = buffer_text(&p.bytes);
+        if (r >= 0)
+                shelf_put(reader->shelf, block, *ret);
+        return r;
+}
+
+/* Finds what STATEMENT_FACTS would. */
+static int block_walk(const FactWalk *w, int64_t block, Arena *arena)
+{
+        Text bytes = shelf_get(w->store->shelf, block, arena);
+        int r = bytes.data ? 0 : block_pack(w->store, block, arena, &bytes);
+        Fact f = { 0 };
+        for (const char *at = bytes.data; r >= 0 && at < bytes.data + bytes.len;) {
+                at = fact_unpack(at, &f);
+                if (f.number >= w->first && f.number <= w->last && f.asked_at.us >= w->from.us &&
+                    (f.asked_at.us < w->until.us || !wall_is_set(w->until)))
+                        r = w->visit(&f, w->userdata);
+        }
+        return r;
+}
+
+static int blocks_walk(const FactWalk *w)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
+        int r = 0;
+        for (int64_t block, next = w->first; r >= 0 && next <= w->last; next = (block + 1) * BLOCK_CASES) {
+                r = block_find(w->store, next, &block);
+                if (r <= 0)
+                        break;
+                r = block_walk(w, block, arena);
+                arena_reset(arena);
+        }
+        return r;
+}
+
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
-        return store_facts_halved(store, from, until, false, visit, userdata, NULL);
-}
-
-static void half_walk(void *userdata)
-{
-        FactWalk *w = userdata;
-        w->result = w->is_twin ? store_begin(w->store) : 0;
-        if (w->result >= 0)
-                w->result = facts_walk(w, w->id);
-        if (w->is_twin)
-                store_rollback(w->store);
-}
-
-int store_facts_halved(Store *store, WallTime from, WallTime until, bool is_brief, FactVisit visit, void *userdata,
-                       void *older_userdata)
-{
-        FactWalk w = { store, from, until, 0, 0, visit, userdata, is_brief ? STATEMENT_FACTS_BRIEF : STATEMENT_FACTS };
+        FactWalk w = { store, from, until, 0, 0, visit, userdata };
         int r = numbers_find(&w);
-        if (r < 0)
-                return r;
-        const bool is_halved = store->twin && older_userdata && w.last - w.first >= HALVED_CASES_MIN;
-        const int64_t middle = w.first + (w.last - w.first) / 2;
-        FactWalk newer = w, older = { store->twin, from, until, w.first, middle, visit, older_userdata, w.id, true };
-        newer.first = is_halved ? middle + 1 : w.first;
-        run_beside(half_walk, &newer, is_halved ? &older : NULL);
-        if (older.result < 0)
-                return store_refuse(store, older.result, "%s", store->twin->error);
-        return newer.result < 0 ? newer.result : facts_walk(&w, STATEMENT_FACTS_WOKEN);
+        if (r >= 0)
+                r = store->shelf && store->has_begun ? blocks_walk(&w) : facts_walk(&w, STATEMENT_FACTS);
+        return r < 0 ? r : facts_walk(&w, STATEMENT_FACTS_WOKEN);
 }
+
+int store_facts_pack(Store *reader, int64_t *next)
+{
+        enum {
+                LOOKS_A_STEP = 2048,
+                LOOKS_A_PACKING = 64 /* take as long as that */
+        };
+        int64_t block, from = *next;
+        *next = 0;
+        if (!reader->shelf || !reader->has_begun || (from == 0 && !shelf_round_begin(reader->shelf)))
+                return 0;
+        CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
+        for (int looks = 0; looks < LOOKS_A_STEP; looks++, from = (block + 1) * BLOCK_CASES) {
+                Text bytes;
+                int r = block_find(reader, from, &block);
+                if (r <= 0)
+                        return r;
+                if (shelf_has(reader->shelf, block))
+                        continue;
+                r = block_pack(reader, block, arena, &bytes);
+                if (r < 0 || shelf_fault(reader->shelf))
+                        return r < 0 ? r : store_refuse(reader, -EAGAIN, "%s", shelf_fault(reader->shelf));
+                arena_reset(arena);
+                looks += LOOKS_A_PACKING;
+        }
+        *next = from;
+        return 0;
+}
+
+/* ---- the rest --------------------------------------------------------------------------------------------------- */
 
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata)
 {

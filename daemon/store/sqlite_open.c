@@ -117,6 +117,7 @@ static int log_note(void *userdata, sqlite3 *db UNUSED, const char *name UNUSED,
         if (frames <= store->log_copied) /* it has begun anew */
                 store->log_copied = 0;
         store->log_frames = frames - store->log_copied;
+        changes_committed(store);
         return SQLITE_OK;
 }
 
@@ -136,6 +137,7 @@ static int connect_file(const Opening *o)
         int r = code == SQLITE_OK ? run_sql(o, SETTINGS) : refuse_code(o, code);
         if (r >= 0)
                 r = run_sql(o, "PRAGMA journal_mode = WAL"); /* the first access: here it shows what the file is */
+        changes_watch(o->store);
         (void)sqlite3_wal_hook(o->store->db, log_note, o->store);
         if (r < 0)
                 return r;
@@ -305,9 +307,6 @@ int sqlite_open_reader(const Store *store, Store *reader)
         int code = reader_open(store, &reader->db);
         if (code == SQLITE_OK)
                 code = reader_open(store, &reader->copied);
-        reader->twin = store_new(reader->driver, store);
-        if (code == SQLITE_OK)
-                code = reader_open(store, &reader->twin->db);
-        int r = code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
-        return r < 0 ? r : store_prepare(reader->twin);
+        shelf_open(store, reader);
+        return code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
 }

@@ -58,15 +58,14 @@
 /* Not null: that would be a silence for every customer. */
 #define SILENCE_ERASED "customer = '" WORDS_ERASED "', reason = '" WORDS_ERASED "'"
 
-/* In the order of fact.c. */
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
-#define FACTS_WITH(more)                                                                                             \
-        "SELECT " EACH("number, first_mode, asked_at, promised_at, first_contact_at, closed_at, "                    \
-                       "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, "      \
-                       "outcome, cause, coalesce(amount, value), our_delay, worked, score, second_score, second_at, " \
-                       "confirmation" more)                                                                          \
+/* In the order of fact.c. */
+#define FACTS_WHERE \
+        "SELECT " EACH("number, first_mode, asked_at, promised_at, first_contact_at, closed_at, " \
+                       "CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END, owner, rep, rep_unit, " \
+                       "department, territory, rule, source, outcome, cause, coalesce(amount, value), our_delay, " \
+                       "worked, score, second_score, second_at, confirmation") \
         " FROM cases WHERE " IS_FACT " AND "
-#define FACTS_WHERE FACTS_WITH(", department, territory, rule, source")
 #define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
 
 #define STORE_STATEMENTS(X)                                                                                            \
@@ -176,7 +175,6 @@
         X(FACT_NUMBERS, LIST,                                                                                          \
           "SELECT min(" NOT_BY("number") "), max(" NOT_BY("number") ") FROM cases WHERE id >= ? AND id < ?")           \
         X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
-        X(FACTS_BRIEF, LIST, FACTS_WITH("") "number BETWEEN ?3 AND ?4 AND " IS_ASKED) \
         X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
         X(FACT_ACTS, LIST,                                                                                             \
@@ -444,6 +442,7 @@
           "INSERT INTO ageing SELECT number, 0, '*', -number FROM cases WHERE " THEIRS("?1")                           \
           " ON CONFLICT DO NOTHING")                                                                                   \
         X(CASE_LAST, TURN, "SELECT max(number) FROM cases")                                                            \
+        X(CASE_FROM, TURN, "SELECT min(number) FROM cases WHERE number >= ?")                                          \
         X(AGEING_OF_CASES, TURN, "INSERT INTO ageing " AGES_OF_CASES(1, "max") " UNION ALL " AGES_OF_CASES(2, "min"))  \
         X(DEAD_LETTER_LAST, TURN, "SELECT max(number) FROM dead_letter")                                               \
         X(AGEING_OF_LETTERS, TURN,                                                                                     \

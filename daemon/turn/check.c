@@ -1,4 +1,7 @@
-/* check.c - the store is looked through after the start: a table each second. Not one in PostgreSQL. */
+/* check.c - the store is looked through after the start: a table each second; and its facts are kept packed.
+ * Not one in PostgreSQL. */
+#include <errno.h>
+
 #include "base/notice.h"
 #include "turn/maintenance.h"
 
@@ -22,9 +25,42 @@ static void check_done(void *userdata)
                 notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables are sound", m->check.checked);
 }
 
+static void packing_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        enum {
+                MINUTE_TICKS = 60,
+                DAY_TICKS = 86400
+        };
+        Maintenance *m = userdata;
+        const int r = store_facts_pack(turn_store(turn), &m->packs_from);
+        m->packing_rest = r == -EAGAIN ? DAY_TICKS : MINUTE_TICKS;
+        if (r == -EAGAIN)
+                notice_log(NOTICE_REPORTS_SLOW, ABOUT_NOTHING, "%s", store_error(turn_store(turn)));
+}
+
+static void packing_ask(Maintenance *m);
+
+static void packing_done(void *userdata)
+{
+        Maintenance *m = userdata;
+        m->packing_under_way = false;
+        if (m->packs_from > 0 && !m->is_stopping)
+                packing_ask(m);
+}
+
+static void packing_ask(Maintenance *m)
+{
+        m->packing_under_way = true;
+        viewer_ask(m->viewer, *m->config, (Call){ .run = packing_run, .done = packing_done, .userdata = m });
+}
+
 void maintenance_tick(Maintenance *m)
 {
-        if (m->check.is_done || m->check_under_way || (*m->config)->postgresql.conninfo.data)
+        if ((*m->config)->postgresql.conninfo.data)
+                return;
+        if (!m->packing_under_way && --m->packing_rest <= 0)
+                packing_ask(m);
+        if (m->check.is_done || m->check_under_way)
                 return;
         m->check_under_way = true;
         viewer_ask(m->viewer, *m->config, (Call){ .run = check_run, .done = check_done, .userdata = m });

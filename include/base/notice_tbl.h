@@ -181,6 +181,10 @@
           "the store can be written to again", \
           "What stopped it is over, and everything that had waited goes on.", \
           "Nothing.") \
+        X(REPORTS_SLOW, WARNING, "fc912fa0df8a4ab0aac10f734a7b335d", \
+          "long reports take longer than they need", \
+          "Reports read from a temporary file, about 100 bytes for each case, which could not be written. They are still right, and nothing else is affected.", \
+          "Make room in /var/tmp, or name another folder in SQLITE_TMPDIR. It is tried again after a day, or a restart.") \
         X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
           "the store was checked after the start", \
           "Table after table is looked through when there is nothing else to do; damage would have ended the service.", \

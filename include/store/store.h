@@ -806,7 +806,8 @@ int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
 int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
 int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that of the case */
 
-/* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
+/* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. Each member stands in
+ * fact.c, too. */
 typedef struct Fact {
         int64_t number;
         CaseMode mode;
@@ -832,10 +833,10 @@ int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) M
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* The same on two processors, where a reader of SQLite finds many: the older ones, as they are at this moment, may go
- * to `visit` with older_userdata (NULL: never) in another thread. is_brief: department, territory, rule and source may lack. */
-int store_facts_halved(Store *store, WallTime from, WallTime until, bool is_brief, FactVisit visit, void *userdata,
-                       void *older_userdata) MUST_CHECK;
+/* A reader of SQLite keeps facts packed, where they are read several times as fast. This packs some of those that have
+ * changed or were never read, for some milliseconds, from the case *next on. A round begins with 0 and is over when that is
+ * left there again; also by an error. -EAGAIN: they cannot be kept now; store_facts() then reads the rows. */
+int store_facts_pack(Store *reader, int64_t *next) MUST_CHECK;
 /* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
  * those with `may_quote`. */
 typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);

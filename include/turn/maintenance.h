@@ -1,5 +1,5 @@
-/* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, and a check of each table
- * after the start. Both go step by step between the questions that people ask.
+/* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, a check of each table
+ * after the start, and each minute the facts of changed cases are packed for reports. All go step by step between the questions that people ask.
  * Owns:    the backup under way.
  * Called:  from the loop thread. */
 #pragma once
@@ -24,6 +24,9 @@ typedef struct Maintenance {
         LastBackup last_backup;
         StoreCheck check, check_found; /* the latter is the viewer's until the call is done */
         bool check_under_way;
+        int64_t packs_from; /* the viewer's while a round is under way, ... */
+        int packing_rest;   /* ... as is this: ticks until the next one */
+        bool packing_under_way;
 } Maintenance;
 
 void maintenance_load(Maintenance *m, Store *store); /* when the last backup was made */

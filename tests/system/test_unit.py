@@ -108,6 +108,30 @@ def test_the_unit_can_do_no_more_than_it_needs(env: Env):
     assert not list(found.file("/tmp").glob("tmp.*")), "its /tmp is its own"
 
 
+def test_cases_are_packed_for_reports_unasked_and_without_room_for_that_a_report_is_the_same(env: Env):
+    found = started()
+    found.ask("systemctl", "stop", UNIT)
+    with closing(sqlite3.connect(found.file("/var/lib/closedloop/closedloop.db"), isolation_level=None)) as store:
+        needed = [name for _, name, _, not_null, default, _ in store.execute("PRAGMA table_info(cases)")
+                  if not_null and default is None and name not in ("id", "state")]
+        store.execute(f"WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 30000) "
+                      f"INSERT INTO cases (id, state, asked_at, promised_at, value, {', '.join(needed)}) "
+                      f"SELECT randomblob(16), 3, i, i + 1, i {', 0' * len(needed)} FROM n")
+
+    def report() -> dict:
+        return json.loads(found.ask("closedloopctl", "--json", "report", "--period", "all"))["all"]["at_risk"]
+
+    found.ask("systemctl", "start", UNIT)
+    descriptors = f"/proc/{found.show('MainPID')}/fd"
+    eventually(lambda: re.search(r"/var/tmp/\S+ \(deleted\)", found.run("ls", "-l", descriptors).stdout), "it has a file without a name")
+    packed = report()
+    assert packed["value"] == 30000 * 30001 / 2, packed
+    found.drop_in("[Service]", "TemporaryFileSystem=/mnt:size=64k,mode=1777", "Environment=SQLITE_TMPDIR=/mnt")
+    found.ask("systemctl", "restart", UNIT)
+    eventually(lambda: "long reports take longer than they need: database or disk is full" in found.journal(), "it says so")
+    assert report() == packed and found.show("NRestarts") == "0"
+
+
 def test_whom_the_unit_lets_ask_are_root_and_the_members_of_the_group_that_is_named(env: Env):
     found = started()
     found.run("useradd", "--groups", "closedloop-admin", "night")

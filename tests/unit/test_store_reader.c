@@ -1,4 +1,7 @@
-#include "report/figures.h"
+#include <pthread.h>
+#include <signal.h>
+#include <sys/resource.h>
+
 #include "store_turns.h"
 #include "turn/turn.h"
 
@@ -108,76 +111,241 @@ static void a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage(v
         assert_int_equal(store_failure(store), 0);
 }
 
-/* Some reps and units are in one half only, and there are more territories than a half has room for, more
- * departments than the whole. */
+/* ---- packed facts ----------------------------------------------------------------------------------------------- */
+
+enum {
+        MANY = 6000 /* more than a shelf keeps in memory */
+};
+
+static void sql_do(const char *sql)
+{
+        assert_int_equal(sqlite3_exec(store->db, sql, NULL, NULL, NULL), SQLITE_OK);
+}
+
+/* Each column is now as in the case before, now not, now null. The last numbers are far away. */
 static void many_cases_add(void)
 {
         begin();
-        for (int i = 1; i <= 12000; i++) {
+        for (int i = 1; i <= MANY; i++) {
                 Case c = sample_case(i);
-                c.territory = arena_textf(arena, "T-%d", i * 7 % 5000);
-                c.owner = c.measure.rep = arena_textf(arena, "rep-%d", i / 2500 + i % 7);
-                c.measure.unit = arena_textf(arena, "unit-%d", 9 - i / 4000);
-                c.measure.department = arena_textf(arena, "D-%d", i / 2);
                 c.measure.asked_at = noon_plus(i);
-                c.measure.promised_at = c.window_ends_at = noon_plus(i + 5000);
-                c.first_contact_at = i % 5 > 0 ? noon_plus(i + i * 31 % 9000) : WALL_NONE;
                 add(&c);
         }
+        sql_do("UPDATE cases SET first_mode = number % 5, is_drill = number % 101 = 0, is_woken = number % 50 = 0, "
+               "promised_at = nullif(number % 7, 0) + asked_at, first_contact_at = nullif(number / 2 % 3, 0) + "
+               "asked_at, "
+               "closed_at = nullif(number % 4, 0), window_ends_at = number / 3, owner = nullif('o' || (number % 9), "
+               "'o0'), "
+               "rep = nullif('rep-' || (number / 2 % 300), 'rep-7'), rep_unit = iif(number % 6, 'South', ''), "
+               "department = substr(hex(zeroblob(200)), 1, nullif(number % 300, 0)), territory = 'T' || number, "
+               "rule = iif(number % 3, rule, NULL), source = iif(number % 8, source, 0), "
+               "outcome = iif(number % 3, iif(number % 2, 'lost', 'recovered'), NULL), "
+               "cause = iif(number % 5, 'her cellar', NULL), value = nullif(number % 4, 1) / 3.0, "
+               "our_delay = number % 11 / 9, worked = nullif(number % 3, 1), score = nullif(number % 11, 4), "
+               "second_score = nullif(number / 4 % 3, 2), second_at = nullif(number % 2, 0), confirmation = number % 4;"
+               "UPDATE cases SET number = number + 1000000000000 WHERE number > 5900");
         commit();
-        assert_int_equal(
-                sqlite3_exec(
-                        store->db,
-                        "UPDATE cases SET value = number % 97, worked = number % 1013, our_delay = (number % 11 = 0) "
-                        "* 1000000000, confirmation = number % 4, first_mode = iif(number % 13, 0, 1)",
-                        NULL, NULL, NULL),
-                SQLITE_OK);
 }
 
-static Text table_text(Store *from, const FigureQuery *query)
+static int fact_put(const Fact *f, void *b)
 {
-        const Config config = { .reports.at_least = 5 };
-        FigureTable table;
-        Buffer b = buffer_in(arena);
-        assert_int_equal(figures_make(from, &config, query, arena, &table), 0);
-        assert_true(table.all.cases > 1000 && table.all.untold > 0 && table.all.of[FIGURE_WAIT].estimate.value > 0);
-        for (size_t i = 0; i <= table.by[0].count; i++) {
-                const Figures *g = i == 0 ? &table.all : &table.by[0].items[i - 1];
-                JsonWriter w = json_writer(&b);
-                json_open(&w, '{');
-                json_members(&w, J_TEXT("unit", g->unit), J_INTEGER("untold", g->untold));
-                figures_write(&w, g, &(Notation){ 0 });
-                json_close(&w, '}');
+        const int64_t integers[] = { f->number,        f->mode,         f->asked_at.us,  f->promised_at.us,
+                                     f->reached_at.us, f->closed_at.us, f->second_at.us, f->waits_until.us,
+                                     f->outcome,       f->our_delay.us, f->confirmation };
+        const Text texts[] = { f->owner, f->rep, f->unit, f->department, f->territory, f->rule, f->source, f->cause };
+        const Real reals[] = { f->worth, f->worked, f->score, f->second_score };
+        buffer_put(b, (Text){ (const char *)integers, sizeof(integers) });
+        for (size_t i = 0; i < COUNT_OF(texts); i++) {
+                buffer_put(b, texts[i].data ? texts[i] : TEXT("absent"));
+                buffer_put_char(b, '|');
         }
-        return buffer_text(&b);
+        for (size_t i = 0; i < COUNT_OF(reals); i++)
+                buffer_put(b, reals[i].is_known ? (Text){ (const char *)&reals[i].number, sizeof(double) } : TEXT("?"));
+        return 0;
 }
 
-/* The writer has no twin, and reads them one by one. */
-static void figures_that_are_counted_in_two_halves_are_the_same(void **state UNUSED)
+static uint64_t facts_hash(Store *of, WallTime from, WallTime until)
 {
-        const WallTime now = noon_plus(15000);
-        const FigureQuery queries[] = {
-                { .now = now, .by = { BY_REP } },
-                { .now = now, .by = { BY_TERRITORY } },
-                { .now = now, .by = { BY_DEPARTMENT } },
-                { .now = now, .by = { BY_RULE }, .scope = BY_UNIT, .name = TEXT("unit-8"), .sees_others = true },
+        CLEANUP(arena_freep) Arena *memory = arena_new(4 << 20);
+        Buffer b = buffer_in(memory);
+        assert_int_equal(store_facts(of, from, until, fact_put, &b), 0);
+        return text_hash(buffer_text(&b));
+}
+
+/* The writer has no shelf: it reads the rows. Gives of how many blocks the reader had to. */
+static int reader_agrees(WallTime from, WallTime until)
+{
+        assert_int_equal(sqlite_compile(reader, STATEMENT_FACTS), 0);
+        (void)sqlite3_stmt_status(reader->statements[STATEMENT_FACTS], SQLITE_STMTSTATUS_RUN, true);
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(facts_hash(reader, from, until), facts_hash(store, from, until));
+        store_rollback(reader);
+        return sqlite3_stmt_status(reader->statements[STATEMENT_FACTS], SQLITE_STMTSTATUS_RUN, false);
+}
+
+#define BLOCKS_READ() reader_agrees(WALL_NONE, WALL_NONE)
+
+static int round_make(void)
+{
+        int r;
+        int64_t next = 0;
+        do {
+                assert_int_equal(store_begin(reader), 0);
+                r = store_facts_pack(reader, &next);
+                store_rollback(reader);
+        } while (next > 0);
+        return r;
+}
+
+static void packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read_again(void **state UNUSED)
+{
+        static const char *const changes[] = {
+                "UPDATE cases SET value = 17 WHERE number = 256",
+                "UPDATE cases SET cause = NULL WHERE number = 511",
+                "DELETE FROM cases WHERE number = 700",
+                "INSERT INTO cases SELECT * FROM temp.gone",
         };
         many_cases_add();
-        for (size_t i = 0; i < COUNT_OF(queries); i++)
-                assert_true(text_equal(table_text(reader, &queries[i]), table_text(store, &queries[i])));
+        sql_do("CREATE TEMP TABLE gone AS SELECT * FROM cases WHERE number = 700");
+        assert_true(BLOCKS_READ() > MANY / BLOCK_CASES);
+        assert_int_equal(BLOCKS_READ(), 0);
+        for (int from = 250; from < 260; from++)
+                assert_int_equal(reader_agrees(noon_plus(from), noon_plus(2 * from + 5)), 0);
+        for (size_t i = 0; i < COUNT_OF(changes); i++) {
+                sql_do(changes[i]);
+                assert_int_equal(BLOCKS_READ(), 1);
+                assert_int_equal(BLOCKS_READ(), 0);
+        }
+        sql_do("UPDATE cases SET score = 3");
+        assert_int_equal(round_make(), 0);
+        assert_int_equal(BLOCKS_READ(), 0);
 }
 
-static void what_ends_either_half_ends_the_walk(void **state UNUSED)
+static void what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it(void **state UNUSED)
 {
         many_cases_add();
-        for (int short_of = 0; short_of <= 2; short_of++) {
-                int rooms[3] = { 6000, 6000 };
-                rooms[short_of]--;
-                assert_int_equal(
-                        store_facts_halved(reader, WALL_NONE, WALL_NONE, true, fact_take, &rooms[0], &rooms[1]),
-                        short_of < 2 ? -E2BIG : 0);
-                assert_int_equal(rooms[0] + rooms[1], -(short_of < 2));
+        const uint64_t before = facts_hash(store, WALL_NONE, WALL_NONE);
+        begin();
+        sql_do("UPDATE cases SET value = 17 WHERE number = 1");
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
+        commit();
+        assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
+        store_rollback(reader);
+        assert_int_equal(BLOCKS_READ(), 1);
+        assert_int_not_equal(facts_hash(store, WALL_NONE, WALL_NONE), before);
+}
+
+/* Each commit moves something from one block to another. */
+static void *values_move(void *is_done)
+{
+        for (int i = 0; i < 300; i++) {
+                char sql[160];
+                (void)snprintf(
+                        sql, sizeof(sql),
+                        "UPDATE cases SET our_delay = our_delay + iif(number = %d, 1, -1) WHERE number IN (%d, %d)",
+                        i % 3 * 300 + 1, i % 3 * 300 + 1, i % 2 * 300 + 2);
+                sql_do(sql);
         }
+        *(atomic_bool *)is_done = true;
+        return NULL;
+}
+
+static int delay_add(const Fact *f, void *sum)
+{
+        *(int64_t *)sum += f->our_delay.us;
+        return 0;
+}
+
+static void a_walk_sees_one_moment_however_much_is_written_beside_it(void **state UNUSED)
+{
+        atomic_bool is_done = false;
+        pthread_t writer;
+        int64_t whole = 0;
+        many_cases_add();
+        assert_int_equal(store_facts(store, WALL_NONE, WALL_NONE, delay_add, &whole), 0);
+        assert_int_equal(pthread_create(&writer, NULL, values_move, &is_done), 0);
+        int wrong = 0;
+        while (!is_done) {
+                int64_t sum = 0;
+                wrong += store_begin(reader) < 0 || store_facts(reader, WALL_NONE, WALL_NONE, delay_add, &sum) < 0 ||
+                         sum != whole;
+                store_rollback(reader);
+        }
+        assert_int_equal(pthread_join(writer, NULL), 0);
+        assert_int_equal(wrong, 0);
+        (void)BLOCKS_READ();
+}
+
+static void no_statement_changes_cases_unseen(void **state UNUSED)
+{
+        for (StatementId id = 0; id < STATEMENT_MAX; id++)
+                assert_true(!strstr(statement_texts[id], "DELETE FROM cases") &&
+                            !strstr(statement_texts[id], "REPLACE INTO cases") &&
+                            !strstr(statement_texts[id], "REPLACE cases"));
+}
+
+/* -1: there is none. */
+static int shelf_file(void)
+{
+        for (int fd = 0; fd < 256; fd++) {
+                char name[512] = "";
+                if (readlink(arena_textf(arena, "/proc/self/fd/%d", fd).data, name, sizeof(name) - 1) > 0 &&
+                    strstr(name, "/etilqs_") && strstr(name, " (deleted)"))
+                        return fd;
+        }
+        return -1;
+}
+
+static void the_shelf_tells_nothing_and_damage_to_it_changes_no_figure(void **state UNUSED)
+{
+        many_cases_add();
+        assert_int_equal(round_make(), 0);
+        const int fd = shelf_file();
+        char *bytes = arena_alloc(arena, 4 << 20);
+        const ssize_t len = pread(fd, bytes, 4 << 20, 0);
+        assert_true(len > 500000);
+        assert_null(memmem(bytes, (size_t)len, "her cellar", 10));
+        for (off_t at = 30000; at < len; at += 50021)
+                assert_int_equal(pwrite(fd, "damage", 6, at), 6);
+        assert_true(BLOCKS_READ() > 0);
+        assert_int_equal(ftruncate(fd, 20000), 0);
+        (void)BLOCKS_READ();
+        assert_int_equal(store_failure(store), 0);
+}
+
+static void without_room_for_the_shelf_rows_are_read_until_a_round_finds_some(void **state UNUSED)
+{
+        struct rlimit before;
+        many_cases_add();
+        assert_int_equal(getrlimit(RLIMIT_FSIZE, &before), 0);
+        (void)signal(SIGXFSZ, SIG_IGN);
+        assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 100000, before.rlim_max }), 0);
+        const int r = round_make();
+        assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
+        assert_int_equal(r, -EAGAIN);
+        assert_true(BLOCKS_READ() > MANY / BLOCK_CASES);
+        assert_int_equal(shelf_file(), -1);
+        assert_int_equal(store_failure(store), 0);
+        assert_int_equal(round_make(), 0);
+        assert_int_equal(BLOCKS_READ(), 0);
+}
+
+static int fact_interrupt(const Fact *fact UNUSED, void *count)
+{
+        store_interrupt(reader);
+        return ++*(int *)count;
+}
+
+static void an_interrupt_ends_a_walk_with_its_block(void **state UNUSED)
+{
+        int count = 0;
+        many_cases_add();
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_interrupt, &count)),
+                         -ECANCELED);
+        assert_in_range(count, 1, BLOCK_CASES);
+        (void)BLOCKS_READ();
 }
 
 static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSED)
@@ -221,8 +389,13 @@ int main(void)
         const struct CMUnitTest of_sqlite[] = {
                 BESIDE(it_cannot_write),
                 BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
-                BESIDE(figures_that_are_counted_in_two_halves_are_the_same),
-                BESIDE(what_ends_either_half_ends_the_walk),
+                BESIDE(packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read_again),
+                BESIDE(what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it),
+                BESIDE(a_walk_sees_one_moment_however_much_is_written_beside_it),
+                BESIDE(no_statement_changes_cases_unseen),
+                BESIDE(the_shelf_tells_nothing_and_damage_to_it_changes_no_figure),
+                BESIDE(without_room_for_the_shelf_rows_are_read_until_a_round_finds_some),
+                BESIDE(an_interrupt_ends_a_walk_with_its_block),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
         int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,210 @@
+/* A reader's shelf: bytes that it has made of a block of cases, for as long as none of these changes.
+ *
+ * It is no part of the store. It is a temporary database, whose file has no name and goes with the process; a small one has
+ * no file at all. A cause may be a customer's words, and that file may be on another disk than the store, so what is in it is
+ * sealed with a key that only the memory has (AES-128-GCM, NIST SP 800-38D). What was damaged there is thus missing, too.
+ *
+ * Nobody else can write to the store while it is open, so the writer sees every change. It counts its commits, and notes for a
+ * block the one that will change it, before it does. Bytes are good if they were made after that commit. */
+#include "sqlite.h"
+
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum {
+        SLOTS = 8192, /* blocks that share one are made anew together */
+        TAG_BYTES = 16
+};
+
+typedef struct Changes {
+        _Atomic int64_t commits, last, of_block[SLOTS];
+} Changes;
+
+struct Shelf {
+        Changes *changes;
+        int64_t seen;       /* the transaction sees at least so many commits */
+        int64_t round_seen; /* likewise, when the last round began; -1: it has to be made again */
+        atomic_bool is_interrupted;
+        sqlite3 *db; /* NULL: it is empty */
+        sqlite3_stmt *find, *put;
+        EVP_CIPHER_CTX *cipher;
+        int64_t sealed; /* so many times: no nonce is used twice */
+        char fault[128];
+};
+
+/* ---- the writer ------------------------------------------------------------------------------------------------- */
+
+static void change_note(void *userdata, int kind UNUSED, const char *db UNUSED, const char *table, sqlite3_int64 number)
+{
+        Changes *c = userdata;
+        if (strcmp(table, "cases") != 0)
+                return;
+        const int64_t commit = atomic_load_explicit(&c->commits, memory_order_relaxed) + 1;
+        atomic_store_explicit(&c->of_block[(uint64_t)number / BLOCK_CASES % SLOTS], commit, memory_order_release);
+        atomic_store_explicit(&c->last, commit, memory_order_release);
+}
+
+/* The hook misses rows that REPLACE removes, and a DELETE without WHERE: no statement does either to cases. */
+void changes_watch(Store *store)
+{
+        store->changes = calloc(1, sizeof(Changes));
+        must(store->changes);
+        (void)sqlite3_update_hook(store->db, change_note, store->changes);
+}
+
+void changes_committed(Store *store)
+{
+        store->changes->commits++;
+}
+
+/* ---- the file --------------------------------------------------------------------------------------------------- */
+
+static void shelf_empty(Shelf *s)
+{
+        (void)sqlite3_finalize(steal(s->find));
+        (void)sqlite3_finalize(steal(s->put));
+        (void)sqlite3_close(steal(s->db));
+        EVP_CIPHER_CTX_free(steal(s->cipher));
+        s->round_seen = -1;
+}
+
+static int shelf_make(Shelf *s)
+{
+        static const char MAKE[] = "PRAGMA page_size = 8192; PRAGMA cache_size = -256; PRAGMA journal_mode = OFF;"
+                                   "PRAGMA cell_size_check = ON;"
+                                   "CREATE TABLE block (number INTEGER PRIMARY KEY, seen, nonce, bytes)",
+                          FIND[] = "SELECT nonce, iif(?3, bytes, NULL) FROM block WHERE number = ?1 AND seen >= ?2",
+                          PUT[] = "REPLACE INTO block VALUES (?, ?, ?, ?)";
+        unsigned char key[16];
+        s->cipher = EVP_CIPHER_CTX_new();
+        if (!s->cipher || RAND_bytes(key, sizeof(key)) != 1 ||
+            EVP_CipherInit_ex(s->cipher, EVP_aes_128_gcm(), NULL, key, NULL, 1) != 1)
+                return SQLITE_NOMEM;
+        int code = sqlite3_open_v2("", &s->db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, NULL);
+        if (code == SQLITE_OK)
+                code = sqlite3_exec(s->db, MAKE, NULL, NULL, NULL);
+        if (code == SQLITE_OK)
+                code = sqlite3_prepare_v2(s->db, FIND, -1, &s->find, NULL);
+        return code == SQLITE_OK ? sqlite3_prepare_v2(s->db, PUT, -1, &s->put, NULL) : code;
+}
+
+/* Sealed bytes are followed by their tag, which `from` does not count. The nonce also says of which block they are. */
+static bool cipher_run(Shelf *s, bool seals, int64_t block, int64_t count, Text from, char *to)
+{
+        const uint32_t nonce[3] = { (uint32_t)block, (uint32_t)count, (uint32_t)(count >> 32) };
+        unsigned char tag[TAG_BYTES];
+        int len;
+        if (!seals)
+                memcpy(tag, from.data + from.len, TAG_BYTES);
+        return EVP_CipherInit_ex(s->cipher, NULL, NULL, NULL, (const unsigned char *)nonce, seals) == 1 &&
+               EVP_CipherUpdate(s->cipher, (unsigned char *)to, &len, (const unsigned char *)from.data,
+                                (int)from.len) == 1 &&
+               (seals || EVP_CIPHER_CTX_ctrl(s->cipher, EVP_CTRL_GCM_SET_TAG, TAG_BYTES, tag) == 1) &&
+               EVP_CipherFinal_ex(s->cipher, tag, &len) == 1 &&
+               (!seals || EVP_CIPHER_CTX_ctrl(s->cipher, EVP_CTRL_GCM_GET_TAG, TAG_BYTES, to + from.len) == 1);
+}
+
+/* Without an arena only whether it is there. */
+static Text block_get(Shelf *s, int64_t block, Arena *arena)
+{
+        if (!s->db)
+                return TEXT_NONE;
+        const int64_t changed = s->changes->of_block[block % SLOTS];
+        Cursor *row = sqlite_bind(s->find, VALUES(V_INTEGER(block), V_INTEGER(changed), V_INTEGER(arena != NULL)));
+        Text bytes = sqlite3_step(s->find) == SQLITE_ROW ? TEXT("") : TEXT_NONE;
+        if (bytes.data && arena) {
+                const Text sealed = sqlite_driver.text(row, 1);
+                const size_t len = sealed.len - TAG_BYTES;
+                char *open = sealed.len >= TAG_BYTES ? arena_alloc(arena, len + 1) : NULL;
+                const bool is_ours = open && cipher_run(s, false, block, sqlite_driver.integer(row, 0),
+                                                        (Text){ sealed.data, len }, open);
+                bytes = is_ours ? (Text){ open, len } : TEXT_NONE;
+        }
+        (void)sqlite3_reset(s->find);
+        return bytes;
+}
+
+bool shelf_has(Shelf *shelf, int64_t block)
+{
+        return block_get(shelf, block, NULL).data;
+}
+
+Text shelf_get(Shelf *shelf, int64_t block, Arena *arena)
+{
+        return block_get(shelf, block, arena);
+}
+
+static int block_put(Shelf *s, int64_t block, Text bytes)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(bytes.len + 1024);
+        char *sealed = arena_alloc(arena, bytes.len + TAG_BYTES);
+        if (!cipher_run(s, true, block, ++s->sealed, bytes, sealed))
+                return SQLITE_NOMEM;
+        (void)sqlite_bind(s->put, VALUES(V_INTEGER(block), V_INTEGER(s->seen), V_INTEGER(s->sealed),
+                                         { BOUND_BYTES, .text = { sealed, bytes.len + TAG_BYTES } }));
+        (void)sqlite3_step(s->put);
+        return sqlite3_reset(s->put);
+}
+
+/* Without a journal nothing is sure after a write that failed; and a full disk gets its room back. */
+void shelf_put(Shelf *shelf, int64_t block, Text bytes)
+{
+        if (shelf->fault[0])
+                return;
+        int code = shelf->db ? SQLITE_OK : shelf_make(shelf);
+        if (code == SQLITE_OK)
+                code = block_put(shelf, block, bytes);
+        if (code == SQLITE_OK)
+                return;
+        (void)snprintf(shelf->fault, sizeof(shelf->fault), "%s", sqlite3_errstr(code));
+        shelf_empty(shelf);
+}
+
+/* ---- the reader ------------------------------------------------------------------------------------------------- */
+
+void shelf_open(const Store *store, Store *reader)
+{
+        reader->shelf = calloc(1, sizeof(Shelf));
+        must(reader->shelf);
+        reader->shelf->changes = store->changes;
+        reader->shelf->round_seen = -1;
+}
+
+void shelf_free(Shelf *shelf)
+{
+        if (shelf)
+                shelf_empty(shelf);
+        free(shelf);
+}
+
+void shelf_begin(Shelf *shelf)
+{
+        shelf->seen = shelf->changes->commits;
+        shelf->is_interrupted = false;
+}
+
+/* SQLite forgets an interrupt that comes between two statements. */
+void shelf_interrupt(Shelf *shelf)
+{
+        shelf->is_interrupted = true;
+}
+
+bool shelf_is_interrupted(Shelf *shelf)
+{
+        return shelf->is_interrupted;
+}
+
+bool shelf_round_begin(Shelf *shelf)
+{
+        const bool lacks = shelf->changes->last > shelf->round_seen;
+        shelf->round_seen = shelf->seen;
+        shelf->fault[0] = '\0';
+        return lacks;
+}
+
+const char *shelf_fault(const Shelf *shelf)
+{
+        return shelf->fault[0] ? shelf->fault : NULL;
+}
