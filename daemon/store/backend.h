@@ -243,6 +243,7 @@ void shelf_put(Shelf *shelf, int64_t block, Text bytes);   /* as this transactio
 bool shelf_is_interrupted(Shelf *shelf);                   /* since the transaction began */
 /* Around a round that puts what it lacks. False: it lacks nothing. */
 bool shelf_round_begin(Shelf *shelf);
+void shelf_round_end(Shelf *shelf);
 const char *shelf_fault(const Shelf *shelf); /* why it takes nothing until the next round; NULL: it does */
 
 /* ---- numbered.c ---- */

@@ -242,6 +242,12 @@ static int block_walk(const FactWalk *w, int64_t block, Arena *arena)
         Text bytes = shelf_get(w->store->shelf, block, arena);
         int r = bytes.data ? 0 : block_pack(w->store, block, arena, &bytes);
         Fact f = { 0 };
+        if (r == -EUCLEAN) { /* the row that cannot be read may be of another time */
+                FactWalk rows = *w;
+                rows.first = MAX_OF(w->first, block * BLOCK_CASES);
+                rows.last = MIN_OF(w->last, block * BLOCK_CASES + BLOCK_CASES - 1);
+                return facts_walk(&rows, STATEMENT_FACTS);
+        }
         for (const char *at = bytes.data; r >= 0 && at < bytes.data + bytes.len;) {
                 at = fact_unpack(at, &f);
                 if (f.number >= w->first && f.number <= w->last && f.asked_at.us >= w->from.us &&
@@ -255,7 +261,8 @@ static int blocks_walk(const FactWalk *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
         int r = 0;
-        for (int64_t block, next = w->first; r >= 0 && next <= w->last; next = (block + 1) * BLOCK_CASES) {
+        for (int64_t block, next = MAX_OF(w->first, INT64_C(1)); r >= 0 && next <= w->last;
+             next = (block + 1) * BLOCK_CASES) {
                 r = block_find(w->store, next, &block);
                 if (r <= 0)
                         break;
@@ -287,14 +294,18 @@ int store_facts_pack(Store *reader, int64_t *next)
         CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
         for (int looks = 0; looks < LOOKS_A_STEP; looks++, from = (block + 1) * BLOCK_CASES) {
                 Text bytes;
+                if (shelf_fault(reader->shelf))
+                        return store_refuse(reader, -EAGAIN, "%s", shelf_fault(reader->shelf));
                 int r = block_find(reader, from, &block);
+                if (r == 0)
+                        shelf_round_end(reader->shelf);
                 if (r <= 0)
                         return r;
                 if (shelf_has(reader->shelf, block))
                         continue;
                 r = block_pack(reader, block, arena, &bytes);
-                if (r < 0 || shelf_fault(reader->shelf))
-                        return r < 0 ? r : store_refuse(reader, -EAGAIN, "%s", shelf_fault(reader->shelf));
+                if (r < 0 && (r != -EUCLEAN || store_failure(reader) < 0)) /* of one bad row a report will tell */
+                        return r;
                 arena_reset(arena);
                 looks += LOOKS_A_PACKING;
         }

@@ -10,12 +10,13 @@
 
 #include <openssl/evp.h>
 #include <openssl/rand.h>
-#include <stdio.h>
 #include <stdlib.h>
+#include <sys/vfs.h>
 
 enum {
         SLOTS = 8192, /* blocks that share one are made anew together */
-        TAG_BYTES = 16
+        TAG_BYTES = 16,
+        FREE_BYTES_MIN = 256 << 20 /* of the store's disk */
 };
 
 typedef struct Changes {
@@ -24,14 +25,16 @@ typedef struct Changes {
 
 struct Shelf {
         Changes *changes;
+        const char *store_path;
         int64_t seen;       /* the transaction sees at least so many commits */
-        int64_t round_seen; /* likewise, when the last round began; -1: it has to be made again */
+        int64_t round_seen; /* likewise, when the last round began ... */
+        int64_t whole_seen; /* ... and the last one that came to its end; -1: it was emptied since */
         atomic_bool is_interrupted;
         sqlite3 *db; /* NULL: it is empty */
         sqlite3_stmt *find, *put;
         EVP_CIPHER_CTX *cipher;
-        int64_t sealed; /* so many times: no nonce is used twice */
-        char fault[128];
+        int64_t sealed;    /* so many times: no nonce is used twice */
+        const char *fault; /* why it takes nothing until the next round */
 };
 
 /* ---- the writer ------------------------------------------------------------------------------------------------- */
@@ -67,7 +70,7 @@ static void shelf_empty(Shelf *s)
         (void)sqlite3_finalize(steal(s->put));
         (void)sqlite3_close(steal(s->db));
         EVP_CIPHER_CTX_free(steal(s->cipher));
-        s->round_seen = -1;
+        s->whole_seen = -1;
 }
 
 static int shelf_make(Shelf *s)
@@ -148,18 +151,33 @@ static int block_put(Shelf *s, int64_t block, Text bytes)
         return sqlite3_reset(s->put);
 }
 
-/* Without a journal nothing is sure after a write that failed; and a full disk gets its room back. */
+/* Its file may be on the store's disk, whose last room is for alerts. */
+static bool is_in_the_way(Shelf *s)
+{
+        struct statfs disk;
+        int pages_written = 0;
+        if (s->db)
+                (void)sqlite3_db_status(s->db, SQLITE_DBSTATUS_CACHE_WRITE, &pages_written, &(int){ 0 }, false);
+        return pages_written > 0 && store_statfs(s->store_path, &disk) == 0 &&
+               (double)disk.f_bavail * (double)disk.f_bsize < FREE_BYTES_MIN;
+}
+
+/* Without a journal nothing is sure after a write that failed. */
+static void shelf_judge(Shelf *s, int code)
+{
+        s->fault = code != SQLITE_OK  ? sqlite3_errstr(code)
+                   : is_in_the_way(s) ? "the disk of the store is nearly full"
+                                      : NULL;
+        if (s->fault)
+                shelf_empty(s);
+}
+
 void shelf_put(Shelf *shelf, int64_t block, Text bytes)
 {
-        if (shelf->fault[0])
+        if (shelf->fault)
                 return;
-        int code = shelf->db ? SQLITE_OK : shelf_make(shelf);
-        if (code == SQLITE_OK)
-                code = block_put(shelf, block, bytes);
-        if (code == SQLITE_OK)
-                return;
-        (void)snprintf(shelf->fault, sizeof(shelf->fault), "%s", sqlite3_errstr(code));
-        shelf_empty(shelf);
+        const int code = shelf->db ? SQLITE_OK : shelf_make(shelf);
+        shelf_judge(shelf, code == SQLITE_OK ? block_put(shelf, block, bytes) : code);
 }
 
 /* ---- the reader ------------------------------------------------------------------------------------------------- */
@@ -169,7 +187,8 @@ void shelf_open(const Store *store, Store *reader)
         reader->shelf = calloc(1, sizeof(Shelf));
         must(reader->shelf);
         reader->shelf->changes = store->changes;
-        reader->shelf->round_seen = -1;
+        reader->shelf->whole_seen = -1;
+        reader->shelf->store_path = store_path(store);
 }
 
 void shelf_free(Shelf *shelf)
@@ -198,13 +217,17 @@ bool shelf_is_interrupted(Shelf *shelf)
 
 bool shelf_round_begin(Shelf *shelf)
 {
-        const bool lacks = shelf->changes->last > shelf->round_seen;
         shelf->round_seen = shelf->seen;
-        shelf->fault[0] = '\0';
-        return lacks;
+        shelf_judge(shelf, SQLITE_OK);
+        return shelf->changes->last > shelf->whole_seen;
+}
+
+void shelf_round_end(Shelf *shelf)
+{
+        shelf->whole_seen = shelf->round_seen;
 }
 
 const char *shelf_fault(const Shelf *shelf)
 {
-        return shelf->fault[0] ? shelf->fault : NULL;
+        return shelf->fault;
 }

@@ -1,6 +1,7 @@
 #include <pthread.h>
 #include <signal.h>
 #include <sys/resource.h>
+#include <sys/vfs.h>
 
 #include "store_turns.h"
 #include "turn/turn.h"
@@ -331,6 +332,45 @@ static void without_room_for_the_shelf_rows_are_read_until_a_round_finds_some(vo
         assert_int_equal(BLOCKS_READ(), 0);
 }
 
+static int nearly_full(const char *name UNUSED, struct statfs *ret)
+{
+        *ret = (struct statfs){ .f_bsize = 4096, .f_bavail = 10000 };
+        return 0;
+}
+
+static void the_last_room_on_the_disk_is_left_to_the_store(void **state UNUSED)
+{
+        many_cases_add();
+        assert_int_equal(round_make(), 0);
+        store_statfs = nearly_full;
+        const int given_back = round_make(), file = shelf_file(), not_taken = round_make();
+        store_statfs = statfs;
+        assert_true(given_back == -EAGAIN && file == -1 && not_taken == -EAGAIN && shelf_file() == -1);
+}
+
+static void a_row_that_cannot_be_read_fails_only_its_own_period(void **state UNUSED)
+{
+        int room = MANY;
+        many_cases_add();
+        sql_do("UPDATE cases SET outcome = 'unheard of' WHERE number = 302");
+        assert_int_equal(round_make(), 0);
+        assert_int_equal(reader_agrees(noon_plus(303), WALL_NONE),
+                         2); /* its block: as a whole, then that period of it */
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_take, &room)), -EUCLEAN);
+}
+
+static void a_round_that_was_broken_off_is_made_again(void **state UNUSED)
+{
+        int64_t next = 0;
+        many_cases_add();
+        assert_int_equal(store_begin(reader), 0);
+        store_interrupt(reader);
+        assert_int_equal(store_end(reader, store_facts_pack(reader, &next)), -ECANCELED);
+        assert_int_equal(round_make(), 0);
+        assert_int_equal(BLOCKS_READ(), 0);
+}
+
 static int fact_interrupt(const Fact *fact UNUSED, void *count)
 {
         store_interrupt(reader);
@@ -395,6 +435,9 @@ int main(void)
                 BESIDE(no_statement_changes_cases_unseen),
                 BESIDE(the_shelf_tells_nothing_and_damage_to_it_changes_no_figure),
                 BESIDE(without_room_for_the_shelf_rows_are_read_until_a_round_finds_some),
+                BESIDE(the_last_room_on_the_disk_is_left_to_the_store),
+                BESIDE(a_row_that_cannot_be_read_fails_only_its_own_period),
+                BESIDE(a_round_that_was_broken_off_is_made_again),
                 BESIDE(an_interrupt_ends_a_walk_with_its_block),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
