@@ -54,7 +54,8 @@ void changes_watch(Store *store)
 {
         store->changes = calloc(1, sizeof(Changes));
         must(store->changes);
-        (void)sqlite3_update_hook(store->db, change_note, store->changes);
+        if (*store_path(store)) /* one in memory has no readers */
+                (void)sqlite3_update_hook(store->db, change_note, store->changes);
 }
 
 void changes_committed(Store *store)

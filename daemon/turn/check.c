@@ -1,7 +1,8 @@
 /* check.c - the store is looked through after the start: a table each second; and its facts are kept packed.
- * Not one in PostgreSQL. */
+ * Neither with PostgreSQL. */
 #include <errno.h>
 
+#include "base/clock.h"
 #include "base/notice.h"
 #include "turn/maintenance.h"
 
@@ -27,13 +28,9 @@ static void check_done(void *userdata)
 
 static void packing_run(void *userdata, Turn *turn, WallTime now UNUSED)
 {
-        enum {
-                MINUTE_TICKS = 60,
-                DAY_TICKS = 86400
-        };
         Maintenance *m = userdata;
         const int r = store_facts_pack(turn_store(turn), &m->packs_from);
-        m->packing_rest = r == -EAGAIN ? DAY_TICKS : MINUTE_TICKS;
+        m->packs_at = mono_add(clock_mono(), r == -EAGAIN ? SPAN_DAY : SPAN_MINUTE);
         if (r == -EAGAIN)
                 notice_log(NOTICE_REPORTS_SLOW, ABOUT_NOTHING, "%s", store_error(turn_store(turn)));
 }
@@ -54,13 +51,17 @@ static void packing_ask(Maintenance *m)
         viewer_ask(m->viewer, *m->config, (Call){ .run = packing_run, .done = packing_done, .userdata = m });
 }
 
-void maintenance_tick(Maintenance *m)
+void maintenance_pack(Maintenance *m)
 {
         if ((*m->config)->postgresql.conninfo.data)
                 return;
-        if (!m->packing_under_way && --m->packing_rest <= 0)
+        if (!m->packing_under_way && !m->is_stopping && !mono_before(clock_mono(), m->packs_at))
                 packing_ask(m);
-        if (m->check.is_done || m->check_under_way)
+}
+
+void maintenance_tick(Maintenance *m)
+{
+        if (m->check.is_done || m->check_under_way || (*m->config)->postgresql.conninfo.data)
                 return;
         m->check_under_way = true;
         viewer_ask(m->viewer, *m->config, (Call){ .run = check_run, .done = check_done, .userdata = m });

@@ -25,12 +25,13 @@ typedef struct Maintenance {
         StoreCheck check, check_found; /* the latter is the viewer's until the call is done */
         bool check_under_way;
         int64_t packs_from; /* the viewer's while a round is under way, ... */
-        int packing_rest;   /* ... as is this: ticks until the next one */
+        MonoTime packs_at;  /* ... as is this: the next one begins no sooner */
         bool packing_under_way;
 } Maintenance;
 
 void maintenance_load(Maintenance *m, Store *store); /* when the last backup was made */
 void maintenance_tick(Maintenance *m);               /* each second */
+void maintenance_pack(Maintenance *m);               /* every few seconds, when the viewer is woken anyway */
 void maintenance_stop(Maintenance *m);               /* a backup under way ends by itself then */
 void maintenance_end(Maintenance *m);                /* it did not end in time */
 
