@@ -1,6 +1,7 @@
 /* definitions.c - what each figure is: in words for its readers, and for one case. */
 #include <math.h>
 
+#include "base/beside.h"
 #include "definitions.h"
 
 /* clang-format off */
@@ -125,6 +126,7 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
 
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)
 {
+        give_way(); /* there may be thousands of groups */
         json_members(w, J_TEXT("name", figures->name), J_INTEGER("cases", figures->cases),
                      J_INTEGER("excused", figures->excused), J_INTEGER("delayed", figures->delayed),
                      J_INTEGER("waiting", figures->waiting), J_INTEGER("overdue", figures->overdue),

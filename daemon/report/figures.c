@@ -342,7 +342,8 @@ static void medians_find(Counting *k, int clock)
 /* All but the medians. */
 static void groups_estimate(Figures *groups, size_t count)
 {
-        for (size_t i = 0; i < count; i++)
+        for (size_t i = 0; i < count; i++) {
+                give_way();
                 for (int id = 0; id < FIGURE_MAX; id++) {
                         Figure *f = &groups[i].of[id];
                         const Quantity quantity = FIGURE_KINDS[id].quantity;
@@ -353,6 +354,7 @@ static void groups_estimate(Figures *groups, size_t count)
                         if (quantity == QUANTITY_MONEY && f->estimate.low < 0 && f->estimate.value >= 0)
                                 f->estimate.low = 0;
                 }
+        }
 }
 
 /* ---- too few to say --------------------------------------------------------------------------------------------- */
