@@ -75,9 +75,14 @@ static void words_put(const Drawing *d, const char *open, const JsonValue *objec
         buffer_putf(d->b, "%s" TEXT_F "%s", open, TEXT_ARG(words), close);
 }
 
+static bool is_marked(const JsonValue *point)
+{
+        return json_is_true(json_get(point, TEXT("is_marked")));
+}
+
 static const char *mark_of(const JsonValue *point)
 {
-        return json_is_true(json_get(point, TEXT("is_marked"))) ? "marked" : "plain";
+        return is_marked(point) ? "marked" : "plain";
 }
 
 static void box_put(const Drawing *d, const char *class, double x, double y, double width, double height)
@@ -143,6 +148,25 @@ static void row_put(const Drawing *d, const JsonValue *point)
         buffer_put_literal(d->b, "</td></tr>\n");
 }
 
+/* The last marked points and the last of the others: as many as there is room for beside it, also on paper. */
+static void excerpt_put(const Drawing *d)
+{
+        enum {
+                EXCERPT_ROWS = 5
+        };
+        const size_t count = json_count(d->points);
+        size_t marked = 0;
+        for (JsonWalk walk = json_walk(d->points); json_next(&walk);)
+                marked += is_marked(walk.value);
+        size_t others = count - marked;
+        const size_t marked_shown = MIN_OF(marked, (size_t)EXCERPT_ROWS - 1);
+        buffer_put_literal(d->b, "<table class=\"excerpt\">");
+        for (JsonWalk walk = json_walk(d->points); json_next(&walk);)
+                if (is_marked(walk.value) ? marked-- <= marked_shown : others-- <= EXCERPT_ROWS - marked_shown)
+                        row_put(d, walk.value);
+        buffer_put_literal(d->b, "</table>");
+}
+
 void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language)
 {
         enum {
@@ -153,14 +177,17 @@ void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language)
                             (PlotKind)text_index(json_text(json_get(plot, TEXT("kind"))), KINDS, COUNT_OF(KINDS)),
                             language };
         const bool is_folded = d.kind != PLOT_BARS && json_count(d.points) > ROWS_BESIDE_MAX;
+        const bool has_excerpt =
+                is_folded && (number_at(plot, "centre") > 0 || json_count(d.points) > ROWS_PRINTED_MAX);
         if (json_count(d.points) == 0)
                 return;
         words_put(&d, "<figure class=\"plot\"><figcaption>", plot, "title", "</figcaption>");
         if (d.kind != PLOT_BARS)
                 course_put(&d);
+        if (has_excerpt)
+                excerpt_put(&d);
         if (is_folded)
-                buffer_putf(b, "<details%s><summary>%s</summary>",
-                            json_count(d.points) <= ROWS_PRINTED_MAX ? " class=\"short\"" : "",
+                buffer_putf(b, "<details%s><summary>%s</summary>", has_excerpt ? "" : " class=\"short\"",
                             phrase(language, PHRASE("As a table")));
         buffer_put_literal(b, "<table>");
         for (JsonWalk walk = json_walk(d.points); json_next(&walk);)
