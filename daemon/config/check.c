@@ -204,6 +204,9 @@ static void collect_digests(CrossCheck *c)
                                 readers[plan->reader_count++] = reader;
                 }
         }
+        plan->asks_receipts = setting_flag(digest, "receipts");
+        if (plan->asks_receipts && !setting_child(l->tree->main, "inbox"))
+                setting_error(l, setting_get(digest, "receipts"), "receipts come by mail: they need an inbox");
         if (!setting_child(l->tree->main, "web"))
                 setting_warning(l, digest,
                                 "without web a digest has no links, and nobody can say whether it is useful");

@@ -96,6 +96,8 @@ const Option OPTIONS[] = {
           .sentence = "which answers are of key accounts; each is known by the field account" },
 
         { "digest", OPTION_GROUP, .sentence = "a short mail for leaders, each week or month, on their morning" },
+        { "digest.receipts", OPTION_FLAG, .fallback = "false",
+          .sentence = "ask for a read receipt, to learn whose digests are not opened; needs inbox" },
         { "digest.readers", OPTION_GROUPS, "reader", .is_required = true, .sentence = "who gets which" },
         { "digest.readers.to", OPTION_TEXTS, .is_required = true, .sentence = "people or groups; each person once" },
         { "digest.readers.every", OPTION_CHOICE, "week|month|week and month", .fallback = "\"week and month\"",

@@ -14,7 +14,7 @@ static const char *const digest_role_texts[ROLE_MAX] = { "director",   "manager"
                                                          "operations", "service", "programme" };
 DEFINE_PARSE(DigestRole, digest_role)
 
-static const char *const rating_texts[RATING_MAX] = { "none", "useful", "not-useful" };
+static const char *const rating_texts[RATING_MAX] = { "none", "useful", "not-useful", "opened" };
 DEFINE_TEXT(Rating, rating)
 DEFINE_PARSE(Rating, rating)
 

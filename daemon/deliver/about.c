@@ -187,7 +187,7 @@ static bool takes_replies(const Delivery *d, Text link)
 {
         ChannelType type = d->about->channel->type;
         bool is_chat = type == CHANNEL_SLACK || type == CHANNEL_MATTERMOST || type == CHANNEL_NTFY;
-        return d->about->reply_to.data &&
+        return d->about->c && d->about->reply_to.data &&
                (type == CHANNEL_EMAIL || d->about->channel->has_buttons || (is_chat && !link.data));
 }
 

@@ -97,15 +97,18 @@ static void put_thread(Buffer *b, const Delivery *d, Text domain)
 static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, WallTime now)
 {
         const Channel *channel = d->about->channel;
+        const bool wants_receipt = d->about->digest && d->about->reply_to.data;
         put_date(b, now);
         put_mailbox(b, "From", channel->from_name, channel->from_address, b->arena);
         put_mailbox(b, "To", d->about->reader->name, d->about->reader->email, b->arena);
         if (d->about->reply_to.data)
-                buffer_putf(b, "Reply-To: <" TEXT_F ">" CRLF, TEXT_ARG(d->about->reply_to));
+                buffer_putf(b, "%s: <" TEXT_F ">" CRLF, wants_receipt ? "Disposition-Notification-To" : "Reply-To",
+                            TEXT_ARG(d->about->reply_to));
         buffer_putf(b, "Subject: " TEXT_F CRLF, TEXT_ARG(subject_of(d, wording, now, b->arena)));
         put_thread(b, d, domain_of(channel->from_address));
-        buffer_put_literal(b, "Auto-Submitted: auto-generated" CRLF "X-Auto-Response-Suppress: All" CRLF
-                              "MIME-Version: 1.0" CRLF);
+        buffer_putf(b,
+                    "Auto-Submitted: auto-generated" CRLF "X-Auto-Response-Suppress: %s" CRLF "MIME-Version: 1.0" CRLF,
+                    wants_receipt ? "DR, NRN, OOF, AutoReply" : "All");
 }
 
 /* --- quoted-printable --- */

@@ -219,7 +219,7 @@ bool link_address_read(Text key, Text address, Text person, Arena *arena, Link *
         if (!text_split(&rest, '+', &mailbox) || !text_split(&rest, '@', &tag) || tag.len > TOKEN_BYTES)
                 return false;
         Text bytes = base32_read(tag, arena);
-        if (!number_cut(&bytes, &number) || !number_cut(&bytes, &sequence) || sequence > INT32_MAX || number < 1)
+        if (!number_cut(&bytes, &number) || !number_cut(&bytes, &sequence) || sequence > INT32_MAX)
                 return false;
         const Link link = { .case_number = number, .sequence = (int32_t)sequence, .person = person };
         Text ours = reply_tag(key, &link, arena);

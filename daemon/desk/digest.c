@@ -74,13 +74,17 @@ static bool digest_find(Ask *q, Digesting *g)
                ask_fail(q, EX_NOINPUT, "they have no such digest");
 }
 
+static Rating rating_said(Text word)
+{
+        Rating rating;
+        return rating_parse(word, &rating) && rating != RATING_OPENED ? rating : RATING_NONE;
+}
+
 void desk_page_of_digest(Ask *q, Turn *turn, WallTime now)
 {
         Digesting g = { turn, q->arena, now };
-        Rating tapped = RATING_NONE;
-        (void)rating_parse(q->operands[0], &tapped);
         if (digest_find(q, &g))
-                digest_answer(q, &g, tapped);
+                digest_answer(q, &g, rating_said(q->operands[0]));
 }
 
 void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
@@ -99,19 +103,30 @@ void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_NOINPUT, "this is no story of their digest");
 }
 
+static int rating_keep(Store *store, int64_t number, Text reader, Rating rating)
+{
+        int r = store_begin(store);
+        return store_end(store, r < 0 ? r : store_digest_rate(store, number, reader, rating));
+}
+
 void desk_digest_rate(Ask *q, Turn *turn, WallTime now UNUSED)
 {
-        Store *store = turn_store(turn);
+        const Rating rating = rating_said(q->operands[0]);
         int64_t number;
-        Rating rating;
-        if (!rating_parse(q->operands[0], &rating) || !text_integer(q->operands[1], &number)) {
+        if (rating == RATING_NONE || !text_integer(q->operands[1], &number))
                 (void)ask_fail(q, EX_USAGE, "a digest is useful or not-useful");
-                return;
-        }
-        int r = store_begin(store);
-        if (r >= 0)
-                r = store_digest_rate(store, number, q->caller, rating);
-        (void)!store_answered(q, turn, store_end(store, r));
+        else
+                (void)!store_answered(q, turn, rating_keep(turn_store(turn), number, q->caller, rating));
+}
+
+int digest_opened(Turn *turn, Text reader, const Text *addresses, size_t count, Arena *arena)
+{
+        Link link;
+        for (size_t i = 0; i < count; i++)
+                if (link_address_read(turn_reply_key(turn), addresses[i], reader, arena, &link) &&
+                    link.case_number == 0)
+                        return rating_keep(turn_store(turn), link.sequence, reader, RATING_OPENED);
+        return 0;
 }
 
 /* ---- closedloopctl ---------------------------------------------------------------------------------------------- */

@@ -395,26 +395,31 @@ static void rules_write(const Digesting *g)
                     say(g, PHRASE("So many of their recent cases were closed as not a complaint.")), TEXT_NONE);
 }
 
-/* The last that they have said of their last few digests; RATING_MAX: nothing, but they have not had enough of them. */
+/* The last that they have said of their last few digests, or else whether they have opened any; RATING_MAX: they have not had
+ * enough of them. */
 static int rating_find(const Digesting *g, Text id, Rating *ret)
 {
         Digest *got;
         int count = store_digests_got(turn_store(g->turn), id, 2 * UNANSWERED, g->arena, &got), unanswered = 0;
+        Rating silence = RATING_NONE;
         *ret = RATING_MAX;
         for (int i = 0; i < count && *ret == RATING_MAX; i++) {
                 unanswered += wall_since(g->now, got[i].due_at).us >= ANSWER_DAYS * SPAN_DAY.us;
-                if (got[i].rating != RATING_NONE || unanswered == UNANSWERED)
+                if (got[i].rating == RATING_OPENED)
+                        silence = RATING_OPENED;
+                if (got[i].rating == RATING_USEFUL || got[i].rating == RATING_NOT_USEFUL)
                         *ret = got[i].rating;
+                else if (unanswered == UNANSWERED)
+                        *ret = silence;
         }
         return MIN_OF(count, 0);
 }
 
-/* Nobody is watched while they read: all that is known is whether they have answered. */
 static int ratings_write(const Digesting *g)
 {
         const DigestPlan *plan = &g->config->digest;
         NameList names[RATING_MAX + 1] = { 0 };
-        for (size_t i = 0; i < plan->reader_count && g->config->web.url.data; i++) {
+        for (size_t i = 0; i < plan->reader_count && (g->config->web.url.data || plan->asks_receipts); i++) {
                 const Person *person = roster_person(&g->config->roster, plan->readers[i].id, g->now);
                 Rating rating;
                 int r = rating_find(g, plan->readers[i].id, &rating);
@@ -426,7 +431,10 @@ static int ratings_write(const Digesting *g)
         names_write(g, PHRASE("Digests found not useful"), names[RATING_NOT_USEFUL],
                     say(g, PHRASE("Ask what is missing.")), TEXT_NONE);
         names_write(g, PHRASE("Digests that may go unread"), names[RATING_NONE],
-                    say(g, PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")), TEXT_NONE);
+                    say(g, plan->asks_receipts
+                                   ? PHRASE("No read receipt and no answer for the last three.")
+                                   : PHRASE("No answer to the last three. Whether a mail is opened is not tracked.")),
+                    TEXT_NONE);
         return 0;
 }
 

@@ -378,7 +378,7 @@ static bool reply_find(const Ask *q, Turn *turn, Link *ret)
 {
         Text key = turn_reply_key(turn);
         for (size_t i = 0; i < q->operand_count; i++)
-                if (link_address_read(key, q->operands[i], q->caller, q->arena, ret))
+                if (link_address_read(key, q->operands[i], q->caller, q->arena, ret) && ret->case_number > 0)
                         return true;
         return false;
 }

@@ -4,6 +4,7 @@
 #include <sysexits.h>
 
 #include "base/clock.h"
+#include "desk/digest.h"
 #include "desk/message_reply.h"
 #include "desk/page.h"
 #include "mail/mailbox.h"
@@ -80,6 +81,13 @@ static void bounce_run(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
+static void receipt_run(Ask *q, Turn *turn, WallTime now UNUSED)
+{
+        const MessageReply *r = &((const Letter *)q->userdata)->reply;
+        if (digest_opened(turn, r->person->id, r->addresses, r->address_count, q->arena) < 0)
+                (void)ask_fail(q, EX_IOERR, "the store could not be written to");
+}
+
 static void on_reply(MessageReply *r)
 {
         Letter *d = r->userdata;
@@ -110,7 +118,7 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
         if (!d->mail.message_id.data) /* then it is known by all that it says */
                 d->mail.message_id = arena_text(arena, id_text(id_of_case(WALL_NONE, TEXT("mail"), bytes), id));
         Text who = d->mail.is_report ? d->mail.failed_recipient : d->mail.from;
-        bool says_something = d->mail.is_report || (!d->mail.is_automatic && d->mail.text.data);
+        bool says_something = d->mail.is_report || d->mail.was_opened || (!d->mail.is_automatic && d->mail.text.data);
         const Person *person = says_something ? page_person(&d->config->roster, who, clock_wall()) : NULL;
         if (!person) {
                 mail_end(d, true);
@@ -129,7 +137,10 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
                 r->addresses[r->address_count++] = d->mail.to[i];
         /* The ids of our mails are signed as well. */
         r->addresses[r->address_count++] = d->mail.is_report ? d->mail.failed_id : d->mail.in_reply_to;
-        message_reply_find(r);
+        if (d->mail.was_opened)
+                letter_work(d, receipt_run);
+        else
+                message_reply_find(r);
 }
 
 static void on_done(void *userdata, bool is_taken)

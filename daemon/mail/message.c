@@ -112,6 +112,14 @@ static void plain_report_read(const MailHeaders *headers, const MailBody *body, 
         m->failed_id = header_id(header_find(&quoted, "Message-ID"), false);
 }
 
+/* "Disposition: manual-action/MDN-sent-manually; displayed". Others say that it was deleted unread, or passed on. */
+static bool receipt_says_opened(Text receipt, Arena *arena)
+{
+        const MailHeaders fields = headers_read(&receipt, arena);
+        Text disposition = header_find(&fields, "Disposition"), mode;
+        return text_split(&disposition, ';', &mode) && text_is(header_word(text_trim(disposition), arena), "displayed");
+}
+
 /* --- the mail --- */
 
 static void addresses_read(const MailHeaders *headers, Arena *arena, MailMessage *m)
@@ -146,6 +154,7 @@ void mail_read(Text bytes, Arena *arena, MailMessage *ret)
         if (!m.in_reply_to.data)
                 m.in_reply_to = id_of(&headers, "References", true, arena);
         body_read(&headers, body, arena, &parts);
+        m.was_opened = receipt_says_opened(parts.receipt, arena);
         m.is_report = parts.report.data != NULL;
         report_read(parts.report, arena, &m);
         if (m.is_report) {

@@ -117,6 +117,9 @@ static Text part_read(PartReader *reader, const MailHeaders *headers, Text body,
                                                        text_is(type, "multipart/alternative"), body, depth);
         if (text_is(type, "message/delivery-status") || text_is(type, "message/global-delivery-status"))
                 reader->body->report = transfer_read(headers, body, arena);
+        else if (text_is(type, "message/disposition-notification") ||
+                 text_is(type, "message/global-disposition-notification"))
+                reader->body->receipt = transfer_read(headers, body, arena);
         else if (text_is(type, "message/rfc822") || text_is(type, "text/rfc822-headers") ||
                  text_is(type, "message/global") || text_is(type, "message/global-headers"))
                 reader->body->returned = transfer_read(headers, body, arena);

@@ -14,6 +14,7 @@ enum {
 typedef struct MailBody {
         Text text;     /* for people, of all parts that are no attachment; UTF-8 lines */
         Text report;   /* message/delivery-status */
+        Text receipt;  /* message/disposition-notification */
         Text returned; /* the mail that came back, or its headers */
 } MailBody;
 

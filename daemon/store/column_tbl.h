@@ -425,7 +425,7 @@ static const Column DIGEST[] = {
         { AS("end_day", Digest, end), .sql = DATE("end_day"), MEANS = "the day after its last one" },
         { OF(Digest, is_asked_for), MEANS = "1: by `closedloopctl digest send`" },
         { OF(Digest, due_at), MEANS = "when it was to go" },
-        { OF(Digest, rating), WORD(rating_text, RATING_MAX), MEANS = "what its reader has said: none, useful, not-useful" },
+        { OF(Digest, rating), WORD(rating_text, RATING_MAX), MEANS = "useful, not-useful; else opened, by a read receipt; or none" },
 };
 
 static const Column DRILL[] = {

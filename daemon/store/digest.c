@@ -14,8 +14,9 @@ int store_digest_load(Store *store, int64_t row, Arena *arena, Digest *ret)
 
 int store_digest_rate(Store *store, int64_t row, Text reader, Rating rating)
 {
+        const Rating replaces = rating == RATING_OPENED ? RATING_NONE : RATING_MAX;
         return statement_run(store, STATEMENT_DIGEST_RATE, NULL,
-                             VALUES(V_INTEGER(rating), V_INTEGER(row), V_TEXT(reader)));
+                             VALUES(V_INTEGER(rating), V_INTEGER(replaces), V_INTEGER(row), V_TEXT(reader)));
 }
 
 int store_digests_got(Store *store, Text reader, size_t limit, Arena *arena, Digest **ret_rows)

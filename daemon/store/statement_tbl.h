@@ -370,7 +370,7 @@
         /* digests */                                                                                                  \
         X(DIGEST_ADD, TURN, "INSERT INTO digest ({digest}) VALUES ({digest?}) ON CONFLICT DO NOTHING")                 \
         X(DIGEST_LOAD, TURN, "SELECT {digest} FROM digest WHERE number = ?")                                           \
-        X(DIGEST_RATE, TURN, "UPDATE digest SET rating = ? WHERE number = ? AND " NOT_BY("reader") " = ?")             \
+        X(DIGEST_RATE, TURN, "UPDATE digest SET rating = ? WHERE rating <= ? AND number = ? AND " NOT_BY("reader") " = ?")             \
         X(DIGESTS_GOT, LIST,                                                                                           \
           "SELECT {digest} FROM digest WHERE reader = ? AND EXISTS (SELECT 1 FROM delivery WHERE case_number = 0 "     \
           "AND epoch = 0 AND rung = -3 AND occurrence = digest.number AND state = 1) "                                 \

@@ -148,6 +148,9 @@ Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Deliv
                                                                                                     : 0,
                 .delay = wall_since(w->now, s->list ? s->list->counts.since : row->due_at),
         };
+        if (about->digest && about->reader && w->config->digest.asks_receipts)
+                about->reply_to = link_address(w->turn->reply_key, w->config->inbox.address,
+                                               &(Link){ 0, row->occurrence, about->reader->id }, memory);
         if (c) {
                 about_add_case(w, s, c, about);
                 about->keeper_name = keeper_name(s, c, row);

@@ -32,6 +32,7 @@ typedef enum Rating {
         RATING_NONE,
         RATING_USEFUL,
         RATING_NOT_USEFUL,
+        RATING_OPENED, /* they have said nothing, but their mail program has */
         RATING_MAX,
 } Rating;
 const char *rating_text(Rating rating);
@@ -47,6 +48,7 @@ typedef struct DigestReader {
 typedef struct DigestPlan {
         const DigestReader *readers; /* each person once */
         size_t reader_count;
+        bool asks_receipts; /* each mail asks to be told when it is opened: RFC 8098 */
 } DigestPlan;
 const DigestReader *digest_reader(const DigestPlan *plan, Text id); /* NULL: they get none */
 

@@ -39,7 +39,7 @@ struct About {
         WallTime told_at; /* when the owner's alert was accepted */
         WallTime next_at; /* when the ladder goes on by itself */
         Text reply_to;    /* where the reader's answer goes: an address, or what stands behind a chat's button; absent: nobody
-                           * reads it */
+                           * reads it. Of a digest, where its read receipt goes */
         Text thread;      /* the receipt of the message that it should stand below, where there are threads */
         int32_t undoes;   /* the event that its reader has told last, and can take back; 0: none */
 };

@@ -34,7 +34,7 @@ Text link_url(const WebAccess *web, const Link *link, Arena *arena);
 LinkState link_read(const WebAccess *web, Text token, WallTime now, Arena *arena, Link *ret);
 
 /* Where a person's reply to a message about that case goes: "loop+TOKEN@example.com". It does not end: a mail may lie for
- * weeks; but a hand-over ends it. No more than 64 signs before the "@". */
+ * weeks; but a hand-over ends it. Without a case, where the receipt of a digest goes. No more than 64 signs before the "@". */
 Text link_address(Text key, Text mailbox, const Link *link, Arena *arena);
 /* The same for a button in a chat, without a mailbox: "+TOKEN". */
 Text link_button(Text key, const Link *link, Arena *arena);

@@ -14,6 +14,8 @@ void desk_page_of_digest(Ask *q, Turn *turn, WallTime now);
 void desk_page_of_story(Ask *q, Turn *turn, WallTime now);
 /* q->caller gives their digest operands[1] the rating operands[0]. To be asked for by ask_work(). */
 void desk_digest_rate(Ask *q, Turn *turn, WallTime now);
+/* Likewise, a read receipt of theirs has come to these addresses. Unless one is signed for their digest, nothing changes. */
+int digest_opened(Turn *turn, Text reader, const Text *addresses, size_t count, Arena *arena) MUST_CHECK;
 
 /* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
 #define DIGEST_TEXT(begin, end)                                                                                        \

@@ -3,7 +3,8 @@
  * Limits:  the first MAIL_BYTES_MAX bytes are looked at; headers, parts, their depth and addresses are bounded.
  * Errors:  none: of a mail that is broken it gives what there is.
  * Trust:   none of it is proven. Anybody can write any From; what a mail may do follows from the address it was sent to.
- * Source:  RFC 5322 (headers), 2045 to 2047 (parts, words), 3676 (flowed), 3834 (automatic answers), 3464 (reports). */
+ * Source:  RFC 5322 (headers), 2045 to 2047 (parts, words), 3676 (flowed), 3834 (automatic answers), 3464 (reports),
+ *          8098 (read receipts). */
 #pragma once
 
 #include "base/arena.h"
@@ -19,6 +20,7 @@ typedef struct MailMessage {
         size_t to_count;
         Text subject, message_id, in_reply_to; /* ids without <>; in_reply_to: the last of References, if it is absent */
         bool is_automatic; /* nobody sat there: out of office, newsletters, our own mails, most reports; never answer it */
+        bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
         Text failed_recipient, status; /* "ana@example.com", "5.1.1": of the first for whom it is final; absent: for none */
         Text failed_id;                /* Message-ID of the mail that came back, if it is quoted */

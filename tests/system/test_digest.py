@@ -5,12 +5,14 @@ from __future__ import annotations
 import html
 import re
 import struct
+import subprocess
+from contextlib import closing
 from datetime import date, datetime, timedelta, timezone
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from chats import browsed, page
-from harness import PEOPLE, Env, answers, eventually
+from harness import CTL, PEOPLE, ROOT, Env, answers, eventually
 from test_page import Phone
 
 COMMENT = "<img src=x> Nobody called back after the installer left, and nobody has answered my letters. Maria Silva"
@@ -98,3 +100,31 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     seen = phone.ask().text
     assert "<dd>400</dd>" in seen and "Maria" not in seen and "installer" not in seen, seen
     assert fetched(story) == "404"
+
+
+def test_only_the_readers_own_receipt_says_that_a_digest_was_opened(env: Env) -> None:
+    kafka, receivers = env.kafka(), env.receivers(http=0, smtp=0)
+    smtp = {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{receivers.ports['smtp']}", "from": "loop@example.com",
+            "tls": "none"}
+    daemon = env.daemon(env.config(kafka, env.topic(kafka), receivers, {
+        "closedloopd.conf": {"inbox": {"address": "loop@example.com"}, "digest": {"receipts": True, "readers": ({"to": ["ines", "joe"]},)}},
+        "channels.d/mail.conf": {"channels": (smtp,)}, "people.csv": [row | {"channels": "mail"} for row in PEOPLE]})).start()
+    daemon.ctl("digest", "send", "ines")
+    envelope, mail = eventually(lambda: next(receivers.mails(), None), "she has her digest")
+    address = mail["Disposition-Notification-To"].strip("<>")
+    assert address == envelope["from"], "or mail programs do not answer by themselves: RFC 8098, 2.1"
+    assert not mail["Reply-To"] and not {"All", "RN"} & set(mail["X-Auto-Response-Suppress"].split(", "))
+    receipt = (ROOT / "tests" / "data" / "replies" / "45-outlook-read-receipt-en.eml").read_text(encoding="utf-8")
+
+    def rating_after(sender: str, to: str, disposition: str) -> str:
+        text = receipt.replace("eva.smith@", f"{sender}@").replace("closedloop@example.com", to).replace("displayed", disposition)
+        subprocess.run([CTL, "-s", daemon.socket, "mail"], input=text, text=True, capture_output=True, check=True)
+        daemon.stop()
+        with closing(daemon.store_copy(env.folder / "copy.db")) as store:
+            rating = store.execute("SELECT rating FROM v_digest").fetchone()[0]
+        daemon.start()
+        return rating
+
+    assert rating_after("joe", address, "displayed") == rating_after("ines", "loop@example.com", "displayed") == "none"
+    assert rating_after("ines", address, "deleted") == "none"
+    assert rating_after("ines", address, "displayed") == "opened"

@@ -11,7 +11,8 @@
 
 typedef enum Sort {
         ANSWER,
-        AUTOMATIC
+        AUTOMATIC,
+        RECEIPT
 } Sort;
 
 static const struct {
@@ -73,7 +74,7 @@ static const struct {
         { "42-gmail-vacation-en", "eva.smith@example.com", AUTOMATIC, REPLY_NOTE, "Back on Monday." },
         { "43-sieve-vacation-fr", "luc.martin@example.com", AUTOMATIC, REPLY_NOTE, "De retour lundi." },
         { "44-newsletter-en", "news@example.com", AUTOMATIC, REPLY_NOTE, "Ten ways\nRead & call." },
-        { "45-outlook-read-receipt-en", "eva.smith@example.com", AUTOMATIC, REPLY_NOTE,
+        { "45-outlook-read-receipt-en", "eva.smith@example.com", RECEIPT, REPLY_NOTE,
           "Your message was read on Friday, November 20, 2026 9:14:58 AM (UTC+00:00)." },
         { "56-own-alert-en", "closedloop@example.com", AUTOMATIC, REPLY_NOTE,
           "Call Ana Silva by Fri 16:40\n\nShe gave 2 of 10: \"Nobody called me back.\"\n\n"
@@ -127,7 +128,8 @@ static void check_answer(size_t i, Text bytes)
         mail_read(bytes, arena, &m);
         ReplyKind kind = reply_read(m.text, TEXT_NONE, arena, &note);
         if (!is_same(m.from, MAILS[i].from) || !is_same(m.text, MAILS[i].text) || m.is_report ||
-            kind != MAILS[i].kind || m.is_automatic != (MAILS[i].sort == AUTOMATIC))
+            kind != MAILS[i].kind || m.is_automatic != (MAILS[i].sort != ANSWER) ||
+            m.was_opened != (MAILS[i].sort == RECEIPT))
                 fail_msg("%s: from \"" TEXT_F "\", kind %d, automatic %d, report %d, text \"" TEXT_F "\"",
                          MAILS[i].file, TEXT_ARG(m.from), (int)kind, m.is_automatic, m.is_report, TEXT_ARG(m.text));
 }

@@ -473,7 +473,7 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
                   "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest",
                   "win-undone");
         WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
-        WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful");
+        WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful", "opened");
 }
 
 static Privacy privacy_of(const char *table, const char *column)
