@@ -5,7 +5,7 @@ SAN ?=
 B := build$(if $(SAN),/$(SAN))
 CFLAGS ?= -O2 -g $(if $(SAN),,-D_FORTIFY_SOURCE=3)
 
-# The daemon's small functions are inlined across its files: 4 % less time an answer. The rest links faster without.
+# The programs' small functions are inlined across their files: 4 % less time an answer. The tests link faster without.
 LTO := $(if $(SAN)$(findstring clang,$(CC)),,-flto=auto -ffat-lto-objects)
 SANITIZE := $(if $(SAN),-fsanitize=$(SAN))
 WARNINGS := -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum -Wvla -Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wno-missing-field-initializers
@@ -22,7 +22,7 @@ COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-pro
 LINK = @mkdir -p $(@D); echo '  LINK $@'; \
         $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LINK_LTO) $(LDFLAGS) -o $@ $^ $(LIB_LDLIBS)
 LINK_LTO = -fno-lto
-$(B)/closedloopd: LINK_LTO = $(LTO)
+$(B)/closedloopd $(B)/closedloopctl: LINK_LTO = $(LTO)
 
 MAINS := daemon/main.c daemon/ctl/closedloopctl.c
 SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c))

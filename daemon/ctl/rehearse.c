@@ -1,7 +1,6 @@
 #include "rehearse.h"
 
 #include <errno.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <sysexits.h>
 
@@ -47,8 +46,22 @@ static const char VIEW[] =
 /* clang-format on */
 
 enum {
-        PIECE_BYTES = 8 << 20 /* of a file are read at once; no message has half as many */
+        PIECE_BYTES = 16 << 20, /* of a file are read at once */
+        MESSAGE_BYTES_MAX = 4 << 20
 };
+
+/* A file is read by two threads. */
+typedef struct Lane {
+        _Alignas(64) const struct Rehearsing *x;
+        size_t number;
+        Judge *judge;
+        WallTime first, last; /* of the answers that were found */
+        int64_t undated;
+        const Source *source; /* of the file */
+        Text rest;            /* of it ... */
+        int64_t end;          /* ... which ends with this byte ... */
+        size_t kept;          /* ... and of which so much may be the beginning of a message */
+} Lane;
 
 typedef struct Rehearsing {
         Ask q;
@@ -56,8 +69,7 @@ typedef struct Rehearsing {
         const Config *config; /* the new one */
         Reaction reaction;
         WallTime now, from, until;
-        WallTime first, last; /* of the answers that were found */
-        int64_t undated;
+        Lane lanes[2];
 } Rehearsing;
 
 /* ---- what is asked for ------------------------------------------------------------------------------------------ */
@@ -119,104 +131,116 @@ static bool plays_load(Rehearsing *x, const char *where)
 
 /* ---- the answers ------------------------------------------------------------------------------------------------ */
 
-static void record_take(void *userdata, const Record *record)
+/* sifted: what the new configuration has made of it; NULL: it has not seen it. */
+static void record_add(Lane *lane, const Record *record, const Sifted *sifted)
 {
-        Rehearsing *x = userdata;
-        const WallTime at = record->place.record_time;
-        x->undated += record->place.is_undated;
-        if (record->place.is_undated || wall_before(at, x->from) || !wall_before(at, x->until) ||
+        const Rehearsing *x = lane->x;
+        Place place = record->place;
+        const WallTime at = place.record_time;
+        lane->undated += place.is_undated;
+        if (place.is_undated || wall_before(at, x->from) || !wall_before(at, x->until) ||
             text_starts(record->key, TEXT(DRILL_KEY)))
                 return;
-        x->first = wall_earlier(x->first, at);
-        x->last = wall_later(x->last, at);
+        lane->first = wall_earlier(lane->first, at);
+        lane->last = wall_later(lane->last, at);
         for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++) {
                 const Config *config = x->plays[i]->stage.config;
-                const Source *source = config_source_of(config, record->place.topic);
+                const Source *source = config_source_of(config, place.topic);
                 if (!source && record->source) /* of a file */
                         source = config_source(config, record->source->name);
                 if (source && source != config->acts && source != config->reports.confirm.source)
-                        rehearsal_take(x->plays[i], source, &record->place, record->value);
+                        past_add(&x->plays[i]->past[lane->number], source, &place, record->value,
+                                 sifted && i == 0 ? *sifted
+                                                  : judge_sift(lane->judge, config, source, &place, record->value));
         }
 }
 
-/* Most files have a message a line: who has read that need not look for its end. *ret_root NULL: it is no JSON. */
-static bool message_next(Text *rest, Arena *scratch, Text *ret, const JsonValue **ret_root)
+static void record_take(void *userdata, const Record *record)
 {
-        const char *end = text_starts(*rest, TEXT("\n{")) ? memchr(rest->data + 1, '\n', rest->len - 1) : NULL;
-        *ret_root = NULL;
-        arena_reset(scratch);
-        if (end) {
-                *ret = text_trim((Text){ rest->data, (size_t)(end - rest->data) });
-                if (json_read_in(scratch, *ret, ret_root) == JSON_FAULT_NONE) {
-                        *rest = text_from_offset(*rest, (size_t)(end - rest->data));
-                        return true;
-                }
-        }
-        if (!messages_next(rest, ret))
-                return false;
-        (void)!json_read_in(scratch, *ret, ret_root);
-        return true;
+        record_add(userdata, record, NULL);
 }
 
-/* It has no time but the one that it names. */
-static void record_date(const Rehearsing *x, const JsonValue *root, Arena *scratch, Record *record)
+/* A message of a file has no time but the one that it names. That of one which is too deep or too long can still be read. */
+static void record_date(const Rehearsing *x, Record *record)
 {
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
+        const JsonValue *root;
         Response r;
-        if (response_read(record->source, &x->config->fields, root, &record->place, scratch, &r))
+        if (json_read_in(scratch, record->value, &root) != JSON_FAULT_NONE ||
+            response_read(record->source, &x->config->fields, root, &record->place, scratch, &r))
                 return;
         response_date(&r);
         record->place.record_time = r.submitted;
         record->place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
 }
 
-typedef struct FilePiece {
-        Rehearsing *x;
-        char *bytes;
-        Record *records;
-        size_t count, capacity;
-} FilePiece;
-
-static void *piece_take(void *userdata)
+/* Most files have a message a line: who has read that need not look for its end. False: there is no more. */
+static bool message_take(Lane *lane)
 {
-        FilePiece *piece = userdata;
-        for (size_t i = 0; i < piece->count; i++)
-                record_take(piece->x, &piece->records[i]);
-        piece->count = 0;
-        return NULL;
+        const Rehearsing *x = lane->x;
+        const Text rest = lane->rest;
+        const char *end = text_starts(rest, TEXT("\n{")) ? memchr(rest.data + 1, '\n', rest.len - 1) : NULL;
+        Record record = {
+                .source = lane->source,
+                .place = { lane->source->topic, 0, lane->end - (int64_t)rest.len, wall_add(x->now, SPAN_DAY),
+                           .is_undated = true },
+        };
+        Sifted sifted = { JUDGED_DEAD };
+        if (end) {
+                record.value = text_trim((Text){ rest.data, (size_t)(end - rest.data) });
+                sifted = judge_sift(lane->judge, x->config, record.source, &record.place, record.value);
+        }
+        if (sifted.judged != JUDGED_DEAD)
+                lane->rest = text_from_offset(rest, (size_t)(end - rest.data));
+        else if (messages_next(&lane->rest, &record.value))
+                sifted = judge_sift(lane->judge, x->config, record.source, &record.place, record.value);
+        else
+                return false;
+        if (sifted.judged == JUDGED_DEAD)
+                record_date(x, &record);
+        record_add(lane, &record, &sifted);
+        return true;
 }
 
-/* Piece by piece: it may be a pipe, and larger than the memory. One is judged while the next is read. */
+static void lane_run(void *userdata)
+{
+        Lane *lane = userdata;
+        while (lane->rest.len > lane->kept && message_take(lane))
+                continue;
+}
+
+/* From there on, the first line break between a "}" and a "{", which no message has within it; 0: there is none. */
+static size_t seam_find(Text text, size_t from)
+{
+        for (const char *at; (at = memmem(text.data + from, text.len - from, "\n{", 2)); from++) {
+                from = (size_t)(at - text.data);
+                if (text_ends((Text){ text.data, from }, TEXT("}")) ||
+                    text_ends((Text){ text.data, from }, TEXT("}\r")))
+                        return from;
+        }
+        return 0;
+}
+
+/* Piece by piece: it may be a pipe, and larger than the memory. */
 static void messages_read(Rehearsing *x, const Source *source, FILE *file)
 {
-        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
-        CLEANUP(arena_freep) Arena *memory = arena_new(64 * 1024);
-        FilePiece next = { x, arena_alloc(memory, PIECE_BYTES) }, dated = { x, arena_alloc(memory, PIECE_BYTES) };
-        Text rest = TEXT(""), message;
-        const JsonValue *root;
-        int64_t number = 0;
-        for (bool is_last = false; !is_last;) {
-                pthread_t thread;
-                must(pthread_create(&thread, NULL, piece_take, &dated) == 0);
-                memcpy(next.bytes, rest.data, rest.len);
-                rest = (Text){ next.bytes, rest.len + fread(next.bytes + rest.len, 1, PIECE_BYTES - rest.len, file) };
-                is_last = rest.len < PIECE_BYTES;
-                if (number == 0)
-                        rest = messages_begin(rest);
-                while ((is_last || rest.len > PIECE_BYTES / 2) && message_next(&rest, scratch, &message, &root)) {
-                        next.records = arena_grow(memory, next.records, next.count, &next.capacity, sizeof(Record));
-                        next.records[next.count] = (Record){
-                                .source = source,
-                                .place = { source->topic, 0, number++, wall_add(x->now, SPAN_DAY), .is_undated = true },
-                                .value = message,
-                        };
-                        record_date(x, root, scratch, &next.records[next.count++]);
-                }
-                must(pthread_join(thread, NULL) == 0);
-                const FilePiece empty = dated;
-                dated = next;
-                next = empty;
-        }
-        (void)piece_take(&dated);
+        CLEANUP(arena_freep) Arena *memory = arena_new(PIECE_BYTES + 1024);
+        char *bytes = arena_stretch(memory, NULL, 0, PIECE_BYTES);
+        Lane *front = &x->lanes[0], *back = &x->lanes[1];
+        front->source = back->source = source;
+        back->rest = TEXT("");
+        do {
+                memmove(bytes, back->rest.data, back->rest.len);
+                const size_t got = fread(bytes + back->rest.len, 1, PIECE_BYTES - back->rest.len, file);
+                const Text all = { bytes, back->rest.len + got }, piece = back->end == 0 ? messages_begin(all) : all;
+                back->end += (int64_t)got;
+                back->kept = all.len < PIECE_BYTES ? 0 : MESSAGE_BYTES_MAX;
+                const size_t seam = seam_find(piece, piece.len > back->kept ? (piece.len - back->kept) / 2 : 0);
+                front->rest = (Text){ piece.data, seam };
+                back->rest = text_from_offset(piece, seam);
+                front->end = back->end - (int64_t)back->rest.len;
+                run_beside(lane_run, back, seam > 0 ? front : NULL);
+        } while (back->kept > 0);
 }
 
 static bool file_take(Rehearsing *x, const Source *source, const char *path)
@@ -233,7 +257,7 @@ static bool file_take(Rehearsing *x, const Source *source, const char *path)
 static bool topic_take(Rehearsing *x, Text topic)
 {
         Text words;
-        return history_read(&x->config->kafka, topic, x->from, record_take, x, x->q.arena, &words) >= 0 ||
+        return history_read(&x->config->kafka, topic, x->from, record_take, x->lanes, x->q.arena, &words) >= 0 ||
                ask_fail(&x->q, EX_UNAVAILABLE,
                         "could not read topic \"" TEXT_F "\": " TEXT_F ". --file does without Kafka", TEXT_ARG(topic),
                         TEXT_ARG(words));
@@ -259,6 +283,11 @@ static bool answers_read(Rehearsing *x)
 
 /* ---- the plays -------------------------------------------------------------------------------------------------- */
 
+static int64_t undated_count(const Rehearsing *x)
+{
+        return x->lanes[0].undated + x->lanes[1].undated;
+}
+
 typedef struct Play {
         Rehearsal *rehearsal;
         int error;
@@ -274,14 +303,16 @@ static void play_run(void *userdata)
 static bool plays_run(Rehearsing *x)
 {
         const Zone *zone = x->config->zone;
-        if (!wall_is_set(x->last))
+        const WallTime first = wall_earlier(x->lanes[0].first, x->lanes[1].first),
+                       last = wall_later(x->lanes[0].last, x->lanes[1].last);
+        if (!wall_is_set(last))
                 return ask_fail(&x->q, EX_DATAERR, "there is no answer of that time%s",
-                                x->undated > 0
+                                undated_count(x) > 0
                                         ? ", but some whose id or time cannot be read; closedloopctl map test shows why"
                                         : "");
-        const WallTime from = zone_day_begins(zone, zone_day(zone, x->first));
+        const WallTime from = zone_day_begins(zone, zone_day(zone, first));
         const WallTime until =
-                ask_option(&x->q, "until").data ? x->until : zone_day_begins(zone, zone_day(zone, x->last) + 1);
+                ask_option(&x->q, "until").data ? x->until : zone_day_begins(zone, zone_day(zone, last) + 1);
         for (size_t i = 0; i < COUNT_OF(x->plays) && x->plays[i]; i++)
                 if (rehearsal_begin(x->plays[i], from, until) < 0)
                         return ask_fail(&x->q, EX_CONFIG, TEXT_F, TEXT_ARG(x->plays[i]->stage.fault));
@@ -298,7 +329,7 @@ static void findings_print(Rehearsing *x, bool wants_json)
         Buffer b = buffer_in(q->arena);
         json_open(&q->json, '{');
         findings_write(&q->json, x->plays[0], x->plays[1], q->arena);
-        json_members(&q->json, J_INTEGER("undated", x->undated),
+        json_members(&q->json, J_INTEGER("undated", undated_count(x)),
                      J_BOOL("begins_later", wall_before(x->from, x->plays[0]->from)));
         json_close(&q->json, '}');
         const Text json = buffer_text(&q->data);
@@ -316,7 +347,9 @@ static void findings_print(Rehearsing *x, bool wants_json)
 
 int rehearse_run(const char *where, const Text *words, size_t count, bool wants_json, Arena *arena)
 {
-        Rehearsing x = { .now = clock_wall(), .first = WALL_NEVER };
+        Rehearsing x = { .now = clock_wall() };
+        for (size_t i = 0; i < COUNT_OF(x.lanes); i++)
+                x.lanes[i] = (Lane){ &x, i, judge_new(), .first = WALL_NEVER };
         ask_init(&x.q, NULL, arena);
         if (ask_read_as(&x.q, &REHEARSE, words, count) && plays_load(&x, where) && answers_read(&x) && plays_run(&x))
                 findings_print(&x, wants_json);
@@ -326,5 +359,7 @@ int rehearse_run(const char *where, const Text *words, size_t count, bool wants_
                 fprintf(stderr, "usage: closedloopctl %s\n", REHEARSE.usage);
         for (size_t i = 0; i < COUNT_OF(x.plays); i++)
                 (void)rehearsal_free(x.plays[i]);
+        for (size_t i = 0; i < COUNT_OF(x.lanes); i++)
+                (void)judge_free(x.lanes[i].judge);
         return x.q.exit;
 }

@@ -283,14 +283,16 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
         r->reaction = reaction;
         r->calls = heap_of(PlannedCall, arena);
         r->people = arena_array(arena, Burden, config->roster.person_count);
-        r->sieve = judge_new();
+        for (size_t i = 0; i < COUNT_OF(r->past); i++)
+                r->past[i].arena = arena_new(1 << 16);
         return r;
 }
 
 Rehearsal *rehearsal_free(Rehearsal *r)
 {
         if (r) {
-                (void)judge_free(r->sieve);
+                for (size_t i = 0; i < COUNT_OF(r->past); i++)
+                        (void)arena_free(r->past[i].arena);
                 stage_end(&r->stage);
                 (void)arena_free(r->stage.arena);
         }
@@ -298,18 +300,14 @@ Rehearsal *rehearsal_free(Rehearsal *r)
 }
 
 /* Its bytes are kept, and judged once more when their time has come: they take a tenth of the room of an Answer. */
-void rehearsal_take(Rehearsal *r, const Source *source, const Place *place, Text value)
+void past_add(Past *past, const Source *source, const Place *place, Text value, Sifted sifted)
 {
-        Answer answer;
-        const char *reason;
-        r->judged[judge_record(r->sieve, r->stage.config, source, place, value, place->record_time, &answer,
-                               &reason)]++;
-        if (!answer.memory)
+        past->judged[sifted.judged]++;
+        if (!sifted.is_for_turn)
                 return;
-        (void)arena_free(answer.memory);
-        r->records = arena_grow(r->stage.arena, r->records, r->record_count, &r->record_capacity, sizeof(PastRecord));
-        r->records[r->record_count] = (PastRecord){ source, *place, arena_text(r->stage.arena, value) };
-        r->records[r->record_count++].place.topic = source->topic;
+        past->records = arena_grow(past->arena, past->records, past->count, &past->capacity, sizeof(PastRecord));
+        past->records[past->count] = (PastRecord){ source, *place, arena_text(past->arena, value) };
+        past->records[past->count++].place.topic = source->topic;
 }
 
 static int record_order(const void *left, const void *right)
@@ -320,6 +318,18 @@ static int record_order(const void *left, const void *right)
         if (a->offset != b->offset)
                 return a->offset < b->offset ? -1 : 1;
         return a->partition != b->partition ? a->partition - b->partition : text_compare(a->topic, b->topic);
+}
+
+/* The earliest of both that is left; NULL: none is. */
+static const PastRecord *record_next(Past past[static 2])
+{
+        Past *from = past[1].count == 0 || (past[0].count > 0 && record_order(past[0].records, past[1].records) <= 0)
+                             ? &past[0]
+                             : &past[1];
+        if (from->count == 0)
+                return NULL;
+        from->count--;
+        return from->records++;
 }
 
 /* The loader has made sure of that only from today on. */
@@ -362,10 +372,14 @@ int rehearsal_play(Rehearsal *r)
 {
         Stage *s = &r->stage;
         int error = 0;
-        if (r->record_count > 0)
-                qsort(r->records, r->record_count, sizeof(PastRecord), record_order);
-        for (size_t i = 0; i < r->record_count && error >= 0; i++) {
-                const PastRecord *record = &r->records[i];
+        for (Past *past = r->past; past < r->past + COUNT_OF(r->past); past++) {
+                for (Judged j = 0; j < JUDGED_MAX; j++)
+                        r->judged[j] += past->judged[j];
+                if (past->count > 0)
+                        qsort(past->records, past->count, sizeof(PastRecord), record_order);
+        }
+        const PastRecord *record;
+        for (size_t i = 0; error >= 0 && (record = record_next(r->past)); i++) {
                 error = stage_advance(s, record->place.record_time, i % ANSWERS_A_TURN == 0);
                 (void)stage_record(s, record->source, &record->place, record->value);
         }

@@ -221,8 +221,9 @@ int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
 /* ---- sqlite_hurry.c: only where there is a store->hurry ---- */
 
 int hurry_case_put(Store *store, int32_t sequence_before, const Case *c) MUST_CHECK; /* as statement_change() */
-bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret);          /* false: its row has it */
-int64_t hurry_newest(Store *store, Text customer); /* none of their cases is newer; 0: they have none */
+const Case *hurry_case(const Store *store, int64_t number); /* NULL: there is none */
+int hurry_response_add(Store *store, ResponseRow *row) MUST_CHECK; /* as row_add() */
+int64_t hurry_newest(Store *store, Text source, Text customer); /* none of their cases is newer; 0: they have none */
 int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows);
 int hurry_delivery_add(Store *store, Delivery *row) MUST_CHECK; /* as row_add() */
 int64_t hurry_delivery_last(const Store *store);

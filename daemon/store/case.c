@@ -88,9 +88,11 @@ int store_events_out_trim(Store *store, int64_t up_to)
 
 int store_case_load(Store *store, int64_t number, Arena *arena, Case *ret)
 {
-        if (store->hurry && hurry_case_get(store, number, arena, ret))
-                return 0;
-        return row_find(store, STATEMENT_CASE_LOAD, VALUES(V_INTEGER(number)), arena, ret);
+        const Case *held = store->hurry ? hurry_case(store, number) : NULL;
+        if (!held)
+                return row_find(store, STATEMENT_CASE_LOAD, VALUES(V_INTEGER(number)), arena, ret);
+        *ret = case_copy(arena, held);
+        return 0;
 }
 
 static int case_of_customer(Store *store, StatementId id, Text source, Text customer, Arena *arena, Case *ret)
@@ -102,7 +104,7 @@ static int case_of_customer(Store *store, StatementId id, Text source, Text cust
 
 int store_case_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
 {
-        const int64_t newest = store->hurry ? hurry_newest(store, customer) : -1;
+        const int64_t newest = store->hurry ? hurry_newest(store, source, customer) : -1;
         if (newest == 0)
                 return -ENOENT;
         int r = newest > 0 ? store_case_load(store, newest, arena, ret) : 0;

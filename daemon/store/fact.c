@@ -46,10 +46,14 @@ static const FactMember MEMBERS[] = {
 
 /* ---- from their rows -------------------------------------------------------------------------------------------- */
 
+static Text text_if_any(Text text)
+{
+        return text.len > 0 ? text : TEXT_NONE;
+}
+
 static Text text_of(const Driver *d, Cursor *s, int column)
 {
-        Text text = d->text(s, column);
-        return text.len > 0 ? text : TEXT_NONE;
+        return text_if_any(d->text(s, column));
 }
 
 static bool member_read(Store *store, const Driver *d, Cursor *s, int i, void *to)
@@ -130,6 +134,55 @@ static int numbers_find(FactWalk *w)
         w->last = r > 0 ? d->integer(s, 1) : 0;
         d->done(w->store, s);
         return r;
+}
+
+/* ---- from the cases that a store in a hurry holds: what FACTS_WHERE would find in their rows ------------------------- */
+
+static bool is_asked_within(const FactWalk *w, const Fact *f)
+{
+        return f->asked_at.us >= w->from.us && (f->asked_at.us < w->until.us || !wall_is_set(w->until));
+}
+
+static Fact fact_of_case(const Case *c)
+{
+        const Measure *m = &c->measure;
+        const bool waits = c->state == CASE_OPEN && (c->mode == MODE_LIVE || c->mode == MODE_TOO_OLD);
+        Fact f = {
+                .number = c->number,
+                .mode = m->mode,
+                .asked_at = m->asked_at,
+                .promised_at = m->promised_at,
+                .reached_at = c->first_contact_at,
+                .closed_at = c->closed_at,
+                .waits_until = waits ? c->window_ends_at : WALL_NONE,
+                .owner = text_if_any(c->owner),
+                .rep = text_if_any(m->rep.len > 0 ? m->rep : c->owner),
+                .unit = text_if_any(m->unit),
+                .department = text_if_any(m->department),
+                .territory = text_if_any(c->territory),
+                .rule = text_if_any(c->rule),
+                .source = c->source,
+                .cause = text_if_any(c->cause),
+                .our_delay = m->our_delay,
+                .worth = m->amount.is_known ? m->amount : m->value,
+                .worked = m->worked,
+                .score = m->score,
+        };
+        if (!outcome_parse(c->outcome, &f.outcome))
+                f.outcome = OUTCOME_MAX;
+        return f;
+}
+
+static int held_walk(const FactWalk *w)
+{
+        const Case *c;
+        int r = 0;
+        for (int64_t number = 1; r >= 0 && (c = hurry_case(w->store, number)); number++) {
+                const Fact f = fact_of_case(c);
+                if (!c->is_drill && f.mode != MODE_UNIT && is_asked_within(w, &f))
+                        r = w->visit(&f, w->userdata);
+        }
+        return MIN_OF(r, 0);
 }
 
 /* ---- packed: of each fact a bit for each member that is not as in the one before, then these; a text behind its length ---- */
@@ -250,8 +303,7 @@ static int block_walk(const FactWalk *w, int64_t block, Arena *arena)
         }
         for (const char *at = bytes.data; r >= 0 && at < bytes.data + bytes.len;) {
                 at = fact_unpack(at, &f);
-                if (f.number >= w->first && f.number <= w->last && f.asked_at.us >= w->from.us &&
-                    (f.asked_at.us < w->until.us || !wall_is_set(w->until)))
+                if (f.number >= w->first && f.number <= w->last && is_asked_within(w, &f))
                         r = w->visit(&f, w->userdata);
         }
         return r;
@@ -275,6 +327,8 @@ static int blocks_walk(const FactWalk *w)
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
         FactWalk w = { store, from, until, 0, 0, visit, userdata };
+        if (store->hurry)
+                return held_walk(&w);
         int r = numbers_find(&w);
         if (r >= 0)
                 r = store->shelf && store->has_begun ? blocks_walk(&w) : facts_walk(&w, STATEMENT_FACTS);

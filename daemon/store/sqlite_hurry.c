@@ -1,6 +1,6 @@
-/* The store of a rehearsal. Nothing is rolled back and nobody else looks, so the row of a case is written only when a statement
- * is about to read the cases, or when its place is needed: most are written once, when they are closed already. What a turn
- * asks of them all the time is known here. Deliveries likewise, and many a rehearsal never needs their rows. */
+/* The store of a rehearsal. Nothing is rolled back and nobody else looks, so cases, responses and deliveries are kept here, and
+ * their rows are written only when a statement is about to read them. What a turn asks all the time is known without, and many
+ * a rehearsal never needs a row. */
 #include "sqlite.h"
 
 #include <errno.h>
@@ -9,41 +9,90 @@
 #include "base/heap.h"
 #include "table.h"
 
-enum {
-        RECENT_CASES = 8192,
-        CUSTOMER_SLOTS = 1 << 21,
-};
-
-typedef struct RecentCase {
-        Arena *memory; /* NULL: none */
+typedef struct HeldCase {
+        Arena *memory; /* its own, while it is not closed */
         Case c;
         int32_t stored;  /* the sequence that its row has; 0: it has none */
         bool is_written; /* as it is here */
-        bool is_listed;  /* among those that may not be */
-} RecentCase;
+} HeldCase;
+
+typedef struct HashedNumber {
+        uint64_t hash;
+        int64_t number; /* 0: the slot is free */
+} HashedNumber;
+
+typedef struct HashedNumbers {
+        HashedNumber *slots;
+        size_t count, capacity;
+} HashedNumbers;
 
 struct Hurry {
         Driver driver;
         Arena *memory, *scratch;
-        bool needs_cases[STATEMENT_MAX], needs_deliveries[STATEMENT_MAX];
+        bool needs_cases[STATEMENT_MAX], needs_responses[STATEMENT_MAX], needs_deliveries[STATEMENT_MAX];
         Arena *delivery_memory;
         Delivery **deliveries; /* of each case from first_case on, none of which has a row; see hurry_deliveries() */
         size_t case_count, case_capacity;
         int64_t first_case, last_delivery;
-        RecentCase recent[RECENT_CASES]; /* by their numbers, round and round */
-        RecentCase *listed[RECENT_CASES];
-        size_t listed_count;
-        WallTime *due_at; /* of each case */
-        size_t due_capacity;
-        Heap due;                        /* of CasePlace; also where they were before */
-        uint32_t newest[CUSTOMER_SLOTS]; /* case of all customers who have this slot; 0: none */
+        HeldCase **cases; /* by their numbers */
+        size_t held_capacity;
+        int64_t *unwritten; /* their numbers */
+        size_t unwritten_count, unwritten_capacity;
+        Heap due;             /* of CasePlace; also where they were before */
+        HashedNumbers newest; /* case of each customer of a source */
+        Arena *response_memory;
+        ResponseRow **responses; /* that have no row */
+        size_t response_count, response_capacity;
+        int64_t last_response;
+        HashedNumbers response_keys; /* both of each that was added */
+        bool has_other_keys;         /* a statement has changed some */
 };
 _Static_assert(offsetof(CasePlace, number) == offsetof(HeapKey, number), "they are items of a heap");
+
+/* ---- by a hash -------------------------------------------------------------------------------------------------- */
+
+static uint64_t pair_hash(Text first, Text second)
+{
+        return (text_hash(first) * 31 + text_hash(second)) * 0x9e3779b97f4a7c15;
+}
+
+/* Its own, or the free one that would be. */
+static HashedNumber *slot_of(const HashedNumbers *table, uint64_t hash)
+{
+        size_t at = hash >> 32;
+        while (table->slots[at &= table->capacity - 1].number != 0 && table->slots[at].hash != hash)
+                at++;
+        return &table->slots[at];
+}
+
+static void hashed_grow(HashedNumbers *table)
+{
+        const HashedNumbers old = *table;
+        table->capacity = MAX_OF(2 * old.capacity, (size_t)1024);
+        table->slots = calloc(table->capacity, sizeof(HashedNumber));
+        must(table->slots);
+        for (size_t i = 0; i < old.capacity; i++)
+                if (old.slots[i].number != 0)
+                        *slot_of(table, old.slots[i].hash) = old.slots[i];
+        free(old.slots);
+}
+
+/* False: it had one. */
+static bool hashed_put(HashedNumbers *table, uint64_t hash, int64_t number)
+{
+        if (2 * table->count >= table->capacity)
+                hashed_grow(table);
+        HashedNumber *slot = slot_of(table, hash);
+        const bool is_new = slot->number == 0;
+        table->count += is_new;
+        *slot = (HashedNumber){ hash, number };
+        return is_new;
+}
 
 /* ---- writing behind --------------------------------------------------------------------------------------------- */
 
 /* The marks of the statement that waits for this are in the store's own scratch. */
-static int late_write(Store *store, StatementId id, const void *row, const BoundValue *values)
+static void late_write(Store *store, StatementId id, const void *row, const BoundValue *values)
 {
         Arena *scratch = store->scratch;
         store->scratch = store->hurry->scratch;
@@ -51,19 +100,32 @@ static int late_write(Store *store, StatementId id, const void *row, const Bound
         store->scratch = scratch;
         if (r < 0) /* there is no memory left, and who has asked cannot be told */
                 store_leave(store, -EIO);
-        return r;
 }
 
-static int recent_write(Store *store, RecentCase *slot)
+static void cases_write(Store *store)
 {
-        if (!slot->memory || slot->is_written)
-                return 0;
-        int r = slot->stored == 0 ? late_write(store, STATEMENT_CASE_ADD, &slot->c, NULL)
-                                  : late_write(store, STATEMENT_CASE_SAVE, &slot->c,
-                                               VALUES(V_INTEGER(slot->c.number), V_INTEGER(slot->stored)));
-        slot->stored = slot->c.sequence;
-        slot->is_written = true;
-        return r;
+        Hurry *h = store->hurry;
+        for (size_t i = 0; i < h->unwritten_count; i++) {
+                HeldCase *held = h->cases[h->unwritten[i]];
+                if (held->stored == 0)
+                        late_write(store, STATEMENT_CASE_ADD, &held->c, NULL);
+                else
+                        late_write(store, STATEMENT_CASE_SAVE, &held->c,
+                                   VALUES(V_INTEGER(held->c.number), V_INTEGER(held->stored)));
+                held->stored = held->c.sequence;
+                held->is_written = true;
+        }
+        h->unwritten_count = 0;
+}
+
+static void responses_write(Store *store)
+{
+        Hurry *h = store->hurry;
+        for (size_t i = 0; i < h->response_count; i++)
+                late_write(store, STATEMENT_RESPONSE_ADD, h->responses[i], NULL);
+        h->response_count = h->response_capacity = 0;
+        h->responses = NULL;
+        arena_reset(h->response_memory);
 }
 
 /* The cases that have any keep theirs in rows from now on, and so do all older ones. */
@@ -72,7 +134,7 @@ static void deliveries_write(Store *store)
         Hurry *h = store->hurry;
         for (size_t i = 0; i < h->case_count; i++)
                 for (const Delivery *d = h->deliveries[i]; d; d = d->next)
-                        (void)late_write(store, STATEMENT_DELIVERY_ADD, d, NULL);
+                        late_write(store, STATEMENT_DELIVERY_ADD, d, NULL);
         h->first_case += (int64_t)h->case_count;
         h->case_count = h->case_capacity = 0;
         h->deliveries = NULL;
@@ -84,45 +146,65 @@ static void rows_bring_up(Store *store, StatementId id)
         Hurry *h = store->hurry;
         if (h->needs_deliveries[id] && h->case_count > 0)
                 deliveries_write(store);
-        if (!h->needs_cases[id])
-                return;
-        for (size_t i = 0; i < h->listed_count; i++) {
-                (void)recent_write(store, h->listed[i]);
-                h->listed[i]->is_listed = false;
-        }
-        h->listed_count = 0;
+        if (h->needs_responses[id])
+                responses_write(store);
+        if (h->needs_cases[id])
+                cases_write(store);
 }
 
-/* Each has two, and seldom shares both. */
-static uint32_t *newest_of(Hurry *h, Text customer, int which)
+static HeldCase *held_of(const Hurry *h, int64_t number)
 {
-        return &h->newest[(text_hash(customer) * 0x9e3779b97f4a7c15 >> (which == 0 ? 43 : 22)) % CUSTOMER_SLOTS];
+        return (uint64_t)number < h->held_capacity ? h->cases[number] : NULL;
 }
 
 int hurry_case_put(Store *store, int32_t sequence_before, const Case *c)
 {
         Hurry *h = store->hurry;
         must(c->number > 0 && c->number < UINT32_MAX);
-        RecentCase *slot = &h->recent[c->number % RECENT_CASES];
-        const bool is_here = slot->memory && slot->c.number == c->number;
-        int r = is_here ? 0 : recent_write(store, slot);
-        if (r < 0 || (is_here && slot->c.sequence != sequence_before))
-                return r;
-        if (!slot->memory)
-                slot->memory = arena_new(512);
-        if (!slot->is_listed)
-                h->listed[h->listed_count++] = slot;
-        arena_reset(slot->memory);
-        *slot = (RecentCase){ slot->memory, case_copy(slot->memory, c), is_here ? slot->stored : sequence_before,
-                              .is_listed = true };
-        if (sequence_before == 0 && c->customer.data)
-                *newest_of(h, c->customer, 0) = *newest_of(h, c->customer, 1) = (uint32_t)c->number;
-        while (h->due_capacity <= (size_t)c->number)
-                h->due_at = arena_grow(h->memory, h->due_at, h->due_capacity, &h->due_capacity, sizeof(WallTime));
-        if (wall_is_set(c->due_at) && h->due_at[c->number].us != c->due_at.us)
+        const HeldCase *old = held_of(h, c->number);
+        int64_t name;
+        int r = old ? 0 : number_for_name(store, c->source, &name); /* by which it may be asked for */
+        if (r < 0 || (old ? old->c.sequence : 0) != sequence_before)
+                return MIN_OF(r, 0);
+        if (!old || old->is_written) {
+                h->unwritten = arena_grow(h->memory, h->unwritten, h->unwritten_count, &h->unwritten_capacity,
+                                          sizeof(int64_t));
+                h->unwritten[h->unwritten_count++] = c->number;
+        }
+        if (!old && c->customer.data)
+                (void)hashed_put(&h->newest, pair_hash(c->source, c->customer), c->number);
+        if (wall_is_set(c->due_at) && (!old || old->c.due_at.us != c->due_at.us))
                 heap_push(&h->due, &(CasePlace){ c->due_at, c->number });
-        h->due_at[c->number] = c->due_at;
+        while (h->held_capacity <= (size_t)c->number)
+                h->cases = arena_grow(h->memory, h->cases, h->held_capacity, &h->held_capacity, sizeof(HeldCase *));
+        Arena *own = c->state == CASE_CLOSED ? NULL : arena_new(2048), *memory = own ? own : h->memory;
+        h->cases[c->number] = arena_new_of(memory, HeldCase);
+        *h->cases[c->number] = (HeldCase){ own, case_copy(memory, c), old ? old->stored : 0 };
+        (void)arena_free(old ? old->memory : NULL);
         return 1;
+}
+
+int hurry_response_add(Store *store, ResponseRow *row)
+{
+        Hurry *h = store->hurry;
+        const int64_t place[] = { row->place.offset, row->place.partition, row->place.log };
+        const bool is_new_id = hashed_put(&h->response_keys, pair_hash(row->source, row->id), 1),
+                   is_new_place =
+                           hashed_put(&h->response_keys,
+                                      pair_hash(row->place.topic, (Text){ (const char *)place, sizeof(place) }), 1);
+        int64_t name;
+        if (!is_new_id || !is_new_place || h->has_other_keys || row->row != 0) {
+                responses_write(store);
+                int r = row_add(store, STATEMENT_RESPONSE_ADD, row);
+                h->last_response = MAX_OF(h->last_response, r > 0 ? row->row : 0);
+                return r;
+        }
+        row->row = ++h->last_response;
+        h->responses = arena_grow(h->response_memory, h->responses, h->response_count, &h->response_capacity,
+                                  sizeof(ResponseRow *));
+        h->responses[h->response_count++] = response_row_copy(h->response_memory, row);
+        int r = number_for_name(store, row->source, &name);
+        return r < 0 ? r : 1;
 }
 
 int hurry_delivery_add(Store *store, Delivery *row)
@@ -161,13 +243,10 @@ int hurry_delivery_save(Store *store, Delivery *first, const Delivery *row, Deli
 
 /* ---- reading ---------------------------------------------------------------------------------------------------- */
 
-bool hurry_case_get(Store *store, int64_t number, Arena *arena, Case *ret)
+const Case *hurry_case(const Store *store, int64_t number)
 {
-        const RecentCase *slot = &store->hurry->recent[(uint64_t)number % RECENT_CASES];
-        if (!slot->memory || slot->c.number != number)
-                return false;
-        *ret = case_copy(arena, &slot->c);
-        return true;
+        const HeldCase *held = held_of(store->hurry, number);
+        return held ? &held->c : NULL;
 }
 
 bool hurry_deliveries(Store *store, int64_t case_number, Delivery **ret_first)
@@ -183,9 +262,9 @@ int64_t hurry_delivery_last(const Store *store)
         return store->hurry->last_delivery;
 }
 
-int64_t hurry_newest(Store *store, Text customer)
+int64_t hurry_newest(Store *store, Text source, Text customer)
 {
-        return MIN_OF(*newest_of(store->hurry, customer, 0), *newest_of(store->hurry, customer, 1));
+        return slot_of(&store->hurry->newest, pair_hash(source, customer))->number;
 }
 
 int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows)
@@ -195,7 +274,8 @@ int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, Case
         size_t count = 0, capacity = 0;
         while (count < limit && h->due.count > 0 && heap_next_at(&h->due).us <= now.us) {
                 heap_pop(&h->due, &next);
-                if (h->due_at[next.number].us != next.at.us || (count > 0 && rows[count - 1].number == next.number))
+                if (h->cases[next.number]->c.due_at.us != next.at.us ||
+                    (count > 0 && rows[count - 1].number == next.number))
                         continue;
                 rows = arena_grow(arena, rows, count, &capacity, sizeof(next));
                 rows[count++] = next;
@@ -211,7 +291,9 @@ int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, Case
 static int change(Store *store, StatementId id, const BoundValue *marks, int64_t *ret_number)
 {
         rows_bring_up(store, id);
-        return id == STATEMENT_FIGURES_SAVE ? 1 : sqlite_driver.change(store, id, marks, ret_number);
+        int r = id == STATEMENT_FIGURES_SAVE ? 1 : sqlite_driver.change(store, id, marks, ret_number);
+        store->hurry->has_other_keys |= r > 0 && store->hurry->needs_responses[id];
+        return r;
 }
 
 static Cursor *ask(Store *store, StatementId id, const BoundValue *marks, bool is_long)
@@ -233,8 +315,11 @@ static void hurry_close(Store *store)
 {
         Hurry *h = store->hurry;
         sqlite_driver.close(store);
-        for (size_t i = 0; i < RECENT_CASES; i++)
-                (void)arena_free(h->recent[i].memory);
+        for (size_t i = 0; i < h->held_capacity; i++)
+                (void)arena_free(h->cases[i] ? h->cases[i]->memory : NULL);
+        free(h->newest.slots);
+        free(h->response_keys.slots);
+        (void)arena_free(h->response_memory);
         (void)arena_free(h->memory);
         (void)arena_free(h->scratch);
         (void)arena_free(h->delivery_memory);
@@ -253,10 +338,13 @@ int store_hurry(Store *store)
         h->scratch = arena_new(1 << 14);
         h->due = heap_of(CasePlace, h->memory);
         h->delivery_memory = arena_new(1 << 20);
+        h->response_memory = arena_new(1 << 16);
+        hashed_grow(&h->newest);
         h->first_case = 1;
         for (int id = 0; id < STATEMENT_MAX; id++) { /* but for those that are asked only of what has its row */
-                h->needs_cases[id] = strstr(statement_texts[id], " cases") && id != STATEMENT_CASE_ADD &&
-                                     id != STATEMENT_CASE_SAVE && id != STATEMENT_CASE_LOAD;
+                h->needs_cases[id] =
+                        strstr(statement_texts[id], " cases") && id != STATEMENT_CASE_ADD && id != STATEMENT_CASE_SAVE;
+                h->needs_responses[id] = strstr(statement_texts[id], " response") && id != STATEMENT_RESPONSE_ADD;
                 h->needs_deliveries[id] = strstr(statement_texts[id], " delivery") && id != STATEMENT_DELIVERY_ADD &&
                                           id != STATEMENT_DELIVERY_SAVE && id != STATEMENT_DELIVERIES_OF_CASE &&
                                           id != STATEMENT_ALERT && id != STATEMENT_DELIVERIES_PENDING;

@@ -226,6 +226,7 @@ void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *
 
 void delivery_row_copy(Arena *arena, const Delivery *from, bool is_change, Delivery *to)
 {
+#pragma GCC unroll 96
         for (const Column *c = DELIVERY; c < DELIVERY + COUNT_OF(DELIVERY); c++) {
                 const void *there = (const char *)from + c->offset;
                 void *here = (char *)to + c->offset;
@@ -242,14 +243,31 @@ void delivery_row_copy(Arena *arena, const Delivery *from, bool is_change, Deliv
         }
 }
 
+/* Unrolled, so that the compiler leaves only the texts. */
+static inline __attribute__((always_inline)) void texts_copy(Arena *arena, const Column *columns, size_t count,
+                                                             void *row)
+{
+#pragma GCC unroll 96
+        for (size_t i = 0; i < count; i++) {
+                Text *text = (void *)((char *)row + columns[i].offset);
+                if (columns[i].kind == COLUMN_TEXT || columns[i].kind == COLUMN_NAME ||
+                    columns[i].kind == COLUMN_POLICY)
+                        *text = arena_text(arena, *text);
+        }
+}
+
+ResponseRow *response_row_copy(Arena *arena, const ResponseRow *row)
+{
+        ResponseRow *copy = arena_new_of(arena, ResponseRow);
+        *copy = *row;
+        texts_copy(arena, RESPONSE, COUNT_OF(RESPONSE), copy);
+        return copy;
+}
+
 Case case_copy(Arena *arena, const Case *c)
 {
         Case copy = *c;
-        for (size_t i = 0; i < COUNT_OF(CASES); i++) {
-                Text *text = (void *)((char *)&copy + CASES[i].offset);
-                if (CASES[i].kind == COLUMN_TEXT || CASES[i].kind == COLUMN_NAME || CASES[i].kind == COLUMN_POLICY)
-                        *text = arena_text(arena, *text);
-        }
+        texts_copy(arena, CASES, COUNT_OF(CASES), &copy);
         copy.steps.items = arena_array(arena, Step, c->steps.count);
         for (size_t i = 0; i < c->steps.count; i++) {
                 copy.steps.items[i] = c->steps.items[i];

@@ -230,11 +230,27 @@ static void answer_tally(Judge *judge, const Config *config, const Verdict *verd
                 tally_set_add(&judge->tallies, &list.items[i], judge->tally_memory);
 }
 
+static Judged judged_of(VerdictKind kind)
+{
+        return kind == VERDICT_CALL          ? JUDGED_FLAGGED
+               : kind == VERDICT_UNJUDGEABLE ? JUDGED_UNJUDGEABLE
+                                             : JUDGED_SATISFIED;
+}
+
+static bool is_for_turn(Judge *judge, const Config *config, Response *r, const Verdict *verdict, WallTime now,
+                        bool *ret_may_be_second)
+{
+        *ret_may_be_second = may_be_second(judge, config, r, verdict->kind, now);
+        return may_change(judge, r, verdict->kind, now) || verdict->kind == VERDICT_CALL || *ret_may_be_second ||
+               r->source == config->reports.confirm.source || is_promoter(verdict, r) || has_left(config, verdict);
+}
+
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason)
 {
         Response response;
         Verdict verdict;
+        bool is_awaited;
         ret_answer->memory = NULL;
         if (!value.data && source->ignores_tombstones)
                 return JUDGED_IGNORED;
@@ -247,26 +263,32 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
-        const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
-        if (may_change(judge, &response, verdict.kind, now) || verdict.kind == VERDICT_CALL || is_awaited ||
-            source == config->reports.confirm.source || is_promoter(&verdict, &response) || has_left(config, &verdict))
+        if (is_for_turn(judge, config, &response, &verdict, now, &is_awaited))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         ret_answer->may_be_second = is_awaited;
         if (config->signals.reader_count > 0 && judge->tally_memory)
                 answer_tally(judge, config, &verdict, &response, now, ret_answer);
-        switch (verdict.kind) {
-        case VERDICT_CALL:
-                return JUDGED_FLAGGED;
-        case VERDICT_UNJUDGEABLE:
-                return JUDGED_UNJUDGEABLE;
-        case VERDICT_SATISFIED:
-        case VERDICT_THANK:
-        case VERDICT_NOTE:
-                return JUDGED_SATISFIED;
-        case VERDICT_MAX:
-        default:
-                must(false);
+        return judged_of(verdict.kind);
+}
+
+Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Place *place, Text value)
+{
+        Response r;
+        Verdict verdict;
+        if (!value.data && source->ignores_tombstones)
+                return (Sifted){ JUDGED_IGNORED };
+        arena_reset(judge->scratch);
+        if (record_read(judge, config, source, place, value, &r))
+                return (Sifted){ JUDGED_DEAD };
+        if (place->is_undated) {
+                response_date(&r);
+                r.place.record_time = r.submitted;
+                r.place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
+                *place = r.place;
         }
+        verdict_find(judge, config, &r, &verdict);
+        return (Sifted){ judged_of(verdict.kind),
+                         is_for_turn(judge, config, &r, &verdict, place->record_time, &(bool){ false }) };
 }
 
 static bool is_word(char c)

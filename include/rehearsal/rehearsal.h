@@ -33,6 +33,15 @@ typedef struct Hindrance {
         int64_t cases, missed;
 } Hindrance;
 
+/* The answers that one thread has read. */
+typedef struct Past {
+        Arena *arena;
+        int64_t judged[JUDGED_MAX];
+        struct PastRecord *records; /* that need a turn */
+        size_t count, capacity;
+        char apart[64]; /* from the other one, in the processors' caches */
+} Past;
+
 typedef struct Rehearsal {
         Stage stage;
         Reaction reaction;
@@ -49,9 +58,7 @@ typedef struct Rehearsal {
         Hindrance absences, *holidays;
         size_t holiday_count, holiday_capacity;
 
-        Judge *sieve;
-        struct PastRecord *records;
-        size_t record_count, record_capacity;
+        Past past[2];
         struct PlayedCase *cases; /* by their numbers */
         size_t case_capacity;
         Heap calls; /* that people are about to make */
@@ -63,8 +70,8 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction);
 Rehearsal *rehearsal_free(Rehearsal *r);
 DEFINE_CLEANUP(Rehearsal, rehearsal_free)
 
-/* In any order; it comes at place->record_time. */
-void rehearsal_take(Rehearsal *r, const Source *source, const Place *place, Text value);
+/* Into either of a rehearsal's, each by one thread, in any order; it comes at place->record_time. */
+void past_add(Past *past, const Source *source, const Place *place, Text value, Sifted sifted);
 /* Once all are there, and are of this time. Not beside the beginning of another one. */
 int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until) MUST_CHECK;
 int rehearsal_play(Rehearsal *r) MUST_CHECK;

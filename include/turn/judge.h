@@ -40,6 +40,13 @@ bool judge_is_full(const Judge *judge); /* of as many as one turn should store *
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason);
 
+/* The same without the answer. A place that is undated gets the time that the answer names, if that can be read. */
+typedef struct Sifted {
+        Judged judged;
+        bool is_for_turn;
+} Sifted;
+Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Place *place, Text value);
+
 /* By its source's `complete`; unknown without one. */
 Truth answer_is_complete(Response *r, Arena *scratch);
 

@@ -71,12 +71,26 @@ def test_two_policies_meet_the_same_luck_and_people_react_as_is_said(env: Env) -
     configured(env, "old", {"policies.d/one-day.conf": {"policy.ladder": (
         {"after": "0 minutes", "tell": ["owner"], "message": "alert"},
         {"after": "window", "tell": ["director"], "message": "window-missed", "repeat": "1 day"})}}, topic="renamed-since")
-    given = "".join(json.dumps(answer(i, i / 10) | {"more": "x" * 5000}) + "\n" for i in range(2000))     # more than is read at once
+    given = "".join(json.dumps(answer(i, i / 10) | {"more": "x" * 10000}) + "\n" for i in range(2000))     # more than is read at once
     f = found(env, given, "--against", "old", "--react", 50, "--until", "2021-01-31")
     in_time, totals = f["totals"]["in_time"], f["totals"]
     assert abs(in_time["value"] - 0.75) < 0.04 and abs(in_time["old"] - 0.5) < 0.04 and in_time["change"].startswith("+2"), in_time
     assert totals["reminders"]["value"] == totals["escalated"]["old"] and totals["alerts"]["value"] == totals["alerts"]["old"] == 2000
     assert list(column(f, "escalations")) == ["joe"] and column(f, "old")["ines"]["escalations"] > 0
+
+
+def test_a_file_is_read_alike_however_it_is_laid_out(env: Env) -> None:
+    configured(env, "new", {})
+    given = [answer(i, i * 37 % 100, nps=i % 11) for i in range(200)]
+    lines, wanted = [json.dumps(each) for each in given], found(env, given)
+    assert wanted["answers"]["read"] == 200
+    for text in ("\n".join(lines), "\r\n".join(lines) + "\r\n", "[\n" + ",\n".join(lines) + "\n]", "".join(lines),
+                 "\n".join(json.dumps(each, indent=0).replace(": {", ":\n{") for each in given),
+                 "\n".join(a + b for a, b in zip(lines[::2], lines[1::2]))):
+        assert found(env, text) == wanted, text[:300]
+    twice = lines[0].replace("{", '{"a": 1, "a": 2, ', 1)
+    f = found(env, "\n".join([*lines[:100], twice, '{"broken', *lines[100:]]))
+    assert (f["answers"]["unreadable"], f["undated"], f["totals"]) == (1, 1, wanted["totals"])
 
 
 def test_all_alerts_on_a_list_count_and_a_shadow_has_none(env: Env) -> None:

@@ -4,11 +4,11 @@
 
 #include "../../daemon/store/table.h"
 
-/* A store in a hurry knows most of its cases and their deliveries by heart. Whatever is done to them, it answers as an ordinary one does. */
+/* A store in a hurry knows its cases, responses and deliveries by heart. Whatever is done to them, it answers as an ordinary one does. */
 
 enum {
-        STEPS = 30000, /* so that cases have to give up their places */
-        CUSTOMERS = 9000
+        STEPS = 12000,
+        CUSTOMERS = 3000
 };
 
 static uint64_t chance = 1;
@@ -29,12 +29,47 @@ static Text some_customer(void)
         return arena_textf(arena, "c-%lld", (long long)below(CUSTOMERS));
 }
 
+static Real some_real(void)
+{
+        return below(3) == 0 ? (Real){ 0 } : (Real){ (double)below(100), true };
+}
+
+static Text some_word(void)
+{
+        return below(3) == 0 ? TEXT_NONE : below(9) == 0 ? TEXT("") : some_customer();
+}
+
+/* Some have the id of another, some its place. */
+static void one_answer(Store *both[static 2], int64_t number, bool reads_rows)
+{
+        ResponseRow row[2] = { sample_response(below(9) == 0 && reads_rows ? 1 + below(number) : number) }, found;
+        row->row = 0;
+        row->place.offset = below(9) == 0 && reads_rows ? 1 + below(number) : number;
+        row[1] = row[0];
+        const int added = store_response_add(both[0], &row[0]);
+        assert_int_equal(store_response_add(both[1], &row[1]), added);
+        if (!reads_rows || added == 0)
+                return;
+        const Text id = sample_response(1 + below(number)).id;
+        const int r = store_response_find(both[0], row->source, id, arena, &found);
+        const int64_t of_case = found.case_number;
+        assert_int_equal(store_response_find(both[1], row->source, id, arena, &found), r);
+        assert_true(r < 0 || (found.case_number == of_case && text_equal(found.fields, row->fields)));
+        for (int i = 0; i < 2 && number % 100 == 0 && number > 1000; i++)
+                assert_int_equal(store_response_remove(both[i], row[i].row), 0);
+}
+
 static void one_add(Store *both[static 2], int64_t number)
 {
         Case c = sample_case(number);
         c.source = some_source();
         c.customer = below(20) == 0 ? TEXT_NONE : some_customer();
         c.due_at = noon_plus(below(5000));
+        c.is_drill = below(50) == 0;
+        c.measure = (Measure){ (CaseMode)below(MODE_MAX), false,
+                               noon_plus(below(9)),       noon_plus(below(9)),
+                               .department = some_word(), .value = some_real(),
+                               .score = some_real(),      .our_delay = { below(9) } };
         for (int i = 0; i < 2; i++)
                 assert_int_equal(store_case_add(both[i], &c), 0);
 }
@@ -51,6 +86,15 @@ static void one_change(Store *both[static 2], int64_t number)
         c.sequence++;
         c.state = (CaseState)(CASE_OPEN + below(3));
         c.due_at = c.state == CASE_OPEN ? noon_plus(below(5000)) : WALL_NONE;
+        c.mode = (CaseMode)below(MODE_MAX);
+        c.first_contact_at = noon_plus(below(9));
+        c.closed_at = noon_plus(below(9));
+        c.outcome = below(2) == 0 ? TEXT_NONE : text_from(outcome_text((Outcome)below(OUTCOME_MAX)));
+        c.cause = some_word();
+        c.measure.rep = some_word();
+        c.measure.unit = some_word();
+        c.measure.amount = some_real();
+        c.measure.worked = some_real();
         if (below(500) == 0) {
                 c.forgotten_at = NOON;
                 c.customer = TEXT_NONE;
@@ -131,6 +175,30 @@ static void both_ask(Store *both[static 2], bool reads_rows)
         assert_memory_equal(found[1], found[0], sizeof(found[0]));
 }
 
+static int fact_tell(const Fact *f, void *userdata)
+{
+        const Text texts[] = { f->owner, f->rep, f->unit, f->department, f->territory, f->rule, f->source, f->cause };
+        const Real reals[] = { f->worth, f->worked, f->score, f->second_score };
+        const int64_t numbers[] = { f->number,        f->mode,         f->asked_at.us,  f->promised_at.us,
+                                    f->reached_at.us, f->closed_at.us, f->second_at.us, f->waits_until.us,
+                                    f->outcome,       f->our_delay.us, f->confirmation };
+        _Static_assert(sizeof(texts) + sizeof(reals) + sizeof(numbers) == sizeof(Fact), "all of it");
+        for (size_t i = 0; i < COUNT_OF(texts); i++)
+                buffer_putf(userdata, "%d" TEXT_F " ", !texts[i].data, TEXT_ARG(texts[i]));
+        for (size_t i = 0; i < COUNT_OF(reals); i++)
+                buffer_putf(userdata, "%g ", reals[i].is_known ? reals[i].number : -1);
+        for (size_t i = 0; i < COUNT_OF(numbers); i++)
+                buffer_put_integer(userdata, numbers[i]);
+        return 0;
+}
+
+static Text facts_told(Store *from)
+{
+        Buffer b = buffer_in(arena);
+        assert_true(store_facts(from, WALL_NONE, noon_plus(7), fact_tell, &b) >= 0 && b.len > 0);
+        return buffer_text(&b);
+}
+
 static void it_answers_as_an_ordinary_store_does(void **state)
 {
         Store *both[2] = { steal(store) };
@@ -150,11 +218,13 @@ static void it_answers_as_an_ordinary_store_does(void **state)
                 const DeliveryFilter filter = { .case_number = below(2) == 0 ? recent : 1 + below(cases),
                                                 .only_failed = below(4) == 0,
                                                 .limit = (size_t)below(4) };
+                one_answer(both, step + 1, reads_rows);
                 one_tell(both, recent);
                 one_try(both, filter.case_number, reads_rows);
                 assert_same_text(deliveries_told(both[1], &filter), deliveries_told(both[0], &filter));
                 both_ask(both, reads_rows);
         }
+        assert_same_text(facts_told(both[1]), facts_told(both[0]));
         (void)store_free(both[0]);
         (void)arena_free(first);
 }
