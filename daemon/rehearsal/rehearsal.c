@@ -353,11 +353,21 @@ static int catch_all_check(Rehearsal *r)
         return 0;
 }
 
+/* To erase words changes nothing of what is counted, and most rehearsals are over before anybody is forgotten. */
+static bool forgets_people(const Config *config, WallTime from, WallTime until)
+{
+        for (size_t i = 0; i < config->source_count; i++)
+                if (wall_before(from, retention_start(&config->sources[i].retention, ERASURE_PERSON, until)))
+                        return true;
+        return false;
+}
+
 int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until)
 {
         const Zone *zone = r->stage.config->zone;
         r->from = r->stage.now = from;
         r->until = until;
+        r->stage.config->has_retention = forgets_people(r->stage.config, from, until);
         r->first_monday = zone_day(zone, from) - zone_local(zone, from).weekday;
         r->week_count = (size_t)(zone_day(zone, wall_sub(until, (Span){ 1 })) - r->first_monday) / 7 + 1;
         int error = catch_all_check(r);

@@ -218,18 +218,12 @@ int64_t *ahead_last(Store *store, StatementId id);
 void ahead_note(Store *store, StatementId id, const BoundValue *marks);
 int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
 
-/* ---- sqlite_hurry.c: only where there is a store->hurry ---- */
+/* ---- hurry.c: only where there is a store->hurry. -ENOTSUP: it does not know this statement by heart ---- */
 
-int hurry_case_put(Store *store, int32_t sequence_before, const Case *c) MUST_CHECK; /* as statement_change() */
+/* As statement_change() or row_add(), and as rows_find(). */
+int hurry_change(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number) MUST_CHECK;
+int hurry_find(Store *store, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;
 const Case *hurry_case(const Store *store, int64_t number); /* NULL: there is none */
-int hurry_response_add(Store *store, ResponseRow *row) MUST_CHECK; /* as row_add() */
-int64_t hurry_newest(Store *store, Text source, Text customer); /* none of their cases is newer; 0: they have none */
-int hurry_cases_due(Store *store, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows);
-int hurry_delivery_add(Store *store, Delivery *row) MUST_CHECK; /* as row_add() */
-int64_t hurry_delivery_last(const Store *store);
-/* All that the case has, the newest first, by `next`. False: their rows have them, as in each store that is in no hurry. */
-bool hurry_deliveries(Store *store, int64_t case_number, Delivery **ret_first);
-int hurry_delivery_save(Store *store, Delivery *first, const Delivery *row, DeliveryState from); /* rows that it changed */
 
 /* ---- sqlite_shelf.c: only where there is a store->shelf ---- */
 

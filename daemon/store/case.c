@@ -14,7 +14,7 @@ int store_case_next(Store *store, int64_t *ret)
 
 int store_case_add(Store *store, const Case *c)
 {
-        int r = store->hurry ? hurry_case_put(store, 0, c) : statement_change_one(store, STATEMENT_CASE_ADD, c, NULL);
+        int r = statement_change_one(store, STATEMENT_CASE_ADD, c, NULL);
         if (r < 0)
                 return r;
         if (store->ahead) {
@@ -29,8 +29,6 @@ int store_case_add(Store *store, const Case *c)
 
 static int case_change(Store *store, const Case *before, const Case *c)
 {
-        if (store->hurry)
-                return hurry_case_put(store, before->sequence, c);
         bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
                            before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner);
         return statement_change_one(store, is_in_place ? STATEMENT_CASE_SAVE_IN_PLACE : STATEMENT_CASE_SAVE, c,
@@ -55,7 +53,7 @@ int store_case_save(Store *store, const Case *before, const Case *c)
 
 int store_event_add(Store *store, const EventRow *row)
 {
-        return store->hurry ? 0 : statement_run(store, STATEMENT_EVENT_ADD, row, NULL);
+        return statement_run(store, STATEMENT_EVENT_ADD, row, NULL);
 }
 
 /* No number is used again, though its transaction was rolled back or nothing is left in the table: who publishes goes by
@@ -104,12 +102,6 @@ static int case_of_customer(Store *store, StatementId id, Text source, Text cust
 
 int store_case_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
 {
-        const int64_t newest = store->hurry ? hurry_newest(store, source, customer) : -1;
-        if (newest == 0)
-                return -ENOENT;
-        int r = newest > 0 ? store_case_load(store, newest, arena, ret) : 0;
-        if (r < 0 || (newest > 0 && text_equal(ret->customer, customer) && text_equal(ret->source, source)))
-                return r;
         return case_of_customer(store, STATEMENT_CASE_OF_CUSTOMER, source, customer, arena, ret);
 }
 
@@ -141,13 +133,7 @@ int store_event_of_key(Store *store, Text key, int64_t case_number, Arena *arena
 
 int store_next_due(Store *store, WallTime after, WallTime *ret)
 {
-        CasePlace *first;
-        if (!store->hurry || wall_is_set(after))
-                return number_find(store, STATEMENT_CASE_NEXT_DUE, VALUES(V_INTEGER(after.us)), WALL_NEVER.us,
-                                   &ret->us);
-        arena_reset(store->scratch);
-        *ret = hurry_cases_due(store, WALL_NEVER, 1, store->scratch, &first) > 0 ? first->at : WALL_NEVER;
-        return 0;
+        return number_find(store, STATEMENT_CASE_NEXT_DUE, VALUES(V_INTEGER(after.us)), WALL_NEVER.us, &ret->us);
 }
 
 int store_count_due(Store *store, WallTime now, int64_t *ret)
@@ -204,8 +190,6 @@ int store_case_then(Store *store, int64_t number, int32_t sequence, Arena *arena
 
 int store_cases_due(Store *store, CasePlace after, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows)
 {
-        if (store->hurry && !wall_is_set(after.at))
-                return hurry_cases_due(store, now, limit, arena, ret_rows);
         return rows_find(store, STATEMENT_CASES_DUE,
                          VALUES(V_INTEGER(after.at.us), V_INTEGER(after.number), V_INTEGER(now.us), V_INTEGER(limit)),
                          arena, ret_rows);

@@ -58,8 +58,7 @@ static bool has_state_ahead(Store *store, int64_t row, DeliveryState wanted)
 
 int store_delivery_last(Store *store, int64_t *ret)
 {
-        *ret = store->hurry ? hurry_delivery_last(store) : 0;
-        return store->hurry ? 0 : number_find(store, STATEMENT_DELIVERY_LAST, NULL, 0, ret);
+        return number_find(store, STATEMENT_DELIVERY_LAST, NULL, 0, ret);
 }
 
 int store_delivery_add(Store *store, Delivery *row)
@@ -71,9 +70,8 @@ int store_delivery_add(Store *store, Delivery *row)
                 return r;
         if (row->occurrence == OCCURRENCE_OWN)
                 row->occurrence = (int32_t)(last + 1);
-        r = store->hurry                  ? hurry_delivery_add(store, row)
-            : ways_ahead(store, row) == 0 ? row_add_new(store, STATEMENT_DELIVERY_ADD, STATEMENT_DELIVERY_LAST, row)
-                                          : row_add(store, STATEMENT_DELIVERY_ADD, row);
+        r = ways_ahead(store, row) == 0 ? row_add_new(store, STATEMENT_DELIVERY_ADD, STATEMENT_DELIVERY_LAST, row)
+                                        : row_add(store, STATEMENT_DELIVERY_ADD, row);
         if (r > 0 && store->ahead)
                 ahead_note(store, STATEMENT_DELIVERY_ADD, MESSAGE_OF(row));
         if (r > 0 && store->ahead && row->state == DELIVERY_PENDING)
@@ -87,9 +85,7 @@ int store_delivery_add(Store *store, Delivery *row)
 static int delivery_save_from(Store *store, const Delivery *row, DeliveryState from)
 {
         const BoundValue *which = VALUES(V_INTEGER(row->row), V_INTEGER(from));
-        Delivery *known;
-        int r = hurry_deliveries(store, row->case_number, &known) ? hurry_delivery_save(store, known, row, from)
-                : has_state_ahead(store, row->row, from)
+        int r = has_state_ahead(store, row->row, from)
                         ? statement_change_one(store, STATEMENT_DELIVERY_SAVE, row, which)
                         : statement_change(store, STATEMENT_DELIVERY_SAVE, row, which);
         if (r > 0) {
@@ -197,44 +193,13 @@ static void alert_add(const Delivery *d, AlertState *best, WallTime *told_at)
         *told_at = at;
 }
 
-static bool is_alert_of(const Delivery *d, int64_t epoch)
-{
-        return d->epoch == epoch && is_owner_alert(d->message, d->why) && d->state != DELIVERY_DROPPED;
-}
-
-static bool is_pending_below(const Delivery *d, int64_t message)
-{
-        return d->state == DELIVERY_PENDING && d->message < message;
-}
-
-static bool is_listed(const Delivery *d, int64_t only_failed)
-{
-        return !only_failed || d->state == DELIVERY_FAILED;
-}
-
-/* What a statement about one case would find, of those that a store in a hurry knows by heart. */
-static int known_find(const Delivery *first, bool (*is_found)(const Delivery *, int64_t), int64_t mark, size_t limit,
-                      Arena *arena, Delivery **ret_rows)
-{
-        size_t count = 0, most = 0;
-        for (const Delivery *d = first; d; d = d->next)
-                most++;
-        *ret_rows = arena_array(arena, Delivery, most);
-        for (const Delivery *d = first; d && count < limit; d = d->next)
-                if (is_found(d, mark))
-                        delivery_row_copy(arena, d, false, &(*ret_rows)[count++]);
-        return (int)count;
-}
-
 /* One that waits on a list fares as the list does. */
 int store_alert_state(Store *store, int64_t case_number, int32_t epoch, AlertState *ret, WallTime *ret_told_at)
 {
         Delivery *rows;
         arena_reset(store->scratch);
-        int count = hurry_deliveries(store, case_number, &rows)
-                            ? known_find(rows, is_alert_of, epoch, SIZE_MAX, store->scratch, &rows)
-                            : rows_find(store, STATEMENT_ALERT, VALUES(V_INTEGER(case_number), V_INTEGER(epoch)),
-                                        store->scratch, &rows);
+        int count = rows_find(store, STATEMENT_ALERT, VALUES(V_INTEGER(case_number), V_INTEGER(epoch)), store->scratch,
+                              &rows);
         *ret = ALERT_NONE;
         *ret_told_at = WALL_NONE;
         for (int i = 0; i < count; i++) {
@@ -260,16 +225,7 @@ int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *re
 
 int store_deliveries_pending(Store *store, int64_t case_number, Arena *arena, int64_t **ret_rows)
 {
-        Delivery *rows;
-        if (store->hurry && store->figures.deliveries_pending == 0)
-                return 0;
-        if (!hurry_deliveries(store, case_number, &rows))
-                return rows_find(store, STATEMENT_DELIVERIES_PENDING, VALUES(V_INTEGER(case_number)), arena, ret_rows);
-        const int count = known_find(rows, is_pending_below, MESSAGE_COMMITMENT, SIZE_MAX, arena, &rows);
-        *ret_rows = arena_array(arena, int64_t, (size_t)count);
-        for (int i = 0; i < count; i++)
-                (*ret_rows)[i] = rows[i].row;
-        return count;
+        return rows_find(store, STATEMENT_DELIVERIES_PENDING, VALUES(V_INTEGER(case_number)), arena, ret_rows);
 }
 
 int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Arena *arena, int64_t **ret_rows)
@@ -287,8 +243,6 @@ int store_deliveries(Store *store, const DeliveryFilter *filter, Arena *arena, D
 {
         if (filter->list != 0)
                 return store_entries(store, filter->list, false, (Page){ .limit = filter->limit }, arena, ret_rows);
-        if (filter->case_number != 0 && hurry_deliveries(store, filter->case_number, ret_rows))
-                return known_find(*ret_rows, is_listed, filter->only_failed, LIMIT_OF(filter->limit), arena, ret_rows);
         if (filter->case_number != 0)
                 return rows_find(
                         store, STATEMENT_DELIVERIES_OF_CASE,

@@ -28,8 +28,6 @@ static int64_t found_ahead(Store *store, StatementId id, const BoundValue *marks
 int store_response_add(Store *store, ResponseRow *row)
 {
         int64_t source, topic;
-        if (store->hurry)
-                return hurry_response_add(store, row);
         if (!store->ahead || number_of_name(store, row->source, &source) < 0 ||
             number_of_name(store, row->place.topic, &topic) < 0)
                 return row_add(store, STATEMENT_RESPONSE_ADD, row);

@@ -25,7 +25,10 @@ static int marks_make(Store *store, StatementId id, const void *row, const Bound
 static int change(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number)
 {
         BoundValue marks[MARKS_MAX];
-        int r = marks_make(store, id, row, values, marks);
+        int r = store->hurry ? hurry_change(store, id, row, values, ret_number) : -ENOTSUP;
+        if (r != -ENOTSUP)
+                return r;
+        r = marks_make(store, id, row, values, marks);
         if (r >= 0)
                 r = store->driver->change(store, id, marks, ret_number);
         if (r > 0 && store->ahead)
@@ -107,12 +110,14 @@ int rows_find(Store *store, StatementId id, const BoundValue *values, Arena *are
 {
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
+        int r = store->hurry ? hurry_find(store, id, values, arena, ret_rows) : -ENOTSUP;
+        if (r != -ENOTSUP)
+                return r;
         Cursor *s = ask(store, id, values, t->is_large);
         if (!s)
                 return 0;
         char *rows = NULL;
         size_t count = 0, capacity = 0;
-        int r;
         while ((r = d->step(store, s)) > 0) {
                 rows = arena_grow(arena, rows, count, &capacity, t->row_bytes);
                 r = row_read(store, s, t, arena, rows + count++ * t->row_bytes);
@@ -130,10 +135,16 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
 {
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
+        void *known;
+        int r = store->hurry ? hurry_find(store, id, values, arena, &known) : -ENOTSUP;
+        if (r > 0)
+                memcpy(ret, known, t->row_bytes);
+        if (r != -ENOTSUP)
+                return r > 0 ? 0 : store_refuse(store, -ENOENT, "there is no such %s", t->row);
         Cursor *s = ask(store, id, values, false);
         if (!s)
                 return -EAGAIN;
-        int r = d->step(store, s);
+        r = d->step(store, s);
         if (r > 0)
                 r = row_read(store, s, t, arena, memset(ret, 0, t->row_bytes));
         else if (r == 0)
@@ -145,12 +156,16 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
 int number_find(Store *store, StatementId id, const BoundValue *values, int64_t otherwise, int64_t *ret)
 {
         const Driver *d = store->driver;
-        Cursor *s = ask(store, id, values, false);
+        const ArenaMark start = arena_mark(store->scratch);
+        int64_t *known;
+        int r = store->hurry ? hurry_find(store, id, values, store->scratch, &known) : -ENOTSUP;
+        Cursor *s = r == -ENOTSUP ? ask(store, id, values, false) : NULL;
         if (!s) {
-                *ret = otherwise;
+                *ret = r > 0 ? *known : otherwise;
+                arena_rewind(store->scratch, start);
                 return 0;
         }
-        int r = d->step(store, s);
+        r = d->step(store, s);
         if (r >= 0)
                 *ret = r > 0 && d->real(s, 0).is_known ? d->integer(s, 0) : otherwise;
         d->done(store, s);

@@ -186,7 +186,7 @@ int subject_of_message(Work *w, const Delivery *row, Arena *memory, Subject *ret
 {
         if (row->message == MESSAGE_THANKS)
                 return subject_of_promoter(w, row->occurrence, memory, ret);
-        int r = subject_read(w, row->case_number, true, memory, ret);
+        int r = subject_read(w, row->case_number, !w->batch->is_played, memory, ret);
         if (r >= 0)
                 r = subject_credit(w, ret, &ret->c, row);
         return r < 0 ? r : subject_link(w, ret, &ret->c);

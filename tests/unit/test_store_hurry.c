@@ -7,8 +7,8 @@
 /* A store in a hurry knows its cases, responses and deliveries by heart. Whatever is done to them, it answers as an ordinary one does. */
 
 enum {
-        STEPS = 12000,
-        CUSTOMERS = 3000
+        STEPS = 8000,
+        CUSTOMERS = 1000
 };
 
 static uint64_t chance = 1;
@@ -42,9 +42,11 @@ static Text some_word(void)
 /* Some have the id of another, some its place. */
 static void one_answer(Store *both[static 2], int64_t number, bool reads_rows)
 {
-        ResponseRow row[2] = { sample_response(below(9) == 0 && reads_rows ? 1 + below(number) : number) }, found;
+        ResponseRow row[2] = { sample_response(below(9) == 0 ? 1 + below(number) : number) }, found;
         row->row = 0;
-        row->place.offset = below(9) == 0 && reads_rows ? 1 + below(number) : number;
+        row->case_number = 1 + below(number) / 2;
+        row->is_withdrawn = below(9) == 0;
+        row->place.offset = below(9) == 0 ? 1 + below(number) : number;
         row[1] = row[0];
         const int added = store_response_add(both[0], &row[0]);
         assert_int_equal(store_response_add(both[1], &row[1]), added);
@@ -87,7 +89,8 @@ static void one_change(Store *both[static 2], int64_t number)
         c.state = (CaseState)(CASE_OPEN + below(3));
         c.due_at = c.state == CASE_OPEN ? noon_plus(below(5000)) : WALL_NONE;
         c.mode = (CaseMode)below(MODE_MAX);
-        c.first_contact_at = noon_plus(below(9));
+        c.first_contact_at = below(2) == 0 ? WALL_NONE : noon_plus(below(9));
+        c.contacted_at = below(2) == 0 ? WALL_NONE : noon_plus(below(9));
         c.closed_at = noon_plus(below(9));
         c.outcome = below(2) == 0 ? TEXT_NONE : text_from(outcome_text((Outcome)below(OUTCOME_MAX)));
         c.cause = some_word();
@@ -105,15 +108,30 @@ static void one_change(Store *both[static 2], int64_t number)
         }
 }
 
-/* Some have a key that is taken. */
-static void one_tell(Store *both[static 2], int64_t number)
+static Text some_channel(void)
 {
-        Delivery d[2] = { sample_delivery(0, number) };
+        return below(2) == 0 ? TEXT("mail") : TEXT("chat");
+}
+
+/* Of the last few. */
+static int64_t some_list(int64_t step)
+{
+        return 1 + step / 40 + below(3);
+}
+
+/* Some have a key that is taken, some are lists. */
+static void one_tell(Store *both[static 2], int64_t number, int64_t step)
+{
+        const bool is_list = below(9) == 0;
+        Delivery d[2] = { sample_delivery(0, is_list ? 0 : number) };
         d->epoch = 1 + (int32_t)below(2);
-        d->occurrence = below(9) == 0 ? OCCURRENCE_OWN : 0;
-        d->channel = below(2) == 0 ? TEXT("mail") : TEXT("chat");
+        d->rung = -(int32_t)below(2);
+        d->occurrence = is_list ? (int32_t)some_list(step) : below(9) == 0 ? OCCURRENCE_OWN : 0;
+        d->recipient = below(4) == 0 ? TEXT("ben") : TEXT("ana");
+        d->channel = some_channel();
         d->message = (Message)(below(2) * below(MESSAGE_MAX));
         d->why = (RecipientKind)below(2);
+        d->due_at = d->next_at = noon_plus(below(5000));
         d->note = some_customer();
         d[1] = d[0];
         const int added = store_delivery_add(both[0], &d[0]);
@@ -121,58 +139,153 @@ static void one_tell(Store *both[static 2], int64_t number)
         assert_true(added == 0 || (added == 1 && d[0].row == d[1].row));
 }
 
-static void one_try(Store *both[static 2], int64_t number, bool reads_rows)
+static void one_try(Store *both[static 2], int64_t step, bool reads_rows)
 {
-        Delivery *d;
-        const DeliveryFilter filter = { .case_number = number };
-        const int count = store_deliveries(both[0], &filter, arena, &d);
-        d = count > 0 ? &d[below(count)] : NULL;
-        if (!d || (d->state != DELIVERY_PENDING && !reads_rows))
+        Delivery d;
+        int64_t last;
+        assert_int_equal(store_delivery_last(both[0], &last), 0);
+        assert_int_equal(
+                store_delivery_load(both[0], last - below(below(2) == 0 ? last : MIN_OF(last, INT64_C(3))), arena, &d),
+                0);
+        if (d.state != DELIVERY_PENDING && !reads_rows)
                 return;
-        const bool drops = reads_rows && below(20) == 0;
-        delivery_end(d, below(3) > 0 ? DELIVERY_ACCEPTED : DELIVERY_FAILED, noon_plus(below(100)));
-        d->note = d->detail = some_customer(); /* the note stays as it was */
+        const int64_t what = below(8);
+        if (what < 4) {
+                d.state = DELIVERY_PENDING;
+                d.list = what < 3 ? some_list(step) : 0;
+                d.next_at = d.list > 0 ? WALL_NONE : noon_plus(below(5000));
+                d.rank = below(5);
+        } else {
+                delivery_end(&d, below(3) > 0 ? DELIVERY_ACCEPTED : DELIVERY_FAILED, noon_plus(below(100)));
+        }
+        d.note = d.detail = some_customer(); /* the note stays as it was */
         for (int i = 0; i < 2; i++)
-                assert_int_equal(drops ? store_delivery_drop(both[i], d->row, NOON) : store_delivery_save(both[i], d),
+                assert_int_equal(what == 7   ? store_delivery_drop(both[i], d.row, NOON)
+                                 : what == 6 ? store_delivery_drop_others(both[i], &d, NOON)
+                                             : store_delivery_save(both[i], &d),
                                  0);
 }
 
-static Text deliveries_told(Store *from, const DeliveryFilter *filter)
+static void one_pass(Store *both[static 2])
 {
-        Buffer b = buffer_in(arena);
-        JsonWriter w = json_writer(&b);
-        Delivery *rows;
-        AlertState alert;
-        WallTime told_at;
-        int64_t *pending, sum = 0;
-        for (int i = 0, count = store_deliveries(from, filter, arena, &rows); i < count; i++)
-                row_write(from->tables[STATEMENT_DELIVERY_ADD], &rows[i], true, &w);
-        for (int i = 0, count = store_deliveries_pending(from, filter->case_number, arena, &pending); i < count; i++)
-                sum += pending[i];
-        assert_int_equal(store_alert_state(from, filter->case_number, 1, &alert, &told_at), 0);
-        buffer_putf(&b, "%lld %d %lld", (long long)sum, alert, (long long)told_at.us);
-        return buffer_text(&b);
+        const GateRow gate = { .recipient = some_source(),
+                               .channel = some_channel(),
+                               .kind = (ListKind)below(2),
+                               .passed_at = noon_plus(below(99)),
+                               .list = below(99) };
+        for (int i = 0; i < 2; i++)
+                assert_int_equal(store_gate_save(both[i], &gate), 0);
 }
 
-static void both_ask(Store *both[static 2], bool reads_rows)
+/* ---- what they say ---------------------------------------------------------------------------------------------- */
+
+typedef struct Telling {
+        Store *store;
+        Buffer b;
+        Delivery *rows;
+        int64_t *numbers;
+        Case *cases;
+} Telling;
+
+static void number_tell(Telling *t, int64_t number)
 {
+        buffer_put_integer(&t->b, number);
+        buffer_put_char(&t->b, ' ');
+}
+
+static void rows_tell(Telling *t, int count)
+{
+        number_tell(t, count);
+        for (int i = 0; i < count; i++) {
+                JsonWriter w = json_writer(&t->b);
+                row_write(t->store->tables[STATEMENT_DELIVERY_ADD], &t->rows[i], true, &w);
+        }
+}
+
+static void numbers_tell(Telling *t, int count)
+{
+        for (int i = 0; i < count; i++)
+                number_tell(t, t->numbers[i]);
+}
+
+static void cases_tell(Telling *t, int count)
+{
+        for (int i = 0; i < count; i++)
+                number_tell(t, t->cases[i].number * 100 + t->cases[i].sequence);
+}
+
+/* Two statements say no order. */
+static void outbox_tell(Telling *t, int64_t number, int64_t step)
+{
+        Store *s = t->store;
+        const DeliveryFilter filter = { .case_number = number,
+                                        .only_failed = below(4) == 0,
+                                        .limit = (size_t)below(4) };
+        const Page page = { (size_t)below(3), (size_t)below(5) };
+        const Text channel = some_channel();
+        const WallTime now = noon_plus(below(60));
+        const int64_t list = some_list(step);
+        GateRow gate = { .recipient = some_source(), .channel = channel, .kind = (ListKind)below(3) };
+        ListCounts counts;
+        AlertState alert;
+        WallTime told_at, next;
+        int64_t sum = 0;
+        rows_tell(t, store_deliveries(s, &filter, arena, &t->rows));
+        rows_tell(t, store_list(s, list, arena, &t->rows));
+        rows_tell(t, store_entries(s, list, below(2) == 0, page, arena, &t->rows));
+        rows_tell(t, store_sweep_entries(s, &(SweepRow){ list, (DeliveryState)(2 * below(2)), below(step + 1) }, 3,
+                                         arena, &t->rows));
+        numbers_tell(t, store_list_cases(s, list, arena, &t->numbers));
+        numbers_tell(t, store_deliveries_due(s, channel, now, (Page){ page.skip, page.limit + 1 }, arena, &t->numbers));
+        for (int i = 0, count = store_deliveries_pending(s, number, arena, &t->numbers); i < count; i++)
+                sum += t->numbers[i];
+        for (int i = 0, count = store_entries_of_case(s, number, 0, arena, &t->rows); i < count; i++)
+                sum += t->rows[i].row << 32;
+        assert_int_equal(store_alert_state(s, number, 1, &alert, &told_at), 0);
+        assert_int_equal(store_delivery_next(s, channel, noon_plus(4950 + below(60)), &next), 0);
+        assert_int_equal(store_list_counts(s, list, &counts), 0);
+        assert_int_equal(store_gate_load(s, arena, &gate), 0);
+        t->numbers = (int64_t[]){ sum,
+                                  alert,
+                                  told_at.us,
+                                  next.us,
+                                  counts.entries,
+                                  counts.pending,
+                                  counts.since.us,
+                                  gate.passed_at.us,
+                                  gate.list };
+        numbers_tell(t, 9);
+}
+
+/* The same luck asks both. */
+static Text all_told(Store *s, int64_t number, int64_t step, bool reads_rows)
+{
+        Telling t = { s, buffer_in(arena), .cases = arena_new_of(arena, Case) };
         const Text source = some_source(), customer = some_customer();
         const WallTime now = noon_plus(below(20));
-        int64_t found[2][6] = { 0 };
-        for (int i = 0; i < 2; i++) {
-                Case c;
-                CasePlace *due;
-                WallTime next;
-                found[i][0] =
-                        reads_rows && store_case_of_customer(both[i], source, customer, arena, &c) >= 0 ? c.number : 0;
-                found[i][1] = store_cases_due(both[i], (CasePlace){ 0 }, now, 10, arena, &due);
-                for (int j = 0; j < found[i][1]; j++)
-                        found[i][2] = found[i][2] * 7 + due[j].number;
-                assert_int_equal(store_next_due(both[i], WALL_NONE, &next), 0);
-                found[i][3] = next.us;
-                assert_int_equal(reads_rows ? store_count_due(both[i], now, &found[i][4]) : 0, 0);
-        }
-        assert_memory_equal(found[1], found[0], sizeof(found[0]));
+        const CaseFilter filter = { .customer = customer,
+                                    .before = below(2) * number,
+                                    .limit = (size_t)below(4),
+                                    .only_open = reads_rows && below(2) == 0 };
+        ResponseRow response;
+        CasePlace *due;
+        WallTime next;
+        int64_t count = 0;
+        cases_tell(&t, store_case_of_customer(s, source, customer, arena, t.cases) >= 0);
+        cases_tell(&t, store_customer_in_touch(s, customer, (InTouch){ noon_plus(below(9)), 2 }, arena, &t.cases));
+        cases_tell(&t, store_cases(s, &filter, arena, &t.cases));
+        for (int i = 0, found = store_cases_due(s, (CasePlace){ 0 }, now, 10, arena, &due); i < found; i++)
+                number_tell(&t, due[i].number);
+        assert_int_equal(store_next_due(s, WALL_NONE, &next), 0);
+        assert_int_equal(reads_rows ? store_count_due(s, now, &count) : 0, 0);
+        number_tell(&t, next.us + count);
+        if (row_find(s, STATEMENT_RESPONSE_STANDING, VALUES(V_INTEGER(number)), arena, &response) >= 0)
+                buffer_put(&t.b, response.id);
+        outbox_tell(&t, number, step);
+        if (reads_rows)
+                rows_tell(&t, store_deliveries(s, &(DeliveryFilter){ .only_failed = below(2) == 0, .limit = 9 }, arena,
+                                               &t.rows));
+        return buffer_text(&t.b);
 }
 
 static int fact_tell(const Fact *f, void *userdata)
@@ -215,14 +328,15 @@ static void it_answers_as_an_ordinary_store_does(void **state)
                         one_change(both, below(2) == 0 ? 1 + below(cases) : cases - below(MIN_OF(cases, INT64_C(20))));
                 const bool reads_rows = step < 1000 || step > STEPS - 3000; /* in between no row is needed */
                 const int64_t recent = cases - below(MIN_OF(cases, INT64_C(8)));
-                const DeliveryFilter filter = { .case_number = below(2) == 0 ? recent : 1 + below(cases),
-                                                .only_failed = below(4) == 0,
-                                                .limit = (size_t)below(4) };
+                const int64_t asked = below(2) == 0 ? recent : 1 + below(cases);
                 one_answer(both, step + 1, reads_rows);
-                one_tell(both, recent);
-                one_try(both, filter.case_number, reads_rows);
-                assert_same_text(deliveries_told(both[1], &filter), deliveries_told(both[0], &filter));
-                both_ask(both, reads_rows);
+                one_tell(both, recent, step);
+                one_try(both, step, reads_rows);
+                one_pass(both);
+                const uint64_t luck = chance;
+                const Text wanted = all_told(both[0], asked, step, reads_rows);
+                chance = luck;
+                assert_same_text(all_told(both[1], asked, step, reads_rows), wanted);
         }
         assert_same_text(facts_told(both[1]), facts_told(both[0]));
         (void)store_free(both[0]);
