@@ -34,7 +34,13 @@ void heap_pop(Heap *heap, void *ret)
         memmove(item_at(heap, i), last, heap->item_bytes);
 }
 
+HeapKey heap_next(const Heap *heap)
+{
+        must(heap->count > 0);
+        return *(const HeapKey *)item_at(heap, 0);
+}
+
 WallTime heap_next_at(const Heap *heap)
 {
-        return heap->count > 0 ? ((const HeapKey *)item_at(heap, 0))->at : WALL_NEVER;
+        return heap->count > 0 ? heap_next(heap).at : WALL_NEVER;
 }

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "turn/number_set.h"
 #include "turn/turn.h"
 
 enum {
@@ -15,6 +16,7 @@ typedef struct PastRecord {
         const Source *source;
         Place place;
         Text value;
+        Sifted sifted;
 } PastRecord;
 
 typedef struct PlayedCase {
@@ -303,10 +305,10 @@ Rehearsal *rehearsal_free(Rehearsal *r)
 void past_add(Past *past, const Source *source, const Place *place, Text value, Sifted sifted)
 {
         past->judged[sifted.judged]++;
-        if (!sifted.is_for_turn)
+        if (!sifted.is_for_turn && sifted.mark == 0)
                 return;
         past->records = arena_grow(past->arena, past->records, past->count, &past->capacity, sizeof(PastRecord));
-        past->records[past->count] = (PastRecord){ source, *place, arena_text(past->arena, value) };
+        past->records[past->count] = (PastRecord){ source, *place, arena_text(past->arena, value), sifted };
         past->records[past->count++].place.topic = source->topic;
 }
 
@@ -373,9 +375,11 @@ int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until)
         int error = catch_all_check(r);
         if (error >= 0)
                 error = stage_start(&r->stage, NULL);
-        if (error >= 0)
-                r->error = store_hurry(turn_store(r->stage.turn));
-        return error;
+        if (error < 0)
+                return error;
+        judge_leave_no_trail(r->stage.judge);
+        r->error = store_hurry(turn_store(r->stage.turn));
+        return 0;
 }
 
 int rehearsal_play(Rehearsal *r)
@@ -388,11 +392,17 @@ int rehearsal_play(Rehearsal *r)
                 if (past->count > 0)
                         qsort(past->records, past->count, sizeof(PastRecord), record_order);
         }
+        NumberSet flagged = { 0 };
         const PastRecord *record;
-        for (size_t i = 0; error >= 0 && (record = record_next(r->past)); i++) {
-                error = stage_advance(s, record->place.record_time, i % ANSWERS_A_TURN == 0);
+        for (size_t i = 0; error >= 0 && (record = record_next(r->past));) {
+                if (record->sifted.judged == JUDGED_FLAGGED && record->sifted.mark != 0)
+                        number_set_add(&flagged, record->sifted.mark);
+                if (!record->sifted.is_for_turn && !number_set_has(&flagged, record->sifted.mark))
+                        continue;
+                error = stage_advance(s, record->place.record_time, i++ % ANSWERS_A_TURN == 0);
                 (void)stage_record(s, record->source, &record->place, record->value);
         }
+        number_set_done(&flagged);
         if (error >= 0)
                 error = stage_advance(s, r->until, false);
         if (error < 0)

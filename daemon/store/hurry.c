@@ -1,4 +1,4 @@
-/* The store of a rehearsal: its driver, its cases and its responses. */
+/* The store of a rehearsal: its driver, its cases, responses and promoters. */
 #include "hurry.h"
 
 #include <errno.h>
@@ -37,9 +37,10 @@ static void chains_grow(Hurry *h)
         free(old);
 }
 
+/* Two kinds never have one hash, and nor have two numbers beside the same text. */
 Chain **chain_of(Hurry *h, ChainKind kind, Text text, int64_t number)
 {
-        const uint64_t hash = (text_hash(text) + 8 * (uint64_t)number + kind) * 0x9e3779b97f4a7c15 | 1;
+        const uint64_t hash = (16 * (text_hash(text) + (uint64_t)number) + kind + 1) * 0x9e3779b97f4a7c15;
         if (3 * h->chain_count >= 2 * h->chain_capacity)
                 chains_grow(h);
         HashedChain *slot = slot_of(h, hash);
@@ -122,8 +123,7 @@ static int cases_due(Store *store, int64_t now, size_t limit, Arena *arena, Case
 static int next_due(Store *store, Arena *arena, int64_t **ret_rows)
 {
         Heap *due = &store->hurry->due;
-        while (due->count > 0 &&
-               hurry_case(store, ((const CasePlace *)(void *)due->items)->number)->due_at.us != heap_next_at(due).us)
+        while (due->count > 0 && hurry_case(store, heap_next(due).number)->due_at.us != heap_next_at(due).us)
                 heap_pop(due, &(CasePlace){ 0 });
         *ret_rows = arena_new_of(arena, int64_t);
         **ret_rows = heap_next_at(due).us;
@@ -163,6 +163,8 @@ static bool response_is_among(const Chain *chain, const ResponseRow *row)
         for (; chain; chain = chain->next) {
                 const ResponseRow *other = chain->held;
                 const Place *a = &other->place, *b = &row->place;
+                if (other->row == 0)
+                        continue;
                 if ((text_equal(other->id, row->id) && text_equal(other->source, row->source)) ||
                     (a->offset == b->offset && a->partition == b->partition && a->log == b->log &&
                      text_equal(a->topic, b->topic)))
@@ -180,15 +182,95 @@ static int response_add(Store *store, const ResponseRow *row, int64_t *ret_numbe
                 chain_of(h, CHAIN_RESPONSE_PLACE, row->place.topic, row->place.offset * 64 + row->place.partition);
         if (response_is_among(*at_place, row))
                 return 0;
-        ResponseRow *held = response_row_copy(h->memory, row);
+        ResponseRow *held = arena_new_of(h->memory, ResponseRow);
+        *held = response_row_copy(h->memory, row);
         held_add(h->memory, &h->responses, held);
         held->row = *ret_number = (int64_t)h->responses.count;
         chain_add(h, at_place, held);
         chain_add(h, chain_of(h, CHAIN_RESPONSE_ID, row->id, 0), held);
-        if (!held->is_withdrawn)
-                of_case(h, held->case_number)->response = held;
+        if (held->case_number != 0 && !held->is_withdrawn)
+                chain_add(h, &of_case(h, held->case_number)->responses, held);
+        if (wall_is_set(held->settles_at))
+                heap_push(&h->settling, &(HeapKey){ held->settles_at, held->row });
         int r = number_for_name(store, row->source, &(int64_t){ 0 });
         return r < 0 ? r : 1;
+}
+
+static ResponseRow *response_of(const Hurry *h, int64_t number)
+{
+        ResponseRow *held = (uint64_t)number - 1 < h->responses.count ? h->responses.items[number - 1] : NULL;
+        return held && held->row != 0 ? held : NULL;
+}
+
+/* Its row goes too, if it has one. */
+static int response_remove(Hurry *h, int64_t number)
+{
+        ResponseRow *held = response_of(h, number);
+        if (held)
+                held->row = 0;
+        return (size_t)number <= h->responses_written ? -ENOTSUP : held != NULL;
+}
+
+/* source, id: absent for any. */
+static const ResponseRow *response_among(const Chain *chain, Text source, Text id)
+{
+        for (; chain; chain = chain->next) {
+                const ResponseRow *held = chain->held;
+                if (held->row != 0 && (!id.data || (text_equal(held->id, id) && text_equal(held->source, source))))
+                        return held;
+        }
+        return NULL;
+}
+
+static int response_find(Store *store, StatementId id, const BoundValue *v, Arena *arena, ResponseRow **ret_rows)
+{
+        Hurry *h = store->hurry;
+        const ResponseRow *held = NULL;
+        Text source;
+        if (h->responses_are_rows || (id == STATEMENT_RESPONSE_STANDING && v[0].integer == 0))
+                return -ENOTSUP;
+        if (id == STATEMENT_RESPONSE_STANDING)
+                held = response_among(of_case(h, v[0].integer)->responses, TEXT_NONE, TEXT_NONE);
+        else if (id == STATEMENT_RESPONSE_FIND && name_of_number(store, v[1].integer, NULL, &source))
+                held = response_among(*chain_of(h, CHAIN_RESPONSE_ID, v[0].text, 0), source, v[0].text);
+        while (id == STATEMENT_RESPONSE_WAITING && h->settling.count > 0 &&
+               !(held = response_of(h, heap_next(&h->settling).number)))
+                heap_pop(&h->settling, &(HeapKey){ 0 });
+        *ret_rows = arena_new_of(arena, ResponseRow);
+        if (held)
+                **ret_rows = response_row_copy(arena, held);
+        return held != NULL;
+}
+
+/* ---- promoters: they have no rows, and give way only to a later answer of their own ------------------------------- */
+
+static Chain **promoter_of(Hurry *h, Text customer)
+{
+        Chain **at = chain_of(h, CHAIN_PROMOTER, customer, 0);
+        while (*at && !text_equal(((const PromoterRow *)(*at)->held)->customer, customer))
+                at = &(*at)->next;
+        return at;
+}
+
+static int promoter_trim(Hurry *h, int64_t kept_from, Text customer)
+{
+        Chain **at = promoter_of(h, customer);
+        if (!*at || ((const PromoterRow *)(*at)->held)->answer.submitted_at.us >= kept_from)
+                return 0;
+        *at = (*at)->next;
+        return 1;
+}
+
+static int promoter_add(Hurry *h, const PromoterRow *row)
+{
+        Chain **end = promoter_of(h, row->customer);
+        if (*end)
+                return 0;
+        PromoterRow *held = arena_new_of(h->memory, PromoterRow);
+        *held = (PromoterRow){ response_row_copy(h->memory, &row->answer), arena_text(h->memory, row->customer) };
+        chain_add(h, end, held);
+        chain_add(h, chain_of(h, CHAIN_PROMOTER_NUMBER, TEXT_NONE, row->answer.row), held);
+        return 1;
 }
 
 /* ---- by heart --------------------------------------------------------------------------------------------------- */
@@ -204,6 +286,12 @@ int hurry_change(Store *store, StatementId id, const void *row, const BoundValue
                 return case_put(store, id == STATEMENT_CASE_ADD ? 0 : values[1].integer, row);
         if (id == STATEMENT_RESPONSE_ADD && !h->responses_are_rows && *ret_number == 0)
                 return response_add(store, row, ret_number);
+        if (id == STATEMENT_RESPONSE_REMOVE && !h->responses_are_rows)
+                return response_remove(h, values[0].integer);
+        if (id == STATEMENT_PROMOTERS_TRIM)
+                return promoter_trim(h, values[0].integer, values[1].text);
+        if (id == STATEMENT_PROMOTER_ADD)
+                return promoter_add(h, row);
         return outbox_change(h, id, row, values, ret_number);
 }
 
@@ -229,11 +317,13 @@ int hurry_find(Store *store, StatementId id, const BoundValue *v, Arena *arena, 
                 return next_due(store, arena, ret_rows);
         if (id == STATEMENT_CUSTOMER_IN_TOUCH || id == STATEMENT_CASES_OF_CUSTOMER || id == STATEMENT_CASE_OF_CUSTOMER)
                 return of_customer_find(store, id, v, arena, ret_rows);
-        if (id != STATEMENT_RESPONSE_STANDING || h->responses_are_rows)
+        if (id == STATEMENT_RESPONSE_STANDING || id == STATEMENT_RESPONSE_FIND || id == STATEMENT_RESPONSE_WAITING)
+                return response_find(store, id, v, arena, ret_rows);
+        if (id != STATEMENT_PROMOTER_LOAD)
                 return outbox_find(h, id, v, arena, ret_rows);
-        const ResponseRow *held = of_case(h, v[0].integer)->response;
-        *(ResponseRow **)ret_rows = held ? response_row_copy(arena, held) : NULL;
-        return held != NULL;
+        const Chain *promoter = *chain_of(h, CHAIN_PROMOTER_NUMBER, TEXT_NONE, v[0].integer);
+        *(void **)ret_rows = promoter ? promoter->held : NULL;
+        return promoter != NULL;
 }
 
 /* ---- writing behind --------------------------------------------------------------------------------------------- */
@@ -286,7 +376,8 @@ static void rows_bring_up(Store *store, StatementId id)
         if (h->needs_cases[id])
                 cases_write(store, &h->unwritten_cases);
         while (h->needs_responses[id] && h->responses_written < h->responses.count)
-                late_write(store, STATEMENT_RESPONSE_ADD, h->responses.items[h->responses_written++], NULL);
+                if (response_of(h, (int64_t)++h->responses_written))
+                        late_write(store, STATEMENT_RESPONSE_ADD, h->responses.items[h->responses_written - 1], NULL);
         if (h->needs_deliveries[id])
                 deliveries_write(store, &h->unwritten_deliveries);
         h->is_writing = false;
@@ -300,7 +391,7 @@ static int change(Store *store, StatementId id, const BoundValue *marks, int64_t
         Hurry *h = store->hurry;
         rows_bring_up(store, id);
         int r = sqlite_driver.change(store, id, marks, ret_number);
-        h->responses_are_rows |= r > 0 && h->needs_responses[id] && !h->is_writing;
+        h->responses_are_rows |= r > 0 && h->needs_responses[id] && !h->is_writing && id != STATEMENT_RESPONSE_REMOVE;
         return r;
 }
 
@@ -343,6 +434,7 @@ int store_hurry(Store *store)
         h->memory = arena_new(1 << 16);
         h->scratch = arena_new(1 << 14);
         h->due = heap_of(CasePlace, h->memory);
+        h->settling = heap_of(HeapKey, h->memory);
         for (int id = 0; id < STATEMENT_MAX; id++) {
                 h->needs_cases[id] = strstr(statement_texts[id], " cases");
                 h->needs_responses[id] = strstr(statement_texts[id], " response");

@@ -32,7 +32,7 @@ typedef struct Chain {
 typedef struct OfCase {
         HeldCase *held;
         Chain *deliveries;
-        const ResponseRow *response; /* the newest that stands */
+        Chain *responses;
 } OfCase;
 
 typedef struct HeldList {
@@ -50,7 +50,8 @@ struct Hurry {
         HeldList cases; /* of OfCase, by their numbers */
         HeldList unwritten_cases;
         Heap due; /* of CasePlace; also where they were before */
-        HeldList responses;
+        HeldList responses; /* by their numbers; one that was removed has none any more */
+        Heap settling;      /* of HeapKey: those that wait */
         size_t responses_written;
         bool responses_are_rows; /* a statement has changed some: those here count no more */
         HeldList deliveries;     /* by their numbers */
@@ -65,6 +66,8 @@ typedef enum ChainKind {
         CHAIN_LIST,
         CHAIN_CHANNEL,
         CHAIN_GATE,
+        CHAIN_PROMOTER, /* by the customer */
+        CHAIN_PROMOTER_NUMBER,
 } ChainKind;
 
 /* Its head, which is good until the next is asked for. */

@@ -256,11 +256,10 @@ static inline __attribute__((always_inline)) void texts_copy(Arena *arena, const
         }
 }
 
-ResponseRow *response_row_copy(Arena *arena, const ResponseRow *row)
+ResponseRow response_row_copy(Arena *arena, const ResponseRow *row)
 {
-        ResponseRow *copy = arena_new_of(arena, ResponseRow);
-        *copy = *row;
-        texts_copy(arena, RESPONSE, COUNT_OF(RESPONSE), copy);
+        ResponseRow copy = *row;
+        texts_copy(arena, RESPONSE, COUNT_OF(RESPONSE), &copy);
         return copy;
 }
 

@@ -89,7 +89,7 @@ int row_read(Store *store, Cursor *s, const Table *t, Arena *arena, void *ret) M
 
 /* What its row would keep of it; is_change: only what a change writes. */
 void delivery_row_copy(Arena *arena, const Delivery *from, bool is_change, Delivery *to);
-ResponseRow *response_row_copy(Arena *arena, const ResponseRow *row);
+ResponseRow response_row_copy(Arena *arena, const ResponseRow *row);
 
 /* As an object; what is PERSONAL only if it is asked for. */
 void row_write(const Table *t, const void *row, bool with_personal, JsonWriter *w);

@@ -120,7 +120,7 @@ static CaseId id_of_row(const Delivery *row, const About *about)
 static Text reply_address(const Work *w, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
-        if (!(has_buttons || w->config->inbox.address.data) || !about->reader || !about->c)
+        if (!(has_buttons || w->config->inbox.address.data) || !about->reader || !about->c || w->batch->is_played)
                 return TEXT_NONE;
         const Link link = { .case_number = about->c->number, .sequence = row->sequence, .person = about->reader->id };
         if (has_buttons &&

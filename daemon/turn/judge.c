@@ -6,7 +6,8 @@ struct Judge {
         Arena *scratch;   /* of one record: its document, and what is worked out of it */
         Fit *fits;        /* of each source; the caller's */
         Growing *growing; /* the turn's */
-        int looks;        /* left */
+        bool leaves_no_trail;
+        int looks; /* left */
         TallySet tallies;
         Arena *tally_memory; /* NULL: it does not count */
 };
@@ -64,7 +65,8 @@ static void answer_keep(Judge *judge, const Config *config, const Verdict *verdi
         Arena *arena = arena_new(ANSWER_BYTES);
         Buffer trail = buffer_in(arena);
         JsonWriter w = json_writer(&trail);
-        rules_write_trail(&config->rules, verdict, r, judge->scratch, &w);
+        if (!judge->leaves_no_trail)
+                rules_write_trail(&config->rules, verdict, r, judge->scratch, &w);
         Response *kept = arena_stretch(arena, NULL, 0, sizeof(*kept));
         memcpy(kept, r, offsetof(Response, values) + r->fields->count * sizeof(Value)); /* the others hold nothing */
         response_keep(kept, arena);
@@ -112,6 +114,11 @@ static void verdict_find(Judge *judge, const Config *config, Response *r, Verdic
         rules_judge(&config->rules, r, judge->scratch, ret);
         if (ret->kind == VERDICT_UNJUDGEABLE && answer_confirms(config, r) != TRUTH_UNKNOWN)
                 ret->kind = VERDICT_SATISFIED;
+}
+
+void judge_leave_no_trail(Judge *judge)
+{
+        judge->leaves_no_trail = true;
 }
 
 void judge_follow(Judge *judge, Growing *growing)
@@ -237,12 +244,11 @@ static Judged judged_of(VerdictKind kind)
                                              : JUDGED_SATISFIED;
 }
 
-static bool is_for_turn(Judge *judge, const Config *config, Response *r, const Verdict *verdict, WallTime now,
-                        bool *ret_may_be_second)
+/* Whatever was stored before. */
+static bool is_for_turn(const Config *config, Response *r, const Verdict *verdict)
 {
-        *ret_may_be_second = may_be_second(judge, config, r, verdict->kind, now);
-        return may_change(judge, r, verdict->kind, now) || verdict->kind == VERDICT_CALL || *ret_may_be_second ||
-               r->source == config->reports.confirm.source || is_promoter(verdict, r) || has_left(config, verdict);
+        return verdict->kind == VERDICT_CALL || r->source == config->reports.confirm.source ||
+               is_promoter(verdict, r) || has_left(config, verdict);
 }
 
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
@@ -250,7 +256,6 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
 {
         Response response;
         Verdict verdict;
-        bool is_awaited;
         ret_answer->memory = NULL;
         if (!value.data && source->ignores_tombstones)
                 return JUDGED_IGNORED;
@@ -263,7 +268,8 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
-        if (is_for_turn(judge, config, &response, &verdict, now, &is_awaited))
+        const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
+        if (may_change(judge, &response, verdict.kind, now) || is_awaited || is_for_turn(config, &response, &verdict))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         ret_answer->may_be_second = is_awaited;
         if (config->signals.reader_count > 0 && judge->tally_memory)
@@ -287,8 +293,8 @@ Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Plac
                 *place = r.place;
         }
         verdict_find(judge, config, &r, &verdict);
-        return (Sifted){ judged_of(verdict.kind),
-                         is_for_turn(judge, config, &r, &verdict, place->record_time, &(bool){ false }) };
+        return (Sifted){ judged_of(verdict.kind), is_for_turn(config, &r, &verdict),
+                         source_grows_for(source).us > 0 ? growing_mark(source, r.id) + INT64_C(1) : 0 };
 }
 
 static bool is_word(char c)

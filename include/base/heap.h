@@ -22,4 +22,5 @@ typedef struct Heap {
 
 void heap_push(Heap *heap, const void *item);
 void heap_pop(Heap *heap, void *ret);    /* of one that is not empty */
+HeapKey heap_next(const Heap *heap);     /* likewise; it stays there */
 WallTime heap_next_at(const Heap *heap); /* WALL_NEVER: it is empty */

@@ -35,8 +35,9 @@ int store_open_shared(const char *conninfo, const char *password, Arena *arena, 
 Store *store_free(Store *store); /* checkpoints and closes */
 DEFINE_CLEANUP(Store, store_free)
 
-/* Of an empty one in memory that is thrown away after the first error: from now on nothing can be rolled back, and no
- * event is kept. So it is not for acts that look back (undo, "not mine", a key), for words that say who did what, for second scores or for confirmations. Its cases are numbered from 1, without a gap; what is erased from deliveries may come back. */
+/* Of an empty one in memory that is thrown away after the first error: from now on nothing can be rolled back, no event is kept,
+ * and only cases and responses are erased for good. So it is not for acts that look back (undo, "not mine", a key), for words
+ * that say who did what, or for second scores, confirmations and thanks that were given. Cases are numbered 1, 2, 3, ... */
 int store_hurry(Store *store) MUST_CHECK;
 
 /* Another connection to the same store, for a thread that only reads: what was committed when its store_begin() came,

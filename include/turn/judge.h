@@ -26,6 +26,8 @@ DEFINE_CLEANUP(Judge, judge_free)
  * To look costs more than to judge, so a few each second are enough. */
 void judge_watch(Judge *judge, Fit *fits, int looks);
 
+void judge_leave_no_trail(Judge *judge); /* of the rules that were tried: for batches that are played */
+
 /* Which answers may still change; it adds those that it flags. Without, any may. */
 void judge_follow(Judge *judge, Growing *growing);
 
@@ -40,10 +42,11 @@ bool judge_is_full(const Judge *judge); /* of as many as one turn should store *
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason);
 
-/* The same without the answer. A place that is undated gets the time that the answer names, if that can be read. */
+/* The same without the answer, and without regard to second scores. A place that is undated gets the time that the answer names, if that can be read. */
 typedef struct Sifted {
         Judged judged;
         bool is_for_turn;
+        int64_t mark; /* else it is if one with this mark was flagged before, which it may change; 0: answers do not grow there */
 } Sifted;
 Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Place *place, Text value);
 

@@ -40,25 +40,31 @@ static Text some_word(void)
 }
 
 /* Some have the id of another, some its place. */
-static void one_answer(Store *both[static 2], int64_t number, bool reads_rows)
+static void one_answer(Store *both[static 2], int64_t number)
 {
         ResponseRow row[2] = { sample_response(below(9) == 0 ? 1 + below(number) : number) }, found;
         row->row = 0;
         row->case_number = 1 + below(number) / 2;
         row->is_withdrawn = below(9) == 0;
+        row->settles_at = below(9) == 0 ? noon_plus(below(99)) : WALL_NONE;
         row->place.offset = below(9) == 0 ? 1 + below(number) : number;
         row[1] = row[0];
         const int added = store_response_add(both[0], &row[0]);
         assert_int_equal(store_response_add(both[1], &row[1]), added);
-        if (!reads_rows || added == 0)
-                return;
         const Text id = sample_response(1 + below(number)).id;
-        const int r = store_response_find(both[0], row->source, id, arena, &found);
-        const int64_t of_case = found.case_number;
-        assert_int_equal(store_response_find(both[1], row->source, id, arena, &found), r);
-        assert_true(r < 0 || (found.case_number == of_case && text_equal(found.fields, row->fields)));
-        for (int i = 0; i < 2 && number % 100 == 0 && number > 1000; i++)
-                assert_int_equal(store_response_remove(both[i], row[i].row), 0);
+        const int64_t what = below(9);
+        Text told[2] = { 0 };
+        for (int i = 0; i < 2; i++) {
+                if ((what == 0 ? store_response_waiting(both[i], arena, &found)
+                               : store_response_find(both[i], row->source, id, arena, &found)) < 0)
+                        continue;
+                told[i] = arena_textf(arena, TEXT_F TEXT_F " %lld", TEXT_ARG(found.id), TEXT_ARG(found.fields),
+                                      (long long)found.case_number);
+                assert_int_equal(what < 2 ? store_response_remove(both[i], found.row) : 0, 0);
+        }
+        assert_same_text(told[1], told[0]);
+        for (int i = 0; i < 2 && number == STEPS - 1000; i++)
+                assert_int_equal(store_responses_shift(both[i], SPAN_HOUR), 0);
 }
 
 static void one_add(Store *both[static 2], int64_t number)
@@ -164,6 +170,19 @@ static void one_try(Store *both[static 2], int64_t step, bool reads_rows)
                                  : what == 6 ? store_delivery_drop_others(both[i], &d, NOON)
                                              : store_delivery_save(both[i], &d),
                                  0);
+}
+
+static void one_promote(Store *both[static 2], int64_t step)
+{
+        PromoterRow row = { sample_response(step + 1), some_customer() }, found;
+        row.answer.submitted_at = noon_plus(step);
+        const int added = store_promoter_add(both[0], &row, noon_plus(step - 500));
+        assert_int_equal(store_promoter_add(both[1], &row, noon_plus(step - 500)), added);
+        for (int i = 0; i < 2; i++) {
+                assert_int_equal(store_promoter_load(both[i], step + 1, arena, &found), added ? 0 : -ENOENT);
+                assert_true(!added || (text_equal(found.customer, row.customer) &&
+                                       text_equal(found.answer.fields, row.answer.fields)));
+        }
 }
 
 static void one_pass(Store *both[static 2])
@@ -281,6 +300,8 @@ static Text all_told(Store *s, int64_t number, int64_t step, bool reads_rows)
         number_tell(&t, next.us + count);
         if (row_find(s, STATEMENT_RESPONSE_STANDING, VALUES(V_INTEGER(number)), arena, &response) >= 0)
                 buffer_put(&t.b, response.id);
+        if (reads_rows)
+                number_tell(&t, store_responses_of_case(s, number, PAGE_ALL, arena, &(ResponseRow *){ NULL }));
         outbox_tell(&t, number, step);
         if (reads_rows)
                 rows_tell(&t, store_deliveries(s, &(DeliveryFilter){ .only_failed = below(2) == 0, .limit = 9 }, arena,
@@ -329,10 +350,11 @@ static void it_answers_as_an_ordinary_store_does(void **state)
                 const bool reads_rows = step < 1000 || step > STEPS - 3000; /* in between no row is needed */
                 const int64_t recent = cases - below(MIN_OF(cases, INT64_C(8)));
                 const int64_t asked = below(2) == 0 ? recent : 1 + below(cases);
-                one_answer(both, step + 1, reads_rows);
+                one_answer(both, step + 1);
                 one_tell(both, recent, step);
                 one_try(both, step, reads_rows);
                 one_pass(both);
+                one_promote(both, step);
                 const uint64_t luck = chance;
                 const Text wanted = all_told(both[0], asked, step, reads_rows);
                 chance = luck;
