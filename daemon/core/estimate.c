@@ -82,7 +82,10 @@ Survival survival_of(int64_t n)
 /* When all that ended at s->time are in it. Exactly a half is reached, however the product was rounded. */
 static void survival_look(Survival *s)
 {
-        const double half = 0.5 + 1e-10, error = NORMAL_95 * s->waiting * sqrt(s->greenwood);
+        const double half = 0.5 + 1e-10, above = s->waiting - half;
+        if (above > 0 && above * above > 4 * s->greenwood) /* far from it, and no root is needed */
+                return;
+        const double error = NORMAL_95 * s->waiting * sqrt(s->greenwood);
         if (isnan(s->median.low) && s->waiting - error <= half)
                 s->median.low = s->time;
         if (isnan(s->median.value) && s->waiting <= half)

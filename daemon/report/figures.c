@@ -34,6 +34,7 @@ typedef struct WaitSample {
 typedef struct WaitSamples {
         WaitSample *items; /* mapped: only what is filled takes memory, and unlike the heap it is given back */
         size_t count, capacity;
+        uint32_t bits; /* that any key has */
 } WaitSamples;
 
 typedef struct Counting {
@@ -44,6 +45,7 @@ typedef struct Counting {
         GroupSet by[GROUPINGS_MAX], scope;
         WaitSamples waits[CLOCKS];
         int64_t waiting_seen;
+        size_t steps; /* since it has given way */
         struct {
                 Text id;
                 bool is_under;
@@ -55,11 +57,14 @@ static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit", 
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
-/* For each loop over all waits: alerts go first. */
-static void pause_at(size_t place)
+/* For each loop over waits: alerts go first. */
+static void steps_count(Counting *k, size_t steps)
 {
-        if (place % 4096 == 4095)
+        k->steps += steps;
+        if (k->steps >= 8192) {
+                k->steps = 0;
                 give_way();
+        }
 }
 
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
@@ -215,6 +220,7 @@ static int wait_keep(WaitSamples *waits, WaitSample sample)
         if (waits->count == waits->capacity)
                 return -E2BIG;
         waits->items[waits->count++] = sample;
+        waits->bits |= sample.key;
         return 0;
 }
 
@@ -285,15 +291,19 @@ static void few_waits_sort(WaitSample *items, size_t count)
 }
 
 /* By one byte of the key after the other, in place: qsort() would take as long as the store, and twice the memory. */
-static void waits_sort(WaitSample *items, size_t count, int shift)
+static void waits_sort(Counting *k, WaitSample *items, size_t count, int shift)
 {
         if (count <= 32) {
+                steps_count(k, count);
                 few_waits_sort(items, count);
                 return;
         }
         size_t next[256], ends[256] = { 0 };
-        for (size_t i = 0; i < count; i++)
+        for (size_t i = 0; i < count; i++) {
                 ends[items[i].key >> shift & 255]++;
+                if (i % 1024 == 0)
+                        steps_count(k, 256);
+        }
         for (size_t byte = 0, sum = 0; byte < 256; byte++) {
                 next[byte] = sum;
                 ends[byte] = sum += ends[byte];
@@ -306,11 +316,12 @@ static void waits_sort(WaitSample *items, size_t count, int shift)
                                 WaitSample *there = &items[next[moved.key >> shift & 255]++];
                                 items[at] = *there;
                                 *there = moved;
-                                pause_at(++placed);
+                                if (++placed % 256 == 0)
+                                        steps_count(k, 256);
                         }
-        for (size_t byte = 0, first = 0; shift >= 8 && byte < 256; first = ends[byte++])
+        for (size_t byte = 0, first = 0; shift > 0 && byte < 256; first = ends[byte++])
                 if (ends[byte] - first > 1)
-                        waits_sort(items + first, ends[byte] - first, shift - 8);
+                        waits_sort(k, items + first, ends[byte] - first, shift - 8);
 }
 
 static void medians_find(Counting *k, int clock)
@@ -325,10 +336,10 @@ static void medians_find(Counting *k, int clock)
                 for (size_t i = 0; i < set->count; i++)
                         curves[groupings][i] = survival_of(set->items[i].of[id].moments.n);
         }
-        waits_sort(waits->items, waits->count, 24);
+        waits_sort(k, waits->items, waits->count, (31 - __builtin_clz(waits->bits | 1)) / 8 * 8);
         for (size_t at = 0; at < waits->count; at++) {
                 const WaitSample *s = &waits->items[at];
-                pause_at(at);
+                steps_count(k, 2);
                 survival_add(&all, s->key >> 1, !(s->key & 1));
                 for (size_t by = 0; by < groupings; by++)
                         survival_add(&curves[by][s->groups[by]], s->key >> 1, !(s->key & 1));
@@ -420,6 +431,7 @@ static void figure_hide(Counting *k, FigureId id)
 {
         const int64_t at_least = MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
         Figure *all = &k->all.of[id];
+        give_way();
         all->is_enough = all->moments.n >= at_least;
         if (k->scope.count > 0) {
                 uint16_t own = group_find(&k->scope, k->query->name, k->arena);

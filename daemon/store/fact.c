@@ -215,7 +215,7 @@ static bool member_pack(Packing *p, const Fact *f, FactMember member)
         }
         const Text text = *(const Text *)from;
         const uint32_t len = (uint32_t)text.len;
-        if (text_compare(text, *(Text *)before) == 0)
+        if (text_equal(text, *(Text *)before))
                 return false;
         buffer_put(&p->bytes, (Text){ (const char *)&len, sizeof(len) });
         buffer_put(&p->bytes, text);

@@ -31,7 +31,7 @@ struct Shelf {
         int64_t whole_seen; /* ... and the last one that came to its end; -1: it was emptied since */
         atomic_bool is_interrupted;
         sqlite3 *db; /* NULL: it is empty */
-        sqlite3_stmt *find, *put;
+        sqlite3_stmt *has, *find, *put;
         EVP_CIPHER_CTX *cipher;
         int64_t sealed;    /* so many times: no nonce is used twice */
         const char *fault; /* why it takes nothing until the next round */
@@ -67,6 +67,7 @@ void changes_committed(Store *store)
 
 static void shelf_empty(Shelf *s)
 {
+        (void)sqlite3_finalize(steal(s->has));
         (void)sqlite3_finalize(steal(s->find));
         (void)sqlite3_finalize(steal(s->put));
         (void)sqlite3_close(steal(s->db));
@@ -79,7 +80,8 @@ static int shelf_make(Shelf *s)
         static const char MAKE[] = "PRAGMA page_size = 8192; PRAGMA cache_size = -256; PRAGMA journal_mode = OFF;"
                                    "PRAGMA cell_size_check = ON;"
                                    "CREATE TABLE block (number INTEGER PRIMARY KEY, seen, nonce, bytes)",
-                          FIND[] = "SELECT nonce, iif(?3, bytes, NULL) FROM block WHERE number = ?1 AND seen >= ?2",
+                          HAS[] = "SELECT 1 FROM block WHERE number = ? AND seen >= ?",
+                          FIND[] = "SELECT nonce, bytes FROM block WHERE number = ? AND seen >= ?",
                           PUT[] = "REPLACE INTO block VALUES (?, ?, ?, ?)";
         unsigned char key[16];
         s->cipher = EVP_CIPHER_CTX_new();
@@ -89,6 +91,8 @@ static int shelf_make(Shelf *s)
         int code = sqlite3_open_v2("", &s->db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, NULL);
         if (code == SQLITE_OK)
                 code = sqlite3_exec(s->db, MAKE, NULL, NULL, NULL);
+        if (code == SQLITE_OK)
+                code = sqlite3_prepare_v2(s->db, HAS, -1, &s->has, NULL);
         if (code == SQLITE_OK)
                 code = sqlite3_prepare_v2(s->db, FIND, -1, &s->find, NULL);
         return code == SQLITE_OK ? sqlite3_prepare_v2(s->db, PUT, -1, &s->put, NULL) : code;
@@ -110,34 +114,31 @@ static bool cipher_run(Shelf *s, bool seals, int64_t block, int64_t count, Text 
                (!seals || EVP_CIPHER_CTX_ctrl(s->cipher, EVP_CTRL_GCM_GET_TAG, TAG_BYTES, to + from.len) == 1);
 }
 
-/* Without an arena only whether it is there. */
-static Text block_get(Shelf *s, int64_t block, Arena *arena)
+/* NULL: it is not there, or has changed since. */
+static Cursor *block_find(Shelf *s, sqlite3_stmt *statement, int64_t block)
 {
-        if (!s->db)
-                return TEXT_NONE;
-        const int64_t changed = s->changes->of_block[block % SLOTS];
-        Cursor *row = sqlite_bind(s->find, VALUES(V_INTEGER(block), V_INTEGER(changed), V_INTEGER(arena != NULL)));
-        Text bytes = sqlite3_step(s->find) == SQLITE_ROW ? TEXT("") : TEXT_NONE;
-        if (bytes.data && arena) {
-                const Text sealed = sqlite_driver.text(row, 1);
-                const size_t len = sealed.len - TAG_BYTES;
-                char *open = sealed.len >= TAG_BYTES ? arena_alloc(arena, len + 1) : NULL;
-                const bool is_ours = open && cipher_run(s, false, block, sqlite_driver.integer(row, 0),
-                                                        (Text){ sealed.data, len }, open);
-                bytes = is_ours ? (Text){ open, len } : TEXT_NONE;
-        }
+        Cursor *row = sqlite_bind(statement, VALUES(V_INTEGER(block), V_INTEGER(s->changes->of_block[block % SLOTS])));
+        return sqlite3_step(statement) == SQLITE_ROW ? row : NULL;
+}
+
+bool shelf_has(Shelf *s, int64_t block)
+{
+        const bool has = s->db && block_find(s, s->has, block);
+        (void)sqlite3_reset(s->has);
+        return has;
+}
+
+Text shelf_get(Shelf *s, int64_t block, Arena *arena)
+{
+        Cursor *row = s->db ? block_find(s, s->find, block) : NULL;
+        const Text sealed = { row ? sqlite3_column_blob(s->find, 1) : NULL,
+                              row ? (size_t)sqlite3_column_bytes(s->find, 1) : 0 };
+        const size_t len = sealed.len - TAG_BYTES;
+        char *open = sealed.data && sealed.len >= TAG_BYTES ? arena_stretch(arena, NULL, 0, len + 1) : NULL;
+        const bool is_ours =
+                open && cipher_run(s, false, block, sqlite_driver.integer(row, 0), (Text){ sealed.data, len }, open);
         (void)sqlite3_reset(s->find);
-        return bytes;
-}
-
-bool shelf_has(Shelf *shelf, int64_t block)
-{
-        return block_get(shelf, block, NULL).data;
-}
-
-Text shelf_get(Shelf *shelf, int64_t block, Arena *arena)
-{
-        return block_get(shelf, block, arena);
+        return is_ours ? (Text){ open, len } : TEXT_NONE;
 }
 
 static int block_put(Shelf *s, int64_t block, Text bytes)

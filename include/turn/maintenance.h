@@ -1,5 +1,6 @@
 /* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, a check of each table
- * after the start, and each minute the facts of changed cases are packed for reports. All go step by step between the questions that people ask.
+ * after the start, and each minute the facts of changed cases are packed for reports. All go step by step
+ * between the questions that people ask.
  * Owns:    the backup under way.
  * Called:  from the loop thread. */
 #pragma once
