@@ -302,7 +302,7 @@ Rehearsal *rehearsal_free(Rehearsal *r)
 }
 
 /* Its bytes are kept, and judged once more when their time has come: they take a tenth of the room of an Answer. */
-void past_add(Past *past, const Source *source, const Place *place, Text value, Sifted sifted)
+void past_add(PastAnswers *past, const Source *source, const Place *place, Text value, Sifted sifted)
 {
         past->judged[sifted.judged]++;
         if (!sifted.is_for_turn && sifted.mark == 0)
@@ -323,11 +323,12 @@ static int record_order(const void *left, const void *right)
 }
 
 /* The earliest of both that is left; NULL: none is. */
-static const PastRecord *record_next(Past past[static 2])
+static const PastRecord *record_next(PastAnswers past[static 2])
 {
-        Past *from = past[1].count == 0 || (past[0].count > 0 && record_order(past[0].records, past[1].records) <= 0)
-                             ? &past[0]
-                             : &past[1];
+        PastAnswers *from =
+                past[1].count == 0 || (past[0].count > 0 && record_order(past[0].records, past[1].records) <= 0)
+                        ? &past[0]
+                        : &past[1];
         if (from->count == 0)
                 return NULL;
         from->count--;
@@ -386,7 +387,7 @@ int rehearsal_play(Rehearsal *r)
 {
         Stage *s = &r->stage;
         int error = 0;
-        for (Past *past = r->past; past < r->past + COUNT_OF(r->past); past++) {
+        for (PastAnswers *past = r->past; past < r->past + COUNT_OF(r->past); past++) {
                 for (Judged j = 0; j < JUDGED_MAX; j++)
                         r->judged[j] += past->judged[j];
                 if (past->count > 0)

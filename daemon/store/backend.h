@@ -194,6 +194,9 @@ struct Driver {
         int64_t (*integer)(Cursor *cursor, int column);
         Real (*real)(Cursor *cursor, int column);
         Text (*text)(Cursor *cursor, int column);
+        /* Without the database, as statement_change() or row_add(), and as rows_find(); NULL, or -ENOTSUP: only with it. */
+        int (*change_held)(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number);
+        int (*find_held)(Store *store, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows);
         /* As in store.h. */
         int (*peek)(Store *store, StoreTurn *ret);
         int (*open_reader)(const Store *store, Store *reader);
@@ -218,11 +221,8 @@ int64_t *ahead_last(Store *store, StatementId id);
 void ahead_note(Store *store, StatementId id, const BoundValue *marks);
 int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
 
-/* ---- hurry.c: only where there is a store->hurry. -ENOTSUP: it does not know this statement by heart ---- */
+/* ---- hurry.c: only where there is a store->hurry ---- */
 
-/* As statement_change() or row_add(), and as rows_find(). */
-int hurry_change(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number) MUST_CHECK;
-int hurry_find(Store *store, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;
 const Case *hurry_case(const Store *store, int64_t number); /* NULL: there is none */
 
 /* ---- sqlite_shelf.c: only where there is a store->shelf ---- */

@@ -275,7 +275,7 @@ static int promoter_add(Hurry *h, const PromoterRow *row)
 
 /* ---- by heart --------------------------------------------------------------------------------------------------- */
 
-int hurry_change(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number)
+static int change_held(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number)
 {
         Hurry *h = store->hurry;
         if (h->is_writing)
@@ -308,7 +308,7 @@ static int of_customer_find(Store *store, StatementId id, const BoundValue *v, A
         return cases_of_customer(store->hurry, q, arena, ret_rows);
 }
 
-int hurry_find(Store *store, StatementId id, const BoundValue *v, Arena *arena, void *ret_rows)
+static int find_held(Store *store, StatementId id, const BoundValue *v, Arena *arena, void *ret_rows)
 {
         Hurry *h = store->hurry;
         if (id == STATEMENT_CASES_DUE && v[0].integer == 0)
@@ -445,6 +445,8 @@ int store_hurry(Store *store)
         h->driver.rollback = transaction_stay;
         h->driver.change = change;
         h->driver.ask = ask;
+        h->driver.change_held = change_held;
+        h->driver.find_held = find_held;
         h->driver.close = hurry_close;
         store->driver = &h->driver;
         (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_DEFENSIVE, 0, NULL);

@@ -76,7 +76,7 @@ void chain_add(Hurry *h, Chain **head, void *held);
 void held_add(Arena *arena, HeldList *list, void *held);
 OfCase *of_case(Hurry *h, int64_t number); /* it begins empty */
 
-/* ---- hurry_outbox.c: as hurry_change() and hurry_find() ---- */
+/* ---- hurry_outbox.c: as a driver's change_held() and find_held() ---- */
 
 int outbox_change(Hurry *h, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number) MUST_CHECK;
 int outbox_find(Hurry *h, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows) MUST_CHECK;

@@ -25,7 +25,7 @@ static int marks_make(Store *store, StatementId id, const void *row, const Bound
 static int change(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number)
 {
         BoundValue marks[MARKS_MAX];
-        int r = store->hurry ? hurry_change(store, id, row, values, ret_number) : -ENOTSUP;
+        int r = store->driver->change_held ? store->driver->change_held(store, id, row, values, ret_number) : -ENOTSUP;
         if (r != -ENOTSUP)
                 return r;
         r = marks_make(store, id, row, values, marks);
@@ -110,7 +110,7 @@ int rows_find(Store *store, StatementId id, const BoundValue *values, Arena *are
 {
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
-        int r = store->hurry ? hurry_find(store, id, values, arena, ret_rows) : -ENOTSUP;
+        int r = d->find_held ? d->find_held(store, id, values, arena, ret_rows) : -ENOTSUP;
         if (r != -ENOTSUP)
                 return r;
         Cursor *s = ask(store, id, values, t->is_large);
@@ -136,7 +136,7 @@ int row_find(Store *store, StatementId id, const BoundValue *values, Arena *aren
         const Driver *d = store->driver;
         const Table *t = store->tables[id];
         void *known;
-        int r = store->hurry ? hurry_find(store, id, values, arena, &known) : -ENOTSUP;
+        int r = d->find_held ? d->find_held(store, id, values, arena, &known) : -ENOTSUP;
         if (r > 0)
                 memcpy(ret, known, t->row_bytes);
         if (r != -ENOTSUP)
@@ -158,7 +158,7 @@ int number_find(Store *store, StatementId id, const BoundValue *values, int64_t 
         const Driver *d = store->driver;
         const ArenaMark start = arena_mark(store->scratch);
         int64_t *known;
-        int r = store->hurry ? hurry_find(store, id, values, store->scratch, &known) : -ENOTSUP;
+        int r = d->find_held ? d->find_held(store, id, values, store->scratch, &known) : -ENOTSUP;
         Cursor *s = r == -ENOTSUP ? ask(store, id, values, false) : NULL;
         if (!s) {
                 *ret = r > 0 ? *known : otherwise;

@@ -34,13 +34,13 @@ typedef struct Hindrance {
 } Hindrance;
 
 /* The answers that one thread has read. */
-typedef struct Past {
+typedef struct PastAnswers {
         Arena *arena;
         int64_t judged[JUDGED_MAX];
         struct PastRecord *records; /* that need a turn */
         size_t count, capacity;
         char apart[64]; /* from the other one, in the processors' caches */
-} Past;
+} PastAnswers;
 
 typedef struct Rehearsal {
         Stage stage;
@@ -58,7 +58,7 @@ typedef struct Rehearsal {
         Hindrance absences, *holidays;
         size_t holiday_count, holiday_capacity;
 
-        Past past[2];
+        PastAnswers past[2];
         struct PlayedCase *cases; /* by their numbers */
         size_t case_capacity;
         Heap calls; /* that people are about to make */
@@ -71,7 +71,7 @@ Rehearsal *rehearsal_free(Rehearsal *r);
 DEFINE_CLEANUP(Rehearsal, rehearsal_free)
 
 /* Into either of a rehearsal's, each by one thread, in any order; it comes at place->record_time. */
-void past_add(Past *past, const Source *source, const Place *place, Text value, Sifted sifted);
+void past_add(PastAnswers *past, const Source *source, const Place *place, Text value, Sifted sifted);
 /* Once all are there, and are of this time. Not beside the beginning of another one. */
 int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until) MUST_CHECK;
 int rehearsal_play(Rehearsal *r) MUST_CHECK;
