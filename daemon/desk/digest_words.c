@@ -49,18 +49,24 @@ static Text both(const Digesting *g, Text one, const char *between, Text other)
 }
 
 /* Absent: it has no links. */
-static Text url_of(const Digesting *g, const char *page, Text query)
+static Text url_with(const Digesting *g, const char *page, int64_t sequence, Text query)
 {
         const WebAccess *web = &g->config->web;
-        const Link link = { .sequence = (int32_t)g->digest.row, .person = g->reader->id, .until = g->links_until };
+        const Link link = { .sequence = (int32_t)sequence, .person = g->reader->id, .until = g->links_until };
         if (!wall_is_set(g->links_until) || !link_url(web, &link, g->arena).data)
                 return TEXT_NONE;
         return arena_join(g->arena, web->url, text_from(page), link_token(web->key.value, &link, g->arena), query);
 }
 
+static Text url_of(const Digesting *g, const char *page, Text query)
+{
+        return url_with(g, page, g->digest.row, query);
+}
+
 static Text leaders_url(const Digesting *g, const char *page, Text query)
 {
-        return desk_has_board(g->config, g->reader->id, g->now) ? url_of(g, page, query) : TEXT_NONE;
+        const int64_t days = g->days[1] * LINK_DAYS + g->days[0] - g->days[1];
+        return desk_has_board(g->config, g->reader->id, g->now) ? url_with(g, page, days, query) : TEXT_NONE;
 }
 
 /* ---- numbers ---------------------------------------------------------------------------------------------------- */
@@ -504,9 +510,7 @@ static void link_write(const Digesting *g, const char *name, Text query)
 
 static void links_write(const Digesting *g)
 {
-        Text query = arena_join(g->arena, TEXT("?from="), tally_day_text(g->arena, g->days[1]), TEXT("&until="),
-                                tally_day_text(g->arena, g->days[0] - 1));
-        query = both(g, query, "", sheet_scope(&g->query, g->arena));
+        const Text query = both(g, TEXT("?period=digest"), "", sheet_scope(&g->query, g->arena));
         json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))),
                      J_TEXT("report", leaders_url(g, "/report/", query)),
                      J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));

@@ -150,13 +150,13 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
 }
 
 /* What the page's links keep of the question. */
-static void links_write(const Reporting *p, Text from, Text until)
+static void links_write(const Reporting *p)
 {
         Arena *arena = p->q->arena;
-        const Text days = arena_join(arena, TEXT("from="), from.data ? from : TEXT(""), TEXT("&until="), until);
-        json_members(&p->q->json,
-                     J_TEXT("same_days", p->period.data ? arena_join(arena, TEXT("period="), p->period) : days),
-                     J_TEXT("same_scope", sheet_scope(&p->query, arena)));
+        json_members(
+                &p->q->json,
+                J_TEXT("same_days", arena_join(arena, TEXT("period="), p->period.data ? p->period : TEXT("digest"))),
+                J_TEXT("same_scope", sheet_scope(&p->query, arena)));
 }
 
 static void answer_write(const Reporting *p)
@@ -180,7 +180,7 @@ static void answer_write(const Reporting *p)
                      J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
                      J_INTEGER("at_least", p->config->reports.at_least), J_INTEGER("untold", p->table.all.untold),
                      J_TEXT("added", p->added));
-        links_write(p, from, until);
+        links_write(p);
         object_write(p, "all", &p->table.all);
         list_write(p, "groups", p->table.by[OF_GROUPS], query->by[OF_GROUPS] == BY_REP);
         causes.count -= causes.count > 0 && !causes.items[causes.count - 1].name.data;

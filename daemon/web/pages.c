@@ -548,18 +548,28 @@ static void away_take(Visit *v)
 /* A leader's page: its verb is asked, with what stands behind the "?" as options. */
 static void sheet_show(Visit *v)
 {
+        /* Not which days: two reports that are a day apart would tell of that day's few cases. */
+        static const char *const ASKED[] = { "period", "by", "only", "unit", "limit" };
         Arena *arena = v->request->arena;
-        Text verb = query_value(v->request, "page"), rest = v->request->query, name, value;
+        Text verb = query_value(v->request, "page");
         Text words[WORDS_MAX] = { verb.data ? verb : TEXT("report") };
         size_t count = 1;
         const Sheet *sheet = sheet_find(words[0]);
-        if (!sheet || !sheet->is_served) {
+        const bool is_of_digest = text_is(query_value(v->request, "period"), "digest");
+        const int64_t first = v->link.sequence / LINK_DAYS, days = v->link.sequence % LINK_DAYS;
+        if (!sheet || !sheet->is_served || (is_of_digest && first < civil_days(1999, 1, 1))) {
                 link_answer(v, 404, "is_wrong");
                 return;
         }
-        while (count < WORDS_MAX && web_pair(arena, &rest, &name, &value))
-                if (value.len > 0 && !text_is(name, "page") && !text_is(name, "csv"))
-                        words[count++] = arena_join(arena, TEXT("--"), name, TEXT("="), value);
+        if (is_of_digest) {
+                words[count++] = arena_join(arena, TEXT("--from="), tally_day_text(arena, first));
+                words[count++] = arena_join(arena, TEXT("--until="), tally_day_text(arena, first + days - 1));
+        }
+        for (size_t i = 0; i < COUNT_OF(ASKED); i++) {
+                const Text value = query_value(v->request, ASKED[i]);
+                if (value.len > 0 && !(is_of_digest && i == 0))
+                        words[count++] = arena_join(arena, TEXT("--"), text_from(ASKED[i]), TEXT("="), value);
+        }
         PageKind *kind = arena_new_of(arena, PageKind);
         kind->view = arena_textf(arena, "%s%s%s", PAGE_HEAD_HTML, sheet->view, PAGE_FOOT_HTML).data;
         kind->rows = sheet->rows;

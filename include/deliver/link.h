@@ -10,10 +10,13 @@
 typedef struct Link {
         int64_t case_number; /* 0: not about one case (a list of the person's cases) */
         int32_t sequence;    /* of the case's last event when it was made: an owner who came later ends it;
-                              * without a case: the number of a list or a digest, or 0 */
+                              * without a case: the number of a list or a digest, the days of a report, or 0 */
         Text person;         /* id */
         WallTime until;      /* whole minutes; what is beyond them is cut off */
 } Link;
+
+/* The days of a report: so many times the first, and how many they are. */
+enum { LINK_DAYS = 512 };
 
 #define LINK_LASTS span_times(SPAN_DAY, 14)
 

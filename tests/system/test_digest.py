@@ -75,8 +75,9 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     story, figures = map(html.unescape, re.findall(r'href="(http[^"]+)"', seen))
     assert story in text and "Ana Lima reached them." in fetched(story) and "<dd>400</dd>" in fetched(figures)
     by_rep = html.unescape(re.findall(r'href="([^"]+by=rep)"', fetched(figures))[0])
-    assert by_rep.startswith(f"?from={shown['from']}&until="), "the same days, by rep"
+    assert by_rep.startswith("?period=digest") and shown["from"] in fetched(figures.partition("?")[0] + by_rep), "the same days, by rep"
     assert "<dd>400</dd>" in fetched(figures.partition("?")[0] + by_rep)
+    assert "<dd>400</dd>" in fetched(figures + "&until=2020-01-01&from=2020-01-01"), "a leader does not choose days"
     bens = re.findall(r"/digest/([-\w]+)", mails()["ben"].get_body(("plain",)).get_content())[0]
     assert fetched(re.sub(r"(?<=/story/)[-\w]+", bens, story)) == fetched(story.partition("?")[0] + "?1") == "404"
     assert phone.send(rating="so-so").status == 400

@@ -93,19 +93,26 @@ class Views:
                 **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in samples.items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
-        """What is hidden has to be enough cases together, or the smallest other group is hidden with it; so also within a unit."""
+        """What is hidden has to be enough cases together, or the smallest other group is hidden with it; so also within a unit and a team."""
         def hidden(n: pd.Series, least: int, whole_is: bool = False) -> set[str]:
             few, enough = n[n < least], n[n >= least]
             return {*few.index, *([enough.idxmin()] if len(enough) and few.sum() < least and (few.sum() or whole_is) else [])}
 
         names = f[by].fillna("~")
         groups = {name: {"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(names)}
-        units = f.unit.fillna("~").groupby(names).min() if by in ("rep", "territory") else pd.Series("~", list(groups))
+        of_people = by in ("rep", "territory")
+        units = f.unit.fillna("~").groupby(names).min() if of_people else pd.Series("~", list(groups))
+        team = f.rep.fillna("~") if of_people else pd.Series("~", f.index)
+        while of_people and not team.equals(wider := team.groupby(f.territory.fillna("~")).transform("min").groupby(f.rep).transform("min")):
+            team = wider
+        teams = team.groupby(names).min()
         for key in [key for group in list(groups.values())[:1] for key in group if isinstance(group[key], dict)]:
-            n = pd.Series({name: group[key]["n"] for name, group in groups.items()}).groupby(units)
-            for unit, parts in n:
-                for name in hidden(parts, self.least(key), unit in hidden(n.sum(), self.least(key))):
-                    groups[name][key] = estimate(parts[name])
+            n, least = pd.Series({name: group[key]["n"] for name, group in groups.items()}), self.least(key)
+            for unit, in_unit in n.groupby(units):
+                hidden_teams = hidden(in_unit.groupby(teams).sum(), least, unit in hidden(n.groupby(units).sum(), least))
+                for each, parts in in_unit.groupby(teams):
+                    for name in hidden(parts, least, each in hidden_teams):
+                        groups[name][key] = estimate(parts[name])
         return list(groups.values())
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
