@@ -20,18 +20,19 @@ enum {
 typedef struct GroupSet {
         Figures *items;
         size_t count, capacity;
-        struct Teams *teams;   /* of reps and of territories */
+        struct Teams *teams;   /* of territories */
         uint16_t slots[SLOTS]; /* by the hash of a name; 0: free */
         uint16_t last;         /* that was found */
         WallTime from, until;  /* the day of the case before, and its name in this grouping */
         char day_name[ISO8601_BYTES];
 } GroupSet;
 
-/* Reps and territories that have a case in common, and so on from each of them. A team's figure is the sum of its reps' and also
- * that of its territories', so either table may give away what the other hides. */
+/* Reps and territories that have a case of a figure in common, and so on from each of them. A team's figure is the sum of its
+ * reps' and also that of its territories', so either table could give away what the other hides. */
 typedef struct Teams {
-        GroupSet others;                /* territories of reps, or reps of territories */
-        uint16_t above[2 * GROUPS_MAX]; /* 1 more than a member of the same team, or 0; the groups, then the others */
+        GroupSet reps;
+        uint16_t above[FIGURE_MAX]
+                      [2 * GROUPS_MAX]; /* 1 more than a member of the same team, or 0; territories, then reps */
 } Teams;
 
 typedef struct WaitSample {
@@ -127,24 +128,21 @@ static uint16_t group_find(GroupSet *set, Text name, Arena *arena)
         return set->last = set->slots[slot];
 }
 
-static size_t team_of(Teams *t, size_t member)
+static size_t team_of(uint16_t *above, size_t member)
 {
         size_t top = member;
-        while (t->above[top] != 0)
-                top = t->above[top] - 1U;
+        while (above[top] != 0)
+                top = above[top] - 1U;
         if (top != member)
-                t->above[member] = (uint16_t)(top + 1);
+                above[member] = (uint16_t)(top + 1);
         return top;
 }
 
-static void team_join(GroupSet *set, size_t group, Text other, Arena *arena)
+static void team_join(uint16_t *above, size_t territory, size_t rep)
 {
-        if (!set->teams)
-                set->teams = arena_new_of(arena, Teams);
-        Teams *t = set->teams;
-        const size_t one = team_of(t, group), another = team_of(t, GROUPS_MAX + group_find(&t->others, other, arena));
+        const size_t one = team_of(above, territory), another = team_of(above, GROUPS_MAX + rep);
         if (one != another)
-                t->above[MAX_OF(one, another)] = (uint16_t)(MIN_OF(one, another) + 1);
+                above[MAX_OF(one, another)] = (uint16_t)(MIN_OF(one, another) + 1);
 }
 
 static bool is_under(Counting *k, Text id)
@@ -227,11 +225,23 @@ static uint16_t group_count(Counting *k, GroupSet *set, Grouping by, const Fact 
         const uint16_t number = group_find(set, name_of(k, set, by, f), k->arena);
         Figures *group = &set->items[number];
         figures_add(group, c);
-        if (by != BY_REP && by != BY_TERRITORY)
-                return number;
-        if (f->unit.len > 0 && (!group->unit.data || text_compare(f->unit, group->unit) < 0))
+        if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
+            (!group->unit.data || text_compare(f->unit, group->unit) < 0))
                 group->unit = arena_text(k->arena, f->unit);
-        team_join(set, number, by == BY_REP ? f->territory : f->rep, k->arena);
+        return number;
+}
+
+static uint16_t case_count(Counting *k, GroupSet *set, Grouping by, const Fact *f, const Contribution *c)
+{
+        const uint16_t number = group_count(k, set, by, f, c);
+        if (by != BY_TERRITORY)
+                return number;
+        if (!set->teams)
+                set->teams = arena_new_of(k->arena, Teams);
+        const uint16_t rep = group_count(k, &set->teams->reps, BY_REP, f, c);
+        for (int id = 0; id < FIGURE_MAX; id++)
+                if (c->moments[id].n > 0)
+                        team_join(set->teams->above[id], number, rep);
         return number;
 }
 
@@ -287,12 +297,12 @@ static int fact_count(const Fact *f, void *userdata)
                 f = fact_as_of(f, then, &earlier);
         contribution_find(f, then, &c);
         if (q->scope && q->sees_others)
-                (void)group_count(k, &k->scope, q->scope, f, &c);
+                (void)case_count(k, &k->scope, q->scope, f, &c);
         if (!is_in_scope(k, f))
                 return r;
         figures_add(&k->all, &c);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++)
-                sample.groups[i] = group_count(k, &k->by[i], q->by[i], f, &c);
+                sample.groups[i] = case_count(k, &k->by[i], q->by[i], f, &c);
         for (int i = 0; i < CLOCKS && r >= 0; i++)
                 if (!isnan(c.values[FIGURE_WAIT + i])) {
                         sample.key =
@@ -394,19 +404,10 @@ static void groups_estimate(Figures *groups, size_t count)
 
 /* ---- too few to say --------------------------------------------------------------------------------------------- */
 
-static int64_t least_of(const Counting *k, FigureId id)
-{
-        return MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
-}
-
-static int names_order(Text a, Text b)
-{
-        return a.data && b.data ? text_compare(a, b) : !a.data - !b.data;
-}
-
 static int name_order(const void *a, const void *b)
 {
-        return names_order(((const Figures *)a)->name, ((const Figures *)b)->name);
+        const Figures *x = a, *y = b;
+        return x->name.data && y->name.data ? text_compare(x->name, y->name) : !x->name.data - !y->name.data;
 }
 
 /* A place in the order would tell of a cost that is not shown. */
@@ -422,111 +423,102 @@ static int cost_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
 }
 
-/* A group, a team or a unit, as a part of the next larger one. */
-typedef struct Part {
-        Text name;
-        int64_t n;
-        bool is_enough;
-        size_t whole; /* its place among the wholes */
-} Part;
+/* A team, a unit or the company, with what is hidden in it so far. */
+typedef struct Whole {
+        bool is_hidden;
+        int64_t hidden;    /* cases */
+        Figures *smallest; /* of the parts that are shown */
+} Whole;
 
-typedef struct Parts {
-        Part *items;
-        size_t count;
-} Parts;
+static void part_add(Whole *w, Figures *part, FigureId id)
+{
+        const int64_t n = part->of[id].moments.n, least = w->smallest ? w->smallest->of[id].moments.n : INT64_MAX;
+        if (!part->of[id].is_enough)
+                w->hidden += n;
+        else if (!w->smallest || n < least || (n == least && name_order(part, w->smallest) < 0))
+                w->smallest = part;
+}
 
 /* The whole less what is shown gives what is hidden, all of it together: that must be enough cases, too. And a whole that
  * is hidden must not be the sum of what is shown. */
-static void parts_hide(Parts parts, Parts wholes, int64_t at_least, Arena *arena)
+static void wholes_hide(const Whole *wholes, size_t count, FigureId id, int64_t at_least)
 {
-        Part **smallest = arena_array(arena, Part *, wholes.count);
-        int64_t *hidden = arena_array(arena, int64_t, wholes.count);
-        for (Part *p = parts.items; p < parts.items + parts.count; p++) {
-                const Part *least = smallest[p->whole];
-                p->is_enough = p->n >= at_least;
-                if (!p->is_enough)
-                        hidden[p->whole] += p->n;
-                else if (!least || p->n < least->n || (p->n == least->n && names_order(p->name, least->name) < 0))
-                        smallest[p->whole] = p;
-        }
-        for (size_t i = 0; i < wholes.count; i++)
-                if (smallest[i] && hidden[i] < at_least && (hidden[i] > 0 || !wholes.items[i].is_enough))
-                        smallest[i]->is_enough = false;
+        for (const Whole *w = wholes; w < wholes + count; w++)
+                if (w->smallest && w->hidden < at_least && (w->hidden > 0 || w->is_hidden))
+                        w->smallest->of[id].is_enough = false;
 }
 
-/* Groups lie in teams, teams in units, units in the whole. What lies in no unit is in the nameless one. */
-typedef struct Nesting {
-        Parts levels[4]; /* the groups first */
-} Nesting;
-
-/* A team is called after the first of its reps, so that both tables agree which of equal ones is hidden. */
-static Text *team_names(GroupSet *set, Grouping by, Arena *arena)
+static void few_hide(GroupSet *set, FigureId id, int64_t at_least)
 {
-        Text *names = arena_array(arena, Text, GROUPS_MAX);
-        const GroupSet *reps = by == BY_REP ? set : &set->teams->others;
-        for (size_t i = 0; i < reps->count; i++) {
-                const size_t team = team_of(set->teams, i + (by == BY_REP ? 0 : GROUPS_MAX));
-                if (team < GROUPS_MAX && names_order(reps->items[i].name, names[team]) < 0)
-                        names[team] = reps->items[i].name;
-        }
-        return names;
+        for (size_t i = 0; i < set->count; i++)
+                set->items[i].of[id].is_enough = set->items[i].of[id].moments.n >= at_least;
 }
 
-static Nesting nesting_find(GroupSet *set, Grouping by, Arena *arena)
+/* Unit by unit, since their figures can be asked for, too; groups that lie in none are all in the nameless one. */
+static void in_units_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
 {
-        GroupSet *units = arena_new_of(arena, GroupSet), *teams = arena_new_of(arena, GroupSet);
-        const Text *names = set->teams ? team_names(set, by, arena) : NULL;
-        Nesting n;
-        for (size_t level = 0; level < COUNT_OF(n.levels); level++)
-                n.levels[level] = (Parts){ arena_array(arena, Part, set->count + 1), 1 };
+        GroupSet *units = arena_new_of(arena, GroupSet);
+        Whole company = { 0 }, *wholes = arena_array(arena, Whole, set->count + 1);
         for (size_t i = 0; i < set->count; i++) {
-                const uint16_t unit = group_find(units, set->items[i].unit, arena),
-                               team = names ? (uint16_t)team_of(set->teams, i) : 0;
-                const size_t its = group_find(teams, arena_textf(arena, "%d %d", unit, team), arena);
-                n.levels[0].items[i] = (Part){ set->items[i].name, .whole = its };
-                n.levels[1].items[its] = (Part){ names ? names[team] : TEXT_NONE, .whole = unit };
-                n.levels[2].items[unit].name = units->items[unit].name;
+                const uint16_t unit = group_find(units, set->items[i].unit, arena);
+                units->items[unit].of[id].moments.n += set->items[i].of[id].moments.n;
+                part_add(&wholes[unit], &set->items[i], id);
         }
-        n.levels[0].count = set->count;
-        n.levels[1].count = teams->count;
-        n.levels[2].count = units->count;
-        return n;
+        few_hide(units, id, at_least);
+        for (size_t i = 0; i < units->count; i++)
+                part_add(&company, &units->items[i], id);
+        wholes_hide(&company, 1, id, at_least);
+        for (size_t i = 0; i < units->count; i++)
+                wholes[i].is_hidden = !units->items[i].of[id].is_enough;
+        wholes_hide(wholes, units->count, id, at_least);
 }
 
-/* whole: whose figures say which may be shown at all; NULL: all. */
-static void groups_hide(const Counting *k, GroupSet *set, Grouping by, const Figures *whole)
+static void groups_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
+{
+        in_units_hide(set, id, at_least, arena);
+        for (size_t i = 0; i < set->count && id == FIGURE_IN_TIME_OWN;
+             i++) /* where nothing was delayed it is the same */
+                set->items[i].of[id].is_enough &= set->items[i].of[FIGURE_IN_TIME].is_enough;
+}
+
+/* The reps are as their own table has them. With a hidden one, a team has a hidden territory, and so tells nothing of them. */
+static void in_teams_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
+{
+        GroupSet *reps = &set->teams->reps;
+        uint16_t *above = set->teams->above[id];
+        Whole *teams = arena_array(arena, Whole, set->count); /* each has the place of one of its territories */
+        few_hide(reps, id, at_least);
+        groups_hide(reps, id, at_least, arena);
+        for (size_t i = 0; i < reps->count; i++)
+                if (reps->items[i].of[id].moments.n > 0 && !reps->items[i].of[id].is_enough)
+                        teams[team_of(above, GROUPS_MAX + i)].is_hidden = true;
+        for (size_t i = 0; i < set->count; i++)
+                part_add(&teams[team_of(above, i)], &set->items[i], id);
+        wholes_hide(teams, set->count, id, at_least);
+}
+
+static void set_hide(GroupSet *set, FigureId id, int64_t at_least)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4 * sizeof(GroupSet));
-        const Nesting n = nesting_find(set, by, arena);
-        for (FigureId id = 0; id < FIGURE_MAX; id++) {
-                const int64_t at_least = !whole || whole->of[id].is_enough ? least_of(k, id) : INT64_MAX;
-                give_way();
-                for (size_t level = 0; level < COUNT_OF(n.levels); level++)
-                        for (size_t i = 0; i < n.levels[level].count; i++)
-                                n.levels[level].items[i].n = level == 0 ? set->items[i].of[id].moments.n : 0;
-                for (size_t level = 0; level + 1 < COUNT_OF(n.levels); level++)
-                        for (const Part *p = n.levels[level].items; p < n.levels[level].items + n.levels[level].count;
-                             p++)
-                                n.levels[level + 1].items[p->whole].n += p->n;
-                n.levels[3].items->is_enough = true;
-                for (size_t level = COUNT_OF(n.levels) - 1; level > 0; level--)
-                        parts_hide(n.levels[level - 1], n.levels[level], at_least, arena);
-                for (size_t i = 0; i < set->count; i++) /* where nothing was delayed the two are the same */
-                        set->items[i].of[id].is_enough =
-                                n.levels[0].items[i].is_enough &&
-                                (id != FIGURE_IN_TIME_OWN || set->items[i].of[FIGURE_IN_TIME].is_enough);
-        }
+        give_way();
+        few_hide(set, id, at_least);
+        if (set->teams)
+                in_teams_hide(set, id, at_least, arena);
+        groups_hide(set, id, at_least, arena);
 }
 
-static void figures_hide(Counting *k)
+static void figure_hide(Counting *k, FigureId id)
 {
-        const uint16_t own = k->scope.count > 0 ? group_find(&k->scope, k->query->name, k->arena) : 0;
-        groups_hide(k, &k->scope, k->query->scope, NULL);
-        for (FigureId id = 0; id < FIGURE_MAX; id++)
-                k->all.of[id].is_enough = k->all.of[id].moments.n >= least_of(k, id) &&
-                                          (k->scope.count == 0 || k->scope.items[own].of[id].is_enough);
+        const int64_t at_least = MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
+        Figure *all = &k->all.of[id];
+        all->is_enough = all->moments.n >= at_least;
+        if (k->scope.count > 0) {
+                uint16_t own = group_find(&k->scope, k->query->name, k->arena);
+                set_hide(&k->scope, id, at_least);
+                all->is_enough &= k->scope.items[own].of[id].is_enough;
+        }
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++)
-                groups_hide(k, &k->by[i], k->query->by[i], &k->all);
+                set_hide(&k->by[i], id, all->is_enough ? at_least : INT64_MAX);
 }
 
 /* ---- the table -------------------------------------------------------------------------------------------------- */
@@ -549,7 +541,8 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
 {
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
-        figures_hide(k);
+        for (FigureId id = 0; id < FIGURE_MAX; id++)
+                figure_hide(k, id);
         groups_estimate(&k->all, 1);
         *ret = (FigureTable){ .all = k->all };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {

@@ -92,27 +92,35 @@ class Views:
                 "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
                 **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in samples.items()}}
 
-    def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
-        """What is hidden has to be enough cases together, or the smallest other group is hidden with it; so also within a unit and a team."""
-        def hidden(n: pd.Series, least: int, whole_is: bool = False) -> set[str]:
-            few, enough = n[n < least], n[n >= least]
-            return {*few.index, *([enough.idxmin()] if len(enough) and few.sum() < least and (few.sum() or whole_is) else [])}
+    def hidden(self, counts: pd.DataFrame, by: str, least: int) -> set[str]:
+        """counts: the cases that a figure is of. What is hidden in a unit or a team has to be enough cases together, or the smallest
+        other group is hidden with it."""
+        def with_smallest(n: pd.Series, hidden: set[str], whole_is: bool = False) -> set[str]:
+            few, enough = n[n.index.isin(hidden)], n[~n.index.isin(hidden)]
+            return hidden | ({enough.idxmin()} if len(enough) and few.sum() < least and (few.sum() or whole_is) else set())
 
-        names = f[by].fillna("~")
-        groups = {name: {"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(names)}
-        of_people = by in ("rep", "territory")
-        units = f.unit.fillna("~").groupby(names).min() if of_people else pd.Series("~", list(groups))
-        team = f.rep.fillna("~") if of_people else pd.Series("~", f.index)
-        while of_people and not team.equals(wider := team.groupby(f.territory.fillna("~")).transform("min").groupby(f.rep).transform("min")):
-            team = wider
-        teams = team.groupby(names).min()
+        n = counts.groupby(by).n.sum()
+        hidden = set(n[n < least].index)
+        if by == "territory":
+            reps, linked = self.hidden(counts, "rep", least), counts[counts.n > 0]
+            team = linked.rep
+            while not team.equals(wider := team.groupby(linked.territory).transform("min").groupby(linked.rep).transform("min")):
+                team = wider
+            for _, rows in linked.groupby(team):
+                hidden = with_smallest(n[sorted(set(rows.territory))], hidden, rows.rep.isin(reps).any())
+        units = n.groupby(counts.groupby(by).unit.min() if by in ("rep", "territory") else pd.Series("~", n.index))
+        hidden_units = with_smallest(units.sum(), set(units.sum()[units.sum() < least].index))
+        for unit, parts in units:
+            hidden = with_smallest(parts, hidden, unit in hidden_units)
+        return hidden
+
+    def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
+        groups = {name: {"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))}
+        columns = list({by, "rep", "unit"}) if by in ("rep", "territory") else [by]
+        cells = [(dict(zip(columns, names)), self.figures(rows)) for names, rows in f.groupby([f[each].fillna("~") for each in columns] + [f[by].isna()])]
         for key in [key for group in list(groups.values())[:1] for key in group if isinstance(group[key], dict)]:
-            n, least = pd.Series({name: group[key]["n"] for name, group in groups.items()}), self.least(key)
-            for unit, in_unit in n.groupby(units):
-                hidden_teams = hidden(in_unit.groupby(teams).sum(), least, unit in hidden(n.groupby(units).sum(), least))
-                for each, parts in in_unit.groupby(teams):
-                    for name in hidden(parts, least, each in hidden_teams):
-                        groups[name][key] = estimate(parts[name])
+            for name in self.hidden(pd.DataFrame([names | {"n": figures[key]["n"]} for names, figures in cells]), by, self.least(key)):
+                groups[name][key] = estimate(groups[name][key]["n"])
         return list(groups.values())
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
