@@ -71,7 +71,7 @@ int64_t memory_limit_of(const char *groups_file, const char *trees)
 
 int64_t memory_limit(void)
 {
-        static int64_t limit;
+        static _Atomic int64_t limit;
         if (limit == 0) {
                 int64_t machine = (int64_t)sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
                 limit = MIN_OF(machine, memory_limit_of("/proc/self/cgroup", "/sys/fs/cgroup"));

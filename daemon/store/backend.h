@@ -287,6 +287,7 @@ int store_folder_sync(const char *path) MUST_CHECK;
 /* statfs(2); tests put their own here. */
 struct statfs;
 extern int (*store_statfs)(const char *path, struct statfs *ret);
+double disk_free_bytes(const char *path); /* NAN: not known */
 
 /* ---- schema.c, schema_view.c ---- */
 

@@ -70,6 +70,13 @@ OfCase *of_case(Hurry *h, int64_t number)
         return h->cases.items[number];
 }
 
+/* As a row would, it makes the name of its source known, by which it may be asked for. */
+static int added(Store *store, Text source)
+{
+        int r = number_for_name(store, source, &(int64_t){ 0 });
+        return r < 0 ? r : 1;
+}
+
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
 const Case *hurry_case(const Store *store, int64_t number)
@@ -84,10 +91,8 @@ static int case_put(Store *store, int64_t sequence_before, const Case *c)
         Hurry *h = store->hurry;
         OfCase *of = of_case(h, c->number);
         const HeldCase *old = of->held;
-        int64_t name;
-        int r = old ? 0 : number_for_name(store, c->source, &name); /* by which it may be asked for */
-        if (r < 0 || (old ? old->c.sequence : 0) != sequence_before)
-                return MIN_OF(r, 0);
+        if ((old ? old->c.sequence : 0) != sequence_before)
+                return 0;
         if (!old || old->is_written)
                 held_add(h->memory, &h->unwritten_cases, of);
         if (!old && c->customer.data)
@@ -97,7 +102,9 @@ static int case_put(Store *store, int64_t sequence_before, const Case *c)
         Arena *own = c->state == CASE_CLOSED ? NULL : arena_new(2048), *memory = own ? own : h->memory;
         of->held = arena_new_of(memory, HeldCase);
         *of->held = (HeldCase){ own, case_copy(memory, c), old ? old->stored : 0 };
-        (void)arena_free(old ? old->memory : NULL);
+        if (!old)
+                return added(store, c->source);
+        (void)arena_free(old->memory);
         return 1;
 }
 
@@ -192,8 +199,7 @@ static int response_add(Store *store, const ResponseRow *row, int64_t *ret_numbe
                 chain_add(h, &of_case(h, held->case_number)->responses, held);
         if (wall_is_set(held->settles_at))
                 heap_push(&h->settling, &(HeapKey){ held->settles_at, held->row });
-        int r = number_for_name(store, row->source, &(int64_t){ 0 });
-        return r < 0 ? r : 1;
+        return added(store, row->source);
 }
 
 static ResponseRow *response_of(const Hurry *h, int64_t number)
@@ -242,7 +248,19 @@ static int response_find(Store *store, StatementId id, const BoundValue *v, Aren
         return held != NULL;
 }
 
-/* ---- promoters: they have no rows, and give way only to a later answer of their own ------------------------------- */
+/* ---- promoters: they have no rows ------------------------------- */
+
+static int promoters_age(Hurry *h, Text source, int64_t before)
+{
+        for (size_t i = 0; i < h->promoters.count; i++) {
+                PromoterRow *held = h->promoters.items[i];
+                if (held->answer.submitted_at.us < before && text_equal(held->answer.source, source)) {
+                        held->customer = TEXT_NONE;
+                        h->promoters.items[i--] = h->promoters.items[--h->promoters.count];
+                }
+        }
+        return 0;
+}
 
 static Chain **promoter_of(Hurry *h, Text customer)
 {
@@ -261,16 +279,18 @@ static int promoter_trim(Hurry *h, int64_t kept_from, Text customer)
         return 1;
 }
 
-static int promoter_add(Hurry *h, const PromoterRow *row)
+static int promoter_add(Store *store, const PromoterRow *row)
 {
+        Hurry *h = store->hurry;
         Chain **end = promoter_of(h, row->customer);
         if (*end)
                 return 0;
         PromoterRow *held = arena_new_of(h->memory, PromoterRow);
         *held = (PromoterRow){ response_row_copy(h->memory, &row->answer), arena_text(h->memory, row->customer) };
+        held_add(h->memory, &h->promoters, held);
         chain_add(h, end, held);
         chain_add(h, chain_of(h, CHAIN_PROMOTER_NUMBER, TEXT_NONE, row->answer.row), held);
-        return 1;
+        return added(store, row->answer.source);
 }
 
 /* ---- by heart --------------------------------------------------------------------------------------------------- */
@@ -290,8 +310,10 @@ static int change_held(Store *store, StatementId id, const void *row, const Boun
                 return response_remove(h, values[0].integer);
         if (id == STATEMENT_PROMOTERS_TRIM)
                 return promoter_trim(h, values[0].integer, values[1].text);
+        if (id == STATEMENT_AGE_PROMOTERS)
+                return promoters_age(h, values[0].text, values[1].integer);
         if (id == STATEMENT_PROMOTER_ADD)
-                return promoter_add(h, row);
+                return promoter_add(store, row);
         return outbox_change(h, id, row, values, ret_number);
 }
 
@@ -323,7 +345,7 @@ static int find_held(Store *store, StatementId id, const BoundValue *v, Arena *a
                 return outbox_find(h, id, v, arena, ret_rows);
         const Chain *promoter = *chain_of(h, CHAIN_PROMOTER_NUMBER, TEXT_NONE, v[0].integer);
         *(void **)ret_rows = promoter ? promoter->held : NULL;
-        return promoter != NULL;
+        return promoter && ((const PromoterRow *)promoter->held)->customer.data;
 }
 
 /* ---- writing behind --------------------------------------------------------------------------------------------- */

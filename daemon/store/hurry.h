@@ -56,6 +56,7 @@ struct Hurry {
         bool responses_are_rows; /* a statement has changed some: those here count no more */
         HeldList deliveries;     /* by their numbers */
         HeldList unwritten_deliveries;
+        HeldList promoters; /* but for the forgotten, who have no customer any more */
 };
 
 typedef enum ChainKind {

@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 static const char *ballast_path(const Store *store, Arena *arena)
@@ -20,14 +19,6 @@ bool store_room_release(Store *store)
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
         const char *path = ballast_path(store, arena);
         return path && unlink(path) == 0;
-}
-
-/* As much again has to be free: else the next answers would need it at once. */
-static bool has_room_for(const char *path, int64_t bytes, Arena *arena)
-{
-        struct statvfs disk;
-        return statvfs(folder_of(path, arena), &disk) == 0 &&
-               (double)disk.f_bavail * (double)disk.f_frsize >= 2.0 * (double)bytes;
 }
 
 static int ballast_make(const char *path, int64_t bytes)
@@ -57,5 +48,6 @@ int store_room_keep(Store *store, int64_t bytes)
         struct stat info;
         if (stat(path, &info) == 0 && info.st_size == bytes)
                 return 0;
-        return has_room_for(path, bytes, arena) ? ballast_make(path, bytes) : -ENOSPC;
+        /* As much again has to be free: else the next answers would need it at once. */
+        return disk_free_bytes(folder_of(path, arena)) >= 2.0 * (double)bytes ? ballast_make(path, bytes) : -ENOSPC;
 }

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <math.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -20,6 +21,12 @@ static const struct {
 };
 
 int (*store_statfs)(const char *path, struct statfs *ret) = statfs;
+
+double disk_free_bytes(const char *path)
+{
+        struct statfs disk;
+        return store_statfs(path, &disk) == 0 ? (double)disk.f_bavail * (double)disk.f_bsize : NAN;
+}
 
 static const char *hint_of(int error)
 {

@@ -11,7 +11,6 @@
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
-#include <sys/vfs.h>
 
 enum {
         SLOTS = 8192, /* blocks that share one are made anew together */
@@ -156,12 +155,10 @@ static int block_put(Shelf *s, int64_t block, Text bytes)
 /* Its file may be on the store's disk, whose last room is for alerts. */
 static bool is_in_the_way(Shelf *s)
 {
-        struct statfs disk;
         int pages_written = 0;
         if (s->db)
                 (void)sqlite3_db_status(s->db, SQLITE_DBSTATUS_CACHE_WRITE, &pages_written, &(int){ 0 }, false);
-        return pages_written > 0 && store_statfs(s->store_path, &disk) == 0 &&
-               (double)disk.f_bavail * (double)disk.f_bsize < FREE_BYTES_MIN;
+        return pages_written > 0 && disk_free_bytes(s->store_path) < FREE_BYTES_MIN;
 }
 
 /* Without a journal nothing is sure after a write that failed. */

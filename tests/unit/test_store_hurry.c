@@ -176,6 +176,11 @@ static void one_promote(Store *both[static 2], int64_t step)
 {
         PromoterRow row = { sample_response(step + 1), some_customer() }, found;
         row.answer.submitted_at = noon_plus(step);
+        for (int i = 0; i < 2 && step % 1000 == 0; i++)
+                assert_int_equal(statement_run(both[i], STATEMENT_AGE_PROMOTERS, NULL,
+                                               VALUES(V_TEXT(row.answer.source), V_TIME(noon_plus(step - 200)),
+                                                      V_INTEGER(1000))),
+                                 0);
         const int added = store_promoter_add(both[0], &row, noon_plus(step - 500));
         assert_int_equal(store_promoter_add(both[1], &row, noon_plus(step - 500)), added);
         for (int i = 0; i < 2; i++) {
