@@ -262,6 +262,19 @@ static int wait_keep(WaitSamples *waits, WaitSample sample)
         return 0;
 }
 
+/* Piece by piece: while the kernel takes megabytes back, no other thread gets a new page. */
+static void waits_free(WaitSamples *waits)
+{
+        const size_t piece = 256 << 10, mapped = waits->capacity * sizeof(WaitSample);
+        size_t freed = 0;
+        for (; freed + piece < waits->count * sizeof(WaitSample); freed += piece) {
+                (void)munmap((char *)waits->items + freed, piece);
+                give_way();
+        }
+        if (waits->items)
+                (void)munmap((char *)waits->items + freed, mapped - freed);
+}
+
 /* Without what has happened since. An amount that was given at the close stays, and so does a confirmation. */
 static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
 {
@@ -585,7 +598,6 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
         if (r >= 0)
                 table_make(k, arena, ret);
         for (int i = 0; i < CLOCKS; i++)
-                if (k->waits[i].items)
-                        (void)munmap(k->waits[i].items, k->waits[i].capacity * sizeof(WaitSample));
+                waits_free(&k->waits[i]);
         return MIN_OF(r, 0);
 }
