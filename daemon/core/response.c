@@ -324,6 +324,14 @@ void response_date(Response *r)
                 r->submitted_note = SUBMITTED_UNDATED;
 }
 
+Place response_date_place(Response *r)
+{
+        response_date(r);
+        r->place.record_time = r->submitted;
+        r->place.is_undated = r->submitted_note != SUBMITTED_GIVEN;
+        return r->place;
+}
+
 /* Member by member: clearing 64 values would cost more than reading the few that the rules ask for. */
 static void response_begin(Response *r, const FieldTable *fields, const JsonValue *root, Arena *arena)
 {

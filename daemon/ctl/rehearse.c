@@ -169,9 +169,7 @@ static void record_date(const Rehearsing *x, Record *record)
         if (json_read_in(scratch, record->value, &root) != JSON_FAULT_NONE ||
             response_read(record->source, &x->config->fields, root, &record->place, scratch, &r))
                 return;
-        response_date(&r);
-        record->place.record_time = r.submitted;
-        record->place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
+        record->place = response_date_place(&r);
 }
 
 /* Most files have a message a line: who has read that need not look for its end. False: there is no more. */

@@ -165,16 +165,24 @@ static int cases_of_customer(Hurry *h, CustomerQuestion q, Arena *arena, Case **
 
 /* ---- responses -------------------------------------------------------------------------------------------------- */
 
-static bool response_is_among(const Chain *chain, const ResponseRow *row)
+/* source, id: absent for any. */
+static const ResponseRow *response_among(const Chain *chain, Text source, Text id)
 {
         for (; chain; chain = chain->next) {
-                const ResponseRow *other = chain->held;
-                const Place *a = &other->place, *b = &row->place;
-                if (other->row == 0)
-                        continue;
-                if ((text_equal(other->id, row->id) && text_equal(other->source, row->source)) ||
-                    (a->offset == b->offset && a->partition == b->partition && a->log == b->log &&
-                     text_equal(a->topic, b->topic)))
+                const ResponseRow *held = chain->held;
+                if (held->row != 0 && (!id.data || (text_equal(held->id, id) && text_equal(held->source, source))))
+                        return held;
+        }
+        return NULL;
+}
+
+static bool place_is_taken(const Chain *chain, const Place *place)
+{
+        for (; chain; chain = chain->next) {
+                const ResponseRow *held = chain->held;
+                const Place *its = &held->place;
+                if (held->row != 0 && its->offset == place->offset && its->partition == place->partition &&
+                    its->log == place->log && text_equal(its->topic, place->topic))
                         return true;
         }
         return false;
@@ -183,11 +191,11 @@ static bool response_is_among(const Chain *chain, const ResponseRow *row)
 static int response_add(Store *store, const ResponseRow *row, int64_t *ret_number)
 {
         Hurry *h = store->hurry;
-        if (response_is_among(*chain_of(h, CHAIN_RESPONSE_ID, row->id, 0), row))
+        if (response_among(*chain_of(h, CHAIN_RESPONSE_ID, row->id, 0), row->source, row->id))
                 return 0;
         Chain **at_place =
                 chain_of(h, CHAIN_RESPONSE_PLACE, row->place.topic, row->place.offset * 64 + row->place.partition);
-        if (response_is_among(*at_place, row))
+        if (place_is_taken(*at_place, &row->place))
                 return 0;
         ResponseRow *held = arena_new_of(h->memory, ResponseRow);
         *held = response_row_copy(h->memory, row);
@@ -217,17 +225,6 @@ static int response_remove(Hurry *h, int64_t number)
         return (size_t)number <= h->responses_written ? -ENOTSUP : held != NULL;
 }
 
-/* source, id: absent for any. */
-static const ResponseRow *response_among(const Chain *chain, Text source, Text id)
-{
-        for (; chain; chain = chain->next) {
-                const ResponseRow *held = chain->held;
-                if (held->row != 0 && (!id.data || (text_equal(held->id, id) && text_equal(held->source, source))))
-                        return held;
-        }
-        return NULL;
-}
-
 static int response_find(Store *store, StatementId id, const BoundValue *v, Arena *arena, ResponseRow **ret_rows)
 {
         Hurry *h = store->hurry;
@@ -248,7 +245,7 @@ static int response_find(Store *store, StatementId id, const BoundValue *v, Aren
         return held != NULL;
 }
 
-/* ---- promoters: they have no rows ------------------------------- */
+/* ---- promoters: they have no rows -------------------------------------------------------------------------------- */
 
 static int promoters_age(Hurry *h, Text source, int64_t before)
 {

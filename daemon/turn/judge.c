@@ -239,9 +239,19 @@ static void answer_tally(Judge *judge, const Config *config, const Verdict *verd
 
 static Judged judged_of(VerdictKind kind)
 {
-        return kind == VERDICT_CALL          ? JUDGED_FLAGGED
-               : kind == VERDICT_UNJUDGEABLE ? JUDGED_UNJUDGEABLE
-                                             : JUDGED_SATISFIED;
+        switch (kind) {
+        case VERDICT_CALL:
+                return JUDGED_FLAGGED;
+        case VERDICT_UNJUDGEABLE:
+                return JUDGED_UNJUDGEABLE;
+        case VERDICT_SATISFIED:
+        case VERDICT_THANK:
+        case VERDICT_NOTE:
+                return JUDGED_SATISFIED;
+        case VERDICT_MAX:
+        default:
+                must(false);
+        }
 }
 
 /* Whatever was stored before. */
@@ -286,12 +296,8 @@ Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Plac
         arena_reset(judge->scratch);
         if (record_read(judge, config, source, place, value, &r))
                 return (Sifted){ JUDGED_DEAD };
-        if (place->is_undated) {
-                response_date(&r);
-                r.place.record_time = r.submitted;
-                r.place.is_undated = r.submitted_note != SUBMITTED_GIVEN;
-                *place = r.place;
-        }
+        if (place->is_undated)
+                *place = response_date_place(&r);
         verdict_find(judge, config, &r, &verdict);
         return (Sifted){ judged_of(verdict.kind), is_for_turn(config, &r, &verdict),
                          source_grows_for(source).us > 0 ? growing_mark(source, r.id) + INT64_C(1) : 0 };

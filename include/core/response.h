@@ -107,6 +107,7 @@ Text response_customer(const Source *source, const FieldTable *fields, const Jso
 
 /* Reads when it was submitted: of no use for a satisfied answer. Not once it is kept. */
 void response_date(Response *r);
+Place response_date_place(Response *r); /* likewise, and its place gets that time: of a record that has none of its own */
 
 /* The field's value; read at the first call. Texts are trimmed of white space; an empty text is unknown. */
 const Value *response_value(Response *r, FieldId field);

@@ -42,7 +42,8 @@ bool judge_is_full(const Judge *judge); /* of as many as one turn should store *
 Judged judge_record(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                     WallTime now, Answer *ret_answer, const char **ret_reason);
 
-/* The same without the answer, and without regard to second scores. A place that is undated gets the time that the answer names, if that can be read. */
+/* The same without the answer, and without regard to second scores. A place that is undated gets the time
+ * that the answer names, if that can be read. */
 typedef struct Sifted {
         Judged judged;
         bool is_for_turn;
