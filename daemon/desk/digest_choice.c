@@ -12,6 +12,8 @@ enum {
 
 /* ---- whose ------------------------------------------------------------------------------------------------------ */
 
+static const DigestReader ANYBODY = { .role = ROLE_DIRECTOR };
+
 /* Absent: none, or several. */
 static Text unit_led(const Config *config, Text id)
 {
@@ -23,17 +25,23 @@ static Text unit_led(const Config *config, Text id)
         return count == 1 ? unit : TEXT_NONE;
 }
 
-static FigureQuery query_of(const Digesting *g, const DigestReader *plan)
+Grouping digest_scope(const Config *config, Text id, Text *ret_name)
+{
+        const DigestReader *plan = digest_reader(&config->digest, id) ?: &ANYBODY;
+        *ret_name = plan->department.data ? plan->department : plan->unit.data ? plan->unit : unit_led(config, id);
+        return plan->department.data ? BY_DEPARTMENT : ret_name->data ? BY_UNIT : BY_NOTHING;
+}
+
+static FigureQuery query_of(const Digesting *g)
 {
         const Text id = g->reader->id;
         const bool has_board = desk_has_board(g->config, id, g->now);
         FigureQuery query = {
                 .now = g->now, .zone = g->reader->zone, .sees_others = has_board, .by = { BY_CAUSE, BY_REP }
         };
-        query.name = plan->department.data ? plan->department : plan->unit.data ? plan->unit : unit_led(g->config, id);
-        if (query.name.data)
-                query.scope = plan->department.data ? BY_DEPARTMENT : BY_UNIT;
-        else if (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && has_board && !desk_shows_all(g->config, id)))
+        query.scope = digest_scope(g->config, id, &query.name);
+        if (!query.scope &&
+            (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && has_board && !desk_shows_all(g->config, id))))
                 query.under = id;
         return query;
 }
@@ -266,7 +274,6 @@ static int commitments_offer(const Fact *f, void *userdata)
 
 int digest_choose(Digesting *g)
 {
-        static const DigestReader ANYBODY = { .role = ROLE_DIRECTOR };
         Store *store = turn_store(g->turn);
         g->config = turn_config(g->turn);
         g->reader = roster_person(&g->config->roster, g->digest.reader, g->now);
@@ -275,7 +282,7 @@ int digest_choose(Digesting *g)
         const DigestReader *plan = digest_reader(&g->config->digest, g->reader->id) ?: &ANYBODY;
         g->role = plan->role;
         g->notation = (Notation){ language_find(g->reader->language), g->config->reports.currency };
-        g->query = query_of(g, plan);
+        g->query = query_of(g);
         if (g->digest.kind == DIGEST_FIRST) /* what the programme has done, whatever they will follow later */
                 g->role = ROLE_DIRECTOR;
         g->rules = arena_array(g->arena, RuleCount, g->config->rules.count + 1);

@@ -75,6 +75,16 @@ static bool grouping_take(Ask *q, Text said, Grouping *ret)
                        "a grouping is one of rep, unit, department, territory, rule, source, cause, week, month, year");
 }
 
+/* What is hidden is safe among the parts of one kind, not of several together. */
+static bool is_scope_allowed(const Reporting *p)
+{
+        Text own;
+        return !p->query.scope || !text_is(p->q->door, "page") ||
+               (digest_scope(p->config, p->q->caller, &own) == p->query.scope && text_equal(own, p->query.name)) ||
+               ask_fail(p->q, EX_USAGE,
+                        "a page is about all that you may see, or about the unit or department of your digest");
+}
+
 static bool query_take(Reporting *p, WallTime now)
 {
         Text name = ask_option(p->q, "only"), scope = TEXT_NONE;
@@ -91,7 +101,7 @@ static bool query_take(Reporting *p, WallTime now)
                 return false;
         p->query.by[OF_TIME] = wall_since(p->query.until, p->query.from).us > 93 * SPAN_DAY.us ? BY_MONTH : BY_WEEK;
         return grouping_take(p->q, ask_option(p->q, "by"), &p->query.by[OF_GROUPS]) &&
-               grouping_take(p->q, scope, &p->query.scope);
+               grouping_take(p->q, scope, &p->query.scope) && is_scope_allowed(p);
 }
 
 /* As many whole months before it, or else as many days; of a period that still runs only as many as it has had. */
@@ -198,6 +208,8 @@ void desk_report(Ask *q, Turn *turn, WallTime now)
         if (!sheet_reader(q, p.config, now, &p.reader) || !query_take(&p, now))
                 return;
         int r = figures_make(turn_store(turn), p.config, &p.query, q->arena, &p.table);
+        if (r >= 0 && p.table.is_unchecked)
+                r = -E2BIG;
         if (r >= 0 && wall_is_set(p.query.from)) {
                 const FigureQuery before = query_before(p.query);
                 r = figures_make(turn_store(turn), p.config, &before, q->arena, &p.before);

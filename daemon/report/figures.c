@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "core/tally.h"
 #include "definitions.h"
+#include "report/audit.h"
 
 enum {
         GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */
@@ -16,24 +17,24 @@ enum {
         CLOCKS = 2 /* the figures from FIGURE_WAIT on that are medians */
 };
 
-/* The first is the nameless one. */
+typedef struct GroupName {
+        Text text;
+        uint64_t key;  /* a hash of it and its grouping, which stands for it */
+        uint32_t cell; /* in the audit */
+} GroupName;
+
+/* Of a grouping. The first is the nameless one. */
+typedef struct GroupNames {
+        GroupName *items;
+        size_t count, capacity;
+        uint16_t slots[SLOTS]; /* by key; 0: free */
+} GroupNames;
+
+/* By the numbers of their names. */
 typedef struct GroupSet {
         Figures *items;
         size_t count, capacity;
-        struct Teams *teams;   /* of territories */
-        uint16_t slots[SLOTS]; /* by the hash of a name; 0: free */
-        uint16_t last;         /* that was found */
-        WallTime from, until;  /* the day of the case before, and its name in this grouping */
-        char day_name[ISO8601_BYTES];
 } GroupSet;
-
-/* Reps and territories that have a case of a figure in common, and so on from each of them. A team's figure is the sum of its
- * reps' and also that of its territories', so either table could give away what the other hides. */
-typedef struct Teams {
-        GroupSet reps;
-        uint16_t above[FIGURE_MAX]
-                      [2 * GROUPS_MAX]; /* 1 more than a member of the same team, or 0; territories, then reps */
-} Teams;
 
 typedef struct WaitSample {
         uint32_t key; /* twice the seconds, and one more if it has not ended */
@@ -51,7 +52,13 @@ typedef struct Counting {
         const FigureQuery *query;
         Arena *arena;
         Figures all;
-        GroupSet by[GROUPINGS_MAX], scope;
+        GroupSet by[GROUPINGS_MAX];
+        GroupNames names[BY_MAX];
+        uint16_t numbers[BY_MAX]; /* of the names of the case at hand */
+        WallTime day, next_day;   /* of that case */
+        uint16_t scope;           /* the number of its name */
+        Audit *audit;
+        bool lumps_the_rest;
         WaitSamples waits[CLOCKS];
         int64_t waiting_seen;
         size_t steps; /* since it has given way */
@@ -62,7 +69,7 @@ typedef struct Counting {
 } Counting;
 
 static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit", "department", "territory", "rule",
-                                                    "source",  "cause", "mode", "week",       "month",     "year" };
+                                                    "source",  "cause", "week", "month",      "year" };
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
@@ -78,71 +85,79 @@ static void steps_count(Counting *k, size_t steps)
 
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
-static Text time_name(Counting *k, GroupSet *set, Grouping by, WallTime at)
+static uint64_t key_mix(uint64_t x)
 {
-        if (wall_before(at, set->from) || !wall_before(at, set->until)) {
-                const Zone *zone = k->query->zone ? k->query->zone : k->config->zone;
-                const int64_t day = zone_day(zone, at),
-                              first = by == BY_WEEK ? day - civil_from_days(day).weekday : day;
-                set->from = zone_day_begins(zone, day);
-                set->until = zone_day_begins(zone, day + 1);
-                (void)wall_format((WallTime){ MAX_OF(first, INT64_C(0)) * SPAN_DAY.us + 1 }, set->day_name);
-        }
-        return (Text){ set->day_name, by == BY_YEAR ? 4 : by == BY_MONTH ? 7 : 10 };
+        x = (x ^ x >> 32) * UINT64_C(0xd6e8feb86659fd93);
+        return x ^ x >> 32;
 }
 
-static Text name_of(Counting *k, GroupSet *set, Grouping by, const Fact *f)
+static uint16_t name_add(Counting *k, Grouping by, Text text, uint64_t key)
 {
-        if (by >= BY_WEEK)
-                return time_name(k, set, by, f->asked_at);
-        if (by == BY_CAUSE)
-                return config_cause(k->config, f->cause);
-        if (by == BY_MODE)
-                return text_from(case_mode_text(f->mode));
-        const Text *names[] = { [BY_REP] = &f->rep, &f->unit, &f->department, &f->territory, &f->rule, &f->source };
-        return by == BY_NOTHING ? TEXT_NONE : *names[by];
-}
-
-static uint16_t group_add(GroupSet *set, Text name, Arena *arena)
-{
-        set->items = arena_grow(arena, set->items, set->count, &set->capacity, sizeof(Figures));
-        set->items[set->count].name = arena_text(arena, name);
+        GroupNames *set = &k->names[by];
+        set->items = arena_grow(k->arena, set->items, set->count, &set->capacity, sizeof(GroupName));
+        set->items[set->count] = (GroupName){ arena_text(k->arena, text), key, audit_cell(k->audit, key, TIER_GROUP) };
         return (uint16_t)set->count++;
 }
 
-static uint16_t group_find(GroupSet *set, Text name, Arena *arena)
+static uint16_t name_number(Counting *k, Grouping by, Text text)
 {
+        GroupNames *set = &k->names[by];
         if (set->count == 0)
-                (void)group_add(set, TEXT_NONE, arena);
-        if (name.len == 0)
+                (void)name_add(k, by, TEXT_NONE, key_mix(text_hash(TEXT_NONE) + by));
+        if (text.len == 0)
                 return 0;
-        if (name.len > TALLY_NAME_BYTES_MAX)
-                name = text_cut(name, TALLY_NAME_BYTES_MAX);
-        if (text_equal(set->items[set->last].name, name))
-                return set->last;
-        size_t slot = text_hash(name) % SLOTS;
-        while (set->slots[slot] != 0 && !text_equal(set->items[set->slots[slot]].name, name))
+        if (text.len > TALLY_NAME_BYTES_MAX)
+                text = text_cut(text, TALLY_NAME_BYTES_MAX);
+        const uint64_t key = key_mix(text_hash(text) + by);
+        size_t slot = key % SLOTS;
+        while (set->slots[slot] != 0 && set->items[set->slots[slot]].key != key)
                 slot = (slot + 1) % SLOTS;
         if (set->slots[slot] == 0 && set->count < GROUPS_MAX)
-                set->slots[slot] = group_add(set, name, arena);
-        return set->last = set->slots[slot];
+                set->slots[slot] = name_add(k, by, text, key);
+        return set->slots[slot];
 }
 
-static size_t team_of(uint16_t *above, size_t member)
+static void day_name(Counting *k, WallTime at)
 {
-        size_t top = member;
-        while (above[top] != 0)
-                top = above[top] - 1U;
-        if (top != member)
-                above[member] = (uint16_t)(top + 1);
-        return top;
+        const Zone *zone = k->query->zone ? k->query->zone : k->config->zone;
+        const int64_t day = zone_day(zone, at), monday = day - civil_from_days(day).weekday;
+        char date[ISO8601_BYTES];
+        k->day = zone_day_begins(zone, day);
+        k->next_day = zone_day_begins(zone, day + 1);
+        for (Grouping by = BY_WEEK; by < BY_MAX; by++) {
+                (void)wall_format((WallTime){ MAX_OF(by == BY_WEEK ? monday : day, INT64_C(0)) * SPAN_DAY.us + 1 },
+                                  date);
+                k->numbers[by] = name_number(k, by, (Text){ date, by == BY_YEAR ? 4 : by == BY_MONTH ? 7 : 10 });
+        }
 }
 
-static void team_join(uint16_t *above, size_t territory, size_t rep)
+/* Returns whether the case is in the scope. */
+static bool case_name(Counting *k, const Fact *f)
 {
-        const size_t one = team_of(above, territory), another = team_of(above, GROUPS_MAX + rep);
-        if (one != another)
-                above[MAX_OF(one, another)] = (uint16_t)(MIN_OF(one, another) + 1);
+        const Text *texts[] = { [BY_REP] = &f->rep, &f->unit, &f->department, &f->territory, &f->rule, &f->source };
+        for (Grouping by = BY_REP; by < BY_CAUSE; by++)
+                k->numbers[by] = name_number(k, by, *texts[by]);
+        k->numbers[BY_CAUSE] = name_number(k, BY_CAUSE, config_cause(k->config, f->cause));
+        if (wall_before(f->asked_at, k->day) || !wall_before(f->asked_at, k->next_day))
+                day_name(k, f->asked_at);
+        return k->numbers[k->query->scope] == k->scope;
+}
+
+static const GroupName *name_of(const Counting *k, Grouping by)
+{
+        return &k->names[by].items[k->numbers[by]];
+}
+
+/* Of the case at hand, in the i-th grouping that is asked for. */
+static Figures *group_of(Counting *k, size_t i)
+{
+        GroupSet *set = &k->by[i];
+        const Grouping by = k->query->by[i];
+        for (; set->count <= k->numbers[by]; set->count++) {
+                set->items = arena_grow(k->arena, set->items, set->count, &set->capacity, sizeof(Figures));
+                set->items[set->count].name = k->names[by].items[set->count].text;
+        }
+        return &set->items[k->numbers[by]];
 }
 
 static bool is_under(Counting *k, Text id)
@@ -160,9 +175,94 @@ static bool is_under(Counting *k, Text id)
         return found;
 }
 
-static bool is_in_scope(Counting *k, const Fact *f)
+/* ---- too few to say --------------------------------------------------------------------------------------------- */
+
+/* Whatever is asked for, the audit hears of all that can be asked next about the same days: so all reports hide the same.
+ * A figure has the last of these measures that is not behind it. Medians have none: they do not add up. */
+static const FigureId MEASURES[AUDIT_MEASURES] = { FIGURE_IN_TIME,      FIGURE_IN_TIME_OWN,  FIGURE_RECOVERY,
+                                                   FIGURE_SECOND_SCORE, FIGURE_SCORE_CHANGE, FIGURE_KEPT,
+                                                   FIGURE_CONFIRMED };
+enum {
+        KEY_OF_ALL = 1,
+        KEY_OF_THE_REST = 2 /* the name of all outside the scope */
+};
+
+/* Of the cases that have both names; 0 is no name. */
+static uint64_t cell_key(uint64_t one, uint64_t another)
 {
-        return k->query->scope == BY_NOTHING || text_equal(name_of(k, &k->scope, k->query->scope, f), k->query->name);
+        return one == 0 || one == another ? another : key_mix(one + another);
+}
+
+/* For who sees no others, the scope is the whole. */
+static Grouping scope_among_others(const FigureQuery *query)
+{
+        return query->sees_others ? query->scope : BY_NOTHING;
+}
+
+/* Then all is counted again, with the other groups of the scope's kind as one. */
+static bool is_too_much(const Counting *k)
+{
+        return scope_among_others(k->query) && !k->lumps_the_rest && audit_has_given_up(k->audit);
+}
+
+/* Units and departments get digests, so what one has without the other is looked after always. */
+static size_t cells_find(Counting *k, bool is_asked_for, uint32_t ret[static 2 * BY_MAX])
+{
+        const Grouping scope = scope_among_others(k->query);
+        const uint64_t crossed = cell_key(name_of(k, BY_UNIT)->key, name_of(k, BY_DEPARTMENT)->key);
+        size_t count = 0;
+        ret[count++] = audit_cell(k->audit, KEY_OF_ALL, TIER_WHOLE);
+        ret[count++] = audit_cell(k->audit, crossed, TIER_CROSSED);
+        for (Grouping by = BY_REP; by < BY_MAX; by++)
+                ret[count++] = name_of(k, by)->cell;
+        for (Grouping by = BY_REP; by < BY_MAX && scope; by++) {
+                const uint64_t slice = is_asked_for || !k->lumps_the_rest ? name_of(k, scope)->key : KEY_OF_THE_REST,
+                               key = cell_key(slice, name_of(k, by)->key);
+                if (by != scope && key != crossed)
+                        ret[count++] = audit_cell(k->audit, key, TIER_EXTRA);
+        }
+        return count;
+}
+
+static int case_audit(Counting *k, const double *values, bool is_asked_for)
+{
+        uint32_t cells[2 * BY_MAX];
+        const size_t count = cells_find(k, is_asked_for, cells);
+        for (int i = !isnan(values[FIGURE_IN_TIME_OWN]); i < AUDIT_MEASURES; i++)
+                if (!isnan(values[MEASURES[i]]))
+                        audit_case_add(k->audit, i, cells, count);
+        return is_too_much(k) ? -ECANCELED : 0;
+}
+
+static int64_t at_least_of(const Counting *k, FigureId id)
+{
+        return MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
+}
+
+static void group_hide(Counting *k, Figures *group, uint64_t key)
+{
+        int measure = -1;
+        for (FigureId id = 0; id < FIGURE_MAX; id++) {
+                measure += id == MEASURES[measure + 1];
+                const bool is_safe = FIGURE_KINDS[id].quantity == QUANTITY_SECONDS ||
+                                     (key == KEY_OF_ALL && id != FIGURE_IN_TIME_OWN) ||
+                                     audit_shows(k->audit, measure, key);
+                group->of[id].is_enough = is_safe && group->of[id].moments.n >= at_least_of(k, id) &&
+                                          (group == &k->all || k->all.of[id].is_enough);
+        }
+}
+
+static int figures_hide(Counting *k)
+{
+        const uint64_t whole = scope_among_others(k->query) ? k->names[k->query->scope].items[k->scope].key : 0;
+        for (int i = 0; i < AUDIT_MEASURES; i++)
+                if (MEASURES[i] != FIGURE_IN_TIME_OWN)
+                        audit_decide(k->audit, i, MEASURES[i] == FIGURE_IN_TIME, at_least_of(k, MEASURES[i]));
+        group_hide(k, &k->all, whole ?: KEY_OF_ALL);
+        for (size_t i = 0; i < GROUPINGS_MAX; i++)
+                for (size_t j = 0; j < k->by[i].count; j++)
+                        group_hide(k, &k->by[i].items[j], cell_key(whole, k->names[k->query->by[i]].items[j].key));
+        return is_too_much(k) ? -ECANCELED : 0;
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -174,15 +274,14 @@ static int waiting_count(const Fact *fact, void *userdata)
         Fact f = *fact;
         f.rep = f.owner;
         k->waiting_seen++;
-        if (!is_under(k, f.rep) || !is_in_scope(k, &f))
+        if (!is_under(k, f.rep) || !case_name(k, &f))
                 return 0;
         const bool is_overdue = wall_before(f.waits_until, k->query->now);
         k->all.waiting++;
         k->all.overdue += is_overdue;
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
-                uint16_t group = group_find(&k->by[i], name_of(k, &k->by[i], k->query->by[i], &f), k->arena);
-                k->by[i].items[group].waiting++;
-                k->by[i].items[group].overdue += is_overdue;
+                group_of(k, i)->waiting++;
+                group_of(k, i)->overdue += is_overdue;
         }
         return 0;
 }
@@ -218,31 +317,6 @@ static void figures_add(Figures *to, const Contribution *c)
 #pragma GCC unroll 16
         for (int id = 0; id < FIGURE_MAX; id++)
                 moments_join(&to->of[id].moments, c->moments[id]);
-}
-
-static uint16_t group_count(Counting *k, GroupSet *set, Grouping by, const Fact *f, const Contribution *c)
-{
-        const uint16_t number = group_find(set, name_of(k, set, by, f), k->arena);
-        Figures *group = &set->items[number];
-        figures_add(group, c);
-        if ((by == BY_REP || by == BY_TERRITORY) && f->unit.len > 0 &&
-            (!group->unit.data || text_compare(f->unit, group->unit) < 0))
-                group->unit = arena_text(k->arena, f->unit);
-        return number;
-}
-
-static uint16_t case_count(Counting *k, GroupSet *set, Grouping by, const Fact *f, const Contribution *c)
-{
-        const uint16_t number = group_count(k, set, by, f, c);
-        if (by != BY_TERRITORY)
-                return number;
-        if (!set->teams)
-                set->teams = arena_new_of(k->arena, Teams);
-        const uint16_t rep = group_count(k, &set->teams->reps, BY_REP, f, c);
-        for (int id = 0; id < FIGURE_MAX; id++)
-                if (c->moments[id].n > 0)
-                        team_join(set->teams->above[id], number, rep);
-        return number;
 }
 
 static int wait_keep(WaitSamples *waits, WaitSample sample)
@@ -303,19 +377,22 @@ static int fact_count(const Fact *f, void *userdata)
         if (!is_under(k, f->rep))
                 return r;
         if (!fact_was_promised(f)) {
-                k->all.untold += is_in_scope(k, f);
+                k->all.untold += case_name(k, f);
                 return r;
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
         contribution_find(f, then, &c);
-        if (q->scope && q->sees_others)
-                (void)case_count(k, &k->scope, q->scope, f, &c);
-        if (!is_in_scope(k, f))
+        const bool is_asked_for = case_name(k, f);
+        if (r >= 0 && (is_asked_for || q->sees_others))
+                r = case_audit(k, c.values, is_asked_for);
+        if (!is_asked_for)
                 return r;
         figures_add(&k->all, &c);
-        for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++)
-                sample.groups[i] = case_count(k, &k->by[i], q->by[i], f, &c);
+        for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
+                sample.groups[i] = k->numbers[q->by[i]];
+                figures_add(group_of(k, i), &c);
+        }
         for (int i = 0; i < CLOCKS && r >= 0; i++)
                 if (!isnan(c.values[FIGURE_WAIT + i])) {
                         sample.key =
@@ -415,7 +492,7 @@ static void groups_estimate(Figures *groups, size_t count)
         }
 }
 
-/* ---- too few to say --------------------------------------------------------------------------------------------- */
+/* ---- the table -------------------------------------------------------------------------------------------------- */
 
 static int name_order(const void *a, const void *b)
 {
@@ -436,106 +513,6 @@ static int cost_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
 }
 
-/* A team, a unit or the company, with what is hidden in it so far. */
-typedef struct Whole {
-        bool is_hidden;
-        int64_t hidden;    /* cases */
-        Figures *smallest; /* of the parts that are shown */
-} Whole;
-
-static void part_add(Whole *w, Figures *part, FigureId id)
-{
-        const int64_t n = part->of[id].moments.n, least = w->smallest ? w->smallest->of[id].moments.n : INT64_MAX;
-        if (!part->of[id].is_enough)
-                w->hidden += n;
-        else if (!w->smallest || n < least || (n == least && name_order(part, w->smallest) < 0))
-                w->smallest = part;
-}
-
-/* The whole less what is shown gives what is hidden, all of it together: that must be enough cases, too. And a whole that
- * is hidden must not be the sum of what is shown. */
-static void wholes_hide(const Whole *wholes, size_t count, FigureId id, int64_t at_least)
-{
-        for (const Whole *w = wholes; w < wholes + count; w++)
-                if (w->smallest && w->hidden < at_least && (w->hidden > 0 || w->is_hidden))
-                        w->smallest->of[id].is_enough = false;
-}
-
-static void few_hide(GroupSet *set, FigureId id, int64_t at_least)
-{
-        for (size_t i = 0; i < set->count; i++)
-                set->items[i].of[id].is_enough = set->items[i].of[id].moments.n >= at_least;
-}
-
-/* Unit by unit, since their figures can be asked for, too; groups that lie in none are all in the nameless one. */
-static void in_units_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
-{
-        GroupSet *units = arena_new_of(arena, GroupSet);
-        Whole company = { 0 }, *wholes = arena_array(arena, Whole, set->count + 1);
-        for (size_t i = 0; i < set->count; i++) {
-                const uint16_t unit = group_find(units, set->items[i].unit, arena);
-                units->items[unit].of[id].moments.n += set->items[i].of[id].moments.n;
-                part_add(&wholes[unit], &set->items[i], id);
-        }
-        few_hide(units, id, at_least);
-        for (size_t i = 0; i < units->count; i++)
-                part_add(&company, &units->items[i], id);
-        wholes_hide(&company, 1, id, at_least);
-        for (size_t i = 0; i < units->count; i++)
-                wholes[i].is_hidden = !units->items[i].of[id].is_enough;
-        wholes_hide(wholes, units->count, id, at_least);
-}
-
-static void groups_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
-{
-        in_units_hide(set, id, at_least, arena);
-        for (size_t i = 0; i < set->count && id == FIGURE_IN_TIME_OWN;
-             i++) /* where nothing was delayed it is the same */
-                set->items[i].of[id].is_enough &= set->items[i].of[FIGURE_IN_TIME].is_enough;
-}
-
-/* The reps are as their own table has them. With a hidden one, a team has a hidden territory, and so tells nothing of them. */
-static void in_teams_hide(GroupSet *set, FigureId id, int64_t at_least, Arena *arena)
-{
-        GroupSet *reps = &set->teams->reps;
-        uint16_t *above = set->teams->above[id];
-        Whole *teams = arena_array(arena, Whole, set->count); /* each has the place of one of its territories */
-        few_hide(reps, id, at_least);
-        groups_hide(reps, id, at_least, arena);
-        for (size_t i = 0; i < reps->count; i++)
-                if (reps->items[i].of[id].moments.n > 0 && !reps->items[i].of[id].is_enough)
-                        teams[team_of(above, GROUPS_MAX + i)].is_hidden = true;
-        for (size_t i = 0; i < set->count; i++)
-                part_add(&teams[team_of(above, i)], &set->items[i], id);
-        wholes_hide(teams, set->count, id, at_least);
-}
-
-static void set_hide(GroupSet *set, FigureId id, int64_t at_least)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(4 * sizeof(GroupSet));
-        give_way();
-        few_hide(set, id, at_least);
-        if (set->teams)
-                in_teams_hide(set, id, at_least, arena);
-        groups_hide(set, id, at_least, arena);
-}
-
-static void figure_hide(Counting *k, FigureId id)
-{
-        const int64_t at_least = MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
-        Figure *all = &k->all.of[id];
-        all->is_enough = all->moments.n >= at_least;
-        if (k->scope.count > 0) {
-                uint16_t own = group_find(&k->scope, k->query->name, k->arena);
-                set_hide(&k->scope, id, at_least);
-                all->is_enough &= k->scope.items[own].of[id].is_enough;
-        }
-        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++)
-                set_hide(&k->by[i], id, all->is_enough ? at_least : INT64_MAX);
-}
-
-/* ---- the table -------------------------------------------------------------------------------------------------- */
-
 static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
 {
         FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
@@ -543,7 +520,6 @@ static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
                 if (set->items[i].cases == 0 && (set->items[i].waiting == 0 || by >= BY_WEEK))
                         continue;
                 groups.items[groups.count] = set->items[i];
-                groups.items[groups.count].unit = arena_text(arena, set->items[i].unit);
                 groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
         }
         qsort(groups.items, groups.count, sizeof(Figures), by == BY_CAUSE ? cost_order : name_order);
@@ -554,10 +530,8 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
 {
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
-        for (FigureId id = 0; id < FIGURE_MAX; id++)
-                figure_hide(k, id);
         groups_estimate(&k->all, 1);
-        *ret = (FigureTable){ .all = k->all };
+        *ret = (FigureTable){ .all = k->all, .is_unchecked = audit_has_given_up(k->audit) };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
                 ret->by[i] = groups_take(&k->by[i], k->query->by[i], arena);
@@ -585,19 +559,32 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
         return query;
 }
 
-int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
+static int table_count(Store *store, const Config *config, const FigureQuery *query, bool lumps_the_rest, Arena *arena,
+                       FigureTable *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
         Counting *k = arena_new_of(scratch, Counting);
+        const bool is_last_try = lumps_the_rest || !scope_among_others(query);
         k->config = config;
         k->query = query;
         k->arena = scratch;
+        k->lumps_the_rest = lumps_the_rest;
+        k->audit = audit_new(scratch, is_last_try ? (size_t)memory_share(4, 8 << 20, 256 << 20) : 8 << 20);
+        k->scope = query->scope ? name_number(k, query->scope, query->name) : 0;
         int r = store_facts(store, query->from, query->until, fact_count, k);
         if (r >= 0 && query->with_all_waiting)
                 r = others_count(store, k);
+        if (r >= 0)
+                r = figures_hide(k);
         if (r >= 0)
                 table_make(k, arena, ret);
         for (int i = 0; i < CLOCKS; i++)
                 waits_free(&k->waits[i]);
         return MIN_OF(r, 0);
+}
+
+int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
+{
+        const int r = table_count(store, config, query, false, arena, ret);
+        return r == -ECANCELED ? table_count(store, config, query, true, arena, ret) : r;
 }

@@ -43,7 +43,6 @@ typedef enum Grouping {
         BY_RULE,
         BY_SOURCE,
         BY_CAUSE, /* the most costly first; all others by name, the nameless last */
-        BY_MODE,
         BY_WEEK,  /* named by its Monday, "2026-11-16" */
         BY_MONTH, /* "2026-11" */
         BY_YEAR,
@@ -79,7 +78,6 @@ typedef struct Figure {
 
 typedef struct Figures {
         Text name; /* of the group; absent: those without one, or all */
-        Text unit; /* of a rep or a territory; of several the first by name */
         int64_t cases;
         int64_t excused; /* closed within the window as needing no call */
         int64_t delayed; /* by us */
@@ -97,6 +95,7 @@ typedef struct FigureGroups {
 typedef struct FigureTable {
         Figures all;
         FigureGroups by[GROUPINGS_MAX];
+        bool is_unchecked; /* there was no memory to find out what gives a small group away: no group has a sum shown */
 } FigureTable;
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,

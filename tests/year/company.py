@@ -84,6 +84,7 @@ def customer(dice: random.Random, at: int, unit: str, cause: str | None) -> Iter
     area = dice.randrange(2)
     who = {"customer": f"c-{dice.getrandbits(48):x}", "name": dice.choice(NAMES), "territory": f"{unit}-{area + 1}",
            "value": round(dice.lognormvariate(7.6, 0.6), -1)}
+    who["department"] = "wholesale" if who["value"] > 4000 else "retail"
     if not cause:
         yield record(at, "relationship", **who, nps=dice.randrange(7, 11))
         return

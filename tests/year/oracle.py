@@ -67,10 +67,14 @@ class Views:
     def least(self, key: str) -> int:
         return 20 if key == "confirmed" else self.at_least
 
-    def figures(self, f: pd.DataFrame) -> Json:
+    def kinds(self, f: pd.DataFrame) -> tuple[pd.Series, pd.Series, pd.Series]:
+        """Reached, excused, delayed."""
         reached = f.reached_at_us.notna()
-        excused = ~reached & (f.closed_at_us <= f.promised_at_us) & (f.outcome != "unreachable")
-        delayed = (f["mode"] == "too-old") | (f.our_delay_seconds > 15 * 60)
+        return (reached, ~reached & (f.closed_at_us <= f.promised_at_us) & (f.outcome != "unreachable"),
+                (f["mode"] == "too-old") | (f.our_delay_seconds > 15 * 60))
+
+    def samples(self, f: pd.DataFrame) -> Json:
+        reached, excused, delayed = self.kinds(f)
         decided = ~excused & (reached | (f.promised_at_us < self.now))
         in_time = f.reached_at_us <= f.promised_at_us
         again = f[f.second_at_us > f.reached_at_us]
@@ -80,48 +84,39 @@ class Views:
         def waits(x: pd.Series) -> Json:
             return median(x, reached[x.index])
 
-        samples = {"in_time": (share, in_time[decided]), "in_time_own": (share, in_time[decided & ~delayed]),
-                   "wait": (waits, ((f.reached_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[~excused]),
-                   "working_wait": (waits, (f.worked_seconds - f.our_delay_seconds).clip(0).where(reached, NEVER)[decided & (reached | ~delayed)]),
-                   "recovery": (share, won[won | lost | (f.outcome == "partly")]),
-                   "confirmed": (share, f.confirmed[reached].dropna() == 1),
-                   "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
-                   **{key: (total, (f.worth * counts)[won | lost | at_risk].dropna())
-                      for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
+        return {"in_time": (share, in_time[decided]), "in_time_own": (share, in_time[decided & ~delayed]),
+                "wait": (waits, ((f.reached_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[~excused]),
+                "working_wait": (waits, (f.worked_seconds - f.our_delay_seconds).clip(0).where(reached, NEVER)[decided & (reached | ~delayed)]),
+                "recovery": (share, won[won | lost | (f.outcome == "partly")]),
+                "confirmed": (share, f.confirmed[reached].dropna() == 1),
+                "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
+                **{key: (total, (f.worth * counts)[won | lost | at_risk].dropna())
+                   for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
+
+    def figures(self, f: pd.DataFrame) -> Json:
+        reached, excused, delayed = self.kinds(f)
         return {"cases": len(f), "excused": excused.sum(), "delayed": delayed.sum(),
                 "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
-                **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in samples.items()}}
-
-    def hidden(self, counts: pd.DataFrame, by: str, least: int) -> set[str]:
-        """counts: the cases that a figure is of. What is hidden in a unit or a team has to be enough cases together, or the smallest
-        other group is hidden with it."""
-        def with_smallest(n: pd.Series, hidden: set[str], whole_is: bool = False) -> set[str]:
-            few, enough = n[n.index.isin(hidden)], n[~n.index.isin(hidden)]
-            return hidden | ({enough.idxmin()} if len(enough) and few.sum() < least and (few.sum() or whole_is) else set())
-
-        n = counts.groupby(by).n.sum()
-        hidden = set(n[n < least].index)
-        if by == "territory":
-            reps, linked = self.hidden(counts, "rep", least), counts[counts.n > 0]
-            team = linked.rep
-            while not team.equals(wider := team.groupby(linked.territory).transform("min").groupby(linked.rep).transform("min")):
-                team = wider
-            for _, rows in linked.groupby(team):
-                hidden = with_smallest(n[sorted(set(rows.territory))], hidden, rows.rep.isin(reps).any())
-        units = n.groupby(counts.groupby(by).unit.min() if by in ("rep", "territory") else pd.Series("~", n.index))
-        hidden_units = with_smallest(units.sum(), set(units.sum()[units.sum() < least].index))
-        for unit, parts in units:
-            hidden = with_smallest(parts, hidden, unit in hidden_units)
-        return hidden
+                **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
-        groups = {name: {"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))}
-        columns = list({by, "rep", "unit"}) if by in ("rep", "territory") else [by]
-        cells = [(dict(zip(columns, names)), self.figures(rows)) for names, rows in f.groupby([f[each].fillna("~") for each in columns] + [f[by].isna()])]
-        for key in [key for group in list(groups.values())[:1] for key in group if isinstance(group[key], dict)]:
-            for name in self.hidden(pd.DataFrame([names | {"n": figures[key]["n"]} for names, figures in cells]), by, self.least(key)):
-                groups[name][key] = estimate(groups[name][key]["n"])
-        return list(groups.values())
+        return [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
+
+    def given_away(self, f: pd.DataFrame, said: list[tuple[Json, Json]]) -> list[Any]:
+        """said: groups of reports, each with the names that its cases have. Which hidden figures are a linear combination of shown ones?
+        Not counted: a small part of a group that the reports of the whole give by themselves."""
+        def follows(x: np.ndarray, rows: list[np.ndarray]) -> bool:
+            return np.linalg.matrix_rank([x, x * 0, *rows]) == np.linalg.matrix_rank([x * 0, *rows])
+
+        found, samples = [], self.samples(f)
+        for keys in ("in_time", "in_time_own"), *((key,) for key, (how, _) in samples.items() if how in (share, mean, total)):
+            cells = [(names, key, group[key]["is_enough"],
+                      1.0 * np.all([f.index.isin(samples[key][1].index), *(f[by].fillna("~") == (name or "~") for by, name in names.items())], axis=0))
+                     for names, group in said for key in keys]
+            shown, of_whole = ([x for names, _, is_shown, x in cells if is_shown and len(names) <= most] for most in (2, 1))
+            found += [(names, key) for names, key, is_shown, x in cells if not is_shown and 0 < x.sum() < self.least(key) and follows(x, shown)
+                      and (len(names) < 2 or set(names) == {"unit", "department"} or not follows(x, of_whole))]
+        return found
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
         then = copy(self)
