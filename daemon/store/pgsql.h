@@ -20,6 +20,7 @@ typedef struct PgsqlRequest {
         PGresult **ret_result; /* has to be there until pgsql_wait(); NULL: nobody wants it */
         bool counts_rows;      /* see pgsql_set_query(); if it misses one: -ESTALE */
         bool only_prepares;
+        bool is_binary; /* its result, whose numbers are all of 8 bytes */
 } PgsqlRequest;
 
 typedef struct PgsqlStatement {
@@ -101,6 +102,7 @@ void pgsql_disconnect(Pgsql *pg);
 void pgsql_send(Store *store, PgsqlRequest request, const BoundValue *marks);
 void pgsql_queue(Pgsql *pg, PgsqlRequest request, const Parameters *p); /* likewise, within a transaction */
 void pgsql_say(Store *store, const char *sql, const BoundValue *marks, PGresult **ret_result); /* one statement */
+void pgsql_flush(Pgsql *pg); /* the server begins with what was sent, though nobody waits yet */
 int pgsql_wait(Store *store) MUST_CHECK; /* for all that was sent */
 /* Both, for what only reads. */
 int pgsql_read(Store *store, Query *query, const BoundValue *marks, PGresult **ret) MUST_CHECK;

@@ -17,8 +17,10 @@ struct Cursor {
         int place;      /* in that set */
         Cursor *holder; /* of the result, if that is another one of the set */
         Arena *texts;
-        int walk, fetched;    /* of a long one: its number at the server, and how many rows come at a time */
-        bool has_transaction; /* of its own */
+        int walk, fetched;        /* of a long one: its number at the server, and how many rows come at a time */
+        bool has_transaction;     /* of its own */
+        bool is_binary, has_sent; /* ... for the next rows, */
+        PGresult *next;           /* which come here */
 };
 
 /* ---- texts ------------------------------------------------------------------------------------------------------- */
@@ -117,9 +119,26 @@ static int defer(Store *store, StatementId id, const BoundValue *marks, bool cha
 
 static void fetch_send(Store *store, Cursor *c)
 {
-        PQclear(steal(c->result));
+        Query fetch = { .sql = arena_textf(c->texts, "FETCH %d FROM walk%d", c->fetched, c->walk).data };
+        if (!c->has_sent)
+                pgsql_send(store, (PgsqlRequest){ &fetch, &c->next, .is_binary = c->is_binary }, NULL);
+        c->has_sent = true;
+}
+
+/* While a reader goes through these rows, the server finds the next. */
+static int fetch(Store *store, Cursor *c)
+{
+        fetch_send(store, c);
+        const int r = c->next ? 0 : pgsql_wait(store);
+        PQclear(c->result);
+        c->result = steal(c->next);
         c->row = -1;
-        pgsql_say(store, arena_textf(c->texts, "FETCH %d FROM walk%d", c->fetched, c->walk).data, NULL, &c->result);
+        c->has_sent = false;
+        if (r == 0 && store->is_reader && PQntuples(c->result) == c->fetched) {
+                fetch_send(store, c);
+                pgsql_flush(store->pgsql);
+        }
+        return r;
 }
 
 static void walk_begin(Store *store, Cursor *c, StatementId id, const BoundValue *marks)
@@ -128,6 +147,7 @@ static void walk_begin(Store *store, Cursor *c, StatementId id, const BoundValue
         c->walk = ++pg->walks;
         c->texts = arena_new(128);
         c->fetched = store->tables[id] && store->tables[id]->is_large ? FETCH_LARGE_ROWS : FETCH_ROWS;
+        c->is_binary = id == STATEMENT_FACTS; /* they may be millions */
         c->has_transaction = !pg->is_open;
         if (c->has_transaction)
                 pgsql_start(store, false);
@@ -196,11 +216,11 @@ static int step(Store *store, Cursor *c)
 {
         if (c->texts)
                 arena_reset(c->texts);
-        if (c->walk > 0 && c->row + 1 == c->fetched)
-                fetch_send(store, c);
         if (c->is_of_set && !result_of(c))
                 pgsql_sets_send(store);
-        int r = result_of(c) ? 0 : pgsql_wait(store);
+        int r = c->walk > 0 && (!c->result || c->row + 1 == c->fetched) ? fetch(store, c)
+                : result_of(c)                                          ? 0
+                                                                        : pgsql_wait(store);
         if (r < 0)
                 return r;
         if (!result_of(c)) /* somebody else has been told why */
@@ -225,6 +245,8 @@ static void done(Store *store, Cursor *c)
 {
         if (--c->users > 0)
                 return;
+        if (c->has_sent && !c->next) /* an error stays with the transaction */
+                (void)!pgsql_wait(store);
         if (c->has_transaction)
                 pgsql_end(store);
         else if (c->walk > 0)
@@ -233,6 +255,7 @@ static void done(Store *store, Cursor *c)
         if (c->holder)
                 done(store, c->holder);
         PQclear(c->result);
+        PQclear(c->next);
         (void)arena_free(c->texts);
         free(c);
 }

@@ -97,13 +97,25 @@ Oid pgsql_array_type(Oid of)
 int64_t pgsql_integer(const PGresult *result, int row, int column)
 {
         const char *value = PQgetvalue(result, row, column);
-        return *value == 't' ? 1 : strtoll(value, NULL, 10);
+        uint64_t bits = 0;
+        if (!PQbinaryTuples(result))
+                return *value == 't' ? 1 : strtoll(value, NULL, 10);
+        if (PQgetlength(result, row, column) == sizeof(bits))
+                memcpy(&bits, value, sizeof(bits));
+        return (int64_t)be64toh(bits);
 }
 
 Real pgsql_real(const PGresult *result, int row, int column)
 {
-        return PQgetisnull(result, row, column) ? (Real){ 0 }
-                                                : (Real){ strtod(PQgetvalue(result, row, column), NULL), true };
+        if (PQgetisnull(result, row, column))
+                return (Real){ 0 };
+        if (!PQbinaryTuples(result))
+                return (Real){ strtod(PQgetvalue(result, row, column), NULL), true };
+        const union {
+                int64_t integer;
+                double real;
+        } bits = { pgsql_integer(result, row, column) };
+        return (Real){ PQftype(result, column) == TYPE_FLOAT8 ? bits.real : (double)bits.integer, true };
 }
 
 Text pgsql_text(const PGresult *result, int row, int column, Arena *arena)

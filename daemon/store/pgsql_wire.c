@@ -154,6 +154,12 @@ static void round_trip(Pgsql *pg)
                 connection_lost(pg);
 }
 
+void pgsql_flush(Pgsql *pg)
+{
+        if (pg->request_count > 0 && (!PQsendFlushRequest(pg->connection) || PQflush(pg->connection) < 0))
+                connection_lost(pg);
+}
+
 int pgsql_wait(Store *store)
 {
         Pgsql *pg = store->pgsql;
@@ -182,9 +188,9 @@ void pgsql_queue(Pgsql *pg, PgsqlRequest request, const Parameters *p)
         }
         if (is_sent)
                 is_sent = is_kept ? PQsendQueryPrepared(pg->connection, q->name, p->count, p->values, p->lengths,
-                                                        p->formats, 0)
+                                                        p->formats, request.is_binary)
                                   : PQsendQueryParams(pg->connection, q->sql, p->count, p->types, p->values, p->lengths,
-                                                      p->formats, 0);
+                                                      p->formats, request.is_binary);
         request.query = q->name ? q : &nameless;
         pg->requests[pg->request_count++] = request;
         if (!is_sent)
