@@ -73,6 +73,7 @@ static int weeks_write(const PageView *p, const SheetReader *reader)
         const int64_t monday = zone_day(reader->zone, p->now) - zone_local(reader->zone, p->now).weekday;
         const FigureQuery this = { .from = zone_day_begins(reader->zone, monday),
                                    .now = p->now,
+                                   .zone = reader->zone,
                                    .under = reader->under,
                                    .with_all_waiting = true,
                                    .by = { BY_TERRITORY, BY_UNIT } };

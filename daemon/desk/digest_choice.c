@@ -40,8 +40,8 @@ static FigureQuery query_of(const Digesting *g)
                 .now = g->now, .zone = g->reader->zone, .sees_others = has_board, .by = { BY_CAUSE, BY_REP }
         };
         query.scope = digest_scope(g->config, id, &query.name);
-        if (!query.scope &&
-            (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && has_board && !desk_shows_all(g->config, id))))
+        query.others_under = has_board && !desk_shows_all(g->config, id) ? id : TEXT_NONE;
+        if (!query.scope && (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && query.others_under.data)))
                 query.under = id;
         return query;
 }

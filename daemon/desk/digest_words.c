@@ -290,14 +290,21 @@ static Text cause_question(const Digesting *g)
         const FigureGroups causes = causes_of(g);
         if (causes.count == 0)
                 return TEXT_NONE;
-        const Figure *cost = &causes.items[0].of[FIGURE_COST];
+        const Figures *cause = causes.items, *frequent = cause;
+        const Figure *cost = &cause->of[FIGURE_COST];
+        bool is_costliest = cost->is_enough && cost->estimate.value > 0;
+        for (const Figures *other = causes.items; other < causes.items + causes.count; other++) {
+                is_costliest &= other->of[FIGURE_COST].moments.sum <= cost->moments.sum; /* its cost may be hidden */
+                frequent = other->cases > frequent->cases ? other : frequent;
+        }
+        cause = is_costliest ? cause : frequent;
         return say_with(
                 g,
-                cost->is_enough && cost->estimate.value > 0
+                is_costliest
                         ? PHRASE("The costliest cause is %cause%: %n% cases, %cost% lost or at risk. Who takes it on?")
                         : PHRASE("The most frequent cause is %cause%: %n% cases. Who takes it on?"),
-                { "cause", cause_text(g, causes.items) }, { "n", count_text(g, causes.items[0].cases) },
-                { "cost", figure_text(g, causes.items, FIGURE_COST) });
+                { "cause", cause_text(g, cause) }, { "n", count_text(g, cause->cases) },
+                { "cost", figure_text(g, cause, FIGURE_COST) });
 }
 
 static Text promise_question(const Digesting *g)
@@ -510,7 +517,8 @@ static void link_write(const Digesting *g, const char *name, Text query)
 
 static void links_write(const Digesting *g)
 {
-        const Text query = both(g, TEXT("?period=digest"), "", sheet_scope(&g->query, g->arena));
+        const Text query = both(g, TEXT("?period=digest"), "",
+                                g->query.others_under.data ? TEXT_NONE : sheet_scope(&g->query, g->arena));
         json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))),
                      J_TEXT("report", leaders_url(g, "/report/", query)),
                      J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));

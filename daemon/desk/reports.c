@@ -75,14 +75,14 @@ static bool grouping_take(Ask *q, Text said, Grouping *ret)
                        "a grouping is one of rep, unit, department, territory, rule, source, cause, week, month, year");
 }
 
-/* What is hidden is safe among the parts of one kind, not of several together. */
+/* What is hidden is safe beside one scope, and the digest has that already. A manager's share in it would be another. */
 static bool is_scope_allowed(const Reporting *p)
 {
         Text own;
         return !p->query.scope || !text_is(p->q->door, "page") ||
-               (digest_scope(p->config, p->q->caller, &own) == p->query.scope && text_equal(own, p->query.name)) ||
-               ask_fail(p->q, EX_USAGE,
-                        "a page is about all that you may see, or about the unit or department of your digest");
+               (!p->query.under.data && digest_scope(p->config, p->q->caller, &own) == p->query.scope &&
+                text_equal(own, p->query.name)) ||
+               ask_fail(p->q, EX_USAGE, "this page is not for you: go back to your digest, or to your board");
 }
 
 static bool query_take(Reporting *p, WallTime now)
@@ -95,6 +95,7 @@ static bool query_take(Reporting *p, WallTime now)
                                   .under = p->reader.under,
                                   .name = name,
                                   .sees_others = true,
+                                  .others_under = p->reader.under,
                                   .with_all_waiting = true,
                                   .by = { BY_UNIT, BY_CAUSE } };
         if (!period_take(p))

@@ -95,7 +95,8 @@ static uint16_t name_add(Counting *k, Grouping by, Text text, uint64_t key)
 {
         GroupNames *set = &k->names[by];
         set->items = arena_grow(k->arena, set->items, set->count, &set->capacity, sizeof(GroupName));
-        set->items[set->count] = (GroupName){ arena_text(k->arena, text), key, audit_cell(k->audit, key, TIER_GROUP) };
+        set->items[set->count] =
+                (GroupName){ arena_text(k->arena, text), key, audit_cell(k->audit, key, TIER_GROUP, (int)by) };
         return (uint16_t)set->count++;
 }
 
@@ -160,14 +161,15 @@ static Figures *group_of(Counting *k, size_t i)
         return &set->items[k->numbers[by]];
 }
 
-static bool is_under(Counting *k, Text id)
+/* A query has one manager at most, so it is enough to remember the person. */
+static bool is_under(Counting *k, Text manager, Text id)
 {
-        if (!k->query->under.data)
+        if (!manager.data)
                 return true;
         const size_t slot = text_hash(id) % SLOTS;
         if (text_equal(k->people[slot].id, id))
                 return k->people[slot].is_under;
-        const bool found = roster_is_under(&k->config->roster, id, k->query->under, k->query->now);
+        const bool found = roster_is_under(&k->config->roster, id, manager, k->query->now);
         if (!k->people[slot].id.data) {
                 k->people[slot].id = arena_text(k->arena, id);
                 k->people[slot].is_under = found;
@@ -182,56 +184,72 @@ static bool is_under(Counting *k, Text id)
 static const FigureId MEASURES[AUDIT_MEASURES] = { FIGURE_IN_TIME,      FIGURE_IN_TIME_OWN,  FIGURE_RECOVERY,
                                                    FIGURE_SECOND_SCORE, FIGURE_SCORE_CHANGE, FIGURE_KEPT,
                                                    FIGURE_CONFIRMED };
+_Static_assert(BY_MAX < (int)AUDIT_TABLES, "each grouping is a table, and so are units by departments");
 enum {
         KEY_OF_ALL = 1,
-        KEY_OF_THE_REST = 2 /* the name of all outside the scope */
+        KEY_OF_THE_ASKED, /* these two are names: of what is asked for, where it has no other, and of all else */
+        KEY_OF_THE_REST
 };
 
-/* Of the cases that have both names; 0 is no name. */
-static uint64_t cell_key(uint64_t one, uint64_t another)
+/* Is it about something else than the whole that its reader has? */
+static bool has_slice(const FigureQuery *q)
 {
-        return one == 0 || one == another ? another : key_mix(one + another);
+        return q->scope || (q->sees_others && !text_equal(q->under, q->others_under));
 }
 
-/* For who sees no others, the scope is the whole. */
-static Grouping scope_among_others(const FigureQuery *query)
+/* Of the cases that have both. */
+static uint64_t keys_cross(uint64_t one, uint64_t another)
 {
-        return query->sees_others ? query->scope : BY_NOTHING;
+        return key_mix(3 * one + another);
 }
 
 /* Then all is counted again, with the other groups of the scope's kind as one. */
 static bool is_too_much(const Counting *k)
 {
-        return scope_among_others(k->query) && !k->lumps_the_rest && audit_has_given_up(k->audit);
+        return k->query->scope && !k->lumps_the_rest && audit_has_given_up(k->audit);
 }
 
 /* Units and departments get digests, so what one has without the other is looked after always. */
-static size_t cells_find(Counting *k, bool is_asked_for, uint32_t ret[static 2 * BY_MAX])
+static size_t cells_of_whole(Counting *k, uint32_t ret[static BY_MAX + 1])
 {
-        const Grouping scope = scope_among_others(k->query);
-        const uint64_t crossed = cell_key(name_of(k, BY_UNIT)->key, name_of(k, BY_DEPARTMENT)->key);
-        size_t count = 0;
-        ret[count++] = audit_cell(k->audit, KEY_OF_ALL, TIER_WHOLE);
-        ret[count++] = audit_cell(k->audit, crossed, TIER_CROSSED);
+        ret[BY_NOTHING] = audit_cell(k->audit, KEY_OF_ALL, TIER_WHOLE, BY_NOTHING);
         for (Grouping by = BY_REP; by < BY_MAX; by++)
-                ret[count++] = name_of(k, by)->cell;
-        for (Grouping by = BY_REP; by < BY_MAX && scope; by++) {
-                const uint64_t slice = is_asked_for || !k->lumps_the_rest ? name_of(k, scope)->key : KEY_OF_THE_REST,
-                               key = cell_key(slice, name_of(k, by)->key);
-                if (by != scope && key != crossed)
-                        ret[count++] = audit_cell(k->audit, key, TIER_EXTRA);
-        }
+                ret[by] = name_of(k, by)->cell;
+        ret[BY_MAX] = audit_cell(k->audit, keys_cross(name_of(k, BY_UNIT)->key, name_of(k, BY_DEPARTMENT)->key) + 1,
+                                 TIER_CROSSED, BY_MAX);
+        return BY_MAX + 1;
+}
+
+static uint64_t slice_key(const Counting *k, bool is_asked_for)
+{
+        const Grouping scope = k->query->scope;
+        if (is_asked_for)
+                return scope ? k->names[scope].items[k->scope].key : KEY_OF_THE_ASKED;
+        return scope && !k->lumps_the_rest ? name_of(k, scope)->key : KEY_OF_THE_REST;
+}
+
+/* Crossed with itself, a slice is all of it. */
+static size_t cells_of_slice(Counting *k, uint64_t slice, uint32_t ret[static BY_MAX])
+{
+        size_t count = 0;
+        ret[count++] = audit_cell(k->audit, keys_cross(slice, slice), TIER_EXTRA, BY_NOTHING);
+        for (Grouping by = BY_REP; by < BY_MAX; by++)
+                if (by != k->query->scope)
+                        ret[count++] =
+                                audit_cell(k->audit, keys_cross(slice, name_of(k, by)->key), TIER_EXTRA, (int)by);
         return count;
 }
 
-static int case_audit(Counting *k, const double *values, bool is_asked_for)
+static int case_audit(Counting *k, const double *values, bool is_in_whole, bool is_asked_for)
 {
-        uint32_t cells[2 * BY_MAX];
-        const size_t count = cells_find(k, is_asked_for, cells);
+        uint32_t cells[2 * BY_MAX + 1];
+        size_t count = is_in_whole ? cells_of_whole(k, cells) : 0;
+        if (has_slice(k->query))
+                count += cells_of_slice(k, slice_key(k, is_asked_for), cells + count);
         for (int i = !isnan(values[FIGURE_IN_TIME_OWN]); i < AUDIT_MEASURES; i++)
                 if (!isnan(values[MEASURES[i]]))
                         audit_case_add(k->audit, i, cells, count);
-        return is_too_much(k) ? -ECANCELED : 0;
+        return is_too_much(k) ? -EAGAIN : 0;
 }
 
 static int64_t at_least_of(const Counting *k, FigureId id)
@@ -247,22 +265,28 @@ static void group_hide(Counting *k, Figures *group, uint64_t key)
                 const bool is_safe = FIGURE_KINDS[id].quantity == QUANTITY_SECONDS ||
                                      (key == KEY_OF_ALL && id != FIGURE_IN_TIME_OWN) ||
                                      audit_shows(k->audit, measure, key);
-                group->of[id].is_enough = is_safe && group->of[id].moments.n >= at_least_of(k, id) &&
-                                          (group == &k->all || k->all.of[id].is_enough);
+                group->of[id].is_enough = is_safe && group->of[id].moments.n >= at_least_of(k, id);
         }
+        /* What was kept and lost says how the closed cases have ended, however many others are open. */
+        const Figure *ended = &group->of[FIGURE_RECOVERY];
+        if (ended->moments.n > 0 && !ended->is_enough)
+                group->of[FIGURE_KEPT].is_enough = group->of[FIGURE_LOST].is_enough = group->of[FIGURE_COST].is_enough =
+                        false;
 }
 
 static int figures_hide(Counting *k)
 {
-        const uint64_t whole = scope_among_others(k->query) ? k->names[k->query->scope].items[k->scope].key : 0;
+        const uint64_t slice = has_slice(k->query) ? slice_key(k, true) : 0;
         for (int i = 0; i < AUDIT_MEASURES; i++)
                 if (MEASURES[i] != FIGURE_IN_TIME_OWN)
                         audit_decide(k->audit, i, MEASURES[i] == FIGURE_IN_TIME, at_least_of(k, MEASURES[i]));
-        group_hide(k, &k->all, whole ?: KEY_OF_ALL);
+        group_hide(k, &k->all, slice ? keys_cross(slice, slice) : KEY_OF_ALL);
         for (size_t i = 0; i < GROUPINGS_MAX; i++)
-                for (size_t j = 0; j < k->by[i].count; j++)
-                        group_hide(k, &k->by[i].items[j], cell_key(whole, k->names[k->query->by[i]].items[j].key));
-        return is_too_much(k) ? -ECANCELED : 0;
+                for (size_t j = 0; j < k->by[i].count; j++) {
+                        const uint64_t key = k->names[k->query->by[i]].items[j].key;
+                        group_hide(k, &k->by[i].items[j], slice ? keys_cross(slice, key) : key);
+                }
+        return is_too_much(k) ? -EAGAIN : 0;
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -274,7 +298,7 @@ static int waiting_count(const Fact *fact, void *userdata)
         Fact f = *fact;
         f.rep = f.owner;
         k->waiting_seen++;
-        if (!is_under(k, f.rep) || !case_name(k, &f))
+        if (!is_under(k, k->query->under, f.rep) || !case_name(k, &f))
                 return 0;
         const bool is_overdue = wall_before(f.waits_until, k->query->now);
         k->all.waiting++;
@@ -374,18 +398,20 @@ static int fact_count(const Fact *f, void *userdata)
         Fact earlier;
         WaitSample sample = { 0 };
         int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
-        if (!is_under(k, f->rep))
+        const bool is_theirs = is_under(k, q->under, f->rep),
+                   is_in_whole = has_slice(q) ? q->sees_others && is_under(k, q->others_under, f->rep) : is_theirs;
+        if (!is_theirs && !is_in_whole)
                 return r;
+        const bool is_asked_for = case_name(k, f) && is_theirs;
         if (!fact_was_promised(f)) {
-                k->all.untold += case_name(k, f);
+                k->all.untold += is_asked_for;
                 return r;
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
         contribution_find(f, then, &c);
-        const bool is_asked_for = case_name(k, f);
-        if (r >= 0 && (is_asked_for || q->sees_others))
-                r = case_audit(k, c.values, is_asked_for);
+        if (r >= 0 && (is_asked_for || is_in_whole))
+                r = case_audit(k, c.values, is_in_whole, is_asked_for);
         if (!is_asked_for)
                 return r;
         figures_add(&k->all, &c);
@@ -564,7 +590,7 @@ static int table_count(Store *store, const Config *config, const FigureQuery *qu
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
         Counting *k = arena_new_of(scratch, Counting);
-        const bool is_last_try = lumps_the_rest || !scope_among_others(query);
+        const bool is_last_try = lumps_the_rest || !query->scope;
         k->config = config;
         k->query = query;
         k->arena = scratch;
@@ -586,5 +612,5 @@ static int table_count(Store *store, const Config *config, const FigureQuery *qu
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
         const int r = table_count(store, config, query, false, arena, ret);
-        return r == -ECANCELED ? table_count(store, config, query, true, arena, ret) : r;
+        return r == -EAGAIN && query->scope ? table_count(store, config, query, true, arena, ret) : r;
 }

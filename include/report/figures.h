@@ -65,7 +65,8 @@ typedef struct FigureQuery {
         Text under;       /* only what is under this manager or director; absent: all */
         Grouping scope;   /* only the group of this grouping ... */
         Text name;        /* ... that has this name */
-        bool sees_others; /* its reader can ask for the other groups too, and subtract */
+        bool sees_others; /* its reader has a page of the whole too, and can subtract */
+        Text others_under; /* that whole is what is under this manager, who is no other than `under`; absent: all */
         bool with_all_waiting;      /* `waiting` and `overdue` also count answers from outside the period */
         Grouping by[GROUPINGS_MAX]; /* each by itself, all in one reading */
 } FigureQuery;

@@ -57,6 +57,16 @@ static bool is_in(const Sample *s, int i, int cell)
         return s->names[i][0] == cell % NAMES && s->names[i][1 + cell / NAMES / NAMES] == cell / NAMES % NAMES;
 }
 
+static AuditTier tier_of(int cell)
+{
+        return cell >= GROUPS ? TIER_EXTRA : cell > 0 ? TIER_GROUP : TIER_WHOLE;
+}
+
+static int table_of(int cell)
+{
+        return cell >= GROUPS ? (cell - GROUPS) / NAMES / NAMES : (cell + NAMES - 1) / NAMES;
+}
+
 static Audit *audited(const Sample *s, int cells, bool is_backwards, size_t bytes, Arena *arena)
 {
         Audit *a = audit_new(arena, bytes);
@@ -66,10 +76,7 @@ static Audit *audited(const Sample *s, int cells, bool is_backwards, size_t byte
                 size_t count = 0;
                 for (int cell = 0; cell < cells; cell++)
                         if (is_in(s, i, cell))
-                                own[count++] = audit_cell(a, hash_of((uint64_t)cell),
-                                                          cell >= GROUPS ? TIER_EXTRA
-                                                          : cell         ? TIER_GROUP
-                                                                         : TIER_WHOLE);
+                                own[count++] = audit_cell(a, hash_of((uint64_t)cell), tier_of(cell), table_of(cell));
                 audit_case_add(a, s->is_in_next[i], own, count);
         }
         audit_decide(a, 0, true, AT_LEAST);
@@ -117,6 +124,16 @@ static Basis shown_by(const Audit *a, const Sample *s, int cells)
         return b;
 }
 
+/* The hidden groups of a table, for one measure: what the whole less the others gives. */
+static int rest_of(const Audit *a, const Sample *s, int grouping, int measure)
+{
+        double x[CASES];
+        int cases = 0;
+        for (int cell = 1 + grouping * NAMES; cell <= (grouping + 1) * NAMES; cell++)
+                cases += shows(a, 2 * cell + measure) ? 0 : cases_of(s, 2 * cell + measure, x);
+        return cases;
+}
+
 static void nothing_hidden_can_be_worked_out(void **state)
 {
         int few = 0, more = 0, shown = 0;
@@ -128,6 +145,10 @@ static void nothing_hidden_can_be_worked_out(void **state)
                 const Audit *a = audited(&s, CELLS, false, 1 << 24, arena);
                 const Basis of_all = shown_by(a, &s, CELLS), of_groups = shown_by(a, &s, GROUPS);
                 assert_true(shows(a, 0));
+                for (int i = 0; i < 2 * GROUPINGS; i++)
+                        if (shows(a, i % 2) && rest_of(a, &s, i / 2, i % 2) > 0 &&
+                            rest_of(a, &s, i / 2, i % 2) < AT_LEAST)
+                                fail_msg("seed %d gives the rest of table %d away", (int)seed, i);
                 for (int sum = 0; sum < 2 * CELLS; sum++) {
                         const int n = cases_of(&s, sum, x);
                         const bool is_excepted =

@@ -116,6 +116,9 @@ class Views:
             shown, of_whole = ([x for names, _, is_shown, x in cells if is_shown and len(names) <= most] for most in (2, 1))
             found += [(names, key) for names, key, is_shown, x in cells if not is_shown and 0 < x.sum() < self.least(key) and follows(x, shown)
                       and (len(names) < 2 or set(names) == {"unit", "department"} or not follows(x, of_whole))]
+            for by, key in {(by, key) for names, key, *_ in cells for by in names}:      # and the hidden ones of a table together
+                rest = sum({names[by]: x * (not is_shown) for names, each, is_shown, x in cells if list(names) == [by] and each == key}.values())
+                found += [(by, key)] if 0 < rest.sum() < self.least(key) and follows(rest, shown) else []
         return found
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
