@@ -572,14 +572,16 @@ def test_the_service_manager_is_told_ready_status_watchdog_and_stopping(env: Env
     daemon.environment = {"NOTIFY_SOCKET": str(env.folder / "notify"), "WATCHDOG_USEC": "3000000"}
     daemon.start()
 
+    heard: list[str] = []
+
     def hear(wanted):
-        while True:
-            said = manager.recv(4096).decode()
-            if wanted in said:
-                return said
+        """Also if it came before what was waited for last: a status is sent only once."""
+        while not any(wanted in said for said in heard):
+            heard.append(manager.recv(4096).decode())
+        return next(said for said in heard if wanted in said)
     assert "STATUS=Kafka" in hear("READY=1")
     hear("WATCHDOG=1")
-    assert "1 partition, " in hear("STATUS=Kafka ok")
+    hear("STATUS=Kafka ok, 1 partition, ")
     assert daemon.stop() == 0
     hear("STOPPING=1")
     manager.close()
