@@ -58,7 +58,7 @@ typedef struct Counting {
         WallTime day, next_day;   /* of that case */
         uint16_t scope;           /* the number of its name */
         Audit *audit;
-        bool lumps_the_rest;
+        bool lumps_the_rest; /* all that is not asked for is one slice; always, without a scope */
         WaitSamples waits[CLOCKS];
         int64_t waiting_seen;
         size_t steps; /* since it has given way */
@@ -206,7 +206,7 @@ static uint64_t keys_cross(uint64_t one, uint64_t another)
 /* Then all is counted again, with the other groups of the scope's kind as one. */
 static bool is_too_much(const Counting *k)
 {
-        return k->query->scope && !k->lumps_the_rest && audit_has_given_up(k->audit);
+        return !k->lumps_the_rest && audit_has_given_up(k->audit);
 }
 
 /* Units and departments get digests, so what one has without the other is looked after always. */
@@ -225,7 +225,7 @@ static uint64_t slice_key(const Counting *k, bool is_asked_for)
         const Grouping scope = k->query->scope;
         if (is_asked_for)
                 return scope ? k->names[scope].items[k->scope].key : KEY_OF_THE_ASKED;
-        return scope && !k->lumps_the_rest ? name_of(k, scope)->key : KEY_OF_THE_REST;
+        return k->lumps_the_rest ? KEY_OF_THE_REST : name_of(k, scope)->key;
 }
 
 /* Crossed with itself, a slice is all of it. */
@@ -590,12 +590,11 @@ static int table_count(Store *store, const Config *config, const FigureQuery *qu
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
         Counting *k = arena_new_of(scratch, Counting);
-        const bool is_last_try = lumps_the_rest || !query->scope;
         k->config = config;
         k->query = query;
         k->arena = scratch;
         k->lumps_the_rest = lumps_the_rest;
-        k->audit = audit_new(scratch, is_last_try ? (size_t)memory_share(4, 8 << 20, 256 << 20) : 8 << 20);
+        k->audit = audit_new(scratch, lumps_the_rest ? (size_t)memory_share(4, 8 << 20, 256 << 20) : 8 << 20);
         k->scope = query->scope ? name_number(k, query->scope, query->name) : 0;
         int r = store_facts(store, query->from, query->until, fact_count, k);
         if (r >= 0 && query->with_all_waiting)
@@ -611,6 +610,6 @@ static int table_count(Store *store, const Config *config, const FigureQuery *qu
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
-        const int r = table_count(store, config, query, false, arena, ret);
+        const int r = table_count(store, config, query, !query->scope, arena, ret);
         return r == -EAGAIN && query->scope ? table_count(store, config, query, true, arena, ret) : r;
 }

@@ -17,10 +17,11 @@ struct Cursor {
         int place;      /* in that set */
         Cursor *holder; /* of the result, if that is another one of the set */
         Arena *texts;
-        int walk, fetched;        /* of a long one: its number at the server, and how many rows come at a time */
-        bool has_transaction;     /* of its own */
-        bool is_binary, has_sent; /* ... for the next rows, */
-        PGresult *next;           /* which come here */
+        int walk, fetched;    /* of a long one: its number at the server, and how many rows come at a time */
+        bool has_transaction; /* of its own */
+        bool is_binary;
+        bool has_sent; /* for the next rows, which come to `next` */
+        PGresult *next;
 };
 
 /* ---- texts ------------------------------------------------------------------------------------------------------- */
@@ -120,15 +121,15 @@ static int defer(Store *store, StatementId id, const BoundValue *marks, bool cha
 static void fetch_send(Store *store, Cursor *c)
 {
         Query fetch = { .sql = arena_textf(c->texts, "FETCH %d FROM walk%d", c->fetched, c->walk).data };
-        if (!c->has_sent)
-                pgsql_send(store, (PgsqlRequest){ &fetch, &c->next, .is_binary = c->is_binary }, NULL);
+        pgsql_send(store, (PgsqlRequest){ &fetch, &c->next, .is_binary = c->is_binary }, NULL);
         c->has_sent = true;
 }
 
 /* While a reader goes through these rows, the server finds the next. */
 static int fetch(Store *store, Cursor *c)
 {
-        fetch_send(store, c);
+        if (!c->has_sent)
+                fetch_send(store, c);
         const int r = c->next ? 0 : pgsql_wait(store);
         PQclear(c->result);
         c->result = steal(c->next);

@@ -1,4 +1,5 @@
-/* Values go to PostgreSQL in binary, each with its type, and come back as text, whatever type an expression has. */
+/* Values go to PostgreSQL in binary, each with its type, and come back as text, whatever type an expression has;
+ * only facts come in binary. */
 #include "pgsql.h"
 
 #include <endian.h>
