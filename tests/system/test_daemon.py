@@ -580,8 +580,9 @@ def test_the_service_manager_is_told_ready_status_watchdog_and_stopping(env: Env
             heard.append(manager.recv(4096).decode())
         return next(said for said in heard if wanted in said)
     assert "STATUS=Kafka" in hear("READY=1")
+    heard.clear()
     hear("WATCHDOG=1")
-    hear("STATUS=Kafka ok, 1 partition, ")
+    assert "1 partition, " in hear("STATUS=Kafka ok")
     assert daemon.stop() == 0
     hear("STOPPING=1")
     manager.close()
