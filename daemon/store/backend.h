@@ -59,6 +59,7 @@ struct Store {
         int64_t case_next; /* 0: not known */
         int64_t event_out_last; /* likewise */
         Hurry *hurry; /* since store_hurry() */
+        Shelf *shelf; /* a reader's */
         bool is_reader;
         bool is_shared;
         bool has_begun;
@@ -78,7 +79,6 @@ struct Store {
         int uncompiled; /* the error, if the last one could not be compiled */
         struct BoundValue *bound[STATEMENT_MAX]; /* to each, the last time */
         struct sqlite3 *copied; /* a reader's: the moment that a copy is of lasts longer than a question */
-        Shelf *shelf;           /* a reader's */
         struct Changes *changes; /* the writer's, for the shelves */
         int log_copied; /* frames of the write-ahead log that were there when it was last brought into the file ... */
         int log_frames; /* ... and those behind them */
@@ -98,6 +98,11 @@ int store_refuse(Store *store, int error, const char *format, ...) PRINTF_LIKE(3
 
 /* -EUCLEAN that we have found ourselves: as if SQLite had. */
 int store_damaged(Store *store, const char *format, ...) PRINTF_LIKE(2, 3);
+
+/* statfs(2); tests put their own here. */
+struct statfs;
+extern int (*store_statfs)(const char *path, struct statfs *ret);
+double disk_free_bytes(const char *path); /* NAN: not known */
 
 /* ---- statement.c ---- */
 
@@ -197,6 +202,8 @@ struct Driver {
         /* Without the database, as statement_change() or row_add(), and as rows_find(); NULL, or -ENOTSUP: only with it. */
         int (*change_held)(Store *store, StatementId id, const void *row, const BoundValue *values, int64_t *ret_number);
         int (*find_held)(Store *store, StatementId id, const BoundValue *values, Arena *arena, void *ret_rows);
+        /* Of a shared store, for each of BLOCK_SLOTS: 0 becomes a number that is another after each change to its cases. */
+        int (*stamps_find)(Store *reader, int64_t *stamps);
         /* As in store.h. */
         int (*peek)(Store *store, StoreTurn *ret);
         int (*open_reader)(const Store *store, Store *reader);
@@ -225,12 +232,16 @@ int ahead_notes(Store *store, StatementId id, const BoundValue *marks);
 
 const Case *hurry_case(const Store *store, int64_t number); /* NULL: there is none */
 
-/* ---- sqlite_shelf.c: only where there is a store->shelf ---- */
+/* ---- shelf.c: only of a reader ---- */
 
-enum {
-        BLOCK_CASES = 256 /* the block of a case is its number divided by this */
-};
+#define BLOCK_CASES 256  /* the block of a case is its number divided by this */
+#define BLOCK_SLOTS 8192 /* blocks that leave the same remainder are made anew together */
 
+void shelf_open(const Store *store, Store *reader);
+void shelf_begin(Shelf *shelf);     /* before the reader's transaction */
+void shelf_interrupt(Shelf *shelf); /* from any thread */
+void shelf_free(Shelf *shelf);
+int shelf_catch_up(Store *reader) MUST_CHECK; /* in each transaction, before any of the rest */
 /* These three within a transaction that has read something. */
 bool shelf_has(Shelf *shelf, int64_t block); /* and none of its cases has changed since */
 Text shelf_get(Shelf *shelf, int64_t block, Arena *arena); /* absent: it has not */
@@ -273,6 +284,7 @@ typedef struct Opening {
         Text *message;
         Store *store; /* NULL: only looked at */
 } Opening;
+void store_library_configure(void); /* before the first connection to any database of SQLite */
 /* Its schema is not one that this program knows. */
 int store_refuse_newer(const Opening *o, long long version);
 
@@ -284,10 +296,6 @@ int store_file_refuse(const Opening *o, int error, const char *why);
 const char *folder_of(const char *path, Arena *arena);
 /* A new name must still be in its folder after a power cut. */
 int store_folder_sync(const char *path) MUST_CHECK;
-/* statfs(2); tests put their own here. */
-struct statfs;
-extern int (*store_statfs)(const char *path, struct statfs *ret);
-double disk_free_bytes(const char *path); /* NAN: not known */
 
 /* ---- schema.c, schema_view.c ---- */
 

@@ -1,6 +1,6 @@
 /* Cases for figures. There is no index for them, which each answer would pay for: an id begins with the time of the first
- * answer, so the index of ids says between which numbers a period lies. Most of a long report would be SQLite taking rows of
- * sixty columns apart, so a reader packs the facts of each block of numbers, and keeps them on its shelf. */
+ * answer, so the index of ids says between which numbers a period lies. Most of a long report would be the database taking
+ * rows of sixty columns apart, so a reader packs the facts of each block of numbers, and keeps them on its shelf. */
 #include "backend.h"
 
 #include <errno.h>
@@ -8,7 +8,10 @@
 #include "base/beside.h"
 
 enum {
-        BLOCK_ARENA_BYTES = 96 * 1024
+        BLOCK_ARENA_BYTES = 96 * 1024,
+        BLOCKS_A_WALK = 256,
+        LOOKS_A_STEP = 2048, /* at the shelf, in a round */
+        LOOKS_A_PACKING = 64 /* take as long as that of a block */
 };
 
 typedef struct FactWalk {
@@ -195,6 +198,10 @@ enum {
 };
 
 typedef struct Packing {
+        const FactWalk *walk; /* that sees them meanwhile ... */
+        int seen;             /* ... and what it has said to the last */
+        int64_t block, next;  /* that is being packed; the first number that has not been read */
+        Arena *arena;
         Buffer bytes;
         Fact before;
 } Packing;
@@ -223,16 +230,14 @@ static bool member_pack(Packing *p, const Fact *f, FactMember member)
         return true;
 }
 
-static int fact_pack(const Fact *f, void *userdata)
+static void fact_pack(Packing *p, const Fact *f)
 {
-        Packing *p = userdata;
         const size_t start = p->bytes.len;
         MemberBits changed = 0;
         buffer_put(&p->bytes, (Text){ (const char *)&changed, sizeof(changed) });
         for (size_t i = 0; i < COUNT_OF(MEMBERS); i++)
                 changed |= (MemberBits)member_pack(p, f, MEMBERS[i]) << i;
         memcpy(p->bytes.data + start, &changed, sizeof(changed));
-        return 0;
 }
 
 static const char *bytes_take(const char *at, void *to, size_t count)
@@ -266,60 +271,104 @@ static const char *fact_unpack(const char *at, Fact *f)
 
 /* ---- in blocks -------------------------------------------------------------------------------------------------- */
 
-/* The first one that has a case from this number on. 0: there is none. */
-static int block_find(Store *reader, int64_t number, int64_t *ret)
+static int block_begin(Store *reader)
 {
         give_way();
-        if (shelf_is_interrupted(reader->shelf))
-                return store_refuse(reader, -ECANCELED, "interrupted");
-        int r = number_find(reader, STATEMENT_CASE_FROM, VALUES(V_INTEGER(number)), -1, &number);
-        *ret = number / BLOCK_CASES;
+        return shelf_is_interrupted(reader->shelf) ? store_refuse(reader, -ECANCELED, "interrupted") : 0;
+}
+
+/* Goes on to the first one that has a case. 0: there is none. */
+static int block_find(Store *reader, int64_t *block)
+{
+        int64_t number = -1;
+        int r = number_find(reader, STATEMENT_CASE_FROM, VALUES(V_INTEGER(*block * BLOCK_CASES)), -1, &number);
+        *block = number / BLOCK_CASES;
         return r < 0 ? r : number >= 0;
 }
 
-static int block_pack(Store *reader, int64_t block, Arena *arena, Text *ret)
+/* If STATEMENT_FACTS would find it. */
+static int fact_offer(const FactWalk *w, const Fact *f)
 {
-        const int64_t first = block * BLOCK_CASES;
-        Packing p = { buffer_in(arena) };
-        FactWalk w = { reader, { INT64_MIN }, WALL_NONE, first, first + BLOCK_CASES - 1, fact_pack, &p };
-        int r = facts_walk(&w, STATEMENT_FACTS);
-        *ret = buffer_text(&p.bytes);
-        if (r >= 0)
-                shelf_put(reader->shelf, block, *ret);
+        return f->number >= w->first && f->number <= w->last && is_asked_within(w, f) ? w->visit(f, w->userdata) : 0;
+}
+
+/* All before that one are complete. */
+static int packing_move(Packing *p, int64_t block)
+{
+        int r = 0;
+        for (; r >= 0 && p->block < block; p->block++) {
+                shelf_put(p->walk->store->shelf, p->block, buffer_text(&p->bytes));
+                arena_reset(p->arena);
+                p->bytes = buffer_in(p->arena);
+                p->before = (Fact){ 0 };
+                r = block_begin(p->walk->store);
+        }
         return r;
 }
 
-/* Finds what STATEMENT_FACTS would. */
-static int block_walk(const FactWalk *w, int64_t block, Arena *arena)
+static int fact_take(const Fact *f, void *userdata)
 {
-        Text bytes = shelf_get(w->store->shelf, block, arena);
-        int r = bytes.data ? 0 : block_pack(w->store, block, arena, &bytes);
+        Packing *p = userdata;
+        int r = packing_move(p, f->number / BLOCK_CASES);
+        if (r < 0)
+                return r;
+        fact_pack(p, f);
+        p->next = f->number + 1;
+        return p->seen = fact_offer(p->walk, f);
+}
+
+/* With one question: *block, which the shelf lacks, and all such behind it before `limit`. Of a gap in the numbers it only finds
+ * the end. *block is then the next to look at. Gives of how many blocks that was the work; 0: there are no more cases. */
+static int blocks_pack(const FactWalk *w, int64_t *block, int64_t limit, Arena *arena)
+{
+        const int64_t wanted = *block;
+        int r = block_find(w->store, block);
+        if (r <= 0 || *block != wanted)
+                return r;
+        int64_t end = wanted + 1;
+        while (end < limit && !shelf_has(w->store->shelf, end))
+                end++;
+        arena_reset(arena);
+        Packing p = { w, 0, *block, *block * BLOCK_CASES, arena, buffer_in(arena) };
+        FactWalk rows = { w->store, { INT64_MIN }, WALL_NONE, p.next, end * BLOCK_CASES - 1, fact_take, &p };
+        r = facts_walk(&rows, STATEMENT_FACTS);
+        if (r >= 0)
+                r = packing_move(&p, end);
+        /* a row that cannot be read may be of another time */
+        if (r == -EUCLEAN && p.seen >= 0 && store_failure(w->store) == 0) {
+                end = p.block + 1;
+                rows = *w;
+                rows.first = MAX_OF(w->first, p.next);
+                rows.last = MIN_OF(w->last, end * BLOCK_CASES - 1);
+                r = facts_walk(&rows, STATEMENT_FACTS);
+        }
+        *block = end;
+        return r < 0 ? r : (int)(end - wanted);
+}
+
+static int packed_walk(const FactWalk *w, Text bytes)
+{
+        int r = 0;
         Fact f = { 0 };
-        if (r == -EUCLEAN) { /* the row that cannot be read may be of another time */
-                FactWalk rows = *w;
-                rows.first = MAX_OF(w->first, block * BLOCK_CASES);
-                rows.last = MIN_OF(w->last, block * BLOCK_CASES + BLOCK_CASES - 1);
-                return facts_walk(&rows, STATEMENT_FACTS);
-        }
-        for (const char *at = bytes.data; r >= 0 && at < bytes.data + bytes.len;) {
+        for (const char *at = bytes.data; r >= 0 && at < bytes.data + bytes.len; r = fact_offer(w, &f))
                 at = fact_unpack(at, &f);
-                if (f.number >= w->first && f.number <= w->last && is_asked_within(w, &f))
-                        r = w->visit(&f, w->userdata);
-        }
         return r;
 }
 
 static int blocks_walk(const FactWalk *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
-        int r = 0;
-        for (int64_t block, next = MAX_OF(w->first, INT64_C(1)); r >= 0 && next <= w->last;
-             next = (block + 1) * BLOCK_CASES) {
-                r = block_find(w->store, next, &block);
-                if (r <= 0)
-                        break;
-                r = block_walk(w, block, arena);
+        const int64_t end = w->last > 0 ? w->last / BLOCK_CASES + 1 : 0;
+        int r = shelf_catch_up(w->store);
+        for (int64_t block = w->first / BLOCK_CASES; r >= 0 && block < end && (r = block_begin(w->store)) >= 0;) {
                 arena_reset(arena);
+                const Text bytes = shelf_get(w->store->shelf, block, arena);
+                if (bytes.data) {
+                        r = packed_walk(w, bytes);
+                        block++;
+                } else if ((r = blocks_pack(w, &block, MIN_OF(end, block + BLOCKS_A_WALK), arena)) == 0) {
+                        break;
+                }
         }
         return r;
 }
@@ -331,39 +380,39 @@ int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, vo
                 return held_walk(&w);
         int r = numbers_find(&w);
         if (r >= 0)
-                r = store->shelf && store->has_begun ? blocks_walk(&w) : facts_walk(&w, STATEMENT_FACTS);
+                r = store->shelf && store->has_begun && !shelf_fault(store->shelf) ? blocks_walk(&w)
+                                                                                   : facts_walk(&w, STATEMENT_FACTS);
         return r < 0 ? r : facts_walk(&w, STATEMENT_FACTS_WOKEN);
 }
 
 int store_facts_pack(Store *reader, int64_t *next)
 {
-        enum {
-                LOOKS_A_STEP = 2048,
-                LOOKS_A_PACKING = 64 /* take as long as that */
-        };
-        int64_t block, from = *next;
+        const FactWalk nobody = { reader, .last = -1 };
+        int64_t block = *next / BLOCK_CASES;
         *next = 0;
-        if (!reader->shelf || !reader->has_begun || (from == 0 && !shelf_round_begin(reader->shelf)))
+        if (!reader->shelf || !reader->has_begun)
                 return 0;
+        int r = shelf_catch_up(reader);
+        if (r < 0 || (block == 0 && !shelf_round_begin(reader->shelf)))
+                return r;
         CLEANUP(arena_freep) Arena *arena = arena_new(BLOCK_ARENA_BYTES);
-        for (int looks = 0; looks < LOOKS_A_STEP; looks++, from = (block + 1) * BLOCK_CASES) {
-                Text bytes;
+        for (int looks = 0; looks < LOOKS_A_STEP; looks++) {
                 if (shelf_fault(reader->shelf))
                         return store_refuse(reader, -EAGAIN, "%s", shelf_fault(reader->shelf));
-                int r = block_find(reader, from, &block);
+                if ((r = block_begin(reader)) < 0)
+                        return r;
+                if (shelf_has(reader->shelf, block)) {
+                        block++;
+                        continue;
+                }
+                r = blocks_pack(&nobody, &block, block + LOOKS_A_STEP / LOOKS_A_PACKING, arena);
                 if (r == 0)
                         shelf_round_end(reader->shelf);
                 if (r <= 0)
                         return r;
-                if (shelf_has(reader->shelf, block))
-                        continue;
-                r = block_pack(reader, block, arena, &bytes);
-                if (r < 0 && (r != -EUCLEAN || store_failure(reader) < 0)) /* of one bad row a report will tell */
-                        return r;
-                arena_reset(arena);
-                looks += LOOKS_A_PACKING;
+                looks += r * LOOKS_A_PACKING;
         }
-        *next = from;
+        *next = block * BLOCK_CASES;
         return 0;
 }
 

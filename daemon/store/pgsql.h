@@ -133,6 +133,11 @@ int pgsql_peek(Store *store, StoreTurn *ret) MUST_CHECK;
 /* After pgsql_end(): was it only that a lock could not be had in time? If its holder has stalled, that is cut off. */
 bool pgsql_make_way(Store *store);
 
+/* ---- pgsql_stamp.c ---- */
+
+extern const char pgsql_stamping[]; /* makes what they need, unless it is there; after the migrations */
+int pgsql_stamps_find(Store *reader, int64_t *stamps) MUST_CHECK;
+
 /* ---- pgsql_driver.c ---- */
 
 extern const Driver pgsql_driver;

@@ -290,6 +290,7 @@ static int walk(Store *store, Cursor *c, RowVisit visit, void *userdata)
 
 static int open_reader(const Store *store, Store *reader)
 {
+        store_library_configure(); /* for its shelf */
         pgsql_attach(reader, store->pgsql->conninfo, store->pgsql->password);
         return 0;
 }
@@ -314,6 +315,7 @@ const Driver pgsql_driver = {
         .integer = integer_of,
         .real = real_of,
         .text = text_of,
+        .stamps_find = pgsql_stamps_find,
         .peek = pgsql_peek,
         .open_reader = open_reader,
         .interrupt = interrupt,

@@ -11,9 +11,14 @@ enum {
         "coalesce((SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = to_regclass('turn')), " \
         "has_schema_privilege(current_schema, 'CREATE'))"
 
+/* What a superuser made in their own name would lack the owner's default privileges. */
+#define AS_THE_OWNER                                                            \
+        "SELECT set_config('search_path', quote_ident(current_schema), true), " \
+        "set_config('role', pg_get_userbyid(relowner), true) FROM pg_class WHERE oid = to_regclass('turn')"
+
 static int64_t views_hash(Arena *arena)
 {
-        return (int64_t)text_hash(pgsql_views(arena));
+        return (int64_t)(text_hash(pgsql_views(arena)) ^ text_hash(text_from(pgsql_stamping)));
 }
 
 /* 1: tables and views are those of this program. */
@@ -51,11 +56,13 @@ static int migrate(const Opening *o)
                 return r;
         store->pgsql->patience = SPAN_HOUR; /* an index of a large table */
         script_say(o, pgsql_views_drop(o->arena));
+        pgsql_say(store, AS_THE_OWNER, NULL, NULL);
         /* autovacuum gives a table up only to somebody who has waited for deadlock_timeout, a second */
         pgsql_say(store, "SET LOCAL lock_timeout = '2s'", NULL, NULL);
         while (version < schema_version)
                 script_say(o, pgsql_migration((int)++version, o->arena));
         script_say(o, pgsql_views(o->arena));
+        script_say(o, text_from(pgsql_stamping));
         pgsql_say(store, "UPDATE turn SET number = number + 1, schema_version = $1, views_hash = $2",
                   VALUES(V_INTEGER(version), V_INTEGER(views_hash(o->arena))), NULL);
         pgsql_say(store, "COMMIT", NULL, NULL);

@@ -550,6 +550,10 @@ const char *const schema_migrations[] = {
         " sequence INTEGER PRIMARY KEY,"
         " instance INTEGER NOT NULL,"
         " items TEXT NOT NULL) STRICT;",
+
+        /* version 24 */
+        /* as in SQLite, the index alone says between which numbers a period lies; for WHERE see index_with_number() */
+        IN_PGSQL("DROP INDEX case_id; CREATE UNIQUE INDEX case_id ON cases (id) INCLUDE (number) WHERE id IS NOT NULL;"),
 };
 /* clang-format on */
 

@@ -28,21 +28,16 @@ int sql_ask(sqlite3 *db, const char *sql, Arena *arena, Text *ret);
 enum {
         STORE_APPLICATION_ID = 0x434c7570
 };
-void store_library_configure(void); /* before the first connection */
 
 /* ---- sqlite_log.c ---- */
 
 void gathering_start(Store *store); /* once the log is open */
 void gathering_drop(Store *store);  /* after a rollback */
 
-/* ---- sqlite_shelf.c ---- */
+/* ---- shelf.c ---- */
 
 void changes_watch(Store *store);
 void changes_committed(Store *store); /* when readers can see them */
-void shelf_open(const Store *store, Store *reader);
-void shelf_begin(Shelf *shelf);     /* before the reader's transaction */
-void shelf_interrupt(Shelf *shelf); /* from any thread */
-void shelf_free(Shelf *shelf);
 
 /* ---- sqlite_wipe.c ---- */
 

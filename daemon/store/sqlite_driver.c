@@ -308,8 +308,6 @@ static int file_is_in_place(Store *store)
 
 static int begin(Store *store)
 {
-        if (store->shelf)
-                shelf_begin(store->shelf);
         int r = store->is_reader ? 0 : file_is_in_place(store);
         return r < 0 ? r : run(store, STATEMENT_BEGIN, NULL);
 }
@@ -374,7 +372,6 @@ static int peek(Store *store, StoreTurn *ret)
 static void interrupt(Store *reader)
 {
         sqlite3_interrupt(reader->db);
-        shelf_interrupt(reader->shelf);
 }
 
 static void disconnect(Store *store)
@@ -384,7 +381,6 @@ static void disconnect(Store *store)
                 free(store->bound[i]);
         }
         (void)sqlite3_close(store->copied);
-        shelf_free(store->shelf);
         if (store->db && atomic_load(&store->failure->error) != 0)
                 (void)sqlite3_db_config(store->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
         (void)sqlite3_close(store->db); /* the writer's is the last: it brings the log into the file and removes it */

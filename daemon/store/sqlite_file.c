@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <math.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -19,14 +18,6 @@ static const struct {
         { 0x01021997, "9p" },     { 0x5346414f, "AFS" },  { 0x73757245, "Coda" }, { 0x00c36400, "Ceph" },
         { 0x0bd00bd0, "Lustre" }, { 0x47504653, "GPFS" }, { 0x01161970, "GFS2" }, { 0x7461636f, "OCFS2" },
 };
-
-int (*store_statfs)(const char *path, struct statfs *ret) = statfs;
-
-double disk_free_bytes(const char *path)
-{
-        struct statfs disk;
-        return store_statfs(path, &disk) == 0 ? (double)disk.f_bavail * (double)disk.f_bsize : NAN;
-}
 
 static const char *hint_of(int error)
 {

@@ -137,10 +137,10 @@ static int connect_file(const Opening *o)
         int r = code == SQLITE_OK ? run_sql(o, SETTINGS) : refuse_code(o, code);
         if (r >= 0)
                 r = run_sql(o, "PRAGMA journal_mode = WAL"); /* the first access: here it shows what the file is */
-        changes_watch(o->store);
-        (void)sqlite3_wal_hook(o->store->db, log_note, o->store);
         if (r < 0)
                 return r;
+        changes_watch(o->store);
+        (void)sqlite3_wal_hook(o->store->db, log_note, o->store);
         code = blanking_start(o->store);
         return code == SQLITE_OK ? 0 : refuse_code(o, code);
 }
@@ -307,6 +307,5 @@ int sqlite_open_reader(const Store *store, Store *reader)
         int code = reader_open(store, &reader->db);
         if (code == SQLITE_OK)
                 code = reader_open(store, &reader->copied);
-        shelf_open(store, reader);
         return code == SQLITE_OK ? store_prepare(reader) : store_failed(reader, code);
 }

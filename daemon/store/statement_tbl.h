@@ -174,7 +174,7 @@
         /* facts: these walk as far as their period goes */                                                            \
         X(FACT_NUMBERS, LIST,                                                                                          \
           "SELECT min(" NOT_BY("number") "), max(" NOT_BY("number") ") FROM cases WHERE id >= ? AND id < ?")           \
-        X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED)                                           \
+        X(FACTS, LIST, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED " ORDER BY number")                        \
         X(FACTS_WOKEN, LIST, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED)                \
         X(FACTS_WAITING, LIST, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED)             \
         X(FACT_ACTS, LIST,                                                                                             \

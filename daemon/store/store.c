@@ -2,8 +2,10 @@
 #include "backend.h"
 
 #include <errno.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/vfs.h>
 
 Store *store_new(const Driver *driver, const Store *writer)
 {
@@ -24,6 +26,7 @@ int store_open_reader(Store *store, Store **ret)
         int r = store->driver->open_reader(store, reader);
         if (r < 0)
                 return store_refuse(store, r, "%s", reader->error);
+        shelf_open(store, reader);
         *ret = steal(reader);
         return 0;
 }
@@ -31,12 +34,14 @@ int store_open_reader(Store *store, Store **ret)
 void store_interrupt(Store *reader)
 {
         reader->driver->interrupt(reader);
+        shelf_interrupt(reader->shelf);
 }
 
 Store *store_free(Store *store)
 {
         if (!store)
                 return NULL;
+        shelf_free(store->shelf);
         store->driver->close(store);
         (void)arena_free(store->scratch);
         (void)arena_free(store->numbered_memory);
@@ -44,6 +49,14 @@ Store *store_free(Store *store)
                 free(store->failure);
         free(store);
         return NULL;
+}
+
+int (*store_statfs)(const char *path, struct statfs *ret) = statfs;
+
+double disk_free_bytes(const char *path)
+{
+        struct statfs disk;
+        return store_statfs(path, &disk) == 0 ? (double)disk.f_bavail * (double)disk.f_bsize : NAN;
 }
 
 /* ---- errors ------------------------------------------------------------------------------------------------------ */

@@ -19,8 +19,10 @@ static int shared_begin(Store *store)
 int store_begin(Store *store)
 {
         must(!store->has_begun && !store->ahead);
-        if (store->is_reader)
+        if (store->is_reader) {
                 numbered_forget(store); /* others may have been added */
+                shelf_begin(store->shelf);
+        }
         int r = store_failure(store);
         if (r >= 0)
                 r = store->driver->begin(store);

@@ -1,5 +1,5 @@
-/* check.c - the store is looked through after the start: a table each second; and its facts are kept packed.
- * Neither with PostgreSQL. */
+/* check.c - the store is looked through after the start: a table each second, not with PostgreSQL; and its facts are
+ * kept packed. */
 #include <errno.h>
 
 #include "base/clock.h"
@@ -53,8 +53,6 @@ static void packing_ask(Maintenance *m)
 
 void maintenance_pack(Maintenance *m)
 {
-        if ((*m->config)->postgresql.conninfo.data)
-                return;
         if (!m->packing_under_way && !m->is_stopping && !mono_before(clock_mono(), m->packs_at))
                 packing_ask(m);
 }

@@ -183,7 +183,7 @@
           "Nothing.") \
         X(REPORTS_SLOW, WARNING, "fc912fa0df8a4ab0aac10f734a7b335d", \
           "long reports take longer than they need", \
-          "Reports read from a temporary file, about 100 bytes for each case, which could not be written, or was given up because the store's disk has less than 256 MiB free. They are still right.", \
+          "Reports read from a temporary file, about 100 bytes for each case, which could not be written, or was given up because the store's disk (with PostgreSQL: its own) has less than 256 MiB free. They are still right.", \
           "Make room beside the store and in /var/tmp, or name another folder in SQLITE_TMPDIR. It is tried again after a day, or a restart.") \
         X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
           "the store was checked after the start", \

@@ -835,7 +835,7 @@ int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) M
 typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
-/* A reader of SQLite keeps facts packed, where they are read several times as fast. This packs some of those that have
+/* A reader keeps facts packed, where they are read several times as fast. This packs some of those that have
  * changed or were never read, for some milliseconds, from the case *next on. A round begins with 0 and is over when that is
  * left there again; also by an error. -EAGAIN: they cannot be kept now; store_facts() then reads the rows. */
 int store_facts_pack(Store *reader, int64_t *next) MUST_CHECK;

@@ -83,7 +83,8 @@ def test_both_have_the_same_tables_and_views_and_the_way_there_and_back_changes_
 
     types = {"INTEGER": "bigint", "REAL": "double precision", "TEXT": "text C", "BLOB": "bytea"}
     theirs = rows(server, "SELECT table_name, column_name, concat_ws(' ', data_type, collation_name), is_nullable = 'NO' FROM information_schema.columns "
-                          "WHERE table_schema = 'public' AND table_name NOT LIKE 'turn%' ORDER BY table_name, ordinal_position")
+                          "WHERE table_schema = 'public' AND table_name NOT IN ('turn', 'turn_writer', 'case_stamp') "
+                          "ORDER BY table_name, ordinal_position")
     with closing(sqlite3.connect(first)) as store:
         assert [row for row in theirs if not row[0].startswith("v_")] == [
             (table, name, types[kind], bool(is_needed or is_key)) for table in sorted(names(store, "table"))
@@ -224,9 +225,10 @@ def test_each_role_can_do_its_own_and_what_is_postgresqls_to_do_is_said(env: Env
 
     assert "migrate-store --tables" in said("doctor", "-c", daemon.config)
     migrate(owner, "--tables")
-    server.sql("UPDATE turn SET views_hash = 0")        # as before an upgrade
-    assert "migrate-store --tables" in run(DAEMON, "-c", daemon.config, code=77)
-    migrate(owner, "--tables")
+    for upgrader in owner, server.conninfo(user="postgres"):
+        server.sql("UPDATE turn SET views_hash = 0; DROP TABLE case_stamp", user="closedloop_owner")     # as before an upgrade
+        assert "migrate-store --tables" in run(DAEMON, "-c", daemon.config, code=77)
+        migrate(upgrader, "--tables")
     assert "has the tables of this version" in said("doctor", "-c", daemon.config)
     daemon.start()
     made = [each for each in answers() if unhappy(each)][:3]

@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 #include <sys/vfs.h>
 
+#include "store/id.h"
 #include "store_turns.h"
 #include "turn/turn.h"
 
@@ -120,8 +121,13 @@ enum {
 
 static void sql_do(const char *sql)
 {
-        assert_int_equal(sqlite3_exec(store->db, sql, NULL, NULL, NULL), SQLITE_OK);
+        if (postgres_conninfo())
+                (void)postgres_ask(sql, NULL);
+        else
+                assert_int_equal(sqlite3_exec(store->db, sql, NULL, NULL, NULL), SQLITE_OK);
 }
+
+#define IF(number, then, otherwise) "CASE WHEN " number " <> 0 THEN " then " ELSE " otherwise " END"
 
 /* Each column is now as in the case before, now not, now null. The last numbers are far away. */
 static void many_cases_add(void)
@@ -130,22 +136,25 @@ static void many_cases_add(void)
         for (int i = 1; i <= MANY; i++) {
                 Case c = sample_case(i);
                 c.measure.asked_at = noon_plus(i);
+                c.id = id_of_case(c.measure.asked_at, c.source, c.customer);
                 add(&c);
         }
-        sql_do("UPDATE cases SET first_mode = number % 5, is_drill = number % 101 = 0, is_woken = number % 50 = 0, "
-               "promised_at = nullif(number % 7, 0) + asked_at, first_contact_at = nullif(number / 2 % 3, 0) + "
-               "asked_at, "
-               "closed_at = nullif(number % 4, 0), window_ends_at = number / 3, owner = nullif('o' || (number % 9), "
-               "'o0'), "
-               "rep = nullif('rep-' || (number / 2 % 300), 'rep-7'), rep_unit = iif(number % 6, 'South', ''), "
-               "department = substr(hex(zeroblob(200)), 1, nullif(number % 300, 0)), territory = 'T' || number, "
-               "rule = iif(number % 3, rule, NULL), source = iif(number % 8, source, 0), "
-               "outcome = iif(number % 3, iif(number % 2, 'lost', 'recovered'), NULL), "
-               "cause = iif(number % 5, 'her cellar', NULL), value = nullif(number % 4, 1) / 3.0, "
+        commit();
+        /* clang-format off */
+        sql_do("UPDATE cases SET first_mode = number % 5, is_drill = " IF("number % 101", "0", "1") ", "
+               "is_woken = " IF("number % 50", "0", "1") ", promised_at = nullif(number % 7, 0) + asked_at, "
+               "first_contact_at = nullif(number / 2 % 3, 0) + asked_at, closed_at = nullif(number % 4, 0), "
+               "window_ends_at = number / 3, owner = nullif('o' || (number % 9), 'o0'), "
+               "rep = nullif('rep-' || (number / 2 % 300), 'rep-7'), rep_unit = " IF("number % 6", "'South'", "''") ", "
+               "department = substr(replace('xxxxxxxxxxxxxxx', 'x', 'a name that is long,'), 1, "
+               "CAST(nullif(number % 300, 0) AS INTEGER)), territory = 'T' || number, "
+               "rule = " IF("number % 3", "rule", "NULL") ", source = " IF("number % 8", "source", "0") ", "
+               "outcome = " IF("number % 3", IF("number % 2", "'lost'", "'recovered'"), "NULL") ", "
+               "cause = " IF("number % 5", "'her cellar'", "NULL") ", value = nullif(number % 4, 1) / 3.0, "
                "our_delay = number % 11 / 9, worked = nullif(number % 3, 1), score = nullif(number % 11, 4), "
                "second_score = nullif(number / 4 % 3, 2), second_at = nullif(number % 2, 0), confirmation = number % 4;"
                "UPDATE cases SET number = number + 1000000000000 WHERE number > 5900");
-        commit();
+        /* clang-format on */
 }
 
 static int fact_put(const Fact *f, void *b)
@@ -173,15 +182,29 @@ static uint64_t facts_hash(Store *of, WallTime from, WallTime until)
         return text_hash(buffer_text(&b));
 }
 
+static int questions, blocks_read;
+
+static Cursor *counted_ask(Store *of, StatementId id, const BoundValue *marks, bool is_long)
+{
+        questions++;
+        if (id == STATEMENT_FACTS)
+                blocks_read +=
+                        (int)MIN_OF(marks[3].integer / BLOCK_CASES - marks[2].integer / BLOCK_CASES + 1, (int64_t)MANY);
+        return store->driver->ask(of, id, marks, is_long);
+}
+
 /* The writer has no shelf: it reads the rows. Gives of how many blocks the reader had to. */
 static int reader_agrees(WallTime from, WallTime until)
 {
-        assert_int_equal(sqlite_compile(reader, STATEMENT_FACTS), 0);
-        (void)sqlite3_stmt_status(reader->statements[STATEMENT_FACTS], SQLITE_STMTSTATUS_RUN, true);
+        static Driver counting;
+        counting = *store->driver;
+        counting.ask = counted_ask;
+        reader->driver = &counting;
+        questions = blocks_read = 0;
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(facts_hash(reader, from, until), facts_hash(store, from, until));
         store_rollback(reader);
-        return sqlite3_stmt_status(reader->statements[STATEMENT_FACTS], SQLITE_STMTSTATUS_RUN, false);
+        return blocks_read;
 }
 
 #define BLOCKS_READ() reader_agrees(WALL_NONE, WALL_NONE)
@@ -204,12 +227,14 @@ static void packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read
                 "UPDATE cases SET value = 17 WHERE number = 256",
                 "UPDATE cases SET cause = NULL WHERE number = 511",
                 "DELETE FROM cases WHERE number = 700",
-                "INSERT INTO cases SELECT * FROM temp.gone",
+                "INSERT INTO cases SELECT * FROM gone; DROP TABLE gone",
         };
         many_cases_add();
-        sql_do("CREATE TEMP TABLE gone AS SELECT * FROM cases WHERE number = 700");
+        sql_do("CREATE TABLE gone AS SELECT * FROM cases WHERE number = 700");
         assert_true(BLOCKS_READ() > MANY / BLOCK_CASES);
+        assert_true(questions < MANY / BLOCK_CASES / 2); /* each may be a way across the network */
         assert_int_equal(BLOCKS_READ(), 0);
+        assert_true(questions < MANY / BLOCK_CASES / 2);
         for (int from = 250; from < 260; from++)
                 assert_int_equal(reader_agrees(noon_plus(from), noon_plus(2 * from + 5)), 0);
         for (size_t i = 0; i < COUNT_OF(changes); i++) {
@@ -226,26 +251,51 @@ static void what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it(v
 {
         many_cases_add();
         const uint64_t before = facts_hash(store, WALL_NONE, WALL_NONE);
-        begin();
-        sql_do("UPDATE cases SET value = 17 WHERE number = 1");
+        sql_do("BEGIN; UPDATE cases SET value = 17 WHERE number = 1");
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
-        commit();
+        sql_do("COMMIT");
         assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
         store_rollback(reader);
         assert_int_equal(BLOCKS_READ(), 1);
         assert_int_not_equal(facts_hash(store, WALL_NONE, WALL_NONE), before);
 }
 
+/* As when a standby takes over that lacks the last commit. */
+static void what_was_packed_is_not_used_when_the_database_has_gone_back(void **state UNUSED)
+{
+        many_cases_add();
+        sql_do("CREATE TABLE stamps AS TABLE case_stamp");
+        sql_do("UPDATE cases SET our_delay = our_delay + 1 WHERE number = 1");
+        assert_int_equal(round_make(), 0);
+        sql_do("UPDATE cases SET our_delay = our_delay - 1 WHERE number = 1;"
+               "DELETE FROM case_stamp; INSERT INTO case_stamp TABLE stamps; DROP TABLE stamps");
+        assert_int_equal(BLOCKS_READ(), 1);
+}
+
+static void a_change_by_hand_is_seen_and_holds_up_no_turn_at_the_case_beside_it(void **state UNUSED)
+{
+        many_cases_add();
+        assert_int_equal(round_make(), 0);
+        sql_do("BEGIN; SET LOCAL search_path = ''; UPDATE public.cases SET value = 17 WHERE number = 1");
+        assert_int_equal(postgres_ask("SELECT current_schema IS NULL", NULL), true);
+        begin();
+        assert_int_equal(store_contact_sample(store, 2, NOON), 0);
+        commit();
+        assert_int_equal(BLOCKS_READ(), 1);
+        sql_do("COMMIT");
+        assert_int_equal(BLOCKS_READ(), 1);
+}
+
 /* Each commit moves something from one block to another. */
 static void *values_move(void *is_done)
 {
         for (int i = 0; i < 300; i++) {
-                char sql[160];
-                (void)snprintf(
-                        sql, sizeof(sql),
-                        "UPDATE cases SET our_delay = our_delay + iif(number = %d, 1, -1) WHERE number IN (%d, %d)",
-                        i % 3 * 300 + 1, i % 3 * 300 + 1, i % 2 * 300 + 2);
+                char sql[200];
+                (void)snprintf(sql, sizeof(sql),
+                               "UPDATE cases SET our_delay = our_delay + " IF("number - %d", "-1",
+                                                                              "1") " WHERE number IN (%d, %d)",
+                               i % 3 * 300 + 1, i % 3 * 300 + 1, i % 2 * 300 + 2);
                 sql_do(sql);
         }
         *(atomic_bool *)is_done = true;
@@ -332,8 +382,9 @@ static void without_room_for_the_shelf_rows_are_read_until_a_round_finds_some(vo
         assert_int_equal(BLOCKS_READ(), 0);
 }
 
-static int nearly_full(const char *name UNUSED, struct statfs *ret)
+static int nearly_full(const char *name, struct statfs *ret)
 {
+        assert_int_equal(statfs(name, ret), 0);
         *ret = (struct statfs){ .f_bsize = 4096, .f_bavail = 10000 };
         return 0;
 }
@@ -354,10 +405,22 @@ static void a_row_that_cannot_be_read_fails_only_its_own_period(void **state UNU
         many_cases_add();
         sql_do("UPDATE cases SET outcome = 'unheard of' WHERE number = 302");
         assert_int_equal(round_make(), 0);
-        assert_int_equal(reader_agrees(noon_plus(303), WALL_NONE),
-                         2); /* its block: as a whole, then that period of it */
+        assert_int_equal(reader_agrees(noon_plus(303), WALL_NONE), 2); /* its block: as a whole, then that period */
+        assert_int_equal(reader_agrees(noon_plus(290), noon_plus(302)), 2);
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_take, &room)), -EUCLEAN);
+}
+
+static int fact_refuse(const Fact *fact, void *userdata UNUSED)
+{
+        return fact->number == 1 ? -EUCLEAN : 0;
+}
+
+static void what_a_visit_cannot_read_is_not_passed_over(void **state UNUSED)
+{
+        many_cases_add();
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_refuse, NULL)), -EUCLEAN);
 }
 
 static void a_round_that_was_broken_off_is_made_again(void **state UNUSED)
@@ -425,22 +488,28 @@ int main(void)
                 BESIDE(a_look_forgets_nothing_that_operators_are_just_told),
                 BESIDE(a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage),
                 BESIDE(damage_that_one_connection_meets_ends_all_writing),
-        };
-        const struct CMUnitTest of_sqlite[] = {
-                BESIDE(it_cannot_write),
-                BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
                 BESIDE(packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read_again),
                 BESIDE(what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it),
                 BESIDE(a_walk_sees_one_moment_however_much_is_written_beside_it),
-                BESIDE(no_statement_changes_cases_unseen),
                 BESIDE(the_shelf_tells_nothing_and_damage_to_it_changes_no_figure),
                 BESIDE(without_room_for_the_shelf_rows_are_read_until_a_round_finds_some),
                 BESIDE(the_last_room_on_the_disk_is_left_to_the_store),
                 BESIDE(a_row_that_cannot_be_read_fails_only_its_own_period),
+                BESIDE(what_a_visit_cannot_read_is_not_passed_over),
                 BESIDE(a_round_that_was_broken_off_is_made_again),
                 BESIDE(an_interrupt_ends_a_walk_with_its_block),
+        };
+        const struct CMUnitTest of_sqlite[] = {
+                BESIDE(it_cannot_write),
+                BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
+                BESIDE(no_statement_changes_cases_unseen),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
+        const struct CMUnitTest of_postgresql[] = {
+                BESIDE(what_was_packed_is_not_used_when_the_database_has_gone_back),
+                BESIDE(a_change_by_hand_is_seen_and_holds_up_no_turn_at_the_case_beside_it),
+        };
         int failed = cmocka_run_group_tests(tests, NULL, NULL);
-        return postgres_conninfo() ? failed : failed + cmocka_run_group_tests(of_sqlite, NULL, NULL);
+        return failed + (postgres_conninfo() ? cmocka_run_group_tests(of_postgresql, NULL, NULL)
+                                             : cmocka_run_group_tests(of_sqlite, NULL, NULL));
 }

@@ -4,8 +4,9 @@
  * no file at all. A cause may be a customer's words, and that file may be on another disk than the store, so what is in it is
  * sealed with a key that only the memory has (AES-128-GCM, NIST SP 800-38D). What was damaged there is thus missing, too.
  *
- * Nobody else can write to the store while it is open, so the writer sees every change. It counts its commits, and notes for a
- * block the one that will change it, before it does. Bytes are good if they were made after that commit. */
+ * Nobody else can write to SQLite while it is open, so the writer sees every change. It counts its commits, and notes for a
+ * block the one that will change it, before it does. Bytes are good if they were made after that commit. Of a shared store the
+ * reader asks what has changed since it last did, and notes that in the same way. */
 #include "sqlite.h"
 
 #include <openssl/evp.h>
@@ -13,21 +14,23 @@
 #include <stdlib.h>
 
 enum {
-        SLOTS = 8192, /* blocks that share one are made anew together */
         TAG_BYTES = 16,
-        FREE_BYTES_MIN = 256 << 20 /* of the store's disk */
+        FREE_BYTES_MIN = 256 << 20
 };
 
 typedef struct Changes {
-        _Atomic int64_t commits, last, of_block[SLOTS];
+        _Atomic int64_t commits, last, of_block[BLOCK_SLOTS];
 } Changes;
 
 struct Shelf {
         Changes *changes;
-        const char *store_path;
-        int64_t seen;       /* the transaction sees at least so many commits */
-        int64_t round_seen; /* likewise, when the last round began ... */
-        int64_t whole_seen; /* ... and the last one that came to its end; -1: it was emptied since */
+        Changes asked;               /* of a shared store ... */
+        int64_t stamps[BLOCK_SLOTS]; /* ... and what it has said the last time */
+        bool has_asked;              /* in this transaction */
+        const char *disk;            /* a path on the one whose last room is not for the shelf */
+        int64_t seen;                /* the transaction sees at least so many commits */
+        int64_t round_seen;          /* likewise, when the last round began ... */
+        int64_t whole_seen;          /* ... and the last one that came to its end; -1: it was emptied since */
         atomic_bool is_interrupted;
         sqlite3 *db; /* NULL: it is empty */
         sqlite3_stmt *has, *find, *put;
@@ -36,16 +39,19 @@ struct Shelf {
         const char *fault; /* why it takes nothing until the next round */
 };
 
-/* ---- the writer ------------------------------------------------------------------------------------------------- */
+/* ---- what has changed ------------------------------------------------------------------------------------------- */
+
+static void slot_change(Changes *c, uint64_t slot)
+{
+        const int64_t commit = atomic_load_explicit(&c->commits, memory_order_relaxed) + 1;
+        atomic_store_explicit(&c->of_block[slot], commit, memory_order_release);
+        atomic_store_explicit(&c->last, commit, memory_order_release);
+}
 
 static void change_note(void *userdata, int kind UNUSED, const char *db UNUSED, const char *table, sqlite3_int64 number)
 {
-        Changes *c = userdata;
-        if (strcmp(table, "cases") != 0)
-                return;
-        const int64_t commit = atomic_load_explicit(&c->commits, memory_order_relaxed) + 1;
-        atomic_store_explicit(&c->of_block[(uint64_t)number / BLOCK_CASES % SLOTS], commit, memory_order_release);
-        atomic_store_explicit(&c->last, commit, memory_order_release);
+        if (strcmp(table, "cases") == 0)
+                slot_change(userdata, (uint64_t)number / BLOCK_CASES % BLOCK_SLOTS);
 }
 
 /* The hook misses rows that REPLACE removes, and a DELETE without WHERE: no statement does either to cases. */
@@ -53,13 +59,31 @@ void changes_watch(Store *store)
 {
         store->changes = calloc(1, sizeof(Changes));
         must(store->changes);
-        if (*store_path(store)) /* one in memory has no readers */
+        if (*sqlite3_db_filename(store->db, "main")) /* one in memory has no readers */
                 (void)sqlite3_update_hook(store->db, change_note, store->changes);
 }
 
 void changes_committed(Store *store)
 {
         store->changes->commits++;
+}
+
+int shelf_catch_up(Store *reader)
+{
+        Shelf *s = reader->shelf;
+        if (!reader->is_shared || s->has_asked)
+                return 0;
+        int64_t stamps[BLOCK_SLOTS] = { 0 };
+        int r = reader->driver->stamps_find(reader, stamps);
+        if (r < 0)
+                return r;
+        for (size_t slot = 0; slot < BLOCK_SLOTS; slot++)
+                if (stamps[slot] != s->stamps[slot])
+                        slot_change(s->changes, slot);
+        memcpy(s->stamps, stamps, sizeof(stamps));
+        s->seen = ++s->changes->commits;
+        s->has_asked = true;
+        return 0;
 }
 
 /* ---- the file --------------------------------------------------------------------------------------------------- */
@@ -113,11 +137,12 @@ static bool cipher_run(Shelf *s, bool seals, int64_t block, int64_t count, Text 
                (!seals || EVP_CIPHER_CTX_ctrl(s->cipher, EVP_CTRL_GCM_GET_TAG, TAG_BYTES, to + from.len) == 1);
 }
 
-/* NULL: it is not there, or has changed since. */
-static Cursor *block_find(Shelf *s, sqlite3_stmt *statement, int64_t block)
+/* False: it is not there, or has changed since. */
+static bool block_find(Shelf *s, sqlite3_stmt *statement, int64_t block)
 {
-        Cursor *row = sqlite_bind(statement, VALUES(V_INTEGER(block), V_INTEGER(s->changes->of_block[block % SLOTS])));
-        return sqlite3_step(statement) == SQLITE_ROW ? row : NULL;
+        (void)sqlite3_bind_int64(statement, 1, block);
+        (void)sqlite3_bind_int64(statement, 2, s->changes->of_block[block % BLOCK_SLOTS]);
+        return sqlite3_step(statement) == SQLITE_ROW;
 }
 
 bool shelf_has(Shelf *s, int64_t block)
@@ -129,13 +154,13 @@ bool shelf_has(Shelf *s, int64_t block)
 
 Text shelf_get(Shelf *s, int64_t block, Arena *arena)
 {
-        Cursor *row = s->db ? block_find(s, s->find, block) : NULL;
-        const Text sealed = { row ? sqlite3_column_blob(s->find, 1) : NULL,
-                              row ? (size_t)sqlite3_column_bytes(s->find, 1) : 0 };
+        const bool has = s->db && block_find(s, s->find, block);
+        const Text sealed = { has ? sqlite3_column_blob(s->find, 1) : NULL,
+                              has ? (size_t)sqlite3_column_bytes(s->find, 1) : 0 };
         const size_t len = sealed.len - TAG_BYTES;
         char *open = sealed.data && sealed.len >= TAG_BYTES ? arena_stretch(arena, NULL, 0, len + 1) : NULL;
         const bool is_ours =
-                open && cipher_run(s, false, block, sqlite_driver.integer(row, 0), (Text){ sealed.data, len }, open);
+                open && cipher_run(s, false, block, sqlite3_column_int64(s->find, 0), (Text){ sealed.data, len }, open);
         (void)sqlite3_reset(s->find);
         return is_ours ? (Text){ open, len } : TEXT_NONE;
 }
@@ -146,27 +171,33 @@ static int block_put(Shelf *s, int64_t block, Text bytes)
         char *sealed = arena_alloc(arena, bytes.len + TAG_BYTES);
         if (!cipher_run(s, true, block, ++s->sealed, bytes, sealed))
                 return SQLITE_NOMEM;
-        (void)sqlite_bind(s->put, VALUES(V_INTEGER(block), V_INTEGER(s->seen), V_INTEGER(s->sealed),
-                                         { BOUND_BYTES, .text = { sealed, bytes.len + TAG_BYTES } }));
+        (void)sqlite3_bind_int64(s->put, 1, block);
+        (void)sqlite3_bind_int64(s->put, 2, s->seen);
+        (void)sqlite3_bind_int64(s->put, 3, s->sealed);
+        (void)sqlite3_bind_blob64(s->put, 4, sealed, bytes.len + TAG_BYTES, SQLITE_STATIC);
         (void)sqlite3_step(s->put);
         return sqlite3_reset(s->put);
 }
 
-/* Its file may be on the store's disk, whose last room is for alerts. */
+static const char *folder_of_file(void)
+{
+        const char *named = getenv("SQLITE_TMPDIR");
+        return named ? named : "/var/tmp";
+}
+
+/* Its file may be on the store's disk, or on that of a server on this machine, whose last room is for alerts. */
 static bool is_in_the_way(Shelf *s)
 {
         int pages_written = 0;
         if (s->db)
                 (void)sqlite3_db_status(s->db, SQLITE_DBSTATUS_CACHE_WRITE, &pages_written, &(int){ 0 }, false);
-        return pages_written > 0 && disk_free_bytes(s->store_path) < FREE_BYTES_MIN;
+        return pages_written > 0 && disk_free_bytes(s->disk) < FREE_BYTES_MIN;
 }
 
 /* Without a journal nothing is sure after a write that failed. */
 static void shelf_judge(Shelf *s, int code)
 {
-        s->fault = code != SQLITE_OK  ? sqlite3_errstr(code)
-                   : is_in_the_way(s) ? "the disk of the store is nearly full"
-                                      : NULL;
+        s->fault = code != SQLITE_OK ? sqlite3_errstr(code) : is_in_the_way(s) ? "the disk is nearly full" : NULL;
         if (s->fault)
                 shelf_empty(s);
 }
@@ -185,9 +216,9 @@ void shelf_open(const Store *store, Store *reader)
 {
         reader->shelf = calloc(1, sizeof(Shelf));
         must(reader->shelf);
-        reader->shelf->changes = store->changes;
+        reader->shelf->changes = store->is_shared ? &reader->shelf->asked : store->changes;
         reader->shelf->whole_seen = -1;
-        reader->shelf->store_path = store_path(store);
+        reader->shelf->disk = store->is_shared ? folder_of_file() : sqlite3_db_filename(store->db, "main");
 }
 
 void shelf_free(Shelf *shelf)
@@ -200,6 +231,7 @@ void shelf_free(Shelf *shelf)
 void shelf_begin(Shelf *shelf)
 {
         shelf->seen = shelf->changes->commits;
+        shelf->has_asked = false;
         shelf->is_interrupted = false;
 }
 
