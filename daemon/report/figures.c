@@ -249,7 +249,7 @@ static int case_audit(Counting *k, const double *values, bool is_in_whole, bool 
         for (int i = !isnan(values[FIGURE_IN_TIME_OWN]); i < AUDIT_MEASURES; i++)
                 if (!isnan(values[MEASURES[i]]))
                         audit_case_add(k->audit, i, cells, count);
-        return is_too_much(k) ? -EAGAIN : 0;
+        return is_too_much(k) ? -ERESTART : 0;
 }
 
 static int64_t at_least_of(const Counting *k, FigureId id)
@@ -286,7 +286,7 @@ static int figures_hide(Counting *k)
                         const uint64_t key = k->names[k->query->by[i]].items[j].key;
                         group_hide(k, &k->by[i].items[j], slice ? keys_cross(slice, key) : key);
                 }
-        return is_too_much(k) ? -EAGAIN : 0;
+        return is_too_much(k) ? -ERESTART : 0;
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -611,5 +611,5 @@ static int table_count(Store *store, const Config *config, const FigureQuery *qu
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
         const int r = table_count(store, config, query, !query->scope, arena, ret);
-        return r == -EAGAIN && query->scope ? table_count(store, config, query, true, arena, ret) : r;
+        return r == -ERESTART ? table_count(store, config, query, true, arena, ret) : r;
 }
