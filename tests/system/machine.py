@@ -130,7 +130,7 @@ class Bare:
     def run(self, script: str) -> str:
         """In /src, as root; the other tests go first."""
         return checked(["nice", "systemd-nspawn", "--register=no", "--keep-unit", "--quiet", "--pipe", "--resolv-conf=copy-host",
-                        "--timezone=off", f"--machine={self.folder.name.replace('_', '-')}", f"--directory={self.folder / 'root'}",
+                        "--timezone=off", f"--machine={self.folder.name.replace('_', '0')}", f"--directory={self.folder / 'root'}",
                         f"--bind={self.downloads}:/var/cache/apt/archives", "--chdir=/src", "sh", "-ec", script])
 
     def close(self) -> None:
