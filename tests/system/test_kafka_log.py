@@ -254,15 +254,14 @@ def test_holes_of_a_compacted_topic_and_its_tombstones_hold_up_nothing(env: Env)
     daemon = env.daemon(env.config(kafka, topic))
     read_and_stop(env, kafka, topic, daemon, kafka.produce(topic, made[:20], "--partition", 0))
     for i in range(20, 40):
-        last = kafka.produce(topic, made[i:i + 1])
+        kafka.produce(topic, made[i:i + 1])
     tombstone = kafka.produce_raw(topic, [raw_line(None, key=b"c-0")])[0]
     kafka.produce(topic, answers(41)[40:])
-    eventually(lambda: 0 < len(kafka.read(topic)) < 15, "the log is compacted", 60)
-    left = [r["offset"] for r in kafka.read(topic)]
-    assert max(left) > last[-1].offset and left != list(range(left[0], left[-1] + 1)), left
+    left = [22, 27, 37, 38, 39, tombstone.offset, 41]       # the last of each key: the cleaner may need several rounds
+    eventually(lambda: [r["offset"] for r in kafka.read(topic)] == left, "the log is compacted", 60)
     daemon.start()
     eventually(lambda: read_to(daemon, topic, max(left) + 1) and daemon.is_settled(), "it is read to its end")
-    assert daemon.ctl("status")["answers_read"] == len([offset for offset in left if offset >= 20])
+    assert daemon.ctl("status")["answers_read"] == len(left)
     assert [(d["offset"], d["reason"]) for d in daemon.ctl("dead-letters")] == [(tombstone.offset, "tombstone")]
     assert health(daemon) == "ok" and daemon.ctl("status")["kafka"]["gaps"] == 0, "holes are no gap"
     env.fault("Kafka: compaction has taken records away, tombstones are in the log", within=60, over="nothing to do",
