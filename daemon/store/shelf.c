@@ -9,6 +9,8 @@
  * reader asks what has changed since it last did, and notes that in the same way. */
 #include "sqlite.h"
 
+#include <libgen.h>
+#include <math.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 #include <stdlib.h>
@@ -27,7 +29,7 @@ struct Shelf {
         Changes asked;               /* of a shared store ... */
         int64_t stamps[BLOCK_SLOTS]; /* ... and what it has said the last time */
         bool has_asked;              /* in this transaction */
-        const char *disk;            /* a path on the one whose last room is not for the shelf */
+        const char *store_path;      /* NULL: it is shared */
         int64_t seen;                /* the transaction sees at least so many commits */
         int64_t round_seen;          /* likewise, when the last round began ... */
         int64_t whole_seen;          /* ... and the last one that came to its end; -1: it was emptied since */
@@ -179,10 +181,14 @@ static int block_put(Shelf *s, int64_t block, Text bytes)
         return sqlite3_reset(s->put);
 }
 
-static const char *folder_of_file(void)
+/* SQLite chooses the folder: by SQLITE_TMPDIR, by TMPDIR, and by what it can write to. */
+static double free_bytes_beside(sqlite3 *temporary)
 {
-        const char *named = getenv("SQLITE_TMPDIR");
-        return named ? named : "/var/tmp";
+        char *name = NULL;
+        (void)sqlite3_file_control(temporary, "main", SQLITE_FCNTL_TEMPFILENAME, &name);
+        const double bytes = name ? disk_free_bytes(dirname(name)) : NAN;
+        sqlite3_free(name);
+        return bytes;
 }
 
 /* Its file may be on the store's disk, or on that of a server on this machine, whose last room is for alerts. */
@@ -191,7 +197,8 @@ static bool is_in_the_way(Shelf *s)
         int pages_written = 0;
         if (s->db)
                 (void)sqlite3_db_status(s->db, SQLITE_DBSTATUS_CACHE_WRITE, &pages_written, &(int){ 0 }, false);
-        return pages_written > 0 && disk_free_bytes(s->disk) < FREE_BYTES_MIN;
+        return pages_written > 0 &&
+               (s->store_path ? disk_free_bytes(s->store_path) : free_bytes_beside(s->db)) < FREE_BYTES_MIN;
 }
 
 /* Without a journal nothing is sure after a write that failed. */
@@ -218,7 +225,7 @@ void shelf_open(const Store *store, Store *reader)
         must(reader->shelf);
         reader->shelf->changes = store->is_shared ? &reader->shelf->asked : store->changes;
         reader->shelf->whole_seen = -1;
-        reader->shelf->disk = store->is_shared ? folder_of_file() : sqlite3_db_filename(store->db, "main");
+        reader->shelf->store_path = store->is_shared ? NULL : sqlite3_db_filename(store->db, "main");
 }
 
 void shelf_free(Shelf *shelf)

@@ -384,7 +384,7 @@ static void without_room_for_the_shelf_rows_are_read_until_a_round_finds_some(vo
 
 static int nearly_full(const char *name, struct statfs *ret)
 {
-        assert_int_equal(statfs(name, ret), 0);
+        assert_string_equal(name, postgres_conninfo() ? getenv("TMPDIR") : path);
         *ret = (struct statfs){ .f_bsize = 4096, .f_bavail = 10000 };
         return 0;
 }
@@ -509,6 +509,8 @@ int main(void)
                 BESIDE(what_was_packed_is_not_used_when_the_database_has_gone_back),
                 BESIDE(a_change_by_hand_is_seen_and_holds_up_no_turn_at_the_case_beside_it),
         };
+        (void)unsetenv("SQLITE_TMPDIR");
+        (void)setenv("TMPDIR", "/tmp", true); /* where the shelf's file is then; SQLite looks only once */
         int failed = cmocka_run_group_tests(tests, NULL, NULL);
         return failed + (postgres_conninfo() ? cmocka_run_group_tests(of_postgresql, NULL, NULL)
                                              : cmocka_run_group_tests(of_sqlite, NULL, NULL));
