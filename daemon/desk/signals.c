@@ -48,18 +48,22 @@ static Text percent(const Ask *q, double share)
         return arena_textf(q->arena, "%.1f", 100 * share);
 }
 
-static void point_write(Ask *q, const Chart *chart, size_t i)
+static void point_write(const Charting *k, const Chart *chart, size_t i)
 {
+        Ask *q = k->q;
         const ChartPoint *p = &chart->points[i];
+        const bool is_enough = p->answers >= k->config->reports.at_least;
         json_object(&q->json, J_TEXT("from", tally_day_text(q->arena, p->first_day)),
                     J_TEXT("to", tally_day_text(q->arena, p->last_day)), J_INTEGER("answers", p->answers),
-                    J_INTEGER("unhappy", p->unhappy), J_RAW("percent", percent(q, chart_share(p))),
+                    J_RAW("unhappy", is_enough ? arena_textf(q->arena, "%lld", (long long)p->unhappy) : TEXT("null")),
+                    J_RAW("percent", is_enough ? percent(q, chart_share(p)) : TEXT("null")),
                     J_RAW("limit", chart->has_line ? percent(q, chart_limit(chart->line, p->answers)) : TEXT("null")),
                     J_BOOL("above", chart_is_above(chart, i)));
 }
 
-static void points_write(Ask *q, const Chart *chart, size_t shown)
+static void points_write(const Charting *k, const Chart *chart, size_t shown)
 {
+        Ask *q = k->q;
         if (chart->has_line)
                 json_members(&q->json, J_RAW("usual", percent(q, chart->line.centre)),
                              J_RAW("sigma_z", arena_textf(q->arena, "%.2f", chart->line.sigma_z)));
@@ -67,7 +71,7 @@ static void points_write(Ask *q, const Chart *chart, size_t shown)
                 json_field_integer(&q->json, "points_missing", CHART_POINTS_LEAST + 1 - (int64_t)chart->count);
         json_field_open(&q->json, "points", '[');
         for (size_t i = 0; i < MIN_OF(chart->count, shown); i++)
-                point_write(q, chart, i);
+                point_write(k, chart, i);
         json_close(&q->json, ']');
 }
 
@@ -211,6 +215,6 @@ void desk_chart(Ask *q, Turn *turn, WallTime now)
         json_close(&q->json, ']');
         if (!store_answered(q, turn, r < 0 ? r : shifts_write(&k)))
                 return;
-        points_write(q, &chart, (size_t)shown);
+        points_write(&k, &chart, (size_t)shown);
         json_close(&q->json, '}');
 }

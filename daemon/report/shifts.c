@@ -153,20 +153,23 @@ static int shift_see(Store *store, const Config *config, const Shift *shift, Wal
                            case_link, &(ShiftWalk){ shift, ret });
 }
 
-static Text share_write(JsonWriter *w, const char *key, const ChartPoint *p, const Notation *notation, Arena *arena)
+static Text share_write(JsonWriter *w, const char *key, const ChartPoint *p, int64_t at_least, const Notation *notation,
+                        Arena *arena)
 {
-        const double share = p->answers >= CHART_POINT_ANSWERS ? chart_share(p) : NAN;
+        const double share = p->answers >= MAX_OF(at_least, (int64_t)CHART_POINT_ANSWERS) ? chart_share(p) : NAN;
         json_field_number(w, key, share);
         return isnan(share) ? text_from(phrase(notation->language, PHRASE("too few to say")))
                             : quantity_text(QUANTITY_SHARE, share, notation, arena);
 }
 
-static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, const Notation *notation,
+static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sight, const ShiftReader *reader,
                         Arena *arena)
 {
-        const Text before = share_write(w, "before", &sight->before, notation, arena);
-        const Text during = share_write(w, "during", &sight->during, notation, arena);
-        const Text after = share_write(w, "after", &sight->after, notation, arena);
+        const Notation *notation = &(Notation){ reader->language };
+        const int64_t at_least = reader->config->reports.at_least;
+        const Text before = share_write(w, "before", &sight->before, at_least, notation, arena);
+        const Text during = share_write(w, "during", &sight->during, at_least, notation, arena);
+        const Text after = share_write(w, "after", &sight->after, at_least, notation, arena);
         const Text words = phrase_with(
                 arena, notation->language,
                 PHRASE("Of all answers, four weeks before: %before%. Then: %during%. The weeks after: %after%."),
@@ -185,7 +188,7 @@ int shift_write(JsonWriter *w, const Shift *shift, const ShiftReader *reader)
         if (r < 0)
                 return r;
         json_open(w, '{');
-        sight_write(w, shift, &sight, &(Notation){ reader->language }, words);
+        sight_write(w, shift, &sight, reader, words);
         json_field_open(w, "cases", '[');
         for (size_t i = 0; i < MIN_OF(sight.case_count, (size_t)SHIFT_CASES_MAX); i++)
                 json_object(
