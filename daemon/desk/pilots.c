@@ -1,4 +1,5 @@
 /* pilots.c - the verbs `pilot` and `baseline`: report/pilot.h in words. */
+#include <errno.h>
 #include <math.h>
 #include <sysexits.h>
 
@@ -30,6 +31,7 @@ static const struct {
         [FINDING_UNRECORDED] = { "unrecorded", PHRASE("cannot be known") },
         [FINDING_NO_CONTROL] = { "no-control", PHRASE("no control unit to compare with") },
         [FINDING_NO_BEFORE] = { "no-before", PHRASE("too little from before to compare with") },
+        [FINDING_TOO_FEW] = { "too-few", PHRASE("too few to say") },
         [FINDING_TOO_EARLY] = { "too-early", PHRASE("too early to say") },
         [FINDING_SAME] = { "same", PHRASE("no difference that matters") },
         [FINDING_BETTER] = { "better", PHRASE("better by %range%") },
@@ -43,6 +45,7 @@ typedef struct PilotSheet {
         const Config *config;
         Notation notation;
         Pilot pilot;
+        FigureQuery report; /* by unit, of the days that were asked for */
 } PilotSheet;
 
 #define SAY(s, ...) phrase_with((s)->arena, (s)->notation.language, __VA_ARGS__)
@@ -161,6 +164,7 @@ static bool pilot_take(Ask *q, Turn *turn, WallTime now, PilotSheet *s)
         if (!config->pilot.is_on)
                 return ask_fail(q, EX_CONFIG, "no customer is followed until closedloopd.conf says: pilot = { };");
         s->notation = reader.notation;
+        s->report = (FigureQuery){ from, until, now, .by = { BY_UNIT } };
         return store_answered(q, turn,
                               pilot_make(turn_store(turn), config, wall_is_set(from) ? zone_day(config->zone, from) : 0,
                                          MIN_OF(zone_day(config->zone, until), tomorrow), now, q->arena, &s->pilot));
@@ -284,8 +288,14 @@ static void return_write(const PilotSheet *s)
 void desk_pilot(Ask *q, Turn *turn, WallTime now)
 {
         PilotSheet s;
+        FigureTable report;
         bool has_shadow = false;
         if (!pilot_take(q, turn, now, &s))
+                return;
+        const int r = figures_make(turn_store(turn), s.config, &s.report, q->arena, &report);
+        if (r >= 0)
+                pilot_beside_report(&s.pilot, &report);
+        else if (r != -E2BIG && !store_answered(q, turn, r)) /* then nobody has such a report */
                 return;
         json_open(s.w, '{');
         head_write(&s);

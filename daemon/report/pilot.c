@@ -163,8 +163,8 @@ typedef struct Contrast {
         int64_t from, first_cut, last_cut, until;
 } Contrast;
 
-/* bounds: before lies between the first two, since between the last two. */
-static void contrast_add(const Piloting *k, Gauge g, const Moments *own, const int64_t *bounds, Contrast *c)
+/* bounds: before lies between the first two, since between the last two. False: they are too few. */
+static bool contrast_add(const Piloting *k, Gauge g, const Moments *own, const int64_t *bounds, Contrast *c)
 {
         const Moments control[2] = { days_sum(k, ARM_CONTROL, g, bounds[0], bounds[1]),
                                      days_sum(k, ARM_CONTROL, g, bounds[1], bounds[2]) };
@@ -172,7 +172,7 @@ static void contrast_add(const Piloting *k, Gauge g, const Moments *own, const i
         const double weight = (double)own[1].n;
         for (int side = 0; side < 2; side++)
                 if (own[side].n < at_least || control[side].n < at_least || control[side].n < LEAST[g])
-                        return;
+                        return false;
         for (int side = 0; side < 2; side++) {
                 c->live[side].n += own[side].n;
                 c->live[side].mean += weight * mean_of(own[side]);
@@ -185,6 +185,7 @@ static void contrast_add(const Piloting *k, Gauge g, const Moments *own, const i
         c->first_cut = MIN_OF(c->first_cut, bounds[1]);
         c->last_cut = MAX_OF(c->last_cut, bounds[1]);
         c->until = MAX_OF(c->until, bounds[2]);
+        return true;
 }
 
 static double control_variance(const Piloting *k, Gauge g, const Contrast *c, int64_t from, int64_t until)
@@ -200,9 +201,10 @@ static Estimate difference_of(const Piloting *k, Gauge g, PilotCell (*cells)[2])
 {
         const Pilot *p = k->pilot;
         Contrast c = { .from = p->until, .first_cut = p->until };
-        for (const PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
+        for (PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
                 if (u->arm == ARM_LIVE && cells)
-                        contrast_add(k, g, u->sides[g], (int64_t[]){ u->first_day, u->live_day, p->until }, &c);
+                        u->is_left_out[g] = !contrast_add(k, g, u->sides[g],
+                                                          (int64_t[]){ u->first_day, u->live_day, p->until }, &c);
                 else if (u->arm == ARM_LIVE)
                         contrast_add(k, g, u->halves[g], (int64_t[]){ u->first_day, middle_day(u), u->live_day }, &c);
         if (c.live[0].n < LEAST[g] || c.live[1].n < LEAST[g] || !gauge_is_recorded(k->config, g))
@@ -262,6 +264,8 @@ static void effect_make(const Piloting *k, Gauge g, PilotEffect *e)
         cells_fill(k, g, e->cells);
         e->difference = difference_of(k, g, e->cells);
         e->drift = difference_of(k, g, NULL);
+        for (size_t i = 0; e->difference.n == 0 && i < k->pilot->unit_count; i++)
+                k->pilot->units[i].is_left_out[g] = false;
         e->finding = !gauge_is_recorded(k->config, g) ? FINDING_UNRECORDED
                      : units[ARM_LIVE] == 0           ? FINDING_TOO_EARLY
                      : units[ARM_CONTROL] == 0        ? FINDING_NO_CONTROL
@@ -320,17 +324,60 @@ int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, 
         return 0;
 }
 
+/* ---- beside a report -------------------------------------------------------------------------------------------- */
+
+static bool is_in_live_cell(const Pilot *p, Text unit, Gauge g)
+{
+        for (const PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
+                if (text_equal(u->name, unit))
+                        return u->arm == ARM_LIVE && !u->is_left_out[g];
+        return false;
+}
+
+/* Mostly the pilot's customers are not the report's cases. Where they are as many, its sum is one more to subtract. That tells
+ * nothing new if the report shows each of these units, or its whole and each of the others. */
+static bool adds_to_report(const Pilot *p, Gauge g, const FigureTable *report, FigureId id)
+{
+        int64_t cases = 0;
+        bool hides_inside = false, hides_outside = !report->all.of[id].is_enough;
+        for (size_t i = 0; i < report->by[0].count; i++) {
+                const Figures *unit = &report->by[0].items[i];
+                const int64_t n = unit->of[id].estimate.n;
+                const bool is_inside = is_in_live_cell(p, unit->name, g), is_hidden = n > 0 && !unit->of[id].is_enough;
+                cases += is_inside ? n : 0;
+                hides_inside |= is_hidden && is_inside;
+                hides_outside |= is_hidden && !is_inside;
+        }
+        return cases == p->effects[g].cells[ARM_LIVE][1].n && hides_inside && hides_outside;
+}
+
+static void effect_hide(PilotEffect *e)
+{
+        e->cells[ARM_LIVE][1].mean = NAN;
+        e->finding = e->difference.n > 0 ? FINDING_TOO_FEW : e->finding;
+        e->difference = (Estimate){ 0, NAN, NAN, NAN };
+}
+
+void pilot_beside_report(Pilot *pilot, const FigureTable *report)
+{
+        if (adds_to_report(pilot, GAUGE_IN_TIME, report, FIGURE_IN_TIME))
+                effect_hide(&pilot->effects[GAUGE_IN_TIME]);
+        if (adds_to_report(pilot, GAUGE_SECOND_SCORE, report, FIGURE_SECOND_SCORE))
+                effect_hide(&pilot->effects[GAUGE_SECOND_SCORE]);
+}
+
 /* ---- before ----------------------------------------------------------------------------------------------------- */
 
-/* The pilot shows an arm's sum: that less the units that are shown must be enough customers, too. */
-static void arm_show(Pilot *p, Arm arm, Gauge g, int64_t at_least)
+/* The pilot shows an arm's sum, without those that it leaves out. Either sum less the units that are shown must be enough
+ * customers, too. */
+static void part_show(Pilot *p, Arm arm, bool is_left_out, Gauge g, int64_t at_least)
 {
         PilotUnit *smallest = NULL;
         Moments all = { 0 };
         int64_t hidden = 0;
         for (PilotUnit *u = p->units; u < p->units + p->unit_count; u++) {
                 const Moments m = u->sides[g][0];
-                if (u->arm != arm)
+                if (u->arm != arm || u->is_left_out[g] != is_left_out)
                         continue;
                 moments_join(&all, m);
                 u->is_shown[g] = m.n >= at_least;
@@ -353,10 +400,15 @@ int pilot_baseline(Store *store, const Config *config, WallTime now, Arena *aren
         if (r < 0)
                 return r;
         for (size_t i = 0, j = 0; i < pilot->unit_count && j < later.unit_count; j++) /* both are in the same order */
-                if (text_equal(pilot->units[i].name, later.units[j].name))
+                if (text_equal(pilot->units[i].name, later.units[j].name)) {
+                        memcpy(pilot->units[i].is_left_out, later.units[j].is_left_out,
+                               sizeof(later.units[j].is_left_out));
                         pilot->units[i++].arm = later.units[j].arm;
+                }
         for (Gauge g = 0; g < GAUGE_MAX; g++)
-                for (Arm arm = 0; arm < ARM_MAX && gauge_is_recorded(config, g); arm++)
-                        arm_show(pilot, arm, g, config->reports.at_least);
+                for (Arm arm = 0; arm < ARM_MAX && gauge_is_recorded(config, g); arm++) {
+                        part_show(pilot, arm, false, g, config->reports.at_least);
+                        part_show(pilot, arm, true, g, config->reports.at_least);
+                }
         return 0;
 }

@@ -9,6 +9,7 @@
 
 #include "config/config.h"
 #include "core/estimate.h"
+#include "report/figures.h"
 #include "store/store.h"
 
 typedef enum Arm {
@@ -23,6 +24,7 @@ typedef enum PilotFinding {
         FINDING_UNRECORDED, /* where nobody is told */
         FINDING_NO_CONTROL,
         FINDING_NO_BEFORE,
+        FINDING_TOO_FEW, /* it would tell of these, beside a report */
         FINDING_TOO_EARLY,
         FINDING_SAME,
         FINDING_BETTER,
@@ -37,6 +39,7 @@ typedef struct PilotUnit {
         int64_t customers, customers_before;
         Moments halves[GAUGE_MAX][2]; /* of the time before live_day */
         Moments sides[GAUGE_MAX][2];  /* before it, and since */
+        bool is_left_out[GAUGE_MAX];  /* live, but with too few for the difference that is told */
         bool is_shown[GAUGE_MAX];     /* in a baseline */
 } PilotUnit;
 
@@ -71,11 +74,13 @@ typedef struct Pilot {
         size_t unit_count;
         PilotEffect effects[GAUGE_MAX];
         PilotReturn roi;
-        Moments before[GAUGE_MAX]; /* of a baseline: all units together, but for an arm that has too few */
+        Moments before[GAUGE_MAX]; /* of a baseline: all units together, but for a part of the pilot that has too few */
 } Pilot;
 
 int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, WallTime now, Arena *arena,
                Pilot *ret) MUST_CHECK;
+/* For whoever reads both: takes away what the report less the pilot would tell. `report`: of the same days, first by unit. */
+void pilot_beside_report(Pilot *pilot, const FigureTable *report);
 
 bool gauge_is_recorded(const Config *config, Gauge gauge); /* also where nobody is told */
 /* The least difference that a pilot would find four times in five, if it is as long as this time before and half are live. */
