@@ -3,7 +3,7 @@
 VERSION := 0.1.0
 SAN ?=
 B := build$(if $(SAN),/$(SAN))
-CFLAGS ?= -O2 -g $(if $(SAN),,-D_FORTIFY_SOURCE=3)
+CFLAGS ?= $(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3)
 
 # The programs' small functions are inlined across their files: 4 % less time an answer. The tests link faster without.
 LTO := $(if $(SAN)$(findstring clang,$(CC)),,-flto=auto -ffat-lto-objects)
@@ -83,4 +83,4 @@ include systemd/install.mk tests/tests.mk tests/lint/lint.mk bench/bench.mk
 
 .PHONY: all clean help
 .SECONDARY:
--include $(shell find $(B) -name '*.d' 2>/dev/null)
+-include $(shell find $(addprefix $(B)/,daemon tests bench analyzed) -name '*.d' 2>/dev/null)

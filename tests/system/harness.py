@@ -19,6 +19,7 @@ import json
 import os
 import shutil
 import signal
+import socket
 import sqlite3
 import subprocess
 import time
@@ -444,8 +445,22 @@ class Daemon:
         seen = [value for series, value in values.items() if series.split("{")[0] in busy]
         return bool(seen) and not any(seen) and self.ctl("status")["kafka"]["undecided"] == 0
 
+    def status_at_socket(self) -> Optional[dict]:
+        """Tests poll it, and to start closedloopctl each time was a tenth of their work. None: it is to say what is wrong."""
+        try:
+            with socket.socket(socket.AF_UNIX) as peer, peer.makefile("rb") as answer:
+                peer.settimeout(WAIT_SECONDS_MAX)
+                peer.connect(self.socket)
+                peer.sendall(b'{"args": ["status"]}\n')
+                said = json.load(answer)
+            return said["data"] if said["exit"] == 0 else None
+        except (OSError, ValueError):
+            return None
+
     def ctl(self, *arguments: Any) -> Any:
         """A verb of closedloopctl, answered as JSON (None when it says nothing)."""
+        if arguments == ("status",) and (status := self.status_at_socket()):
+            return status
         done = subprocess.run([str(CTL), "-s", self.socket, "--json", *map(str, arguments)], stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False)
         if done.returncode != 0:

@@ -15,7 +15,7 @@ def eventually(condition: Callable[[], Any], what: str, seconds_max: float = WAI
     while not (result := condition()):
         if time.monotonic() > until:
             raise AssertionError(f"not within {seconds_max:g} s: {what}")
-        time.sleep(0.02)
+        time.sleep(0.04)
     return result
 
 

@@ -29,7 +29,7 @@ PARTITIONS, ACT_PARTITIONS = 6, 3
 ANSWERS_A_SECOND = 10
 RUNG_SECONDS = (0, 2, 4)
 CLOCKS = (0, 600, -600)                 # seconds by which those of the three machines are wrong, all along
-BROKERS = ("--brief", "default.replication.factor=3", "offsets.topic.replication.factor=3", "min.insync.replicas=2",
+BROKERS = ("default.replication.factor=3", "offsets.topic.replication.factor=3", "min.insync.replicas=2",
            "broker.session.timeout.ms=9000")
 POLICY = {"window": f"{RUNG_SECONDS[2]} seconds", "least_notice": "0 minutes", "ladder": (
     {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
