@@ -291,7 +291,7 @@ static void a_crowd_in_the_first_rung_leaves_room_for_the_others(void **state UN
         };
         static Person crowd[CROWD + 1];
         static Text members[CROWD];
-        static char names[CROWD][8];
+        static char names[CROWD][16];
         for (int i = 0; i < CROWD; i++) {
                 (void)snprintf(names[i], sizeof(names[i]), "c%03d", i);
                 members[i] = text_from(names[i]);
