@@ -200,11 +200,13 @@ def test_a_turn_thread_that_hangs_is_started_again_by_the_watchdog(env: Env):
     hang(env, "turn", "the turn thread")
 
 
-def stop_while_hung(thread: str) -> Machine:
+def stop_while_hung(thread: str, *settings: str) -> Machine:
     found = machine()
-    found.drop_in("[Service]", "TimeoutStopSec=4")
+    found.drop_in("[Service]", *settings)
     found.ask("systemctl", "start", UNIT)
     stopped = StoppedThread(found.outside(int(found.show("MainPID"))), thread)
+    asked_for = found.run("timeout", 1, "closedloopctl", "contact", 1, "--by", "ana")
+    assert asked_for.returncode == 124, f"a turn is under way, and stays so: {asked_for}"
     found.ask("systemctl", "stop", "--no-block", UNIT)
     eventually(stopped.has_ended, "it ends", 30)
     eventually(lambda: found.show("ActiveState") in ("inactive", "failed"), "systemd knows", 30)
@@ -214,10 +216,10 @@ def stop_while_hung(thread: str) -> Machine:
 
 def test_a_stop_waits_for_ever_neither_for_a_turn_nor_for_a_loop_that_hangs(env: Env):
     found = stop_while_hung("turn")
-    assert found.show("Result") == "success" and "a turn did not end in time" in found.journal(), "it gives up by itself"
+    assert found.show("Result") == "success", f"it gives up by itself:\n{found.journal()}"
     env.fault("Process: the turn thread hangs while the service is stopped", within=30, over="nothing to do", log=found.journal(),
               noticed="systemctl stop takes some seconds; what was not committed is read again", logged="a turn did not end in time")
-    found = stop_while_hung("closedloopd")
+    found = stop_while_hung("closedloopd", "TimeoutStopSec=4")
     assert found.show("Result") == "timeout" and "timed out. Killing." in found.journal(), "systemd sees to it"
     env.fault("Process: the loop hangs while the service is stopped", within=30, over="nothing to do", log=found.journal(),
               noticed="systemctl stop takes TimeoutStopSec= (half a minute as installed; four seconds in the test)",
