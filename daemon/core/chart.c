@@ -113,12 +113,12 @@ static void points_gather(TallyList history, int64_t answers, Chart *chart)
         }
 }
 
-static void chart_of(TallyList history, bool is_count, Chart *ret)
+void chart_make(TallyList history, bool is_count, int64_t at_least, Chart *ret)
 {
         ChartPoint usual[CHART_POINTS_MAX];
         size_t count = 0;
         *ret = (Chart){ 0 };
-        points_gather(history, is_count ? CHART_COUNT_ANSWERS : CHART_POINT_ANSWERS, ret);
+        points_gather(history, MAX_OF(at_least, (int64_t)(is_count ? CHART_COUNT_ANSWERS : CHART_POINT_ANSWERS)), ret);
         ret->has_line = ret->count > CHART_POINTS_LEAST;
         if (!ret->has_line)
                 return;
@@ -130,16 +130,6 @@ static void chart_of(TallyList history, bool is_count, Chart *ret)
                         usual[count++] = ret->points[i];
         if (2 * count >= ret->count) /* else it is they that are usual by now */
                 ret->line = line_of(usual, count, is_count);
-}
-
-void chart_make(TallyList history, Chart *ret)
-{
-        chart_of(history, false, ret);
-}
-
-void chart_make_of_counts(TallyList history, Chart *ret)
-{
-        chart_of(history, true, ret);
 }
 
 ChartBand chart_band(const double *values, size_t count)

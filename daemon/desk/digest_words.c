@@ -371,8 +371,8 @@ static int variation_write(const Digesting *g)
                 const Text cause = g->config->causes[i], said = name_text(g, cause);
                 Variation most = VARIATION_UNKNOWN, found;
                 for (size_t j = 0; j < count; j++) {
-                        int r = series_variation(turn_store(g->turn), (ChartSeries){ units[j], cause }, g->days[1],
-                                                 g->days[0], &found);
+                        int r = series_variation(turn_store(g->turn), g->config, (ChartSeries){ units[j], cause },
+                                                 g->days[1], g->days[0], &found);
                         if (r < 0)
                                 return r;
                         if (found == VARIATION_SPECIAL)

@@ -48,22 +48,18 @@ static Text percent(const Ask *q, double share)
         return arena_textf(q->arena, "%.1f", 100 * share);
 }
 
-static void point_write(const Charting *k, const Chart *chart, size_t i)
+static void point_write(Ask *q, const Chart *chart, size_t i)
 {
-        Ask *q = k->q;
         const ChartPoint *p = &chart->points[i];
-        const bool is_enough = p->answers >= k->config->reports.at_least;
         json_object(&q->json, J_TEXT("from", tally_day_text(q->arena, p->first_day)),
                     J_TEXT("to", tally_day_text(q->arena, p->last_day)), J_INTEGER("answers", p->answers),
-                    J_RAW("unhappy", is_enough ? arena_textf(q->arena, "%lld", (long long)p->unhappy) : TEXT("null")),
-                    J_RAW("percent", is_enough ? percent(q, chart_share(p)) : TEXT("null")),
+                    J_INTEGER("unhappy", p->unhappy), J_RAW("percent", percent(q, chart_share(p))),
                     J_RAW("limit", chart->has_line ? percent(q, chart_limit(chart->line, p->answers)) : TEXT("null")),
                     J_BOOL("above", chart_is_above(chart, i)));
 }
 
-static void points_write(const Charting *k, const Chart *chart, size_t shown)
+static void points_write(Ask *q, const Chart *chart, size_t shown)
 {
-        Ask *q = k->q;
         if (chart->has_line)
                 json_members(&q->json, J_RAW("usual", percent(q, chart->line.centre)),
                              J_RAW("sigma_z", arena_textf(q->arena, "%.2f", chart->line.sigma_z)));
@@ -71,7 +67,7 @@ static void points_write(const Charting *k, const Chart *chart, size_t shown)
                 json_field_integer(&q->json, "points_missing", CHART_POINTS_LEAST + 1 - (int64_t)chart->count);
         json_field_open(&q->json, "points", '[');
         for (size_t i = 0; i < MIN_OF(chart->count, shown); i++)
-                point_write(k, chart, i);
+                point_write(q, chart, i);
         json_close(&q->json, ']');
 }
 
@@ -104,12 +100,12 @@ static int series_write(const Charting *k, Text cause, Chart *chart)
         int r = series_load(turn_store(k->turn), &series, arena);
         if (r < 0)
                 return r;
-        series_chart(&series, k->today, chart);
+        series_chart(&series, k->config, k->today, chart);
         for (size_t i = 0; i < chart->count; i++) {
                 const ChartPoint *p = &chart->points[i];
                 points[chart->count - 1 - i] = (PlotPoint){
                         tally_day_text(arena, p->last_day),
-                        p->answers >= k->config->reports.at_least ? chart_share(p) : NAN,
+                        chart_share(p),
                         .high = chart->has_line ? chart_limit(chart->line, p->answers) : 0,
                         .n = p->answers,
                         .is_marked = chart_is_above(chart, i),
@@ -215,6 +211,6 @@ void desk_chart(Ask *q, Turn *turn, WallTime now)
         json_close(&q->json, ']');
         if (!store_answered(q, turn, r < 0 ? r : shifts_write(&k)))
                 return;
-        points_write(&k, &chart, (size_t)shown);
+        points_write(q, &chart, (size_t)shown);
         json_close(&q->json, '}');
 }

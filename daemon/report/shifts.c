@@ -58,12 +58,13 @@ int64_t series_last_day(const ChartSeries *s, int64_t today)
         return today - 1 - (s->cause.data ? CHART_CAUSE_DAYS : 0);
 }
 
-void series_chart(const ChartSeries *s, int64_t today, Chart *ret)
+void series_chart(const ChartSeries *s, const Config *config, int64_t today, Chart *ret)
 {
-        (s->cause.data ? chart_make_of_counts : chart_make)(tallies_until(s->days, series_last_day(s, today)), ret);
+        chart_make(tallies_until(s->days, series_last_day(s, today)), s->cause.data != NULL, config->reports.at_least,
+                   ret);
 }
 
-int series_variation(Store *store, ChartSeries s, int64_t from, int64_t until, Variation *ret)
+int series_variation(Store *store, const Config *config, ChartSeries s, int64_t from, int64_t until, Variation *ret)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         int r = series_load(store, &s, arena);
@@ -73,7 +74,7 @@ int series_variation(Store *store, ChartSeries s, int64_t from, int64_t until, V
         *ret = VARIATION_UNKNOWN;
         for (int64_t day = from + 1; day <= until && r >= 0 && *ret != VARIATION_SPECIAL; day++) {
                 Chart chart;
-                series_chart(&s, day, &chart);
+                series_chart(&s, config, day, &chart);
                 if (chart.has_line && has_any && chart.points[0].last_day == series_last_day(&s, day))
                         *ret = chart_is_above(&chart, 0) ? VARIATION_SPECIAL : VARIATION_COMMON;
         }

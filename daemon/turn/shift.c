@@ -133,12 +133,12 @@ int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *k
         if (r < 0)
                 return r;
         if (known) {
-                series_chart(&series, round->day, &chart);
+                series_chart(&series, w->turn->config, round->day, &chart);
                 bool is_over = chart_is_back(&chart) && chart.points[0].last_day > series_last_day(&series, known->day);
                 return is_over ? store_signal_remove(w->store, signal.kind, signal.name) : 0;
         }
         for (int64_t day = MAX_OF(round->first_day, round->day - DAYS_BACK_MAX) + 1; day <= round->day; day++) {
-                series_chart(&series, day, &chart);
+                series_chart(&series, w->turn->config, day, &chart);
                 if (chart_is_above(&chart, 0) && chart.points[0].last_day == series_last_day(&series, day))
                         return shift_begin(w, signal, &series, &chart);
         }

@@ -45,8 +45,7 @@ typedef struct Chart {
         ChartLine line; /* of all but the newest, and those far above it */
 } Chart;
 
-void chart_make(TallyList history, Chart *ret);
-void chart_make_of_counts(TallyList history, Chart *ret);
+void chart_make(TallyList history, bool is_count, int64_t at_least, Chart *ret); /* answers in a point, if that is more */
 const char *chart_kind(ChartLine line); /* "p", "u", or Laney's where the points differ more than by chance */
 bool chart_is_above(const Chart *chart, size_t point);
 bool chart_is_back(const Chart *chart); /* the newest three together are not above the centre */

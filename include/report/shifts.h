@@ -17,7 +17,7 @@ Text series_name(Text unit, Text cause, Arena *arena); /* of a TALLY_CAUSE; with
 bool series_of_name(const Config *config, Text name, ChartSeries *ret); /* false: no cause of a unit that there is */
 int series_load(Store *store, ChartSeries *s, Arena *arena) MUST_CHECK;
 int64_t series_last_day(const ChartSeries *s, int64_t today); /* that can be judged */
-void series_chart(const ChartSeries *s, int64_t today, Chart *ret);
+void series_chart(const ChartSeries *s, const Config *config, int64_t today, Chart *ret);
 
 /* In rising order of what it asks of a leader. */
 typedef enum Variation {
@@ -27,7 +27,7 @@ typedef enum Variation {
 } Variation;
 
 /* Of the days that were judged after the day `from` began, up to when `until` did. */
-int series_variation(Store *store, ChartSeries s, int64_t from, int64_t until, Variation *ret) MUST_CHECK;
+int series_variation(Store *store, const Config *config, ChartSeries s, int64_t from, int64_t until, Variation *ret) MUST_CHECK;
 
 /* Those that this person leads or has people in; absent: all. */
 Text *units_under(const Config *config, Text under, WallTime now, Arena *arena, size_t *ret_count);

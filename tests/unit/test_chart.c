@@ -42,7 +42,7 @@ static TallyList history_make(const Steady *unit, Tally *days, int count)
 }
 
 /* From a unit's first limit on, as the service goes about it. */
-static double days_per_false_alarm(const Steady *unit, void (*make)(TallyList, Chart *))
+static double days_per_false_alarm(const Steady *unit, bool is_count)
 {
         int days = 0, alarms = 0;
         while (days < 20000) {
@@ -51,7 +51,7 @@ static double days_per_false_alarm(const Steady *unit, void (*make)(TallyList, C
                 bool has_shifted = false;
                 for (int day = 1; day <= DAYS; day++) {
                         Chart chart;
-                        make(tallies_until(history, day), &chart);
+                        chart_make(tallies_until(history, day), is_count, 0, &chart);
                         days += chart.has_line;
                         alarms += !has_shifted && chart_is_above(&chart, 0);
                         has_shifted = has_shifted ? !chart_is_back(&chart) : chart_is_above(&chart, 0);
@@ -66,7 +66,7 @@ static void false_alarms_are_as_rare_as_stated(void **state UNUSED)
                                         { 300, 0.02, 0.2 }, { 300, 0.15, 0 }, { 300, 0.15, 0.2 }, { 2000, 0.15, 0.2 } };
         srand48(1);
         for (const Steady *unit = UNITS; unit < UNITS + COUNT_OF(UNITS); unit++) {
-                double days = days_per_false_alarm(unit, chart_make);
+                double days = days_per_false_alarm(unit, false);
                 print_message("%4d answers a day, %2.0f %% unhappy, swing %2.0f %%: a false alarm in %.0f days\n",
                               unit->answers, 100 * unit->share, 100 * unit->swing, days);
                 assert_true(days > CHART_FALSE_ALARM_DAYS);
@@ -80,7 +80,7 @@ static void so_are_those_of_a_cause(void **state UNUSED)
         };
         srand48(1);
         for (const Steady *unit = UNITS; unit < UNITS + COUNT_OF(UNITS); unit++) {
-                double days = days_per_false_alarm(unit, chart_make_of_counts);
+                double days = days_per_false_alarm(unit, true);
                 print_message("%4d answers a day, %3.1f %% with the cause: a false alarm in %.0f days\n", unit->answers,
                               100 * unit->share, days);
                 assert_true(days > CHART_FALSE_ALARM_DAYS);
@@ -114,7 +114,7 @@ static void a_share_that_doubles_is_seen_the_day_after_also_behind_an_earlier_di
                 TallyList history = history_make(&(Steady){ 200, 0.15, 0 }, days, COUNT_OF(days));
                 days[0] = day_make(&(Steady){ 200, 0.3, 0 }, 70);
                 days[10].answers = days[10].unhappy = 1000;
-                chart_make(history, &chart);
+                chart_make(history, false, 0, &chart);
                 seen += chart_is_above(&chart, 0);
         }
         assert_in_range(seen, 180, 200);
@@ -136,7 +136,7 @@ static void the_first_unhappy_answer_ever_is_no_shift(void **state UNUSED)
         TallyList history = history_make(&(Steady){ 400, 0, 0 }, days, COUNT_OF(days));
         days[0].answers = CHART_POINT_ANSWERS;
         for (days[0].unhappy = 1; days[0].unhappy <= 5; days[0].unhappy += 4) {
-                chart_make(history, &chart);
+                chart_make(history, false, 0, &chart);
                 assert_int_equal(chart_is_above(&chart, 0), days[0].unhappy > 1);
         }
 }
