@@ -294,7 +294,7 @@ void desk_pilot(Ask *q, Turn *turn, WallTime now)
                 return;
         const int r = figures_make(turn_store(turn), s.config, &s.report, q->arena, &report);
         if (r >= 0)
-                pilot_beside_report(&s.pilot, &report);
+                pilot_beside_report(&s.pilot, &report, s.config->reports.at_least);
         else if (r != -E2BIG && !store_answered(q, turn, r)) /* then nobody has such a report */
                 return;
         json_open(s.w, '{');

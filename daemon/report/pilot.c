@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <math.h>
+#include <stdlib.h>
 
 enum {
         DAYS_MAX = 3660,
@@ -334,9 +335,9 @@ static bool is_in_live_cell(const Pilot *p, Text unit, Gauge g)
         return false;
 }
 
-/* Mostly the pilot's customers are not the report's cases. Where they are as many, its sum is one more to subtract. That tells
- * nothing new if the report shows each of these units, or its whole and each of the others. */
-static bool adds_to_report(const Pilot *p, Gauge g, const FigureTable *report, FigureId id)
+/* Mostly the pilot's customers are not the report's cases. Where they are nearly as many, its sum is one more to subtract. That
+ * tells nothing new if the report shows each of these units, or its whole and each of the others. */
+static bool adds_to_report(const Pilot *p, Gauge g, const FigureTable *report, FigureId id, int64_t at_least)
 {
         int64_t cases = 0;
         bool hides_inside = false, hides_outside = !report->all.of[id].is_enough;
@@ -348,7 +349,7 @@ static bool adds_to_report(const Pilot *p, Gauge g, const FigureTable *report, F
                 hides_inside |= is_hidden && is_inside;
                 hides_outside |= is_hidden && !is_inside;
         }
-        return cases == p->effects[g].cells[ARM_LIVE][1].n && hides_inside && hides_outside;
+        return llabs(cases - p->effects[g].cells[ARM_LIVE][1].n) < at_least && hides_inside && hides_outside;
 }
 
 static void effect_hide(PilotEffect *e)
@@ -358,11 +359,11 @@ static void effect_hide(PilotEffect *e)
         e->difference = (Estimate){ 0, NAN, NAN, NAN };
 }
 
-void pilot_beside_report(Pilot *pilot, const FigureTable *report)
+void pilot_beside_report(Pilot *pilot, const FigureTable *report, int64_t at_least)
 {
-        if (adds_to_report(pilot, GAUGE_IN_TIME, report, FIGURE_IN_TIME))
+        if (adds_to_report(pilot, GAUGE_IN_TIME, report, FIGURE_IN_TIME, at_least))
                 effect_hide(&pilot->effects[GAUGE_IN_TIME]);
-        if (adds_to_report(pilot, GAUGE_SECOND_SCORE, report, FIGURE_SECOND_SCORE))
+        if (adds_to_report(pilot, GAUGE_SECOND_SCORE, report, FIGURE_SECOND_SCORE, at_least))
                 effect_hide(&pilot->effects[GAUGE_SECOND_SCORE]);
 }
 

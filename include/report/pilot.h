@@ -80,7 +80,7 @@ typedef struct Pilot {
 int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, WallTime now, Arena *arena,
                Pilot *ret) MUST_CHECK;
 /* For whoever reads both: takes away what the report less the pilot would tell. `report`: of the same days, first by unit. */
-void pilot_beside_report(Pilot *pilot, const FigureTable *report);
+void pilot_beside_report(Pilot *pilot, const FigureTable *report, int64_t at_least);
 
 bool gauge_is_recorded(const Config *config, Gauge gauge); /* also where nobody is told */
 /* The least difference that a pilot would find four times in five, if it is as long as this time before and half are live. */

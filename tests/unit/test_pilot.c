@@ -164,8 +164,8 @@ static void a_difference_is_kept_back_only_if_it_adds_to_what_the_report_says(vo
                         { TEXT("Isle"), .of[FIGURE_IN_TIME] = { .estimate.n = 4 + is_shown, .is_enough = is_shown } },
                         { TEXT("North"), .of[FIGURE_IN_TIME] = { .estimate.n = 100, .is_enough = is_shown } }
                 };
-                pilot_beside_report(&p,
-                                    &(FigureTable){ .all.of[FIGURE_IN_TIME].is_enough = true, .by = { { units, 2 } } });
+                pilot_beside_report(
+                        &p, &(FigureTable){ .all.of[FIGURE_IN_TIME].is_enough = true, .by = { { units, 2 } } }, 5);
                 const PilotEffect *e = &p.effects[GAUGE_IN_TIME];
                 assert_int_equal(e->finding, is_shown ? FINDING_BETTER : FINDING_TOO_FEW);
                 const double told[] = { e->difference.value, e->difference.low, e->difference.high,
