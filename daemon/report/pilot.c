@@ -164,16 +164,32 @@ typedef struct Contrast {
         int64_t from, first_cut, last_cut, until;
 } Contrast;
 
-/* bounds: before lies between the first two, since between the last two. False: they are too few. */
-static bool contrast_add(const Piloting *k, Gauge g, const Moments *own, const int64_t *bounds, Contrast *c)
+/* A live unit before and since a day, and the control units on the same days. */
+typedef struct Comparison {
+        int64_t bounds[3];
+        const Moments *own;
+        Moments control[2];
+} Comparison;
+
+/* is_drift: the halves of the time before. False: either has too few on a side. */
+static bool comparison_of(const Piloting *k, Gauge g, const PilotUnit *u, bool is_drift, Comparison *ret)
 {
-        const Moments control[2] = { days_sum(k, ARM_CONTROL, g, bounds[0], bounds[1]),
-                                     days_sum(k, ARM_CONTROL, g, bounds[1], bounds[2]) };
         const int64_t at_least = k->config->reports.at_least;
+        bool is_enough = u->arm == ARM_LIVE;
+        *ret = is_drift ? (Comparison){ { u->first_day, middle_day(u), u->live_day }, u->halves[g] }
+                        : (Comparison){ { u->first_day, u->live_day, k->pilot->until }, u->sides[g] };
+        for (int side = 0; side < 2 && is_enough; side++) {
+                ret->control[side] = days_sum(k, ARM_CONTROL, g, ret->bounds[side], ret->bounds[side + 1]);
+                is_enough = ret->own[side].n >= at_least && ret->control[side].n >= MAX_OF(at_least, LEAST[g]);
+        }
+        return is_enough;
+}
+
+static void contrast_add(const Piloting *k, const Comparison *unit, Contrast *c)
+{
+        const Moments *own = unit->own, *control = unit->control;
+        const int64_t *bounds = unit->bounds;
         const double weight = (double)own[1].n;
-        for (int side = 0; side < 2; side++)
-                if (own[side].n < at_least || control[side].n < at_least || control[side].n < LEAST[g])
-                        return false;
         for (int side = 0; side < 2; side++) {
                 c->live[side].n += own[side].n;
                 c->live[side].mean += weight * mean_of(own[side]);
@@ -186,7 +202,6 @@ static bool contrast_add(const Piloting *k, Gauge g, const Moments *own, const i
         c->first_cut = MIN_OF(c->first_cut, bounds[1]);
         c->last_cut = MAX_OF(c->last_cut, bounds[1]);
         c->until = MAX_OF(c->until, bounds[2]);
-        return true;
 }
 
 static double control_variance(const Piloting *k, Gauge g, const Contrast *c, int64_t from, int64_t until)
@@ -202,12 +217,10 @@ static Estimate difference_of(const Piloting *k, Gauge g, PilotCell (*cells)[2])
 {
         const Pilot *p = k->pilot;
         Contrast c = { .from = p->until, .first_cut = p->until };
-        for (PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
-                if (u->arm == ARM_LIVE && cells)
-                        u->is_left_out[g] = !contrast_add(k, g, u->sides[g],
-                                                          (int64_t[]){ u->first_day, u->live_day, p->until }, &c);
-                else if (u->arm == ARM_LIVE)
-                        contrast_add(k, g, u->halves[g], (int64_t[]){ u->first_day, middle_day(u), u->live_day }, &c);
+        Comparison unit;
+        for (size_t i = 0; i < p->unit_count; i++)
+                if (comparison_of(k, g, &p->units[i], !cells, &unit))
+                        contrast_add(k, &unit, &c);
         if (c.live[0].n < LEAST[g] || c.live[1].n < LEAST[g] || !gauge_is_recorded(k->config, g))
                 return (Estimate){ 0, NAN, NAN, NAN };
         const double weight = (double)c.live[1].n;
@@ -265,8 +278,8 @@ static void effect_make(const Piloting *k, Gauge g, PilotEffect *e)
         cells_fill(k, g, e->cells);
         e->difference = difference_of(k, g, e->cells);
         e->drift = difference_of(k, g, NULL);
-        for (size_t i = 0; e->difference.n == 0 && i < k->pilot->unit_count; i++)
-                k->pilot->units[i].is_left_out[g] = false;
+        for (PilotUnit *u = k->pilot->units; e->difference.n > 0 && u < k->pilot->units + k->pilot->unit_count; u++)
+                u->is_left_out[g] = u->arm == ARM_LIVE && !comparison_of(k, g, u, false, &(Comparison){ 0 });
         e->finding = !gauge_is_recorded(k->config, g) ? FINDING_UNRECORDED
                      : units[ARM_LIVE] == 0           ? FINDING_TOO_EARLY
                      : units[ARM_CONTROL] == 0        ? FINDING_NO_CONTROL
