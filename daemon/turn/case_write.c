@@ -105,8 +105,7 @@ int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret)
                 news_say(w->turn, &(NewsItem){ NEWS_HELD, { ret->next.number } });
         if (ret->next.is_held)
                 number_set_add(&w->turn->held, ret->next.number);
-        else
-                work_note(w, unheld, ret->next.number);
+        work_note(w, holds, ret->next.is_held ? ret->next.number : -ret->next.number);
         if (wall_is_set(ret->next.due_at))
                 w->turn->due_at = wall_earlier(w->turn->due_at, ret->next.due_at);
         s->c = ret->next;

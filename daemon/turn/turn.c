@@ -561,8 +561,8 @@ static void work_committed(Work *w)
                 number_set_remove(&turn->out, w->returned[i]);
         for (size_t i = 0; i < w->sent_count; i++)
                 number_set_add(&turn->out, w->sent[i]);
-        for (size_t i = 0; i < w->unheld_count; i++)
-                number_set_remove(&turn->held, w->unheld[i]);
+        for (size_t i = 0; i < w->holds_count; i++) /* one turn may decide twice about a case: the last counts */
+                (w->holds[i] > 0 ? number_set_add : number_set_remove)(&turn->held, llabs(w->holds[i]));
 }
 
 /* A batch may be tried again for days, while a disk is full. */

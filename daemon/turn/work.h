@@ -143,8 +143,8 @@ typedef struct Work {
         size_t sent_count, sent_capacity;
         int64_t *returned; /* deliveries whose result is in this batch: no longer out once it is committed */
         size_t returned_count, returned_capacity;
-        int64_t *unheld; /* cases that are no longer held once this is committed */
-        size_t unheld_count, unheld_capacity;
+        int64_t *holds; /* what was decided, in order: a case's number if it is held, its negative if not */
+        size_t holds_count, holds_capacity;
         int64_t *woken; /* cases to be looked at because of a result */
         size_t woken_count, woken_capacity, woken_done;
 } Work;

@@ -133,6 +133,18 @@ static void promise_replay(World *w, Case *c, Arena *arena)
                 fail(w, "S5: case %lld replayed has another %s than the stored one", (long long)c->number, field);
 }
 
+/* Only an alert that is on its way, or still to be decided, can end the wait. */
+static bool alert_is_to_come(World *w, const Case *c)
+{
+        AlertState alert;
+        check(w, store_alert_state(turn_store(w->stage.turn), c->number, c->epoch, &alert, &(WallTime){ 0 }),
+              "read an alert");
+        bool is_to_come = alert == ALERT_PENDING;
+        for (size_t i = 0; i < c->steps.count; i++)
+                is_to_come |= is_owner_alert(c->steps.items[i].message, c->steps.items[i].why);
+        return is_to_come;
+}
+
 /* S3: an owner, and a next time. L1: nothing stays due. */
 static void promise_ladder(World *w, const Case *c)
 {
@@ -146,6 +158,8 @@ static void promise_ladder(World *w, const Case *c)
                 fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);
+        if (c->is_held && !alert_is_to_come(w, c))
+                fail(w, "S3: case %lld waits for an alert that is not on its way", (long long)c->number);
         if (!climbs && ((wall_is_set(c->due_at) && c->follow_ups.count == 0) || c->steps.count > 0))
                 fail(w, "S3: case %lld is not to be followed up and has a ladder", (long long)c->number);
         if (wall_is_set(c->due_at) && c->due_at.us <= w->stage.now.us && !w->in_doubt)
