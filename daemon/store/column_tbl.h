@@ -599,6 +599,7 @@ static const Column CASE_OWNER[] = {
         { AS("number", CaseOwner, place.number) },
         { OF(CaseOwner, owner) },
         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) },
+        { OF(CaseOwner, is_held) },
 };
 
 static const Column ABSENCE[] = {

@@ -171,7 +171,8 @@ int work_roster(Work *w)
         for (int i = 0; i < count && r >= 0 && !is_cut; i++) {
                 is_cut = slice_is_over(end);
                 turn->roster_after = cases[i].place;
-                if (work_may_hand_over(w, cases[i].owner, cases[i].away))
+                /* No time wakes one that is held: should the fate of its alert have been missed, it goes on here. */
+                if (cases[i].is_held || work_may_hand_over(w, cases[i].owner, cases[i].away))
                         r = work_due(w, cases[i].place.number);
                 if (r >= 0 && turn->has_new_calendar)
                         r = case_retime(w, cases[i].place.number);

@@ -382,6 +382,30 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         assert_int_equal(orphans_told(s), 2 * ANSWERS); /* joe and ben of the desk */
 }
 
+/* As an earlier version could leave it. */
+static void a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload(void **state)
+{
+        Scene *s = *state;
+        CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
+        batch_answer(s, batch, TUESDAY);
+        turn_run(s->turn, batch);
+        CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10);
+        Store *store = turn_store(s->turn);
+        Case c;
+        assert_int_equal(store_begin(store), 0);
+        assert_int_equal(store_case_load(store, 1, s->arena, &c), 0);
+        Case stuck = c;
+        stuck.is_held = true;
+        stuck.due_at = WALL_NONE;
+        stuck.sequence++;
+        assert_int_equal(store_case_save(store, &c, &stuck), 0);
+        assert_int_equal(store_commit(store), 0);
+        assert_int_equal(turn_adopt(s->turn, s->config, TUESDAY, s->arena, &(Text){ 0 }), 0);
+        CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, span_times(SPAN_HOUR, 5)), 10);
+        turn_run(s->turn, later);
+        assert_int_equal(count_of(later, MESSAGE_REMINDER), 1);
+}
+
 static void more_cases_than_one_turn_takes_are_taken_by_the_next(void **state)
 {
         Scene *s = *state;
@@ -961,6 +985,7 @@ int main(void)
                 CLAIM(what_waits_for_the_other_channel_is_withdrawn_when_one_was_faster),
                 CLAIM(what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once),
                 CLAIM(every_case_of_an_owner_who_has_left_is_handed_over_however_many_there_are),
+                CLAIM(a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload),
                 CLAIM(a_full_outbox_does_not_spin),
                 CLAIM(what_finds_no_room_comes_later_each_once),
                 CLAIM(more_cases_than_one_turn_takes_are_taken_by_the_next),
