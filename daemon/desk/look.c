@@ -29,7 +29,7 @@ static bool takes_long(const Verb *verb)
         return verb && sheet_find((Text){ verb->usage, strcspn(verb->usage, " ") });
 }
 
-/* Whoever sees a message arrive and asks for it finds that it did. */
+/* Whoever sees a message arrive and asks for it finds that it did; unless a turn is under way, for which no look waits. */
 void ask_look(Ask *q, AskRun run)
 {
         q->run = run;

@@ -24,7 +24,7 @@ import sqlite3
 import subprocess
 import time
 from collections import Counter, defaultdict
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
@@ -445,22 +445,22 @@ class Daemon:
         seen = [value for series, value in values.items() if series.split("{")[0] in busy]
         return bool(seen) and not any(seen) and self.ctl("status")["kafka"]["undecided"] == 0
 
-    def status_at_socket(self) -> Optional[dict]:
-        """Tests poll it, and to start closedloopctl each time was a tenth of their work. None: it is to say what is wrong."""
-        try:
-            with socket.socket(socket.AF_UNIX) as peer, peer.makefile("rb") as answer:
-                peer.settimeout(WAIT_SECONDS_MAX)
-                peer.connect(self.socket)
-                peer.sendall(b'{"args": ["status"]}\n')
-                said = json.load(answer)
-            return said["data"] if said["exit"] == 0 else None
-        except (OSError, ValueError):
-            return None
+    def ask(self, *arguments: Any, hang_up: bool = False, more: bytes = b"", half: bool = False) -> Optional[dict]:
+        """A request at the socket, with `more` after it; what came back, or None where nobody waited for it."""
+        with socket.socket(socket.AF_UNIX) as peer, peer.makefile("rb") as answer:
+            peer.connect(self.socket)
+            peer.settimeout(WAIT_SECONDS_MAX)
+            peer.sendall(json.dumps({"args": [str(a) for a in arguments]}).encode() + b"\n" + more)
+            if half:
+                peer.shutdown(socket.SHUT_WR)
+            return None if hang_up else json.load(answer)
 
     def ctl(self, *arguments: Any) -> Any:
         """A verb of closedloopctl, answered as JSON (None when it says nothing)."""
-        if arguments == ("status",) and (status := self.status_at_socket()):
-            return status
+        if arguments == ("status",):        # tests poll it, and to start closedloopctl each time was a tenth of their work
+            with suppress(OSError, ValueError):
+                if (said := self.ask("status"))["exit"] == 0:
+                    return said["data"]
         done = subprocess.run([str(CTL), "-s", self.socket, "--json", *map(str, arguments)], stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False)
         if done.returncode != 0:

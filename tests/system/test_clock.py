@@ -50,16 +50,16 @@ def hooks(env, receivers, **more):
 def test_what_waits_for_a_slow_receiver_is_not_sent_once_the_customer_was_reached(env: Env):
     kafka, receivers = env.kafka(), env.receivers()
     topic = env.topic(kafka)
-    receivers.http("/hook/ana", {"status": 200, "delay": 0.5})
+    receivers.http("/hook/ana", {"status": 200, "delay": 0.8})
     daemon = env.daemon(env.config(kafka, topic, receivers, hooks(env, receivers, in_flight=1))).start()
     kafka.produce(topic, unhappy_answers(10))
-    eventually(lambda: daemon.ctl("status")["cases"]["open"] == 10, "ten cases")
+    eventually(lambda: len(daemon.ctl("cases")) == 10, "ten cases")
     receivers.await_records(1)
-    reached = [6, 7, 8, 9]      # their alerts stand behind five others, two and a half seconds
+    reached = [6, 7, 8, 9]      # their alerts stand behind five others, four seconds: after five they go back to the store
     for number in reached:
         daemon.ctl("contact", number, "--by", "ana", "--channel", "phone", "--result", "spoke")
     daemon.ctl("close", 10, "--by", "ana", "--outcome", "not-a-complaint")
-    eventually(lambda: daemon.ctl("status")["outbox"]["pending"] == 0, "everything is sent or dropped")
+    eventually(lambda: {row["state"] for row in daemon.ctl("deliveries")} <= {"accepted", "dropped"}, "everything is sent or dropped")
     alerted = [number for number, kind, _ in told(receivers, "/hook/ana") if kind == "case.opened"]
     assert sorted(alerted) == [1, 2, 3, 4, 5], f"alerts came of {alerted}"
     states = {row["case"]: row["state"] for row in daemon.ctl("deliveries") if row["message"] == "alert"}
@@ -425,10 +425,10 @@ def test_a_thousand_overdue_cases_after_two_days_come_paced_oldest_first_each_on
     fresh[0] |= {"response_id": "fresh", "customer": {"id": "fresh"}}
     kafka.produce(topic, fresh)
     eventually(lambda: any(number > cases for number, _, _ in told(receivers, "/hook/ana")), "a new alert", 8)
-    assert daemon.ctl("status")["outbox"]["pending"] > 0, "and it did not wait for the crowd"
     late = eventually(lambda: len(found := list(receivers.records("http"))[known:]) == 2 * cases + 1 and found,
                       "a reminder and an escalation of each case")
     assert time.monotonic() - start > cases / rate - 2
+    assert all(number <= cases for number, _, _ in told(receivers, "/hook/ana")[-rate:]), "the new alert did not wait for the crowd"
     for reader, kind in (("ana", "case.reminded"), ("joe", "case.escalated")):
         messages = [json.loads(record["body"]) for record in late if record["path"] == f"/hook/{reader}"]
         numbers = [message["data"]["case"]["number"] for message in messages if message["type"] == kind]

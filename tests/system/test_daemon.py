@@ -500,7 +500,7 @@ def test_a_receiver_that_fails_for_a_while_gets_the_same_message_again_with_the_
     made = answers(1)[0]
     made["answers"], made["account"]["territory"] = {"nps": 1}, "UKI"
     produced = kafka.produce(topic, [made])
-    eventually(lambda: daemon.ctl("deliveries")[0]["state"] == "accepted", "accepted in the end", 90)
+    eventually(lambda: [d["state"] for d in daemon.ctl("deliveries")] == ["accepted"], "accepted in the end", 90)
     ids = {r["headers"]["webhook-id"] for r in receivers.records() if r["path"] == "/hook/ana"}
     assert len(ids) == 1 and len(list(receivers.records(path="/hook/ana"))) == 3
     check_books(env, daemon, produced, receivers)
@@ -510,15 +510,15 @@ def test_a_receiver_that_fails_for_a_while_gets_the_same_message_again_with_the_
 
 
 def test_rungs_that_fell_due_while_the_service_was_down_are_done_once_and_say_how_late(env: Env):
-    quick = {"policies.d/one-day.conf": {"policy": {"window": "4 seconds", "least_notice": "0 seconds", "ladder": (
+    quick = {"policies.d/one-day.conf": {"policy": {"window": "10 seconds", "least_notice": "0 seconds", "ladder": (
         {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
-        {"after": "2 seconds", "tell": ["owner"], "message": "reminder", "at": "any time"},
+        {"after": "9 seconds", "tell": ["owner"], "message": "reminder", "at": "any time"},
         {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"})}}}
     _, _, receivers, daemon, made = one_case(env, quick)
-    eventually(lambda: len(list(receivers.records())) == 1, "the alert")
+    eventually(lambda: [d["state"] for d in daemon.ctl("deliveries")] == ["accepted"], "the alert is on record")
     daemon.kill()
     eventually(lambda: time.time() > time.mktime(time.strptime(made["submitted_at"][:19], "%Y-%m-%dT%H:%M:%S")) -
-               time.timezone + 6, "both rungs are due")
+               time.timezone + 12, "both rungs are due")
     daemon.start()
     eventually(lambda: len(list(receivers.records())) == 3, "both rungs")
     rest = [json.loads(r["body"]) for r in list(receivers.records())[1:]]

@@ -18,31 +18,11 @@ from test_daemon import hooks, later, read_all, settled
 HERE = Path(__file__).resolve().parent
 
 
-def ask(daemon, *arguments, hang_up=False, more=b"", half=False):
-    """A request in raw form; what came back, or None where nobody waited for it."""
-    peer = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-    peer.connect(daemon.socket)
-    peer.settimeout(30)
-    peer.sendall(json.dumps({"args": [str(a) for a in arguments]}).encode() + b"\n")
-    if more:
-        peer.sendall(more)
-    if half:
-        peer.shutdown(socket.SHUT_WR)
-    if hang_up:
-        peer.close()
-        return None
-    received = b""
-    while piece := peer.recv(65536):
-        received += piece
-    peer.close()
-    return json.loads(received)
-
-
 def ask_again(daemon, *arguments, **more):
     """As often as there are too many requests."""
     def answered():
         try:
-            answer = ask(daemon, *arguments, **more)
+            answer = daemon.ask(*arguments, **more)
             return answer if answer["exit"] != 75 else None
         except OSError:
             return None
@@ -68,7 +48,7 @@ def test_a_peer_that_hangs_up_or_talks_on_while_its_answer_is_made_harms_nobody(
         for i in range(60):
             for request in (("cases", "--limit", 400), ("attempt", 1, "--by", "ana"), ("why", 1 + i)):
                 try:
-                    ask(daemon, *request, hang_up=True, more=b"x" * (70000 if (i + number) % 4 == 0 else 0))
+                    daemon.ask(*request, hang_up=True, more=b"x" * (70000 if (i + number) % 4 == 0 else 0))
                 except OSError:
                     pass        # one too many at once
     threads = [threading.Thread(target=pester, args=(number,)) for number in range(3)]
@@ -247,7 +227,7 @@ def test_a_reload_that_is_asked_for_while_one_is_under_way_is_done_after_it(env:
     good = rules.read_text(encoding="utf-8")
     disk.fill()     # a reload that stores nothing needs no room
     disk.daemon.send(signal.SIGHUP)
-    disk.manager.await_next("RELOADING=1")
+    eventually(lambda: "RELOADING=1" in disk.manager.heard, "the reload has begun")
     rules.write_text(good.replace("nps <= 6", "nps <= 9"), encoding="utf-8")
     disk.daemon.send(signal.SIGHUP)
     disk.make_room()
@@ -267,9 +247,11 @@ def test_a_stop_waits_for_what_is_under_way_and_starts_nothing_new(env: Env):
     produced = kafka.produce(topic, made)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     receivers.await_records(16)
-    started = time.monotonic()
-    assert daemon.stop() == 0
-    assert time.monotonic() - started < 3, "it went on sending"
+    daemon.send(signal.SIGTERM)
+    eventually(lambda: "the service is stopping" in daemon.log_tail(), "it has heard")
+    known = len(list(receivers.records()))
+    assert daemon.process.wait(30) == 0
+    assert len(list(receivers.records())) - known <= 3 * 8, "it went on sending"     # in_flight, of three channels
     receivers.http("/hook/*", {"status": 200})
     daemon.start()
     settled(daemon, produced, receivers)
@@ -330,7 +312,7 @@ def test_load_reloads_acts_and_a_receiver_that_comes_and_goes_at_once(env: Env):
                             ("contact", number, "--by", "ben"), ("close", number, "--outcome", "lost"), ("why", number),
                             ("case", number), ("deliveries", "--failed"), ("status",), ("notify", "test", "hook-ana", "ana")):
                 try:
-                    ask(daemon, *request, hang_up=number % 3 == 0)
+                    daemon.ask(*request, hang_up=number % 3 == 0)
                 except OSError:
                     pass
 

@@ -40,7 +40,7 @@ def opened(env: Env, kafka: Kafka, cases: int, **settings: Any) -> tuple[Daemon,
 
 def told(daemon: Daemon, case: int) -> list[dict]:
     """What was told of it over Kafka, in the order in which it was done."""
-    events = daemon.ctl("case", case, "--limit", 1000)["events"]
+    events = daemon.ctl("case", case, "--limit", 10000)["events"]
     return [e for e in sorted(events, key=lambda e: e["sequence"]) if e["detail"].get("door") == "kafka"]
 
 
@@ -93,19 +93,26 @@ def test_what_a_crm_tells_is_done_or_set_aside_with_the_reason_and_can_be_tried_
 
 
 def test_killed_again_and_again_each_act_is_done_once_and_in_order(env: Env) -> None:
-    kafka, cases, each = env.kafka(), 20, 500
+    kafka, cases, each = env.kafka(), 20, 0
     acts = env.topic(kafka, partitions=4, suffix="acts")
     daemon, _ = opened(env, kafka, cases, acts=acts)
-    records = []
-    for partition in range(4):
-        mine = [case for case in range(1, cases + 1) if case % 4 == partition]
-        records += tell(kafka, acts, *({"case": case, "act": "note", "by": "ana", "note": str(number)} for number in range(each)
-                                       for case in mine), partition=partition)
-    for _ in range(6):
-        eventually(lambda: done_by(daemon) > 0, "some are done")
+    records, kills, is_left = [], 0, False
+    while kills < 6:                    # a kill counts if it left something to do
+        if not is_left:
+            assert each < 5000, "the daemon is done before it can be killed"
+            daemon.kill()
+            for partition in range(4):
+                mine = [case for case in range(1, cases + 1) if case % 4 == partition]
+                records += tell(kafka, acts, *({"case": case, "act": "note", "by": "ana", "note": str(number)}
+                                               for number in range(each, each + 500) for case in mine), partition=partition)
+            each += 500
+            daemon.start()
+            eventually(lambda: done_by(daemon) > 0, "some are done")
         daemon.kill()
         daemon.start()
-    eventually(lambda: done_by(daemon) > 0, "the last kill was in the middle, too")
+        eventually(lambda: done_by(daemon) > 0 or read_all(daemon, records), "it goes on, or nothing was left")
+        is_left = done_by(daemon) > 0
+        kills += is_left
     eventually(lambda: read_all(daemon, records), "all is read", 120)
     for case in range(1, cases + 1):
         notes = eventually(lambda: len(seen := told(daemon, case)) >= each and seen, f"all of case {case} is done")

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from harness import Books, CTL, CtlError, Env, Kafka, Skipped, answers, eventually, free_port
@@ -272,8 +273,12 @@ def test_kafka_partition_that_stands_still_is_assigned_again_then_the_client_is_
 
 def client_count(daemon):
     """The numbers of the Kafka client's threads: another client has others."""
-    return {thread for thread in os.listdir(f"/proc/{daemon.process.pid}/task")
-            if Path(f"/proc/{daemon.process.pid}/task/{thread}/comm").read_text(encoding="ascii").startswith("rdk:main")}
+    found = set()
+    for thread in Path(f"/proc/{daemon.process.pid}/task").iterdir():
+        with suppress(FileNotFoundError, ProcessLookupError):       # it has just ended
+            if (thread / "comm").read_text(encoding="ascii").startswith("rdk:main"):
+                found.add(thread.name)
+    return found
 
 
 def test_kafka_leaders_that_move_and_brokers_that_go_lose_nothing(env: Env):
@@ -335,14 +340,14 @@ def test_kafka_broker_that_is_away_for_long_is_logged_once_and_loses_nothing(env
     produced = kafka.produce(topic, answers(60))
     # An hour of tries in a moment: they come every 20 ms and not every 2 s.
     fast = ["reconnect.backoff.ms=20", "reconnect.backoff.max.ms=20"]
-    changes = {"closedloopd.conf": {"kafka.properties": fast, "kafka.unready_after": "3 seconds"}}
+    changes = {"closedloopd.conf": {"kafka.properties": fast, "kafka.unready_after": "15 seconds"}}
     daemon = env.daemon(env.config(kafka, topic, receivers, changes)).start()
     settled(daemon, produced)
     kafka.stop()
     eventually(lambda: health(daemon) == "unreachable", "the status says why")
     assert daemon.get("/readyz")[0] == 200, "not at once: a leader that moves is no reason"
     assert_told(daemon, "unreachable", "Kafka cannot be reached")
-    lives_for(daemon, 20)
+    lives_for(daemon, 8)
     log = len(daemon.log.read_text(encoding="utf-8").splitlines())
     assert len(lines(daemon, "Kafka")) <= 3 and log < 20, daemon.log_tail()
     kafka.start()

@@ -167,7 +167,7 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     # By a's own clock all three reminders would be due, by b's none.
     company.answer(2, at=datetime.now(timezone.utc) - timedelta(seconds=HOUR - 400))
     eventually(lambda: len(company.heard("ana")) == 2, "two alerts")
-    company.answer(at=datetime.now(timezone.utc) - timedelta(seconds=HOUR - 2))
+    company.answer(at=datetime.now(timezone.utc) - timedelta(seconds=HOUR - 8))
     eventually(lambda: len(company.heard("ana")) == 4, "the third alert, and its reminder")
     assert all(abs(int(record["headers"]["webhook-timestamp"]) - record["at_us"] / 1e6) < 120 for record in company.heard("ana"))
     for daemon, number in (a, 1), (b, 3):

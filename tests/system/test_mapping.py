@@ -63,6 +63,7 @@ def test_after_the_path_was_mended_one_command_judges_again_what_was_passed_over
     assert said.startswith("NOT WELL: answers were passed over and not judged again"), said
     assert f"closedloopctl replay --source {SOURCE} --since 20" in said, said
     eventually(lambda: daemon.ctl("status")["kafka"]["health"] == "ok", "Kafka is read")
+    eventually(lambda: daemon.ctl("status")["kafka"]["partitions_unknown"] == 0, "it knows where each partition ends")
     places = daemon.ctl("status")["kafka"]["partitions"]
     again = daemon.ctl("replay", "--source", SOURCE, "--since", "2 days")
     assert (again["read"], again["unhappy"], again["known"]) == (1000, unhappy_count, 0), again

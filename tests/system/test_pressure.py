@@ -181,6 +181,7 @@ def test_without_file_descriptors_the_loop_rests_and_status_still_answers(env: E
     time.sleep(2)
     spent = cpu_seconds(pid) - spent
     assert spent < 0.4, f"{spent} s of 2 with nothing to do"
+    eventually(lambda: "no file descriptor is left" in env.logs(), "it has noticed")
     assert daemon.ctl("status")["troubles"][0]["what"] == "no file descriptor is left"
     for connection in waiting:
         connection.close()

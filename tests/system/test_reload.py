@@ -55,6 +55,7 @@ def test_half_an_export_hands_no_case_over_neither_by_a_reload_nor_by_a_restart(
     assert not status["well"] and "people" in status["troubles"][0]["words"], status
     assert daemon.ctl("case", 1)["case"]["owner"] == "rep-0"
     receivers.await_records(2)
+    eventually(daemon.is_settled, "that Ines was told is on record")
     daemon.kill()
     daemon.start()
     eventually(daemon.is_settled, "all is told")

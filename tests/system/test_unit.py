@@ -179,7 +179,7 @@ def test_a_secret_in_the_credentials_folder_reaches_the_configuration_and_nobody
 
 def hang(env: Env, thread: str, what: str) -> None:
     found = machine()
-    found.drop_in(SOON, "WatchdogSec=2", "TimeoutAbortSec=1")        # a thread that stands still does not hear SIGABRT
+    found.drop_in(SOON, "WatchdogSec=5", "TimeoutAbortSec=1")        # a thread that stands still does not hear SIGABRT
     found.ask("systemctl", "start", UNIT)
     pid = found.show("MainPID")
     stopped = StoppedThread(found.outside(int(pid)), thread)
@@ -188,7 +188,7 @@ def hang(env: Env, thread: str, what: str) -> None:
     assert found.show("MainPID") != pid
     assert "Watchdog timeout" in found.journal() and "Failed with result 'watchdog'" in found.journal()
     env.fault(f"Process: {what} hangs", over="nothing to do", within=30, log=found.journal(),
-              noticed="systemd starts the service again after WatchdogSec= (a minute as installed; two seconds in the test)",
+              noticed="systemd starts the service again after WatchdogSec= (a minute as installed; five seconds in the test)",
               logged="Watchdog timeout")
 
 
