@@ -556,7 +556,8 @@ def test_valgrind_finds_no_leak_over_a_start_a_thousand_records_and_a_stop(env: 
     report = env.folder / "valgrind.log"
     daemon = env.daemon(env.config(kafka, topic, receivers), wrapper=[
         "valgrind", "--leak-check=full", "--show-leak-kinds=definite,indirect", "--errors-for-leak-kinds=definite,indirect",
-        "--error-exitcode=99", f"--log-file={report}"]).start()
+        "--error-exitcode=99", f"--log-file={report}"]).start(is_ready=False)
+    eventually(daemon.is_ready, "it has started, which takes valgrind long", 240)
     settled(daemon, produced, receivers)
     assert daemon.stop() == 0, report.read_text()[-3000:]
     assert "ERROR SUMMARY: 0 errors" in report.read_text(), report.read_text()[-3000:]
