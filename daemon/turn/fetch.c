@@ -57,7 +57,7 @@ static int errand_try(Work *w, const Errand *errand)
         Delivery row;
         int r = store_delivery_tried(w->store, errand->channel, w->arena, &row);
         size_t count = r >= 0;
-        if (count > 0)
+        if (count > 0 && !work_is_out(w, row.row)) /* the table hears of a result before the store does */
                 r = work_hand_out(w, &row);
         else if (r == -ENOENT)
                 r = 0;

@@ -22,6 +22,8 @@ static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
                 return work_tell_too_old(w, s, &s->c);
         if (r >= 0 && s && is_postscript(row->message))
                 return work_postscript_hand_on(w, s, row);
+        if (s && s->c.is_held) /* perhaps for this one */
+                work_wake(w, s->c.number);
         if (r < 0 || !s || row->rung < 0 || s->c.state != CASE_OPEN)
                 return r;
         Text note = arena_textf(w->arena, TEXT_F " is not in people.csv any more: the " TEXT_F " goes to somebody else",

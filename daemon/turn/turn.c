@@ -498,12 +498,12 @@ static int work_due_cases(Work *w)
         return is_crowd ? 0 : store_next_due(w->store, w->now, &turn->due_at);
 }
 
-/* No longer out once this is committed, and still due. */
+/* No longer out once this is committed, and perhaps due: this turn has passed over it, whatever has made it so. */
 static void returned_expect(Work *w)
 {
         for (size_t i = 0; i < w->batch->input_count; i++) {
                 const Delivery *sent = w->batch->inputs[i].kind == INPUT_RESULT ? w->batch->inputs[i].sent : NULL;
-                if (sent && (delivery_is_untried(sent) || instance_is_late(w->turn->instance, sent->row)))
+                if (sent && (sent->fate.kind != FATE_ACCEPTED || instance_is_late(w->turn->instance, sent->row)))
                         channels_expect(w->turn->channels, sent->channel, w->now);
         }
 }

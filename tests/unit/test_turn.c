@@ -629,6 +629,28 @@ static void a_host_that_works_again_gets_what_waited_gently_over_all_its_channel
         assert_int_equal(1 + works->delivery_count + more->delivery_count + rest->delivery_count, 12);
 }
 
+/* The table of channels has learnt of the try; its result waits for the next batch, behind one that has failed. */
+static void a_try_whose_result_is_not_stored_yet_is_not_handed_out_again(void **state)
+{
+        Scene *s = *state;
+        CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 16);
+        for (int i = 0; i < 8; i++)
+                batch_answer(s, first, TUESDAY);
+        turn_run(s->turn, first);
+        CLEANUP(batch_freep) Batch *broken = batch_at(s, TUESDAY, 16);
+        for (Delivery *d = first->deliveries; d; d = d->next)
+                result_add(s, broken, d, (Fate){ .kind = FATE_TEMPORARY, .code = 503, .is_of_target = true });
+        turn_run(s->turn, broken);
+        WallTime at = broken->wake_at;
+        CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
+        assert_int_equal(probe->delivery_count, 1);
+        CLEANUP(batch_freep) Batch *gather = batch_at(s, at, 16);
+        result_add(s, gather, probe->deliveries, (Fate){ .kind = FATE_PERMANENT, .code = 400 });
+        CLEANUP(batch_freep) Batch *meanwhile = turn_at(s, at);
+        for (const Delivery *d = meanwhile->deliveries; d; d = d->next)
+                assert_int_not_equal(d->row, probe->deliveries->row);
+}
+
 static void a_place_that_was_taken_in_a_turn_that_failed_is_free_again(void **state)
 {
         Scene *s = *state;
@@ -994,6 +1016,7 @@ int main(void)
                 CLAIM(what_comes_back_from_a_slow_channel_waits_in_the_store_and_others_have_their_room),
                 CLAIM(a_host_that_does_not_answer_is_tried_by_one_send_for_all_its_channels_and_other_hosts_go_on),
                 CLAIM(a_host_that_works_again_gets_what_waited_gently_over_all_its_channels_together),
+                CLAIM(a_try_whose_result_is_not_stored_yet_is_not_handed_out_again),
                 CLAIM(a_place_that_was_taken_in_a_turn_that_failed_is_free_again),
                 CLAIM(only_a_delivery_that_has_failed_is_tried_again_by_hand),
                 CLAIM(a_target_that_is_gone_comes_back_when_it_is_enabled),
