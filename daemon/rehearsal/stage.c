@@ -162,6 +162,8 @@ static void flights_begin(Stage *s, Batch *batch)
 
 int stage_turn(Stage *s)
 {
+        if (s->is_busy)
+                return 0;
         StageInstance *me = &s->instances[s->instance];
         const bool only_listens = me->listens && !s->batch && wall_before(s->now, s->wake_at);
         Batch *batch = stage_batch(s);
@@ -222,7 +224,8 @@ int stage_advance(Stage *s, WallTime until, bool also_then)
 {
         int turns = 0;
         size_t instance;
-        for (WallTime next; (next = next_moment(s, &instance)).us < until.us || (also_then && next.us == until.us);) {
+        for (WallTime next;
+             !s->is_busy && ((next = next_moment(s, &instance)).us < until.us || (also_then && next.us == until.us));) {
                 turns = next.us <= s->now.us ? turns + 1 : 0;
                 if (turns == TURNS_AT_ONCE_MAX) {
                         s->fault = TEXT("the turns do not come to rest at one moment");

@@ -462,6 +462,11 @@ static bool act_try(World *w, StoryLine *line)
         if (!act_match(&copy, &act))
                 return false;
         act_read(w, &copy, &act);
+        if (w->stage.is_busy) { /* nobody hears what comes of it */
+                Act *kept = batch_add(stage_batch(&w->stage), INPUT_ACT)->act = arena_new_of(w->arena, Act);
+                *kept = act;
+                return true;
+        }
         batch_add(stage_batch(&w->stage), INPUT_ACT)->act = &act;
         world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
@@ -975,7 +980,7 @@ static void lines_play(World *w, Text story)
                                                         ? w->instance
                                                         : w->instance++ % MAX_OF(w->stage.instance_count, (size_t)1));
                 statement_run(w, &line);
-                if (w->venue->restarts_everywhere && !w->has_instances)
+                if (w->venue->restarts_everywhere && !w->has_instances && !w->stage.is_busy)
                         world_restart(w);
         }
         refusal_check(w, NULL);

@@ -179,7 +179,7 @@ void world_turn(World *w)
 void world_advance(World *w, WallTime until, bool also_then)
 {
         stage_check(w, stage_advance(&w->stage, until, also_then));
-        if (also_then && w->venue->rests)
+        if (also_then && !w->stage.is_busy && w->venue->rests)
                 w->venue->rests(w);
 }
 

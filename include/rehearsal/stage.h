@@ -61,6 +61,7 @@ typedef struct Stage {
         size_t flight_count, flight_capacity;
         Text fault;
         bool is_shared; /* the path of its store is a connection string */
+        bool is_busy; /* no turn is made: what comes meanwhile is one batch */
 } Stage;
 
 /* path: of the store; NULL: one that is thrown away. Once more it is a start after kill -9: what was on its way is

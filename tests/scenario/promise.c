@@ -158,7 +158,7 @@ static void promise_ladder(World *w, const Case *c)
                 fail(w, "S3: case %lld is with " TEXT_F ", who is away", (long long)c->number, TEXT_ARG(c->owner));
         if (climbs && !wall_is_set(c->due_at) && !c->is_held)
                 fail(w, "S3: case %lld is open and waits for nothing", (long long)c->number);
-        if (c->is_held && !alert_is_to_come(w, c))
+        if (c->is_held && w->stage.wake_at.us > w->stage.now.us && !alert_is_to_come(w, c)) /* a sweep may be next */
                 fail(w, "S3: case %lld waits for an alert that is not on its way", (long long)c->number);
         if (!climbs && ((wall_is_set(c->due_at) && c->follow_ups.count == 0) || c->steps.count > 0))
                 fail(w, "S3: case %lld is not to be followed up and has a ladder", (long long)c->number);
@@ -268,6 +268,9 @@ void promise_lists(World *w)
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];
                 Case c;
+                if (row->list == 0 && row->state == DELIVERY_PENDING && w->stage.flight_count == 0 &&
+                    !w->stage.instance_count && wall_before(wall_add(row->next_at, SPAN_HOUR), w->stage.now))
+                        fail(w, "L1: message %lld is long due, and nothing wakes it", (long long)row->row);
                 if (row->list == 0)
                         continue;
                 bool goes = row->state != DELIVERY_PENDING;
@@ -326,7 +329,7 @@ static bool is_foreseeable(World *w, WallTime until)
         for (size_t i = 0; i < w->slow_count; i++)
                 late += w->slow[i].answer_at.us > w->stage.now.us;
         return late == 0 && !quiet_is_on(&w->stage.config->quiet) && !w->in_doubt && !w->clock_waits &&
-               w->stage.flight_count == 0;
+               !w->stage.is_busy && w->stage.flight_count == 0;
 }
 
 void forecast_take(World *w, WallTime until)

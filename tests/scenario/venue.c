@@ -97,7 +97,16 @@ static void do_story(World *w, StoryLine *line)
                 must(fputs(buffer_text(&page).data, file) >= 0 && fclose(file) == 0);
 }
 
+static void do_busy(World *w, StoryLine *line)
+{
+        w->stage.is_busy = text_is(line->words[3], "busy");
+        w->stage.wake_at = w->stage.now;
+        world_settle(w);
+}
+
 static const StoryStatement statements[] = {
+        { "the service is busy", do_busy },
+        { "the service is free again", do_busy },
         { "* finds the digest *", do_rate },
         { "the story of case * is told", do_story },
         { "customer * is forgotten", do_forget },
