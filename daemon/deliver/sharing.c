@@ -80,6 +80,16 @@ void channels_tell(Channels *table, JsonWriter *w)
                 way_tell(way, w);
 }
 
+void channels_tell_again(Channels *table)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        for (size_t i = 0; i < t->way_count; i++)
+                if (!t->ways[i]->is_host && t->ways[i]->fetch_at.us != WALL_NEVER.us) {
+                        t->ways[i]->known_as = 0;
+                        line_put(&t->changed, t->ways[i]);
+                }
+}
+
 /* By another configuration it may lead to another host. */
 static const Way *lane_meant(Channels *t, const Way *host, const JsonValue *name)
 {

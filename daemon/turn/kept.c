@@ -130,8 +130,10 @@ void turn_due_ask(Turn *turn)
 int kept_read(Turn *turn, unsigned stale)
 {
         Forgetting *f = &turn->forgetting;
-        if (stale & STALE_WORK)
+        if (stale & STALE_WORK) {
                 turn_due_ask(turn);
+                channels_tell_again(turn->channels);
+        }
         if (stale & STALE_ABSENCES)
                 turn_roster_ask(turn);
         if (stale & STALE_CONFIG)

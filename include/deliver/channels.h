@@ -129,6 +129,8 @@ Text channels_host(Channels *table, Text channel);      /* lives as long as the 
 /* What has changed, into an array that is open; and such an array of another instance. */
 void channels_tell(Channels *table, JsonWriter *w);
 void channels_hear(Channels *table, const JsonValue *ways);
+/* After news was missed: each channel with messages waiting counts as changed, since the others may think that it has none. */
+void channels_tell_again(Channels *table);
 
 /* ---- what operators are told ------------------------------------------------------------------------------------ */
 
