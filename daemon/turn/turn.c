@@ -686,6 +686,21 @@ static void room_look(Turn *turn, const Batch *batch)
                 turn->is_low = store_room_keep(turn->store, batch->config->ballast_bytes) == -ENOSPC;
 }
 
+/* When to wake is known from memory. Should that ever be wrong, somebody is told an hour late, not never. Only the service
+ * probes, so in a story such a fault still shows. */
+static int waiting_review(Turn *turn, const Batch *batch)
+{
+        if (!batch->wants_probe)
+                return 0;
+        if (turn->reviewed_at.us == 0) /* a start reads it all */
+                turn->reviewed_at = batch->boot;
+        if (mono_since(batch->boot, turn->reviewed_at).us < SPAN_HOUR.us)
+                return 0;
+        turn->reviewed_at = batch->boot;
+        turn_roster_ask(turn);
+        return kept_read(turn, STALE_WORK);
+}
+
 /* Not after a failure that ends the process, nor when the whole batch is run again at once. */
 static void calls_run(Turn *turn, Batch *batch)
 {
@@ -705,6 +720,8 @@ void turn_run(Turn *turn, Batch *batch)
         room_look(turn, batch);
         if (batch->error == 0 && turn->instance && (batch_is_empty(batch) || !batch_writes(batch, turn)))
                 batch->error = turn_listen(turn, batch->now);
+        if (batch->error == 0)
+                batch->error = waiting_review(turn, batch);
         if (batch->error == 0 && batch_writes(batch, turn))
                 turn_transact(turn, batch);
         if (batch->error != 0 && !batch->error_text.data)

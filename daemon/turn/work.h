@@ -96,6 +96,7 @@ struct Turn {
         Round signals;
         DigestRound digests;
         int64_t digests_out[4]; /* the deliveries that were handed out last */
+        MonoTime reviewed_at; /* when all that waits was last looked for in the store */
         WallTime due_at;      /* no case is due before */
         unsigned crowd_turns; /* one after the other that could not take all that was due */
         CasePlace due_after;  /* in doubt of the clock: how far what is due has been looked at */

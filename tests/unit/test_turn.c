@@ -382,28 +382,57 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         assert_int_equal(orphans_told(s), 2 * ANSWERS); /* joe and ben of the desk */
 }
 
-/* As an earlier version could leave it. */
-static void a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload(void **state)
+/* Case 1 waits for an alert that has arrived, and another is due in the store. The turn knows of neither. */
+static void waking_miss(Scene *s)
 {
-        Scene *s = *state;
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
         batch_answer(s, batch, TUESDAY);
         turn_run(s->turn, batch);
         CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10);
         Store *store = turn_store(s->turn);
         Case c;
+        Delivery alert;
         assert_int_equal(store_begin(store), 0);
         assert_int_equal(store_case_load(store, 1, s->arena, &c), 0);
+        assert_int_equal(store_delivery_load(store, 1, s->arena, &alert), 0);
         Case stuck = c;
         stuck.is_held = true;
         stuck.due_at = WALL_NONE;
         stuck.sequence++;
+        alert.state = DELIVERY_PENDING;
+        alert.next_at = TUESDAY;
+        alert.occurrence++;
+        alert.row = 0;
         assert_int_equal(store_case_save(store, &c, &stuck), 0);
+        assert_int_equal(store_delivery_add(store, &alert), 1);
         assert_int_equal(store_commit(store), 0);
+}
+
+static void a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload(void **state)
+{
+        Scene *s = *state;
+        waking_miss(s);
         assert_int_equal(turn_adopt(s->turn, s->config, TUESDAY, s->arena, &(Text){ 0 }), 0);
         CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, span_times(SPAN_HOUR, 5)), 10);
         turn_run(s->turn, later);
         assert_int_equal(count_of(later, MESSAGE_REMINDER), 1);
+}
+
+static void what_waits_and_was_forgotten_is_found_within_an_hour(void **state)
+{
+        Scene *s = *state;
+        waking_miss(s);
+        for (int minutes = 0; minutes <= 60; minutes += 30) {
+                Case c;
+                CLEANUP(batch_freep)
+                Batch *batch = batch_at(s, wall_add(TUESDAY, span_times(SPAN_MINUTE, minutes)), 10);
+                batch->boot.us = batch->now.us;
+                batch->wants_probe = batch->is_synchronised = true;
+                turn_run(s->turn, batch);
+                assert_int_equal(store_case_load(turn_store(s->turn), 1, s->arena, &c), 0);
+                assert_int_equal(c.is_held, minutes < 60);
+                assert_int_equal(count_of(batch, MESSAGE_ALERT), minutes == 60);
+        }
 }
 
 static void more_cases_than_one_turn_takes_are_taken_by_the_next(void **state)
@@ -1008,6 +1037,7 @@ int main(void)
                 CLAIM(what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once),
                 CLAIM(every_case_of_an_owner_who_has_left_is_handed_over_however_many_there_are),
                 CLAIM(a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload),
+                CLAIM(what_waits_and_was_forgotten_is_found_within_an_hour),
                 CLAIM(a_full_outbox_does_not_spin),
                 CLAIM(what_finds_no_room_comes_later_each_once),
                 CLAIM(more_cases_than_one_turn_takes_are_taken_by_the_next),
