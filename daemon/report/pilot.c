@@ -165,19 +165,19 @@ typedef struct Contrast {
 } Contrast;
 
 /* A live unit before and since a day, and the control units on the same days. */
-typedef struct Comparison {
+typedef struct Pairing {
         int64_t bounds[3];
         const Moments *own;
         Moments control[2];
-} Comparison;
+} Pairing;
 
 /* is_drift: the halves of the time before. False: either has too few on a side. */
-static bool comparison_of(const Piloting *k, Gauge g, const PilotUnit *u, bool is_drift, Comparison *ret)
+static bool pairing_of(const Piloting *k, Gauge g, const PilotUnit *u, bool is_drift, Pairing *ret)
 {
         const int64_t at_least = k->config->reports.at_least;
         bool is_enough = u->arm == ARM_LIVE;
-        *ret = is_drift ? (Comparison){ { u->first_day, middle_day(u), u->live_day }, u->halves[g] }
-                        : (Comparison){ { u->first_day, u->live_day, k->pilot->until }, u->sides[g] };
+        *ret = is_drift ? (Pairing){ { u->first_day, middle_day(u), u->live_day }, u->halves[g] }
+                        : (Pairing){ { u->first_day, u->live_day, k->pilot->until }, u->sides[g] };
         for (int side = 0; side < 2 && is_enough; side++) {
                 ret->control[side] = days_sum(k, ARM_CONTROL, g, ret->bounds[side], ret->bounds[side + 1]);
                 is_enough = ret->own[side].n >= at_least && ret->control[side].n >= MAX_OF(at_least, LEAST[g]);
@@ -185,7 +185,7 @@ static bool comparison_of(const Piloting *k, Gauge g, const PilotUnit *u, bool i
         return is_enough;
 }
 
-static void contrast_add(const Piloting *k, const Comparison *unit, Contrast *c)
+static void contrast_add(const Piloting *k, const Pairing *unit, Contrast *c)
 {
         const Moments *own = unit->own, *control = unit->control;
         const int64_t *bounds = unit->bounds;
@@ -217,9 +217,9 @@ static Estimate difference_of(const Piloting *k, Gauge g, PilotCell (*cells)[2])
 {
         const Pilot *p = k->pilot;
         Contrast c = { .from = p->until, .first_cut = p->until };
-        Comparison unit;
+        Pairing unit;
         for (size_t i = 0; i < p->unit_count; i++)
-                if (comparison_of(k, g, &p->units[i], !cells, &unit))
+                if (pairing_of(k, g, &p->units[i], !cells, &unit))
                         contrast_add(k, &unit, &c);
         if (c.live[0].n < LEAST[g] || c.live[1].n < LEAST[g] || !gauge_is_recorded(k->config, g))
                 return (Estimate){ 0, NAN, NAN, NAN };
@@ -279,7 +279,7 @@ static void effect_make(const Piloting *k, Gauge g, PilotEffect *e)
         e->difference = difference_of(k, g, e->cells);
         e->drift = difference_of(k, g, NULL);
         for (PilotUnit *u = k->pilot->units; e->difference.n > 0 && u < k->pilot->units + k->pilot->unit_count; u++)
-                u->is_left_out[g] = u->arm == ARM_LIVE && !comparison_of(k, g, u, false, &(Comparison){ 0 });
+                u->is_left_out[g] = u->arm == ARM_LIVE && !pairing_of(k, g, u, false, &(Pairing){ 0 });
         e->finding = !gauge_is_recorded(k->config, g) ? FINDING_UNRECORDED
                      : units[ARM_LIVE] == 0           ? FINDING_TOO_EARLY
                      : units[ARM_CONTROL] == 0        ? FINDING_NO_CONTROL
