@@ -5,8 +5,13 @@ SAN ?=
 B := build$(if $(SAN),/$(SAN))
 CFLAGS ?= $(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3)
 
-# The programs' small functions are inlined across their files: 4 % less time an answer. The tests link faster without.
-LTO := $(if $(SAN)$(findstring clang,$(CC)),,-flto=auto -ffat-lto-objects)
+# Build in parallel unless the caller passes -j. "make clean all" must stay sequential.
+ifeq ($(MAKELEVEL)$(filter clean,$(MAKECMDGOALS)),0)
+MAKEFLAGS += -j$(shell nproc)
+endif
+
+# Link-time optimisation saves 4 % of the CPU per response and doubles the build time. Packages and benchmarks set LTO=-flto=auto.
+LTO ?=
 SANITIZE := $(if $(SAN),-fsanitize=$(SAN))
 WARNINGS := -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum -Wvla -Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wno-missing-field-initializers
 
@@ -20,12 +25,10 @@ SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' -Iin
 COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
         $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
 LINK = @mkdir -p $(@D); echo '  LINK $@'; \
-        $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LINK_LTO) $(LDFLAGS) -o $@ $^ $(LIB_LDLIBS)
-LINK_LTO = -fno-lto
-$(B)/closedloopd $(B)/closedloopctl: LINK_LTO = $(LTO)
+        $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(LIB_LDLIBS)
 
 MAINS := daemon/main.c daemon/ctl/closedloopctl.c
-SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c))
+SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*.c))
 PROGRAMS := $(B)/closedloopd $(B)/closedloopctl
 START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads.o)
 
@@ -63,8 +66,9 @@ LANGUAGES := $(sort $(wildcard conf/languages/*.po))
 $(B)/languages.h: $(LANGUAGES) conf/languages/phrases.awk
 	@mkdir -p $(@D); echo '  GEN  $@'; for file in $(LANGUAGES); do \
 	  awk -v name=$$(basename $$file .po) -f conf/languages/phrases.awk $$file || exit 1; done > $@.new && mv $@.new $@
-$(B)/daemon/core/phrase.o: $(B)/languages.h
-$(B)/daemon/core/wording_default.o $(B)/daemon/deliver/receiver.o $(B)/daemon/desk/digest.o $(B)/daemon/desk/sheet.o $(B)/daemon/web/pages.o $(B)/daemon/web/api.o: $(B)/templates.h
+
+# The dependency files record which objects include the generated headers.
+$(SOURCES:%.c=$(B)/%.o): | $(B)/templates.h $(B)/languages.h
 
 # Tables of the documentation, and what `journalctl -x` says under each message.
 $(B)/docs-tables: $(B)/tests/docs/tables.o $(B)/libclosedloop.a

@@ -2,7 +2,7 @@
 # Layout is that of clang-format 14, which Debian 12 has. Others see a few lines differently: where there is no 14, layout is
 # not looked at.
 CLANG_FORMAT ?= $(or $(shell command -v clang-format-14),clang-format)
-FORMATTED := $(wildcard daemon/*.c daemon/*/*.c tests/*/*.c bench/*.c)
+FORMATTED := $(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*.c tests/*/*.c bench/*.c)
 ANALYZED := $(wildcard daemon/base/*.c daemon/core/*.c)
 
 LINT_STEPS := lint-text lint-format lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
