@@ -40,6 +40,7 @@ KAFKA = HERE / "kafka"
 ANSWERS = ROOT / "tests" / "data" / "answers.ndjson"
 DAEMON = Path(os.environ.get("CLOSEDLOOPD", ROOT / "build" / "closedloopd")).absolute()
 CTL = Path(os.environ.get("CLOSEDLOOPCTL", DAEMON.with_name("closedloopctl"))).absolute()
+RUNNING_KAFKA = os.environ.get("KAFKA_DIR")       # a broker that outlives the test run
 
 SOURCE = "survey"                       # the name of the default configuration's source
 STOP_SECONDS_MAX = 30
@@ -758,7 +759,8 @@ class Env:
 
     def topic(self, kafka: Kafka, partitions: int = 1, suffix: str = "answers", **settings: Any) -> str:
         """A topic that no other test uses."""
-        return kafka.topic(f"{self.name.replace(':', '.')}-{suffix}", partitions, **settings)
+        run = f"-{os.getpid()}" if RUNNING_KAFKA else ""
+        return kafka.topic(f"{self.name.replace(':', '.')}{run}-{suffix}", partitions, **settings)
 
     def receivers(self, name: str = "receivers", **options: Any) -> Receivers:
         return self.cleanup.enter_context(Receivers(self.folder / name, **(options or {"http": 0})))
