@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "core/sink.h"
+#include "ctl/help.h"
 #include "desk/map_test.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
@@ -147,31 +148,14 @@ static Text data_text(Text answer, const JsonValue *root)
         return (Text){ data.data, data.len - 1 };
 }
 
-/* Answered by the tool itself. */
-static const char DOCTOR_USAGE[] = "doctor [-c FILE]",
-                  DOCTOR_HELP[] =
-                          "looks at the whole installation, also while the daemon is down; \"check\" is the same";
-
-static void verb_put(Buffer *b, Text wanted, const char *usage, const char *help)
-{
-        if (wanted.data && !verb_begins_with(usage, wanted))
-                return;
-        buffer_putf(b, "%s%s\n        ", wanted.data ? "usage: closedloopctl " : "  ", usage);
-        buffer_put_wrapped(b, text_from(help), 8, 8);
-        buffer_put_char(b, '\n');
-}
-
 /* wanted: a verb's first word; absent: all of them. */
 static int help_print(FILE *to, int code, Text wanted, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        if (!wanted.data)
-                buffer_put_literal(&b, "usage: closedloopctl [-s SOCKET] [--json] VERB ...\n\n");
-        for (size_t i = 0; i < VERB_ID_MAX; i++)
-                verb_put(&b, wanted, VERBS[i].usage, VERBS[i].help);
-        verb_put(&b, wanted, REHEARSE.usage, REHEARSE.help);
-        verb_put(&b, wanted, MIGRATE.usage, MIGRATE.help);
-        verb_put(&b, wanted, DOCTOR_USAGE, DOCTOR_HELP);
+        if (wanted.data)
+                help_put_command(&b, wanted);
+        else
+                help_put_overview(&b);
         fprintf(to, TEXT_F, TEXT_ARG(buffer_text(&b)));
         return code;
 }

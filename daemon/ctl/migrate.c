@@ -15,8 +15,9 @@
 
 const Verb MIGRATE = {
         "migrate-store [--from FILE] [--to FILE] [--tables]" GO_ON "[-c DIR] [--postgresql CONNECTION]",
-        "copies a SQLite file into the PostgreSQL of the configuration (--from), or that into a new file (--to), and "
-        "proves it, while no daemon runs. --tables only makes or upgrades the tables there, also beside daemons",
+        "copy the data between SQLite and PostgreSQL. --from imports a SQLite file into the configured PostgreSQL, "
+        "--to exports to a new file; both verify the copy and need all daemons stopped. --tables only creates or "
+        "upgrades the schema, also while daemons run",
 };
 
 /* clang-format off */
