@@ -1,6 +1,6 @@
 # closedloopd. `make help` lists the targets. CC, CFLAGS, CPPFLAGS, LDFLAGS, DESTDIR and prefix count as everywhere;
 # WERROR=-Werror is what our own checks build with.
-VERSION := 0.1.0
+VERSION := 0.2.0
 SAN ?=
 B := build$(if $(SAN),/$(SAN))
 CFLAGS ?= $(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3)
@@ -71,7 +71,7 @@ $(B)/languages.h: $(LANGUAGES) conf/languages/phrases.awk
 $(SOURCES:%.c=$(B)/%.o): | $(B)/templates.h $(B)/languages.h
 
 # Tables of the documentation, and what `journalctl -x` says under each message.
-$(B)/docs-tables: $(B)/tests/docs/tables.o $(B)/libclosedloop.a
+$(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(B)/libclosedloop.a
 	$(LINK)
 
 $(B)/closedloopd.catalog: $(B)/docs-tables
