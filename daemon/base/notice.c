@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <syslog.h>
+#include <systemd/sd-daemon.h>
 #include <systemd/sd-journal.h>
 #include <unistd.h>
 
@@ -21,6 +22,17 @@ static const NoticeRow ROWS[NOTICE_MAX] = {
 };
 
 static NoticeLimit limit;
+static _Atomic int level = LOG_INFO;
+
+void notice_set_level(int priority)
+{
+        level = priority;
+}
+
+bool notice_is_debug(void)
+{
+        return level >= LOG_DEBUG;
+}
 
 const NoticeRow *notice_row(NoticeId id)
 {
@@ -124,6 +136,8 @@ static uint64_t subject_hash(NoticeId id, const NoticeAbout *about)
 
 static void line_log(NoticeLine *line, const NoticeAbout *about)
 {
+        if (notice_row(line->id)->priority > level)
+                return;
         text_clean(line->message);
         fields_put(line, about);
         notice_limit_put(&limit, subject_hash(line->id, about), line, clock_mono(), line_send, NULL);
@@ -146,6 +160,20 @@ void notice_log_plain(NoticeId id, NoticeAbout about)
         NoticeLine line = { .id = id };
         (void)snprintf(line.message, sizeof(line.message), "%s", notice_row(id)->subject);
         line_log(&line, &about);
+}
+
+void notice_debug(const char *format, ...)
+{
+        char message[NOTICE_MESSAGE_BYTES];
+        if (!notice_is_debug())
+                return;
+        va_list args;
+        va_start(args, format);
+        (void)vsnprintf(message, sizeof(message), format, args);
+        va_end(args);
+        message[strcspn(message, "\r\n")] = '\0';
+        text_clean(message);
+        fprintf(stderr, "%s%s\n", notice_has_journal() ? SD_DEBUG : "closedloopd: debug: ", message);
 }
 
 void notice_flush(bool is_end)

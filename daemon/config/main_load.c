@@ -1,6 +1,7 @@
 /* The main file: where answers come from, where state is kept, who operates it. */
 #include <sys/un.h>
 #include <sys/utsname.h>
+#include <syslog.h>
 
 #include "config/file.h"
 #include "config/loader.h"
@@ -321,6 +322,19 @@ static void causes_read(Loader *l)
                                               quoted(l, causes[i]));
 }
 
+static int log_level_read(const Setting *log)
+{
+        static const char *const NAMES[] = { [LOG_ERR] = "error",
+                                             [LOG_WARNING] = "warning",
+                                             [LOG_NOTICE] = "notice",
+                                             [LOG_INFO] = "info",
+                                             [LOG_DEBUG] = "debug" };
+        for (int priority = LOG_ERR; priority <= LOG_DEBUG; priority++)
+                if (text_is(setting_text(log, "level"), NAMES[priority]))
+                        return priority;
+        return LOG_INFO;
+}
+
 void load_main(Loader *l)
 {
         const Setting *zone = setting_get(l->tree->main, "time_zone"), *clock = setting_get(l->tree->main, "clock");
@@ -332,6 +346,7 @@ void load_main(Loader *l)
         web_read(l);
         control_read(l);
         l->config->clock = (DoubtLimits){ setting_span(clock, "step"), setting_span(clock, "hold") };
+        l->config->log_level = log_level_read(setting_get(l->tree->main, "log"));
         causes_read(l);
         const Zone *found = zone ? loader_zone(l, zone->text, &fault) : NULL;
         if (found)

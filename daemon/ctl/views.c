@@ -368,53 +368,53 @@ static const char RELOAD[] =
 #define TROUBLE \
         "{~2}{?#=1}NOT WELL{;}ALSO{/}: {what}{?source}, source \"{source}\"{/}{?channel}, channel \"{channel}\"{/}" \
         "{?host} and {other_channels} more at {host}{/}. At fault: {fault}{/}\n" \
-        "{?words}  it says    {~}{words}{/}\n{/}" \
+        "{?words}  detail     {~}{words}{/}\n{/}" \
         "{?since}  since      {since}\n{/}" \
         "{*waiting}  waiting    {~}{messages:+message}{?and_more} and more{/}, the oldest due since {since}" \
-        "{?fell_over}; {fell_over} of them were given to the next channel or rung, and are tried here as well{/}{/}\n" \
+        "{?fell_over}; {fell_over} fell back to the next channel or escalation step, and are still retried here{/}{/}\n" \
         "{?next_at}  next       {~}{next_at}: the first of them {?next_channel}also goes to {reader} over \"{next_channel}\"" \
-        "{;}is given up on: {reader} has no other channel, so an owner's alert goes on to the next rung{/}{/}\n{/}{/}" \
+        "{;}is given up on: {reader} has no other channel, so an owner's alert moves to the next escalation step{/}{/}\n{/}{/}" \
         "  why        {~}{cause}{/}\n" \
         "  what to do {~}{advice}{/}\n"
 
 static const char STATUS[] =
-        "{*data}{?well}{?starting}Starting: no broker of Kafka has answered yet."
-        "{;}{?all_shadow}All is well, but nobody is told of any case: every route says mode = \"shadow\"."
-        "{;}All is well: answers are read, the store is written to, messages go out.{/}{/}\n"
+        "{*data}{?well}{?starting}Starting: waiting for a Kafka broker."
+        "{;}{?all_shadow}All is well, but nobody is notified: every route has mode = \"shadow\"."
+        "{;}All is well: responses are being read and stored, and notifications sent.{/}{/}\n"
         "{;}{*troubles}" TROUBLE "{/}"
-        "{?more_troubles}{more_troubles:+more channel} {?more_troubles=1}fails{;}fail{/}\n{/}{/}\n"
+        "{?more_troubles}{more_troubles:+more problem}\n{/}{/}\n"
 
-        "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+answer} read{/}\n"
+        "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+response} read{/}\n"
         "{~13}config       {?configuration}{configuration}, {/}loaded {configuration_loaded_at}"
         "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
         "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, seen {seen_at}, files {files}"
-        "{?differs} (NOT IN FORCE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
+        "{?differs} (NOT ACTIVE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
         "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"
         "{?leases}{~13}  leases     {*leases}{?#>8}{;}{?#>1}, {/}{name}{/}{/}{?leases>8}, ...{/}{/}\n{/}{/}"
-        "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+answer}{?acts} and {acts_lag:+act}{/} behind"
+        "{*kafka}{~13}kafka        {health}; {partitions:+partition}, {lag:+response}{?acts} and {acts_lag:+action}{/} behind"
         "{?partitions_unknown} (of {partitions_unknown} not known yet){/}{/}\n"
         "{?gaps}{~13}gaps         {gaps}, with {gap_records} records that were never read: see v_gap{/}\n{/}{/}"
         "{~13}store        {?store=ok}ok{;}see above{/}"
-        "{?store_check}{;}; in PostgreSQL, whose own tools back it up and check it{/}{*store_check}"
+        "{?store_check}{;}; PostgreSQL (use its tools for backups and integrity checks){/}{*store_check}"
         "{?is_done}{?is_too_large}; too large to be checked while it is in use, a backup checks its copy"
         "{;}; checked since the start: {tables} tables are sound{/}"
         "{;}; {checked} of {tables} tables checked since the start{/}{/}{/}\n"
-        "{*backup}{~13}backup       {?last_at}the last good one {last_at}, \"{file}\"{;}NONE YET: closedloopctl backup FILE{/}"
+        "{*backup}{~13}backup       {?last_at}last verified {last_at}, \"{file}\"{;}NONE YET: closedloopctl backup FILE{/}"
         "{?under_way}; one is under way, {percent} %{/}{/}\n{/}"
         "{*clock}{?in_doubt}{~13}clock        see above; {cases_held:+case} with held reminders or escalations{/}\n{/}{/}"
-        "{*cases}{~13}cases        {open} open, {overdue} of them past their window; {contacted} contacted; {closed} closed{/}\n"
+        "{*cases}{~13}cases        {open} open, {overdue} overdue; {contacted} contacted; {closed} closed{/}\n"
         "{/}"
         "{*figures}{~13}30 days      {?in_time.text}{in_time.text} reached in time{;}too few to say{/}"
         "{?wait.text}, half within {wait.text}{/}{?recovery.text}; {recovery.text} won back{/}{/}\n{/}"
-        "{?silences}{~13}silences     {silences} in force: closedloopctl silences{/}\n{/}"
+        "{?silences}{~13}silences     {silences} active: closedloopctl silences{/}\n{/}"
         "{?drill_passed_at}{~13}drill        the last one passed {drill_passed_at}{/}\n{/}"
-        "{?dead_letters}{~13}set aside    {dead_letters:+record}: closedloopctl dead-letters says why{/}\n"
-        "{?paused_by_dead_letters}             no room for more of them: READING HAS PAUSED\n{/}{/}"
-        "{?events_waiting}{~13}events       {events_waiting} on the way to Kafka, the first of {events_since}{/}\n{/}"
-        "{?anonymous}{~13}anonymous    {anonymous_answers:+unhappy answer} without a customer, only counted: "
+        "{?dead_letters}{~13}dead letters {dead_letters:+record}: see closedloopctl dead-letters{/}\n"
+        "{?paused_by_dead_letters}             dead-letter storage is full: CONSUMING IS PAUSED\n{/}{/}"
+        "{?events_waiting}{~13}events       {events_waiting} queued for Kafka, the oldest since {events_since}{/}\n{/}"
+        "{?anonymous}{~13}anonymous    {anonymous_answers:+unhappy response} without a customer, only counted: "
         "{*anonymous}{?#>6}{;}{?#>1}, {/}{?territory}{territory}{;}elsewhere{/} {answers}{/}{/}"
         "{?anonymous>6}, ... (v_anonymous){/}{/}\n{/}"
-        "{*outbox}{~13}messages     {pending} to be sent, {on_their_way} on their way"
+        "{*outbox}{~13}messages     {pending} queued, {on_their_way} in flight"
         "{?failed}; {failed} failed: closedloopctl deliveries --failed{/}{/}\n{/}"
         "{?inbox}{~13}replies      are not read: {inbox}{/}\n{/}"
         "{?chats}{~13}chats        answers are not fetched: {chats}{/}\n{/}{/}";

@@ -112,6 +112,7 @@ static void reload_done(void *userdata)
         if (reload->end == RELOAD_TAKEN || reload->end == RELOAD_WAITS) {
                 (void)config_unref(s->own);
                 s->own = config_ref(reload->config);
+                notice_set_level(s->own->log_level);
                 if (s->pages)
                         web_renew(s->pages, &s->own->web.certificate);
                 company_tick(s);
@@ -569,6 +570,7 @@ int service_new(const char *config_path, const Config *config, Turn *turn, Arena
         s->config_path = config_path;
         s->config = config_ref(turn_config(turn));
         s->own = config_ref(config);
+        notice_set_level(s->own->log_level);
         s->started_with = config_ref(config);
         s->metrics = metrics_new();
         s->started_at = s->reloaded_at = clock_wall();

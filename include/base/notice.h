@@ -40,6 +40,14 @@ void notice_log(NoticeId id, NoticeAbout about, const char *format, ...) PRINTF_
 /* The subject says it all. */
 void notice_log_plain(NoticeId id, NoticeAbout about);
 
+/* Suppresses messages that are less severe than this syslog priority; LOG_INFO until it is set. */
+void notice_set_level(int priority);
+
+/* A diagnostic for log.level = "debug", without MESSAGE_ID or rate limit. Unlike the rest, these two may be called from any
+ * thread and from any module that does I/O. S10 applies: no secrets, URL paths, addresses of people or customer text. */
+void notice_debug(const char *format, ...) PRINTF_LIKE(1, 2);
+bool notice_is_debug(void);
+
 /* Writes the last of those that were left out, once their minute is over; at the end of the process at once. */
 void notice_flush(bool is_end);
 

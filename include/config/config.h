@@ -247,6 +247,7 @@ typedef struct Config {
         const Text *causes;
         size_t cause_count;
         DoubtLimits clock;
+        int log_level; /* a syslog priority */
         Retention retention; /* of sources that are no longer there */
         bool has_retention;  /* here or in any source */
         Quiet quiet;

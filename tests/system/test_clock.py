@@ -210,7 +210,7 @@ def test_clock_set_forward_ten_hours_escalates_nothing_early(env: Env):
     eventually(lambda: len(scene.operators()) == 2, f"operators heard {scene.operators()}")
     assert scene.daemon.metric("closedloop_rungs_held") == 0
     log = scene.daemon.log.read_text(encoding="utf-8")
-    assert log.count("the machine's clock is in doubt") == 1 and log.count("clock is believed again") == 1, log
+    assert log.count("the machine's clock is in doubt") == 1 and log.count("clock is trusted again") == 1, log
     env.fault("Time: the clock is set forward by hours", noticed="reminders and escalations are held, operators are told "
               "and status says so; alerts go on", within=60, over=60, logged="the machine's clock is in doubt")
 

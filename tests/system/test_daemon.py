@@ -211,7 +211,7 @@ def test_hostile_records_are_set_aside_with_their_bytes_and_never_stop_a_partiti
     env.fault("Kafka: records that are no answers: half, empty, nested too deep, too long, not UTF-8", within=120,
               noticed="closedloopctl dead-letters lists each with its reason, the dead-letter topic has its bytes; "
                       "the records behind it are read", over="nothing to do",
-              logged="a record could not be read and was set aside")
+              logged="unreadable record dead-lettered")
 
 
 def test_odd_numbers_and_times_are_unknown_or_noted_not_dead(env: Env):
@@ -284,7 +284,7 @@ def test_a_second_instance_on_the_same_store_is_refused_with_a_clear_message(env
     assert "another" in said and "closedloop.db" in said, said
     assert daemon.stop() == 0
     env.fault("Process: a second instance is started on the same store", within=30, over="stop one of them",
-              noticed="the second ends with exit code 75, the first is not disturbed", logged="another process has the store", log=said)
+              noticed="the second ends with exit code 75, the first is not disturbed", logged="database is locked by another process", log=said)
 
 
 def test_a_stop_under_load_takes_less_than_five_seconds_and_loses_nothing(env: Env):
@@ -416,7 +416,7 @@ def test_a_reload_takes_a_good_configuration_and_refuses_a_bad_one_whole(env: En
     assert daemon.metric("closedloop_config_last_reload_successful") == 0
     rules.write_text(good.replace("nps <= 6", "nps <= 9"), encoding="utf-8")
     daemon.send(signal.SIGHUP)
-    eventually(lambda: daemon.metric("closedloop_config_last_reload_successful") == 1, "loaded again")
+    eventually(lambda: daemon.metric("closedloop_config_last_reload_successful") == 1, "configuration reloaded")
     nine = later(answers(1), "nine")[0]
     nine["answers"] = {"nps": 9}
     kafka.produce(topic, [nine])
@@ -431,7 +431,7 @@ def test_a_reload_takes_a_good_configuration_and_refuses_a_bad_one_whole(env: En
     assert daemon.stop() == 0
     env.fault("Configuration: a reload of files with a mistake in them", over="mend the file and reload",
               noticed="closedloopctl reload exits with 78 and says file, line and mistake; the old configuration goes on",
-              within=60, logged="the new configuration was refused, the old one goes on")
+              within=60, logged="reload failed; keeping the previous configuration")
 
 
 def test_mail_and_slack_arrive_as_a_person_would_read_them(env: Env):
@@ -488,7 +488,7 @@ def test_a_channel_that_fails_for_good_falls_over_to_the_next_and_an_operator_is
     assert daemon.stop() == 0
     env.fault("Deliveries: a receiver refuses a message for good (400)", within=60, over="mend the channel, then reload",
               noticed="the person's next channel is used at once, the operators are told, status says that the channel fails",
-              logged="a message was refused for good")
+              logged="a message was permanently rejected")
 
 
 def test_a_receiver_that_fails_for_a_while_gets_the_same_message_again_with_the_same_id(env: Env):

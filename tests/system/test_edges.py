@@ -274,7 +274,7 @@ def test_what_only_a_restart_can_change_is_said_at_each_reload_until_then(env: E
     assert "restart" not in (daemon.ctl("reload")["words"] or "")
     assert daemon.stop() == 0
     env.fault("Configuration: a change that only a restart can bring about", within=60, over="restart the service",
-              noticed="each reload says so until then, the rest of the change counts", logged="a restart is needed before a change counts")
+              noticed="each reload says so until then, the rest of the change counts", logged="a restart is needed to apply a change")
 
 
 def test_load_reloads_acts_and_a_receiver_that_comes_and_goes_at_once(env: Env):

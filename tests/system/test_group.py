@@ -70,7 +70,7 @@ def test_two_that_read_the_same_partitions_are_kept_apart_by_the_offsets(env: En
     eventually(lambda: sum(d.metric("closedloop_offset_conflicts_total") for d in (a, b)) > 0, "the fence is counted")
     count(env, group, receivers, produced)
     env.fault("Instances: two read the same partition", within=60, over="give them the same kafka.group",
-              logged="somebody else has moved an offset", noticed="closedloop_offset_conflicts_total; only one of them stores it")
+              logged="stored offset changed by another process", noticed="closedloop_offset_conflicts_total; only one of them stores it")
 
 
 def test_an_instance_without_partitions_is_well_and_does_what_an_operator_asks(env: Env):

@@ -380,7 +380,7 @@ def test_the_promises_hold_whatever_fails_of_three_instances_three_brokers_and_t
                 print(f"        {name}: over in {ended - began:.1f} s, the latest alert after {latest:.1f} s")
     audit(site)
     for fault, noticed, logged in (
-            ("each of three is restarted in turn", "the others read its partitions meanwhile", "the group has dealt the partitions"),
+            ("each of three is restarted in turn", "the others read its partitions meanwhile", "consumer group rebalanced"),
             ("one of three is killed, or frozen", "the others take over; what it was sending may come again, with the same id",
              "its work is taken over"),
             ("one of three loses the database, Kafka or a receiver", "the others do what it cannot", "has given up its partitions"),

@@ -53,7 +53,7 @@ def test_what_waits_at_one_instance_is_withdrawn_by_another_and_not_sent_after_a
     receiver.answers.release(100)
     eventually(lambda: not database.sql("SELECT 1 FROM v_delivery WHERE state = 'pending'"), "b sends the rest")
     a.send(signal.SIGCONT)
-    eventually(lambda: "has joined the others again" in a.log.read_text(), "a is back")
+    eventually(lambda: "has rejoined the cluster" in a.log.read_text(), "a is back")
     assert a.stop() == 0
     assert receiver.cases == [1, 4, 4, 5, 6], f"only what was in flight comes twice: {receiver.cases}"
     assert "another instance is gone" in b.log.read_text()

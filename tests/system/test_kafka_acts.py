@@ -78,7 +78,7 @@ def test_what_a_crm_tells_is_done_or_set_aside_with_the_reason_and_can_be_tried_
     headers = dict(zip(letter["headers"][::2], letter["headers"][1::2]))
     assert headers["from"] == "crm" and headers["__connect.errors.exception.message"] == "there is no such case"
     assert [daemon.metric("closedloop_acts_total", 'door="kafka"', f'outcome="{o}"') for o in ("done", "repeated", "refused")] == [1, 1, 4]
-    assert "what another system told was refused" in env.logs() and "new card" not in env.logs()
+    assert "action record rejected" in env.logs() and "new card" not in env.logs()
 
     again = daemon.ctl("replay", reasons[2][0])
     assert (again["replayed"], again["refused"], again["refusal"]) == (0, 1, "there is no such case")

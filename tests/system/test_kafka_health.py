@@ -138,9 +138,9 @@ def test_kafka_scram_that_this_client_cannot_do_is_not_blamed_on_the_password_al
     if rdkafka_version() >= (2, 6, 1):
         eventually(lambda: health(daemon) == "ok", "a newer client can do it")
         raise Skipped("this machine's librdkafka can do it")
-    assert "refuse SCRAM from this machine's librdkafka" in assert_told(daemon, "auth", "Kafka refuses the login")
+    assert "refuse SCRAM from this machine's librdkafka" in assert_told(daemon, "auth", "Kafka authentication failed")
     env.fault("Kafka: SCRAM with librdkafka before 2.6.1 and Kafka 4", within=ERROR_SECONDS_MAX,
-              noticed="closedloopctl status says auth, and why the password may be right", logged="Kafka refuses the login",
+              noticed="closedloopctl status says auth, and why the password may be right", logged="Kafka authentication failed",
               over="use PLAIN over TLS, or a newer librdkafka")
 
 
@@ -169,10 +169,10 @@ def test_kafka_logins_certificates_and_permissions_that_fail_are_named(env: Env)
     produced = kafka.produce(topic, answers(30))
     wrong = "NeverThePassword1"
     cases = [
-        ("wrong password", "auth", "Kafka refuses the login", "SASL authentication error", {"password": wrong}),
-        ("no password where one is asked for", "auth", "Kafka refuses the login", "require SASL", {
+        ("wrong password", "auth", "Kafka authentication failed", "SASL authentication error", {"password": wrong}),
+        ("no password where one is asked for", "auth", "Kafka authentication failed", "require SASL", {
             "security_protocol": "SSL", "sasl_mechanism": None, "sasl_username": None}),
-        ("a mechanism that the broker has not", "auth", "Kafka refuses the login", "mechanism", {
+        ("a mechanism that the broker has not", "auth", "Kafka authentication failed", "mechanism", {
             "sasl_mechanism": "SCRAM-SHA-256"}),
         ("certificate of an unknown authority", "tls", "TLS with Kafka fails", "certificate verify failed", {
             "ssl_ca_location": secure["other_authority"]}),
@@ -182,7 +182,7 @@ def test_kafka_logins_certificates_and_permissions_that_fail_are_named(env: Env)
             "listener": "misnamed"}),
         ("plain text to a port that speaks TLS", "tls", "TLS with Kafka fails", "SSL listener", {
             "security_protocol": "SASL_PLAINTEXT"}),
-        ("host name that does not exist", "dns", "the name of a Kafka broker is not known", "resolve", {
+        ("host name that does not exist", "dns", "cannot resolve a Kafka broker's host name", "resolve", {
             "listener": "nowhere"}),
         ("port where nobody listens", "unreachable", "Kafka cannot be reached", "refused", {"listener": "nobody"}),
     ]
@@ -210,24 +210,24 @@ def test_kafka_permission_on_the_topic_that_comes_goes_and_comes_back(env: Env):
     daemon, manager = env.daemon(env.config(kafka, topic, receivers, login(env, secure))), Manager(env)
     daemon.environment = manager.environment
     daemon.start(is_ready=False)
-    assert topic in assert_told(daemon, "acl", "Kafka does not allow this")
+    assert topic in assert_told(daemon, "acl", "Kafka authorization failed")
     manager.await_status("Kafka acl")
     kafka.allow(topic, secure["user"])
     settled(daemon, produced)
     manager.await_status("Kafka ok")
     assert health(daemon) == "ok" and daemon.get("/readyz")[0] == 200
-    assert len(lines(daemon, "Kafka is well: after")) == 1
+    assert len(lines(daemon, "Kafka is healthy: after")) == 1
     kafka.allow(topic, secure["user"], False)
     produced += kafka.produce(topic, later(answers(30), "later"))
     eventually(lambda: health(daemon) == "acl", "the permission is gone", 60)
     kafka.allow(topic, secure["user"])
     settled(daemon, produced)
     eventually(lambda: health(daemon) == "ok", "well again")
-    assert len(lines(daemon, "Kafka does not allow this")) == 2, "once an outage"
-    assert len(lines(daemon, "Kafka is well: after")) == 2
+    assert len(lines(daemon, "Kafka authorization failed")) == 2, "once an outage"
+    assert len(lines(daemon, "Kafka is healthy: after")) == 2
     # No group was ever allowed to this user: none is used, as the store has the offsets.
     check_books(env, daemon, produced, receivers)
-    env.fault("Kafka: no permission on the topic", within=60, over=60, logged="Kafka does not allow this",
+    env.fault("Kafka: no permission on the topic", within=60, over=60, logged="Kafka authorization failed",
               noticed="closedloopctl status, /readyz and closedloop_kafka_health say acl, and name the topic")
 
 
@@ -257,17 +257,17 @@ def test_kafka_partition_that_stands_still_is_assigned_again_then_the_client_is_
     clients = client_count(daemon)
     cluster.tell("silence 100000")
     produced += cluster.produce("answers", later(answers(20), "later"))
-    words = assert_told(daemon, "stuck", "a Kafka partition stands still")
+    words = assert_told(daemon, "stuck", "a Kafka partition is stalled")
     assert re.search(r'nothing comes at offset \d+, though its log goes on to \d+', words), words
     eventually(lambda: client_count(daemon) != clients, "the client is made anew")
     assert daemon.get("/readyz")[0] == 503 and health(daemon) in ("stuck", "connecting")
     cluster.tell("speak")
     settled(daemon, produced)
     eventually(lambda: health(daemon) == "ok", "well again")
-    assert daemon.get("/readyz")[0] == 200 and len(lines(daemon, "Kafka is well: after")) == 1
+    assert daemon.get("/readyz")[0] == 200 and len(lines(daemon, "Kafka is healthy: after")) == 1
     check_books(env, daemon, produced, receivers)
     env.fault("Kafka: a partition that the client has silently stopped to fetch", within=60, over=60,
-              logged="a Kafka partition stands still",
+              logged="a Kafka partition is stalled",
               noticed="closedloopctl status says stuck (after kafka.stuck_after), then /readyz answers 503")
 
 
@@ -354,7 +354,7 @@ def test_kafka_broker_that_is_away_for_long_is_logged_once_and_loses_nothing(env
     produced += kafka.produce(topic, later(answers(60), "later"))
     settled(daemon, produced)
     eventually(lambda: daemon.get("/readyz")[0] == 200, "ready again")
-    assert len(lines(daemon, "Kafka is well: after")) == 1
+    assert len(lines(daemon, "Kafka is healthy: after")) == 1
     check_books(env, daemon, produced, receivers)
     env.fault("Kafka: the broker is away for long", within=ERROR_SECONDS_MAX, over=60, logged="Kafka cannot be reached",
               noticed="closedloopctl status says unreachable; /readyz answers 503 after kafka.unready_after")

@@ -135,7 +135,7 @@ def test_an_offset_beyond_the_end_of_the_log_stands_still_and_is_told(env: Env):
     env.fault("Kafka: a topic was made anew and is shorter than what was read", within=60,
               over="closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET",
               noticed="status names the partition that stands still, operators get a message",
-              logged="a place in Kafka is gone")
+              logged="Kafka offset out of range")
 
 
 def kafka_topics(kafka: Kafka) -> str:
@@ -172,7 +172,7 @@ def test_a_topic_made_anew_is_found_by_its_last_record_also_when_it_is_longer(en
     env.fault("Kafka: a topic was deleted and made anew", within=60,
               over="closedloopctl partition TOPIC PARTITION --from beginning|end|OFFSET",
               noticed="health topic-replaced in status and metrics, operators get a message",
-              logged="a Kafka topic is not the one that was read before")
+              logged="a Kafka topic was recreated or truncated")
 
 
 def test_an_anchor_that_has_expired_is_noted_and_reading_goes_on(env: Env):
@@ -187,7 +187,7 @@ def test_an_anchor_that_has_expired_is_noted_and_reading_goes_on(env: Env):
     eventually(lambda: read_to(daemon, topic, 30), "it is read")
     status = daemon.ctl("status")
     assert status["answers_read"] == 20 and status["kafka"]["gaps"] == 0
-    assert "cannot be checked whether a topic is still the same" in daemon.log.read_text(encoding="utf-8")
+    assert "cannot verify that a topic is unchanged" in daemon.log.read_text(encoding="utf-8")
 
 
 def test_another_cluster_is_not_read_until_somebody_accepts_it(env: Env):
@@ -213,7 +213,7 @@ def test_another_cluster_is_not_read_until_somebody_accepts_it(env: Env):
     assert health(daemon) == "ok", "it is remembered"
     env.fault("Kafka: the brokers are another cluster", within=60, over="closedloopctl cluster accept",
               noticed="health other-cluster in status and metrics, operators get a message",
-              logged="this is another Kafka cluster")
+              logged="Kafka cluster id has changed")
 
 
 def lag(daemon: Daemon) -> int:
@@ -286,7 +286,7 @@ def test_records_of_many_megabytes_are_set_aside_or_read_as_the_limit_says(env: 
     assert daemon.ctl("dead-letters") == []
     env.fault("Kafka: a record of 9 MB", within=60, over="a larger source.limits.bytes, then closedloopctl replay",
               noticed="dead-letters lists it as too long, with all its bytes; what is behind it is read",
-              logged="a record could not be read and was set aside")
+              logged="unreadable record dead-lettered")
 
 
 def letters(daemon: Daemon) -> list[dict]:
@@ -331,7 +331,7 @@ def test_dead_letters_are_replayed_once_after_the_configuration_was_mended(env: 
     env.fault("Kafka: no record can be read because the mapping is wrong", within=60,
               over="mend sources.d, closedloopctl reload, closedloopctl replay --all",
               noticed="dead-letters lists every record with its reason; replayed ones are marked and alert as usual",
-              logged="a record could not be read and was set aside")
+              logged="unreadable record dead-lettered")
 
 
 def junk(count: int, size: int) -> list[str]:
@@ -346,7 +346,7 @@ def test_dead_letters_in_no_topic_keep_to_their_budget_and_the_oldest_lose_their
     changes = with_operator({"store.dead_letters": "1 MiB"})
     daemon = env.daemon(env.config(kafka, topic, receivers, changes)).start()
     eventually(lambda: read_to(daemon, topic, 80) and daemon.is_settled(), "what is behind them is read")
-    eventually(lambda: "dropped from the store" in told(receivers), "operators are told")
+    eventually(lambda: "dropped from the database" in told(receivers), "operators are told")
     eventually(lambda: daemon.ctl("status")["dead_letters"] == 60, "all are set aside")
     assert 900000 < daemon.ctl("status")["dead_letter_bytes"] <= 1 << 20
     sizes = [d["bytes"] for d in reversed(letters(daemon))]
@@ -354,11 +354,11 @@ def test_dead_letters_in_no_topic_keep_to_their_budget_and_the_oldest_lose_their
     assert daemon.stop() == 0
     store = daemon.store_copy(env.folder / "copy.db")
     Books(good).add_received(about_cases(receivers), env.secret()).add_store(store).check()
-    assert told(receivers).count("dropped from the store") == 1
+    assert told(receivers).count("dropped from the database") == 1
     env.fault("Kafka: more unreadable records than the store has room for", within=60,
               over="mend the source, or give store.dead_letters more room",
               noticed="operators get a message; the oldest lose their bytes, their rows say where they are in Kafka",
-              logged="records that could not be read were dropped from the store")
+              logged="dead-letter payloads dropped from the database")
 
 
 def test_dead_letters_that_must_not_be_dropped_pause_reading_until_there_is_room(env: Env):
@@ -380,7 +380,7 @@ def test_dead_letters_that_must_not_be_dropped_pause_reading_until_there_is_room
     Books(good).add_received(about_cases(receivers), env.secret()).add_store(store).check()
     env.fault("Kafka: no room for unreadable records, and store.dead_letters_full is pause", within=60, over=60,
               noticed="reading pauses, status says so, operators get a message",
-              logged="there is no room for records that cannot be read, reading pauses")
+              logged="dead-letter storage is full; consuming is paused")
 
 
 def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: Env):
@@ -402,7 +402,7 @@ def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: E
     assert [(d["offset"], d["reason"]) for d in letters(daemon)] == [(killer.offset, "poison")]
     eventually(lambda: "dies of was set aside" in told(receivers), "operators are told")
     eventually(lambda: not daemon.ctl("status")["well"], "status says so")
-    assert "kills the service" in daemon.ctl("status")["troubles"][0]["what"]
+    assert "poison record" in daemon.ctl("status")["troubles"][0]["what"]
     assert daemon.metric("closedloop_poison_records") == 1
     replayed = daemon.ctl("replay", "--all")
     assert (replayed["found"], replayed["deadly"], replayed["replayed"]) == (1, 1, 0), "it is tried, by another process"
@@ -420,7 +420,7 @@ def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: E
     env.fault("Kafka: a record kills the process", within=60, over="nothing to do",
               noticed="a process of its own tries the record; if that dies, too, it is a dead letter with the reason poison, and "
                       "status and operators say so; what is behind it is read",
-              logged="the process died while it judged a record")
+              logged="the process died while classifying a record")
 
 
 def test_a_process_that_is_killed_sets_no_innocent_record_aside(env: Env):

@@ -111,7 +111,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     eventually(lambda: "other files are on a" in said(b, "status") and seen_by(b)["a"]["state"]["partitions"], "b knows of it")
     company.alerts_reach("joe", "JP")
     assert (in_force(a), a.metric("closedloop_config_differs"), b.metric("closedloop_config_differs")) == (old, 1, 0)
-    assert "files are not the configuration in force" in a.log.read_text()
+    assert "local configuration differs from the cluster" in a.log.read_text()
 
     # Whoever has the old ones is gone. It comes back only with the new secret, and then goes by the new files.
     assert b.stop() == 0
@@ -187,8 +187,8 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     assert len(company.heard("ana")) == 4
     b.ctl("clock", "trust")
     eventually(lambda: len(company.heard("ana")) == 5 and not a.ctl("status")["clock"]["in_doubt"], "both believe it")
-    eventually(lambda: company.heard("ines", "believed again"), "the operator hears that it is over")
-    assert [len(company.heard("ines", words)) for words in ("is in doubt", "believed again", "in force")] == [1, 1, 1]
+    eventually(lambda: company.heard("ines", "trusted again"), "the operator hears that it is over")
+    assert [len(company.heard("ines", words)) for words in ("is in doubt", "trusted again", "in force")] == [1, 1, 1]
 
 
 def test_one_instance_fetches_replies_and_calendars_and_another_goes_on_with_it(env: Env):

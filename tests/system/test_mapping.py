@@ -31,7 +31,7 @@ def test_a_wrong_path_for_the_customer_is_noticed_after_twenty_answers(env: Env)
     eventually(lambda: not daemon.ctl("status")["well"], "status says so")
     trouble = daemon.ctl("status")["troubles"][0]
     assert trouble["source"] == SOURCE and "customer.idd" in trouble["words"] and "customer.id," in trouble["words"], trouble
-    assert shown(daemon, "status").startswith("NOT WELL: a field is never where its source says")
+    assert shown(daemon, "status").startswith("NOT WELL: a mapped field is missing from all responses")
     eventually(lambda: "customer.idd" in str(list(receivers.records())), "an operator is told")
     eventually(lambda: daemon.ctl("status")["anonymous"] == [{**daemon.ctl("status")["anonymous"][0], "territory": "UKI",
                                                               "answers": 20}], "they are counted")
@@ -40,7 +40,7 @@ def test_a_wrong_path_for_the_customer_is_noticed_after_twenty_answers(env: Env)
     env.fault("Configuration: a wrong path for the customer in sources.d", within=20,
               over="mend the path, closedloopctl reload, closedloopctl replay --source SOURCE --since TIME",
               noticed="closedloopctl status, the operators and closedloop_source_misfits say which field, where it was looked "
-                      "for, and which keys are there", logged="a field is never where its source says")
+                      "for, and which keys are there", logged="a mapped field is missing from all responses")
     assert daemon.stop() == 0
 
 
@@ -60,7 +60,7 @@ def test_after_the_path_was_mended_one_command_judges_again_what_was_passed_over
     assert daemon.stop() == 0
     daemon.start()
     said = " ".join(shown(daemon, "status").split())
-    assert said.startswith("NOT WELL: answers were passed over and not judged again"), said
+    assert said.startswith("NOT WELL: skipped responses have not been replayed"), said
     assert f"closedloopctl replay --source {SOURCE} --since 20" in said, said
     eventually(lambda: daemon.ctl("status")["kafka"]["health"] == "ok", "Kafka is read")
     eventually(lambda: daemon.ctl("status")["kafka"]["partitions_unknown"] == 0, "it knows where each partition ends")
@@ -69,7 +69,7 @@ def test_after_the_path_was_mended_one_command_judges_again_what_was_passed_over
     assert (again["read"], again["unhappy"], again["known"]) == (1000, unhappy_count, 0), again
     assert again["opened"] + again["joined"] == unhappy_count > 0 == again["without_customer"], again
     assert daemon.ctl("status")["kafka"]["partitions"] == places, "normal reading stands where it stood"
-    assert "passed over" not in shown(daemon, "status")
+    assert "have not been replayed" not in shown(daemon, "status")
     second = daemon.ctl("replay", "--topic", topic, "--since", made[0]["submitted_at"])
     assert second["known"] == unhappy_count and second["opened"] == second["joined"] == 0, second
     one = daemon.ctl("replay", "--source", SOURCE, "--partition", 1, "--from", 5, "--to", 9)

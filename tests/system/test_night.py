@@ -103,7 +103,7 @@ def test_the_journal_gets_each_message_once_with_its_id_and_what_it_is_about(env
     kafka.produce_lines(topic, [raw_line(b"not json")]) if hasattr(kafka, "produce_lines") else kafka.produce(topic, [raw_line("not json")])
     refused = eventually(lambda: journal.of("DELIVERY_REFUSED"), "the refusal in the journal")[0]
     assert refused["CL_CHANNEL"] == "hook-ana" and refused["CL_CASE"] == "1" and int(refused["CL_DELIVERY"]) > 0, refused
-    assert refused["PRIORITY"] == "4" and refused["MESSAGE"].startswith("a message was refused for good: "), refused
+    assert refused["PRIORITY"] == "4" and refused["MESSAGE"].startswith("a message was permanently rejected: "), refused
     aside = eventually(lambda: journal.of("RECORD_SET_ASIDE"), "the record that was set aside")[0]
     assert (aside["CL_TOPIC"], aside["CL_PARTITION"], aside["CL_OFFSET"]) == (topic, "0", "1"), aside
     (env.folder / "etc" / "people.csv").write_text("nonsense\n")
@@ -150,7 +150,7 @@ def test_a_failure_that_repeats_fills_no_log_and_its_last_word_is_kept(env: Env)
     kafka.produce(topic, unhappy(40))
     eventually(lambda: daemon.metric("closedloop_deliveries_total", 'channel="hook-ana"') >= 40, "forty refusals")
     assert daemon.stop() == 0
-    lines = [line for line in env.logs().splitlines() if "a message was refused for good" in line]
+    lines = [line for line in env.logs().splitlines() if "a message was permanently rejected" in line]
     assert 3 <= len(lines) <= 6, lines
     told = sum(int(found[1]) if (found := re.search(r"the last of (\d+) in a minute", line)) else 1 for line in lines)
     assert told == daemon_refusals(receivers), (told, lines)
@@ -327,7 +327,7 @@ def test_nothing_of_a_customer_and_no_secret_is_in_log_metrics_status_or_process
     kafka.produce(topic, made)
     kafka.produce_raw(topic, [raw_line(f'{{"response_id": "x", "reason": "{COMMENT} {NAME} {PHONE} {MAIL}'.encode())])
     eventually(lambda: len(list(receivers.records(path="/hook/ben"))) >= 3, "the third channel of ana has the messages")
-    eventually(lambda: "set aside" in env.logs(), "the record that is no JSON")
+    eventually(lambda: "dead-lettered" in env.logs(), "the record that is no JSON")
     eventually(lambda: daemon.metric("closedloop_deliveries_total", 'channel="mail"') >= 3, "the mail server's no is counted")
     said = said_by(daemon, notified)
     assert daemon.stop() == 0
@@ -425,8 +425,8 @@ def test_status_says_first_that_all_is_well_and_counts_like_a_person(env: Env):
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     kafka.produce(topic, unhappy(1))
-    eventually(lambda: "1 answer read" in "\n".join(story(daemon)) and "1 open" in "\n".join(story(daemon)), "the answer")
-    eventually(lambda: "1 partition, 0 answers behind" in "\n".join(story(daemon)), "the partition")
+    eventually(lambda: "1 response read" in "\n".join(story(daemon)) and "1 open" in "\n".join(story(daemon)), "the answer")
+    eventually(lambda: "1 partition, 0 responses behind" in "\n".join(story(daemon)), "the partition")
     assert story(daemon)[0].startswith("All is well"), story(daemon)
     assert daemon.ctl("status")["well"] and daemon.ctl("status")["troubles"] == []
     for verb in (["why", "1"], ["map", "test", "survey", "-"]):
@@ -439,7 +439,7 @@ def test_status_says_that_nobody_is_told_while_every_route_is_in_shadow(env: Env
     kafka, receivers = env.kafka(), env.receivers()
     routes = ({"owner": "ana", "mode": "shadow"},)
     daemon = env.daemon(env.config(kafka, env.topic(kafka), receivers, {"closedloopd.conf": {"routes": routes}})).start()
-    eventually(lambda: story(daemon)[0] == 'All is well, but nobody is told of any case: every route says mode = "shadow".',
+    eventually(lambda: story(daemon)[0] == 'All is well, but nobody is notified: every route has mode = "shadow".',
                "the first line")
 
 
@@ -448,13 +448,13 @@ def test_status_names_a_receiver_that_fails_for_a_while_for_good_or_is_gone(env:
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     for status, what, fault, advice in (
-            (503, "a message could not be delivered", "the receiver, or the network", "If it goes on"),
-            (400, "a message was refused for good", "the channel, or an address", "The line says"),
-            (410, "a receiver is gone", "the receiver, or an address", "Make a new webhook")):
+            (503, "a message could not be delivered", "the receiver, or the network", "If this persists"),
+            (400, "a message was permanently rejected", "the channel, or an address", "The log line has"),
+            (410, "a receiver is gone", "the receiver, or an address", "Configure a new webhook")):
         receivers.http("/hook/ana", {"status": status})
         kafka.produce(topic, [answer | {"response_id": f"s{status}", "customer": {"id": f"c{status}"}} for answer in unhappy(1)])
         text = unwell(daemon, what, fault, advice)
-        assert 'channel "hook-ana"' in text and f"it says HTTP {status}" in text, text
+        assert 'channel "hook-ana"' in text and f"detail HTTP {status}" in text, text
         daemon.ctl("reload")
     eventually(lambda: "failed: closedloopctl deliveries --failed" in " ".join(" ".join(story(daemon)).split()),
                "the line of messages, wrapped, names those that have failed")
@@ -465,12 +465,12 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
     closed = env.config("127.0.0.1:1", "answers")
     daemon = env.daemon(closed).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "Kafka cannot be reached", "Kafka, or the network", "Ask those who run Kafka")
+    unwell(daemon, "Kafka cannot be reached", "Kafka, or the network", "Test the connection")
     (env.folder / "etc" / "people.csv").write_text("nonsense\n")
     daemon.send(signal.SIGHUP)
     eventually(lambda: any(line.startswith("ALSO:") for line in story(daemon)), "the second fault")
     text = " ".join(" ".join(story(daemon)).split())
-    assert "ALSO: the new configuration was refused, the old one goes on. At fault: the configuration" in text, text
+    assert "ALSO: reload failed; keeping the previous configuration. At fault: the configuration" in text, text
     assert len(daemon.ctl("status")["troubles"]) == 2
     assert daemon.stop() == 0
 
@@ -478,7 +478,7 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
 def test_status_says_that_a_name_is_not_known_and_that_a_topic_is_missing(env: Env):
     daemon = env.daemon(env.config("broker.invalid:9092", "answers")).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "the name of a Kafka broker is not known", "DNS, or kafka.brokers", "getent hosts NAME")
+    unwell(daemon, "cannot resolve a Kafka broker's host name", "DNS, or kafka.brokers", "getent hosts NAME")
     assert daemon.stop() == 0
     kafka = env.kafka()
     daemon = env.daemon(env.config(kafka, f"{env.name.replace(':', '.')}-missing")).start(is_ready=False)

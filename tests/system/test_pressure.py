@@ -111,19 +111,19 @@ def test_a_service_that_dies_again_and_again_says_so(env: Env):
         daemon.kill()
     daemon.start()
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
-    assert said == ["there is little memory"], said
+    assert said == ["memory limit is low"], said
     daemon.kill()
     daemon.start()
     said = [trouble["what"] for trouble in daemon.ctl("status")["troubles"]]
-    assert said == ["there is little memory", "the service dies again and again"], said
+    assert said == ["memory limit is low", "the service is in a crash loop"], said
     assert daemon.metric("closedloop_deaths_in_a_row") == 3
     eventually(lambda: "has died 3 times" in str(list(receivers.records())), "operators are told")
     assert daemon.stop() == 0
     daemon.start()
     assert daemon.metric("closedloop_deaths_in_a_row") == 0, "a stop in good order ends the row"
-    env.fault("Memory: the service dies again and again", within=60, over="give it more memory",
+    env.fault("Memory: the service is in a crash loop", within=60, over="give it more memory",
               noticed="the first lines of status say so, and operators get a message each hour",
-              logged="the service dies again and again")
+              logged="the service is in a crash loop")
 
 
 def test_a_record_that_was_being_judged_when_memory_ran_out_is_not_set_aside(env: Env):
@@ -154,7 +154,7 @@ def test_a_record_that_was_being_judged_when_memory_ran_out_is_not_set_aside(env
     Books(produced).add_received(receivers.records(), env.secret()).add_store(daemon.store_copy(env.folder / "copy.db")).check()
     env.fault("Memory: the kernel ends the process while it judges a record", within=60, over=60,
               noticed="the record is tried by a process of its own, its partition waits for that; no record is set aside",
-              logged="the process died while it judged a record")
+              logged="the process died while classifying a record")
 
 
 def cpu_seconds(pid: int) -> float:

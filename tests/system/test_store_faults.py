@@ -193,14 +193,14 @@ def test_a_disk_that_fails_ends_the_process_and_the_next_start_loses_nothing(env
         plan.write_text(call, encoding="ascii")
         produced += kafka.produce(topic, later(answers(100), f"fault-{number}"))
         assert ended(daemon) == 74, daemon.log_tail()
-        assert "the disk failed under the store" in daemon.log_tail()
+        assert "database I/O error" in daemon.log_tail()
         plan.unlink()
         daemon.start()
         settled(daemon, produced, receivers)
     count = check_books(env, daemon, produced, receivers)
     assert count.stored_cases == count.expected_cases > 0
     env.fault("Store: the disk answers a write or a sync with an error", within=30, over=60,
-              logged="the disk failed under the store",
+              logged="database I/O error",
               noticed="the service ends with exit code 74; systemd starts it again, and it goes on from what the disk has")
 
 

@@ -98,7 +98,7 @@ def test_a_story_that_fails_refuses_a_reload_and_no_start(env: Env) -> None:
     assert (case["number"], case["owner"]["id"]) == (1, "ana")
     assert daemon.stop() == 0
     daemon.start()
-    eventually(lambda: "has started, but its stories fail" in env.logs(), "the journal says so")
+    eventually(lambda: "started with failing scenario tests" in env.logs(), "the journal says so")
 
 
 def test_stories_that_hang_or_crash_hold_up_no_alert(env: Env) -> None:

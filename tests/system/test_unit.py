@@ -218,7 +218,7 @@ def test_a_stop_waits_for_ever_neither_for_a_turn_nor_for_a_loop_that_hangs(env:
     found = stop_while_hung("turn")
     assert found.show("Result") == "success", f"it gives up by itself:\n{found.journal()}"
     env.fault("Process: the turn thread hangs while the service is stopped", within=30, over="nothing to do", log=found.journal(),
-              noticed="systemctl stop takes some seconds; what was not committed is read again", logged="a turn did not end in time")
+              noticed="systemctl stop takes some seconds; what was not committed is read again", logged="shutdown timed out waiting for a transaction")
     found = stop_while_hung("closedloopd", "TimeoutStopSec=4")
     assert found.show("Result") == "timeout" and "timed out. Killing." in found.journal(), "systemd sees to it"
     env.fault("Process: the loop hangs while the service is stopped", within=30, over="nothing to do", log=found.journal(),
@@ -248,7 +248,7 @@ def test_a_reload_that_is_refused_fails_with_words_and_the_old_configuration_goe
     refused = found.run("systemctl", "reload", UNIT)
     assert refused.returncode != 0 and "failed" in refused.stderr, refused
     journal = found.journal()
-    assert rules.name in journal and "npss" in journal and "the old one goes on" in journal, journal
+    assert rules.name in journal and "npss" in journal and "keeping the previous configuration" in journal, journal
     assert (found.show("ActiveState"), found.show("MainPID")) == ("active", pid)
     found.ask("closedloopctl", "status")
     rules.write_text(good, encoding="utf-8")
@@ -260,7 +260,7 @@ def test_a_reload_that_is_refused_fails_with_words_and_the_old_configuration_goe
     assert (found.show("ActiveState"), found.show("MainPID")) == ("active", pid)
     env.fault("Service: systemctl reload of files with a mistake in them", noticed="systemctl reload fails, the journal says "
               "file and mistake; the old configuration goes on", within=60, over="mend the file and reload",
-              logged="the old one goes on", log=journal)
+              logged="keeping the previous configuration", log=journal)
 
 
 def test_an_export_that_is_dropped_into_the_folder_counts_by_itself(env: Env):
@@ -326,7 +326,7 @@ def test_what_may_mend_itself_is_tried_until_it_does(env: Env):
     eventually(lambda: found.show("SubState", "other") == "running" and
                found.run("closedloopctl", "status").returncode == 0, "and has it once the first has ended")
     found.ask("systemctl", "stop", "other")
-    env.fault("Service: another process has the store", noticed="the service is started every five seconds, until it is free",
+    env.fault("Service: database is locked by another process", noticed="the service is started every five seconds, until it is free",
               within=60, over=60, logged="another", log=found.journal(unit="other"))
 
 
@@ -431,7 +431,7 @@ def test_a_clock_that_timesyncd_keeps_right_is_believed_and_not_before(env: Env)
     assert "it is synchronised" in found.journal()
     env.fault("Time: wrong at boot, until systemd-timesyncd has set it", within=60, over=60, log=found.journal(),
               noticed="status says that the clock is in doubt; reminders and escalations are held until it is synchronised",
-              logged="the machine's clock is believed again")
+              logged="the machine's clock is trusted again")
 
 
 def clock_finding(found: Machine) -> dict:

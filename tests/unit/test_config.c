@@ -608,9 +608,9 @@ TEST(table_of_options, is_complete)
         Buffer b = buffer_in(arena);
         option_write_table(&b);
         const char *manual = buffer_text(&b).data;
-        assert_non_null(strstr(manual,
-                               "\n| `channel.patience` | how long it may fail before the person's next channel is "
-                               "tried | duration, 1 second..7 days; default \"10 minutes\" |\n"));
+        assert_non_null(strstr(
+                manual, "\n| `channel.patience` | how long a delivery may fail before the recipient's next channel is "
+                        "tried | duration, 1 second..7 days; default \"10 minutes\" |\n"));
         for (size_t i = 0; i < OPTION_COUNT; i++) {
                 const char *parent = strrchr(OPTIONS[i].path, '.');
                 assert_non_null(OPTIONS[i].sentence);
