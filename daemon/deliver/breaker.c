@@ -24,7 +24,7 @@ static void way_block(Way *way, const Delivery *d, WallTime now)
 static void way_work(Way *way)
 {
         way->share = way->is_broken ? SHARE_AFTER_OUTAGE : way->share + (way->share < SHARE_MAX);
-        way->is_broken = way->has_several = false;
+        way->is_broken = way->is_blocked = way->has_several = false;
         way->failures = way->probes = 0;
         way->failed_first = NULL;
         way->blocked_until = WALL_NONE;
@@ -36,7 +36,8 @@ static void way_work(Way *way)
 static void lane_failed(Channels *t, Way *lane, const Delivery *d, WallTime now)
 {
         int allowed = MAX_OF((int)FAILURES_MIN, MIN_OF((int)lane->limit, (int)FAILURES_MAX));
-        if (!lane->is_broken && ++lane->failures >= allowed) {
+        lane->is_blocked = d->fate.is_blocking;
+        if (!lane->is_broken && (++lane->failures >= allowed || lane->is_blocked)) {
                 lane->is_broken = true;
                 lane_return(t, lane);
         }
@@ -178,6 +179,21 @@ void channels_learn(Channels *table, Delivery *d, WallTime now, ChannelNews *ret
         Way *lane = way_of(t, d->about->channel);
         way_learn(t, lane, d, now, ret);
         host_go_on(t, lane->host);
+        way_schedule(t, lane);
+        way_schedule(t, lane->host);
+}
+
+bool channels_is_blocked(Channels *table, Text channel)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        return way_named(t, channel)->is_blocked;
+}
+
+void channels_probe_now(Channels *table, Text channel)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        Way *lane = way_named(t, channel);
+        lane->blocked_until = lane->host->blocked_until = WALL_NONE;
         way_schedule(t, lane);
         way_schedule(t, lane->host);
 }

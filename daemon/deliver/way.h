@@ -34,6 +34,7 @@ struct Way {
 
         /* whether it works */
         bool is_broken;
+        bool is_blocked; /* broken by a credential or a quota */
         int failures, probes;    /* without success in a row; since it is broken */
         const Way *failed_first; /* of a host: the channel that began, and whether there are more of them */
         bool has_several;

@@ -56,7 +56,7 @@ typedef enum HealthNews {
 } HealthNews;
 
 enum {
-        FATE_DETAIL_BYTES = 160,
+        FATE_DETAIL_BYTES = 256,
         RECEIPT_BYTES = 64
 };
 
@@ -69,6 +69,8 @@ typedef struct Fate {
         bool is_unknown; /* it may have arrived without our hearing of it: whatever is sent next is a possible repeat */
         bool is_of_target; /* the receiver does not work, whatever it is sent; else it is about this message */
         bool is_of_host;   /* and neither do others of its host: no answer, or a gateway's */
+        bool is_blocking;  /* temporary, but a credential or quota blocks the whole channel: fall back without waiting */
+        bool is_ambiguous; /* the receiver was reached, and may be failing only for this recipient or message */
         HealthNews health;  /* what channels_learn() made of it */
         char detail[FATE_DETAIL_BYTES]; /* one line for people: no secret, no URL query, no customer's text */
         char receipt[RECEIPT_BYTES];    /* what the receiver calls the message, if it can be changed; "": nothing */

@@ -79,6 +79,10 @@ void channels_begin(Channels *table);
 void channels_look_again(Channels *table);
 
 bool channels_has_room(Channels *table, Text channel, WallTime now);
+/* A rejected credential or an exhausted quota blocks the channel: its messages fall back without waiting. */
+bool channels_is_blocked(Channels *table, Text channel);
+/* An operator believes that the channel works again: probe it without further delay. */
+void channels_probe_now(Channels *table, Text channel);
 /* The loop gets one more. */
 void channels_hand_out(Channels *table, Text channel);
 /* It does not: the turn has failed. */
@@ -102,6 +106,7 @@ typedef struct Errand {
         ErrandKind kind;
         Text channel;
         size_t count;
+        bool wants_oldest; /* ERRAND_TRY: the row that was queued first, so that the backlog leaves in order */
 } Errand;
 
 enum {
