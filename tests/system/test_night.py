@@ -478,12 +478,12 @@ def test_status_says_what_is_wrong_with_kafka_and_that_a_reload_was_refused(env:
 def test_status_says_that_a_name_is_not_known_and_that_a_topic_is_missing(env: Env):
     daemon = env.daemon(env.config("broker.invalid:9092", "answers")).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "cannot resolve a Kafka broker's host name", "DNS, or kafka.brokers", "getent hosts NAME")
+    unwell(daemon, "cannot resolve a Kafka broker's host name", "DNS, or kafka.brokers", "Check with getent hosts NAME")
     assert daemon.stop() == 0
     kafka = env.kafka()
     daemon = env.daemon(env.config(kafka, f"{env.name.replace(':', '.')}-missing")).start(is_ready=False)
     eventually(lambda: daemon.get("/healthz")[0] == 200, "it runs")
-    unwell(daemon, "a Kafka topic does not exist", "Kafka's topics, or sources.d", "Compare the topic of sources.d")
+    unwell(daemon, "a Kafka topic does not exist", "Kafka's topics, or sources.d", "Correct the name")
     assert daemon.stop() == 0
 
 
@@ -608,7 +608,7 @@ def test_whoever_asks_while_the_store_hangs_is_answered_within_seconds_and_told_
             except CtlError as error:
                 assert error.code == 75 and "the store has not answered" in str(error), error
             assert time.monotonic() - began < 15
-        unwell(daemon, "the store does not answer", "this machine's disk", "Look at journalctl -k")
+        unwell(daemon, "the store does not answer", "this machine's disk", "Check journalctl -k")
         assert daemon.get("/readyz")[0] == 503 and daemon.metric("closedloop_store_up") == 0
     finally:
         for thread in held:
