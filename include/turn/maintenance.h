@@ -1,47 +1,4 @@
-/* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, a check of each table
- * after the start, and each minute the facts of changed cases are packed for reports. All go step by step
- * between the questions that people ask.
- * Owns:    the backup under way.
- * Called:  from the loop thread. */
+/* Moved to runtime/maintenance.h. */
 #pragma once
 
-#include "turn/committer.h"
-#include "turn/viewer.h"
-
-typedef struct Backup Backup;
-typedef struct LastBackup {
-        WallTime at; /* unset: there is none */
-        int64_t bytes;
-        char file[512];
-} LastBackup;
-
-typedef struct Maintenance {
-        sd_event *event;
-        Config *const *config; /* the one in force */
-        Committer *committer;
-        Viewer *viewer;
-        bool is_stopping;
-        Backup *backup; /* under way; NULL: none */
-        LastBackup last_backup;
-        StoreCheck check, check_found; /* the latter is the viewer's until the call is done */
-        bool check_under_way;
-        int64_t packs_from; /* the viewer's while a round is under way, ... */
-        MonoTime packs_at;  /* ... as is this: the next one begins no sooner */
-        bool packing_under_way;
-} Maintenance;
-
-void maintenance_load(Maintenance *m, Store *store); /* when the last backup was made */
-void maintenance_tick(Maintenance *m);               /* each second */
-void maintenance_pack(Maintenance *m);               /* every few seconds, when the viewer is woken anyway */
-void maintenance_stop(Maintenance *m);               /* a backup under way ends by itself then */
-void maintenance_end(Maintenance *m);                /* it did not end in time */
-
-/* Copies the store to a new file, checks the copy and only then gives it its name. Words: the file, or what went wrong.
- */
-typedef void (*BackupDone)(void *userdata, int error, Text words);
-bool backup_start(Maintenance *m, Text file, BackupDone done, void *userdata, const char **ret_reason);
-
-double backup_age(const Maintenance *m, WallTime now); /* seconds; infinite: there is none */
-/* Members of an open object. */
-void backup_status(const Maintenance *m, JsonWriter *w);
-void check_status(const Maintenance *m, JsonWriter *w);
+#include "runtime/maintenance.h"

@@ -1,0 +1,515 @@
+/* act.c - what a person did becomes an event of the case, or is answered with the reason why not. */
+#include <errno.h>
+
+#include "cases/events.h"
+#include "cases/inputs.h"
+#include "cases/owners.h"
+#include "core/fold.h"
+#include "core/outside.h"
+#include "jobs/jobs.h"
+
+/* Whoever acts is a person of the roster, or the administrator at the machine. */
+static bool by_is_known(const Work *w, Text by)
+{
+        return text_is(by, "administrator") || roster_person(&w->config->roster, by, w->now) != NULL;
+}
+
+static CaseEvent act_event(const Work *w, const Subject *s, const Act *act)
+{
+        CaseEvent event = { .kind = act->kind, .engine = CASE_ENGINE, .at = w->now, .by = act->by };
+        if (act->kind == EVENT_CONTACT && !policy_counts_as_reached(s->policy, act->result))
+                event.kind = EVENT_ATTEMPT; /* anything that the policy does not count is an attempt */
+        event.happened_at = act->at;
+        event.door = act->door;
+        event.caller = act->caller;
+        event.key = act->key;
+        event.channel = act->channel;
+        event.result = act->result;
+        event.note = act->note;
+        event.outcome = act->outcome;
+        event.cause = act->cause;
+        event.reference = act->reference;
+        event.credit = act->credit;
+        event.amount = act->amount;
+        event.has_amount = act->has_amount;
+        event.minutes = act->minutes;
+        event.may_quote = act->may_quote;
+        event.due_at = act->due;
+        event.undoes = (int32_t)MIN_OF(act->event, (int64_t)INT32_MAX);
+        event.holds = work_holds(w);
+        return event;
+}
+
+/* By the clock of who acts, as --at reads it. */
+static Text time_words(const Work *w, const Act *act, WallTime t)
+{
+        const Person *by = roster_person(&w->config->roster, act->by, w->now);
+        Civil c = zone_local(by ? by->zone : &ZONE_UTC, t);
+        return arena_textf(w->arena, "%04d-%02d-%02d %02d:%02d%s", c.year, c.month, c.day, c.hour, c.minute,
+                           by ? "" : "Z");
+}
+
+/* People write the name or the address of whom they mean. */
+static int refuse_unknown(const Work *w, Act *act, Text given, const char *reason)
+{
+        const Roster *roster = &w->config->roster;
+        for (size_t i = 0; i < roster->person_count; i++) {
+                const Person *p = &roster->persons[i];
+                if (text_fold_equal(w->arena, p->id, given) || text_fold_equal(w->arena, p->name, given) ||
+                    text_fold_equal(w->arena, p->email, given))
+                        return act_refuse(w->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason, TEXT_ARG(p->name),
+                                          TEXT_ARG(p->id));
+        }
+        return act_refuse(w->batch, act, "%s", reason);
+}
+
+int act_refuse_stranger(const Work *w, Act *act, Text given)
+{
+        return refuse_unknown(w, act, given, "there is no such person or group");
+}
+
+enum {
+        ASKED_ROWS_MAX = 512 /* newest messages of a case that are looked through */
+};
+
+/* A member of the owning group who tries or reaches the customer has taken the case. */
+static bool act_takes(Work *w, Subject *s, const Act *act, CaseEvent *event)
+{
+        if (s->c.state != CASE_OPEN || !s->c.owner_is_group || !group_has(s->scene.owner.group, act->by))
+                return false;
+        if (event->kind == EVENT_ATTEMPT && absence_at(w->turn->absences, act->by, w->now))
+                return false; /* they will not try again */
+        Party owner = roster_party(&w->config->roster, act->by, w->now);
+        event_owner(event, owner);
+        s->scene.owner = owner;
+        return true;
+}
+
+/* The owner, or the members of the group, but for the one who has acted; and the rooms. */
+static StepList news(Work *w, const Subject *s, const Act *act, Message message)
+{
+        StepList tells = steps_without(ladder_tell_owner(&s->scene, message, w->arena), act->by);
+        steps_append(&tells, ladder_tell_channels(&s->scene, message, w->arena), w->arena);
+        return tells;
+}
+
+static bool asks(Message message)
+{
+        return message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_REOPENED;
+}
+
+static void asked_add(Work *w, Subject *s, StepList told)
+{
+        for (size_t i = 0; i < s->asked.count; i++)
+                if (told.count > 0 && text_equal(s->asked.items[i].recipient, told.items[0].recipient))
+                        return;
+        steps_append(&s->asked, told, w->arena);
+}
+
+/* A pager goes on paging until the incident is over; it is told itself, whoever of its readers has acted. Also those of
+ * former owners: it is one incident a case. */
+static bool rings(const Work *w, const Delivery *row)
+{
+        const Channel *channel = config_channel(w->config, row->channel);
+        bool is_end = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED;
+        return channel && channel->type == CHANNEL_PAGERDUTY && !channel->is_shared && !is_end;
+}
+
+/* message: what they hear now. */
+static void asked_look(Work *w, Subject *s, const Delivery *row, Message message)
+{
+        bool has_heard =
+                row->state == DELIVERY_ACCEPTED || (row->state == DELIVERY_PENDING && work_is_out(w, row->row));
+        if (has_heard && rings(w, row))
+                asked_add(w, s,
+                          ladder_tell(&s->scene, arena_textf(w->arena, "channel:" TEXT_F, TEXT_ARG(row->channel)),
+                                      RECIPIENT_CHANNEL, message, w->arena));
+        if (message != MESSAGE_CLAIMED && has_heard && asks(row->message) && row->why != RECIPIENT_OWNER &&
+            row->why != RECIPIENT_CHANNEL && row->epoch == s->c.epoch)
+                asked_add(w, s, ladder_tell(&s->scene, row->recipient, row->why, message, w->arena));
+}
+
+/* Who was asked to help, or heard that the promise was missed, since the ladder was started, and the pagers: they need
+ * not ask any more whether somebody has called. */
+static int asked_find(Work *w, Subject *s, const CaseEvent *event)
+{
+        Message message = event->kind == EVENT_CONTACT ? MESSAGE_CONTACTED
+                          : event->kind == EVENT_CLOSE ? MESSAGE_CLOSED
+                                                       : MESSAGE_CLAIMED;
+        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || s->c.state != CASE_OPEN ||
+            s->c.mode != MODE_LIVE)
+                return 0;
+        if (s->c.epoch == 1 && s->c.level == 0 && !w->config->has_pager) /* most cases: only the owner was asked */
+                return 0;
+        Delivery *rows;
+        const DeliveryFilter filter = { .case_number = s->c.number, .limit = ASKED_ROWS_MAX };
+        int count = store_deliveries(w->store, &filter, w->arena, &rows);
+        for (int i = 0; i < count; i++)
+                asked_look(w, s, &rows[i], message);
+        return MIN_OF(count, 0);
+}
+
+static int resolve_attempt(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        StepList tells = news(w, s, act, MESSAGE_CLAIMED);
+        steps_append(&tells, s->asked, w->arena);
+        bool takes = act_takes(w, s, act, event);
+        LadderScene from = s->scene;
+        from.now = case_event_done_at(event);
+        event->apart_until = ladder_pause_end(&from);
+        if (s->c.state != CASE_OPEN)
+                return 0;
+        Case waiting = s->c;
+        if (takes && s->c.mode == MODE_LIVE) /* as if the steps had waited for them all along */
+                waiting.steps = ladder_retarget(&s->scene, &s->c, false, w->arena);
+        if (s->c.attempts < s->policy->attempts_max) {
+                from.now = work_now_at_least(w);
+                event->paused_until = ladder_pause_end(&from);
+                event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, w->arena));
+        } else {
+                if (w->now.us < s->c.paused_until.us) /* the last pause is not over yet */
+                        event->paused_until = s->c.paused_until;
+                if (takes)
+                        event_steps(event, waiting.steps);
+        }
+        if (takes && s->c.mode == MODE_LIVE)
+                event->tells = tells;
+        return 0;
+}
+
+static int resolve_contact(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        StepList tells = news(w, s, act, MESSAGE_CONTACTED);
+        steps_append(&tells, steps_without(s->asked, act->by), w->arena);
+        (void)act_takes(w, s, act, event);
+        if (s->c.state != CASE_OPEN)
+                return 0;
+        WallTime again = WALL_NEVER; /* the first answer that this contact cannot have been about */
+        WallTime after = wall_later(event->happened_at, wall_add(s->c.submitted_at, (Span){ 1 }));
+        int r = wall_is_set(event->happened_at) ? store_response_after(w->store, s->c.number, after, &again) : 0;
+        if (r >= 0 && again.us != WALL_NEVER.us)
+                work_event_start(w, s, s->c.mode, again, event);
+        else if (s->c.mode == MODE_LIVE)
+                event->tells = tells;
+        if (!event->has_steps && !case_mode_tells_nobody(s->c.mode))
+                follow_up_outcome(&s->scene, &s->c, w->arena, event);
+        return r;
+}
+
+static int resolve_claim(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        Party owner = roster_party(&w->config->roster, act->by, w->now);
+        if (!owner.person)
+                return act_refuse(w->batch, act, "only a person can claim a case");
+        if (absence_at(w->turn->absences, act->by, w->now))
+                return act_refuse(w->batch, act, PHRASE("you are away; say first that you are back"));
+        if (!s->c.owner_is_group || s->c.state != CASE_OPEN)
+                return 0; /* the table knows what to say */
+        StepList tells = news(w, s, act, MESSAGE_CLAIMED);
+        steps_append(&tells, s->asked, w->arena);
+        event_owner(event, owner);
+        subject_scene(w, s, owner);
+        if (s->c.mode == MODE_LIVE) {
+                event_steps(event, ladder_retarget(&s->scene, &s->c, false, w->arena));
+                event->tells = tells;
+        }
+        return 0;
+}
+
+/* "Not mine" is for who has it; it ends with whoever has the catch-all. */
+static int not_mine(Work *w, Subject *s, Act *act, Party *ret)
+{
+        bool is_theirs = text_equal(act->by, s->c.owner) || text_is(act->by, "administrator") ||
+                         group_has(s->scene.owner.group, act->by);
+        if (!is_theirs)
+                return act_refuse(w->batch, act, "it is not theirs: it is with " TEXT_F, TEXT_ARG(s->c.owner));
+        int r = work_next_owner(w, s, ret);
+        if (r >= 0 && text_equal(party_id(*ret), s->c.owner))
+                return act_refuse(w->batch, act,
+                                  "nobody else is named for it by the routes; assign gives it to somebody");
+        return r;
+}
+
+static int resolve_assign(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        Party owner = roster_party(&w->config->roster, act->to, w->now);
+        int r = act->to.data ? 0 : not_mine(w, s, act, &owner);
+        if (r < 0 || act->reason)
+                return r;
+        if (!party_is_somebody(owner))
+                return act_refuse_stranger(w, act, act->to);
+        const Staff staff = work_staff(w);
+        if (act->to.data && staff_is_away(&staff, owner))
+                return act_refuse(w->batch, act, PHRASE("they are away; choose somebody else"));
+        if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
+            (r = work_share(w, &owner, event)) < 0)
+                return r;
+        s->note = party_name(owner);
+        StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, w->arena), act->by);
+        event_owner(event, owner);
+        subject_scene(w, s, owner);
+        if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
+                event_steps(event, ladder_retarget(&s->scene, &s->c, true, w->arena));
+                event->tells = steps_without(tells, party_id(owner));
+        } else if (s->c.mode == MODE_UNIT) {
+                s->note = act->note;
+                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, w->arena), act->by);
+        }
+        return 0;
+}
+
+static bool cause_is_known(const Work *w, Text cause)
+{
+        return w->config->cause_count == 0 || !cause.data ||
+               text_is_among(cause, w->config->causes, w->config->cause_count);
+}
+
+static int resolve_close(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        event->attempts_needed = s->policy->unreachable_after;
+        if (!cause_is_known(w, act->cause))
+                return act_refuse(w->batch, act, "this root cause is not in the configuration (outcomes.causes)");
+        if (s->c.mode != MODE_LIVE)
+                return 0;
+        StepList tells = ladder_tell_channels(&s->scene, MESSAGE_CLOSED, w->arena);
+        if (s->c.state == CASE_OPEN && !s->c.is_drill) /* who was asked to call need not call any more */
+                steps_append(&tells, steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLOSED, w->arena), act->by),
+                             w->arena);
+        steps_append(&tells, steps_without(s->asked, act->by), w->arena);
+        event->tells = tells;
+        return 0;
+}
+
+int work_close(Work *w, Subject *s, CaseEvent *event, Message why)
+{
+        Act nobodys = { .by = event->by };
+        CaseOutcome outcome;
+        event->kind = EVENT_CLOSE;
+        event->engine = CASE_ENGINE;
+        event->at = w->now;
+        subject_say(s, NULL, TEXT_NONE, TEXT_NONE);
+        int r = asked_find(w, s, event);
+        if (r >= 0)
+                r = resolve_close(w, s, &nobodys, event);
+        if (s->c.mode == MODE_LIVE && s->c.steps.count == 0) /* it never had a ladder: no room knows of it */
+                event->tells = ladder_tell_owner(&s->scene, why, w->arena);
+        for (size_t i = 0; i < event->tells.count; i++)
+                if (event->tells.items[i].why == RECIPIENT_OWNER)
+                        event->tells.items[i].message = why;
+        return r < 0 ? r : work_decide(w, s, event, &outcome);
+}
+
+int work_tell_over(Work *w, Subject *s, CaseEvent *event)
+{
+        Act act = { .by = event->by };
+        CaseEvent close = { .kind = EVENT_CLOSE };
+        int r = asked_find(w, s, &close);
+        if (r >= 0 && s->c.state == CASE_OPEN)
+                r = resolve_close(w, s, &act, &close);
+        event->tells = close.tells;
+        return r;
+}
+
+/* Fill the event from the circumstances, or refuse the act for a reason that the table cannot know. */
+static int (*const resolvers[EVENT_KIND_MAX])(Work *, Subject *, Act *, CaseEvent *) = {
+        [EVENT_ATTEMPT] = resolve_attempt,
+        [EVENT_CONTACT] = resolve_contact,
+        [EVENT_CLAIM] = resolve_claim,
+        [EVENT_ASSIGN] = resolve_assign,
+        [EVENT_CLOSE] = resolve_close,
+        [EVENT_UNDO] = resolve_undo,
+        [EVENT_REOPEN] = resolve_reopen,
+        [EVENT_PLAN] = resolve_plan,
+        [EVENT_APPOINTMENT] = resolve_appointment,
+        [EVENT_COMMIT] = resolve_commit,
+        [EVENT_REFER] = resolve_refer,
+        [EVENT_KEPT] = resolve_kept,
+        [EVENT_ESCALATE] = resolve_escalate,
+};
+
+/* The table refuses what comes too late: who was faster? */
+static int settled_say(Work *w, const Case *c, Act *act)
+{
+        const CaseEvent *e;
+        int r = work_settled_by(w, c, &e);
+        if (r < 0 || !e || case_event_is_nobodys(e))
+                return r;
+        return act_refuse(w->batch, act, "%s: " TEXT_F " %s " TEXT_F " ago", act->reason, TEXT_ARG(work_name(w, e->by)),
+                          c->state == CASE_CLOSED ? "closed it" : "recorded a contact",
+                          TEXT_ARG(span_text(w->arena, wall_since(w->now, e->at))));
+}
+
+static int act_decide(Work *w, Subject *s, CaseEvent event, Act *act)
+{
+        s->note = act->kind == EVENT_CLOSE ? text_from(outcome_text(act->outcome)) : work_name(w, act->by);
+        int r = asked_find(w, s, &event);
+        if (r >= 0 && resolvers[event.kind])
+                r = resolvers[event.kind](w, s, act, &event);
+        if (r >= 0 && !act->reason)
+                r = work_win_tell(w, s, &event);
+        if (r < 0 || act->reason)
+                return r;
+        CaseOutcome outcome;
+        Case before = s->c;
+        r = work_decide(w, s, &event, &outcome);
+        act->is_done = r >= 0 && !outcome.refusal;
+        act->reason = outcome.refusal;
+        if (r >= 0 && act->reason && !act->record)
+                r = settled_say(w, &s->c, act);
+        act->is_first_contact = !wall_is_set(before.first_contact_at) && wall_is_set(s->c.first_contact_at);
+        if (act->is_first_contact)
+                act->contact_took = wall_since(s->c.first_contact_at, s->c.measure.asked_at);
+        act->pauses_used = act->is_done && event.kind == EVENT_ATTEMPT && s->c.state == CASE_OPEN &&
+                                           s->c.attempts > s->policy->attempts_max
+                                   ? s->policy->attempts_max
+                                   : -1;
+        return r;
+}
+
+/* The very same act again, by all that is said of it now. */
+static bool is_same_act(const CaseEvent *a, const CaseEvent *b, Text to)
+{
+        const Text pairs[][2] = { { a->by, b->by },
+                                  { a->channel, b->channel },
+                                  { a->result, b->result },
+                                  { text_is(b->note, WORDS_ERASED) ? b->note : a->note, b->note },
+                                  { a->reference, b->reference },
+                                  { a->credit, b->credit },
+                                  { a->cause, b->cause },
+                                  { to, b->kind == EVENT_REFER ? b->keeper : b->owner } };
+        size_t count = COUNT_OF(pairs) - !to.data; /* else it is not said who gets it */
+        for (size_t i = 0; i < count; i++)
+                if (!text_equal(pairs[i][0], pairs[i][1]))
+                        return false;
+        bool is_then = !wall_is_set(a->happened_at) || a->happened_at.us == b->happened_at.us;
+        return is_then && a->kind == b->kind && a->due_at.us == b->due_at.us && a->outcome == b->outcome &&
+               a->has_amount == b->has_amount && !(a->amount < b->amount || a->amount > b->amount) &&
+               a->minutes == b->minutes && a->may_quote == b->may_quote && (a->undoes == 0 || a->undoes == b->undoes);
+}
+
+/* Who sends an act again, because its answer was lost, gives it the same key: it is done once. */
+static int key_look(Work *w, const CaseEvent *event, Act *act)
+{
+        EventRow known;
+        if (!act->key.data)
+                return 0;
+        int r = store_event_of_key(w->store, act->key, act->case_number, w->arena, &known);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        if (known.case_number == act->case_number && is_same_act(event, &known.event, act->to)) {
+                act->is_done = act->is_repeated = true;
+                return 0;
+        }
+        return act_refuse(w->batch, act,
+                          "this key stands for another act: %s of case %lld by " TEXT_F ", told at " TEXT_F
+                          ". Each act has a key of its own",
+                          event_kind_text(known.event.kind), (long long)known.case_number, TEXT_ARG(known.event.by),
+                          TEXT_ARG(time_words(w, act, known.event.at)));
+}
+
+/* What has not happened yet is a plan, and nobody has called about an answer that was not given yet. Clocks of people's
+ * machines differ a little. What was told some time ago, and is read only now, was done by then. */
+static int time_look(const Work *w, const Subject *s, Act *act, CaseEvent *event)
+{
+        const Span little = span_times(SPAN_MINUTE, 5);
+        bool is_said = wall_is_set(act->at);
+        WallTime asked_at = s->c.submitted_at, at = is_said ? act->at : wall_add(act->told_at, little);
+        if (!is_said && !wall_is_set(act->told_at))
+                return 0;
+        if (is_said && at.us > wall_add(w->now, little).us)
+                return act_refuse(w->batch, act, PHRASE("this time is still to come"));
+        if (at.us < asked_at.us)
+                return act_refuse(w->batch, act,
+                                  "%s before the answer that the case is about, or before it was opened again: " TEXT_F,
+                                  is_said ? "this time is" : "it was told", TEXT_ARG(time_words(w, act, asked_at)));
+        if (!is_said && (act->kind == EVENT_CONTACT || act->kind == EVENT_ATTEMPT))
+                event->happened_at = wall_later(act->told_at, asked_at);
+        return 0;
+}
+
+static bool is_about_a_call(EventKind kind)
+{
+        return kind == EVENT_ATTEMPT || kind == EVENT_CONTACT || kind == EVENT_PLAN || kind == EVENT_APPOINTMENT ||
+               kind == EVENT_ESCALATE;
+}
+
+static int act_perform(Work *w, Subject *s, Act *act)
+{
+        CaseEvent event = act_event(w, s, act);
+        if (case_is_forgotten(&s->c))
+                return act_refuse(w->batch, act, PHRASE("the customer's data was erased"));
+        int r = key_look(w, &event, act);
+        if (r < 0 || act->is_done || act->reason)
+                return r;
+        act->is_outdated = act->expected != 0 && act->expected != s->c.sequence;
+        if (act->is_outdated)
+                return act_refuse(w->batch, act, "the case has changed since");
+        if (!by_is_known(w, act->by))
+                return refuse_unknown(w, act, act->by, "nobody in people.csv has this id");
+        if (s->c.is_drill && s->c.state == CASE_CLOSED)
+                return act_refuse(w->batch, act, PHRASE("the case is closed"));
+        if (s->c.mode == MODE_UNIT && is_about_a_call(act->kind))
+                return act_refuse(w->batch, act,
+                                  "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
+                                  "close it as already-handled or not-a-complaint");
+        r = time_look(w, s, act, &event);
+        return r < 0 || act->reason ? r : act_decide(w, s, event, act);
+}
+
+/* Whom it is about, for whoever has mistyped a number. */
+static Text customer_words(const Work *w, const Subject *s)
+{
+        enum {
+                NAME_CHARACTERS = 40
+        };
+        Arena *arena = w->batch->arena;
+        if (s->c.unit.data)
+                return arena_join(arena, TEXT("unit "), s->c.unit);
+        Text name =
+                s->response ? outside_name(arena, response_text(s->response, FIELD_NAME), NAME_CHARACTERS) : TEXT_NONE;
+        Text account = s->response ? outside_name(arena, response_text(s->response, FIELD_ACCOUNT), NAME_CHARACTERS)
+                                   : TEXT_NONE;
+        if (name.data && account.data)
+                return arena_textf(arena, TEXT_F ", " TEXT_F, TEXT_ARG(name), TEXT_ARG(account));
+        if (name.data || account.data)
+                return name.data ? name : account;
+        Text id = outside_name(arena, s->c.customer, NAME_CHARACTERS);
+        return id.data ? arena_textf(arena, "customer " TEXT_F, TEXT_ARG(id)) : TEXT("a customer without a name");
+}
+
+void act_clear(Act *act)
+{
+        act->is_done = act->is_repeated = act->is_outdated = act->is_first_contact = false;
+        act->pauses_used = -1;
+        act->reason = NULL;
+        act->after = (Case){ 0 };
+        act->next_at = WALL_NONE;
+        act->customer = act->stands_by = TEXT_NONE;
+        act->stands = 0;
+}
+
+int work_act(Work *w, Act *act)
+{
+        Subject s;
+        act_clear(act);
+        int r = subject_load(w, act->case_number, !w->batch->is_played, &s);
+        if (r == -ENOENT) {
+                act->reason = "there is no such case";
+                return 0;
+        }
+        if (r < 0)
+                return r;
+        act->reached_before = case_reached_at(&s.c);
+        r = act_perform(w, &s, act);
+        if (r >= 0)
+                act->after = case_copy(w->batch->arena, &s.c);
+        if (r >= 0 && !w->batch->is_played) {
+                act->customer = customer_words(w, &s);
+                CaseOutlook outlook;
+                r = work_forecast(w, &s, WALL_NEVER, 1, w->arena, &outlook);
+                if (r >= 0 && outlook.said.count > 0)
+                        act->next_at = outlook.said.items[0].due_at;
+        }
+        subject_done(&s);
+        return r;
+}

@@ -1,0 +1,34 @@
+/* confirmation.c - a sample of first contacts is put to the customer: "did we get in touch?". Like a second score, what they
+ * say stands beside the case and is no event of it: whoever works on the case does not see it. */
+#include "cases/events.h"
+#include "deliver/cloud_event.h"
+#include "turn/judge.h"
+
+/* By the hash at the end of its id: no undo and no restored backup draws again. */
+static bool is_drawn(const Case *c, int64_t percent)
+{
+        const uint8_t *end = &c->id.bytes[sizeof(c->id.bytes)];
+        return (end[-3] << 16 | end[-2] << 8 | end[-1]) % 100 < percent;
+}
+
+/* Not where nobody is told: a control unit's customers are left as they are. */
+int work_sample(Work *w, const Case *before, const Case *c)
+{
+        if (!w->config->reports.confirm.source || wall_is_set(before->first_contact_at) ||
+            !wall_is_set(c->first_contact_at) || !c->customer.data || case_mode_tells_nobody(c->mode) ||
+            !is_drawn(c, w->config->reports.confirm.percent))
+                return 0;
+        int r = store_contact_sample(w->store, c->number, w->now);
+        return r < 0 ? r
+                     : store_event_out_add(w->store,
+                                           &(EventOut){ 0, c->number, c->sequence, TEXT(CLOUD_EVENT_SAMPLED) });
+}
+
+int work_confirm(Work *w, const Answer *answer)
+{
+        Response *r = answer->response;
+        const Truth said = answer_confirms(w->config, r);
+        if (said == TRUTH_UNKNOWN || answer->is_drill)
+                return 0;
+        return store_contact_confirm(w->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);
+}

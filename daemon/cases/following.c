@@ -1,0 +1,98 @@
+/* following.c - for a pilot, each unhappy customer is followed for the same time and in the same way, whatever is done about
+ * them. Cases would not do for that. Where nobody is told none is ever closed, so that a customer who is unhappy twice is one
+ * case there and two elsewhere; and a shadow case that becomes live would take the unhappiest out of the time before.
+ * A row finds its customer only through their case, so it is anonymous once they are forgotten. */
+#include <errno.h>
+
+#include "cases/events.h"
+#include "core/measure.h"
+
+/* 1: they were followed from then or before; 0: they were not. */
+static int followed_find(const Work *w, Text customer, WallTime at, Followed *ret)
+{
+        int r = store_followed(w->store, customer, at, w->arena, ret);
+        return r == -ENOENT ? 0 : r < 0 ? r : 1;
+}
+
+int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party routed)
+{
+        const Config *config = w->config;
+        const WallTime at = flagged->submitted_at;
+        Followed f;
+        if (!config->pilot.is_on || !flagged->customer.data)
+                return 0;
+        int r = followed_find(w, flagged->customer, WALL_NEVER, &f);
+        if (r < 0 || (r > 0 && wall_before(at, f.ends_at)))
+                return MIN_OF(r, 0);
+        const Text unit = party_unit(&config->roster, routed, w->now);
+        f = (Followed){ .unit = unit.data ? unit : TEXT(""),
+                        .day = zone_day(config->zone, at),
+                        .case_number = s->c.number,
+                        .mode = flagged->mode,
+                        .source = flagged->source,
+                        .asked_at = at,
+                        .promised_at = flagged->window_ends_at,
+                        .ends_at = wall_add(at, config->reports.second_score),
+                        .value = measure_value(s->response, config->reports.value),
+                        .kept = { 1, config->pilot.left != NULL } };
+        return store_followed_put(w->store, &f);
+}
+
+/* The same record again changes nothing, nor does the order in which later ones come. */
+int work_follow_answer(Work *w, const Answer *answer)
+{
+        Response *response = answer->response;
+        const WallTime at = response->submitted;
+        Followed f;
+        if (!w->config->pilot.is_on || answer->is_drill)
+                return 0;
+        int r = followed_find(w, response_text(response, FIELD_CUSTOMER), at, &f);
+        if (r <= 0 || !wall_before(at, f.ends_at))
+                return MIN_OF(r, 0);
+        const Real score = measure_score(response);
+        const bool is_second = score.is_known && !answer->is_change && text_equal(f.source, response->source->name) &&
+                               wall_before(f.promised_at, at) &&
+                               (!wall_is_set(f.second_at) || wall_before(at, f.second_at));
+        if (is_second) {
+                f.second_score = score;
+                f.second_at = at;
+        }
+        if (answer->has_left)
+                f.kept.number = 0;
+        return is_second || answer->has_left ? store_followed_put(w->store, &f) : 0;
+}
+
+static bool is_call(const CaseEvent *event)
+{
+        return event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT;
+}
+
+/* times: 1, or -1 for one that is taken back. */
+static int call_count(Work *w, const Case *c, const CaseEvent *call, int64_t times)
+{
+        const WallTime at = case_event_done_at(call);
+        Followed f;
+        int r = is_call(call) ? followed_find(w, c->customer, at, &f) : 0;
+        if (r <= 0)
+                return r;
+        f.minutes += times * call->minutes;
+        f.untimed += times * (call->minutes == 0);
+        if (call->kind == EVENT_CONTACT && times > 0)
+                f.reached_at = wall_is_set(f.reached_at) ? wall_earlier(f.reached_at, at) : at;
+        if (call->kind == EVENT_CONTACT && times < 0 && f.reached_at.us == at.us)
+                f.reached_at = wall_before(case_reached_at(c), f.asked_at) ? WALL_NONE : case_reached_at(c);
+        return store_followed_put(w->store, &f);
+}
+
+int work_follow_event(Work *w, const Case *next, const CaseEvent *event)
+{
+        EventRow *undone;
+        if (event->kind == EVENT_FORGET)
+                return store_followed_lose(w->store, next->number, w->now);
+        if (!w->config->pilot.is_on)
+                return 0;
+        if (event->kind != EVENT_UNDO)
+                return call_count(w, next, event, 1);
+        int r = store_events_after(w->store, next->number, event->undoes - 1, 1, w->arena, &undone);
+        return r <= 0 ? r : call_count(w, next, &undone->event, -1);
+}

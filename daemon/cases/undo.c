@@ -1,0 +1,366 @@
+/* undo.c - an act is taken back, or a case that was settled goes on.
+ *
+ * What an act has changed does not tell what would be without it: an answer may have come since, a second contact, an
+ * owner who has left. So the case's events are gone through once more without the act, and what the ladder owes is
+ * looked up: steps that waited then, and messages that the act has stopped on their way. What fell due meanwhile comes
+ * late, but it comes. */
+#include <errno.h>
+
+#include "cases/events.h"
+#include "cases/inputs.h"
+#include "cases/owners.h"
+
+enum {
+        MESSAGES_LOOKED_AT = 512, /* the newest of the case */
+        EVENTS_MAX = 4096         /* of a case that can be gone through once more */
+};
+
+/* ---- which act -------------------------------------------------------------------------------------------------- */
+
+typedef struct Past {
+        const EventRow *events; /* the newest first */
+        int32_t count;
+} Past;
+
+static const CaseEvent *past_event(const Past *p, int32_t sequence)
+{
+        return &p->events[p->count - sequence].event;
+}
+
+static bool is_of_a_person(const CaseEvent *e)
+{
+        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE &&
+               !text_is(e->by, "roster");
+}
+
+/* The undo that has taken it back; 0: it stands. */
+static int32_t undone_by(const Past *p, int32_t sequence)
+{
+        for (int32_t i = sequence + 1; i <= p->count; i++)
+                if (past_event(p, i)->kind == EVENT_UNDO && past_event(p, i)->undoes == sequence)
+                        return i;
+        return 0;
+}
+
+/* Their last one up to there; an administrator's is anybody's. 0: none. */
+static int32_t act_last(const Past *p, const Act *act, int32_t up_to)
+{
+        bool is_anybodys = text_is(act->by, "administrator");
+        int32_t i = up_to;
+        while (i > 0 &&
+               !(is_of_a_person(past_event(p, i)) && (is_anybodys || text_equal(past_event(p, i)->by, act->by))))
+                i--;
+        return i;
+}
+
+/* Said twice, undo does not take back another act unasked: that one has to be named. */
+static int refuse_undone(const Work *w, const Past *p, Act *act, int32_t number)
+{
+        int32_t i = act_last(p, act, number - 1);
+        while (i > 0 && (past_event(p, i)->kind == EVENT_UNDO || undone_by(p, i) > 0))
+                i = act_last(p, act, i - 1);
+        if (i == 0)
+                return act_refuse(w->batch, act, PHRASE("that was taken back already"));
+        return act_refuse(w->batch, act, "that was taken back already. --event %d takes back the %s before it", i,
+                          event_kind_text(past_event(p, i)->kind));
+}
+
+/* *ret 0: refused. */
+static int act_choose(const Work *w, const Past *p, Act *act, int32_t *ret)
+{
+        bool is_administrator = text_is(act->by, "administrator");
+        int64_t number = act->event > 0 ? act->event : act_last(p, act, p->count);
+        *ret = 0;
+        if (number == 0)
+                return act_refuse(w->batch, act, "there is nothing that " TEXT_F " has done with it",
+                                  TEXT_ARG(act->by));
+        if (number > p->count || !is_of_a_person(past_event(p, (int32_t)number)))
+                return act_refuse(w->batch, act, "event %lld is nothing that a person has done", (long long)number);
+        const CaseEvent *e = past_event(p, (int32_t)number);
+        if (e->kind == EVENT_UNDO || undone_by(p, (int32_t)number) > 0)
+                return refuse_undone(w, p, act, (int32_t)number);
+        WallTime until = wall_add(e->at, span_times(SPAN_MINUTE, UNDO_MINUTES));
+        if (!is_administrator && (!text_equal(e->by, act->by) || w->now.us >= until.us))
+                return act_refuse(w->batch, act,
+                                  "the %s was told by " TEXT_F
+                                  ", who can take it back for %d minutes; then an administrator can",
+                                  event_kind_text(e->kind), TEXT_ARG(e->by), UNDO_MINUTES);
+        *ret = (int32_t)number;
+        return 0;
+}
+
+/* ---- the case without it ---------------------------------------------------------------------------------------- */
+
+/* Behind the act, the ladder and the roster have gone by what it had changed: that is worked out anew. */
+static bool is_left_out(const Past *p, int32_t sequence, int32_t undone)
+{
+        const CaseEvent *e = past_event(p, sequence);
+        bool has_followed = e->kind == EVENT_DUE || e->kind == EVENT_UNDO || text_is(e->by, "roster");
+        return sequence == undone || undone_by(p, sequence) > undone || (sequence > undone && has_followed);
+}
+
+/* *ret_before: as it was when the act was told. What somebody did because of it, such as closing a case whose customer
+ * had not been reached after all, falls with it. */
+static void case_without(const Work *w, const Past *p, int32_t undone, int64_t number, Case *ret_before, Case *ret)
+{
+        Case c = { 0 };
+        c.number = number;
+        for (int32_t i = 1; i <= p->count; i++) {
+                CaseEvent e = *past_event(p, i);
+                CaseOutcome outcome;
+                if (i == undone)
+                        *ret_before = c;
+                if (is_left_out(p, i, undone))
+                        continue;
+                if (i > undone && e.kind == EVENT_FLAGGED && e.reached_in != 0)
+                        e.tells = (StepList){ 0 }; /* its owner has heard of it, and it starts no ladder */
+                else if (i > undone && e.kind == EVENT_FLAGGED)
+                        e.has_steps = case_starts_ladder(&c, EVENT_FLAGGED, e.mode, e.submitted_at);
+                case_step(&c, &e, w->arena, &outcome);
+                c = outcome.next;
+        }
+        *ret = c;
+}
+
+/* ---- what the ladder owes --------------------------------------------------------------------------------------- */
+
+typedef struct Messages {
+        const Delivery *rows;
+        size_t count;
+} Messages;
+
+static bool has_arrived(const Messages *m, const Delivery *row)
+{
+        for (size_t i = 0; i < m->count; i++) {
+                const Delivery *o = &m->rows[i];
+                if (o->state == DELIVERY_ACCEPTED && o->epoch == row->epoch && o->rung == row->rung &&
+                    o->occurrence == row->occurrence && text_equal(o->recipient, row->recipient))
+                        return true;
+        }
+        return false;
+}
+
+/* Decided, and stopped by the act on its way, or still waiting for its channel. */
+static StepList steps_stopped(const Messages *m, int32_t epoch, WallTime since, Arena *arena)
+{
+        StepList list = { arena_array(arena, Step, m->count + 1), 0 };
+        for (size_t i = 0; i < m->count; i++) {
+                const Delivery *row = &m->rows[i];
+                bool is_stopped = row->state == DELIVERY_PENDING ||
+                                  (row->state == DELIVERY_DROPPED && row->ended_at.us >= since.us);
+                if (!is_stopped || row->rung < 0 || row->epoch != epoch || has_arrived(m, row))
+                        continue;
+                list.items[list.count++] = (Step){ .rung = (uint8_t)row->rung,
+                                                   .occurrence = (uint16_t)row->occurrence,
+                                                   .why = row->why,
+                                                   .message = row->message,
+                                                   .recipient = row->recipient,
+                                                   .due_at = row->due_at };
+        }
+        return list;
+}
+
+static void owner_alert_leave_out(StepList *list)
+{
+        size_t kept = 0;
+        for (size_t i = 0; i < list->count; i++)
+                if (!is_owner_alert(list->items[i].message, list->items[i].why))
+                        list->items[kept++] = list->items[i];
+        list->count = kept;
+}
+
+/* Has the ladder gone on since, so that what waits now says more than what waited then? */
+static bool ladder_has_moved(const Past *p, int32_t undone)
+{
+        EventKind kind = past_event(p, undone)->kind;
+        bool has_run = kind != EVENT_CONTACT && kind != EVENT_CLOSE && kind != EVENT_REOPEN;
+        for (int32_t i = undone + 1; i <= p->count && has_run; i++)
+                if (past_event(p, i)->kind != EVENT_FLAGGED && past_event(p, i)->kind != EVENT_CHANGED)
+                        return true;
+        return false;
+}
+
+/* Who has the case then; somebody who has left meanwhile is followed at once. */
+static Party owner_then(Work *w, Subject *s, const Case *back, CaseEvent *event)
+{
+        return work_cover(w,
+                          work_owner_is_gone(w, back->owner) ? work_successor(w, s)
+                                                             : roster_party(&w->config->roster, back->owner, w->now),
+                          event);
+}
+
+static int ladder_resume(Work *w, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
+{
+        const Case *back = event->back;
+        event->cover = back->cover;
+        Party owner = owner_then(w, s, back, event);
+        AlertState alert;
+        Text had = s->c.owner;
+        int r = work_alert(w, before, &alert, &event->told_at);
+        if (r < 0)
+                return r;
+        if (back->mode != MODE_LIVE)
+                return 0;
+        Case waiting = ladder_has_moved(p, event->undoes) ? s->c : *back;
+        waiting.paused_until = back->paused_until;
+        steps_append(&waiting.steps, steps_stopped(m, waiting.epoch, past_event(p, event->undoes)->at, w->arena),
+                     w->arena);
+        subject_scene(w, s, owner);
+        s->scene.submitted_at = back->submitted_at;
+        s->scene.window_ends_at = back->window_ends_at;
+        StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, w->arena)
+                                                 : ladder_plan(&s->scene, w->arena);
+        bool knows =
+                alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
+        if (knows)
+                owner_alert_leave_out(&steps);
+        else
+                event->told_at = WALL_NONE;
+        event_steps(event, steps);
+        return 0;
+}
+
+/* ---- who hears of it -------------------------------------------------------------------------------------------- */
+
+static bool is_told(const StepList *list, Text recipient, WallTime by)
+{
+        for (size_t i = 0; i < list->count; i++)
+                if (list->items[i].due_at.us <= by.us && text_equal(list->items[i].recipient, recipient))
+                        return true;
+        return false;
+}
+
+static bool has_heard(Work *w, const Delivery *row, int32_t sequence)
+{
+        bool is_out = row->state == DELIVERY_PENDING && work_is_out(w, row->row);
+        bool is_of_it = row->rung == -sequence || (is_of_commitment(row->message) && row->occurrence == sequence);
+        return is_of_it && (row->state == DELIVERY_ACCEPTED || is_out);
+}
+
+/* No part of the ladder: only those hear of it who were told because of it. */
+static bool is_beside_ladder(const CaseEvent *undone)
+{
+        return undone->kind >= EVENT_PLAN;
+}
+
+static Message message_of_undo(const CaseEvent *undone, const Case *back)
+{
+        if (is_beside_ladder(undone))
+                return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED : MESSAGE_COMMITMENT_SETTLED;
+        return back->state == CASE_OPEN        ? MESSAGE_REOPENED
+               : back->state == CASE_CONTACTED ? MESSAGE_CONTACTED
+                                               : MESSAGE_CLOSED;
+}
+
+/* The owner, and whoever has heard of the act, hear that it was not so; but not who takes it back, nor whom the ladder
+ * tells something now anyway. */
+static StepList tells_of_undo(Work *w, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event,
+                              const CaseEvent *undone)
+{
+        Message message = message_of_undo(undone, event->back);
+        StepList tells = { 0 },
+                 all = is_beside_ladder(undone) ? tells : ladder_tell_owner(&s->scene, message, w->arena);
+        for (const Delivery *row = m->rows; row < m->rows + m->count; row++)
+                if (has_heard(w, row, event->undoes))
+                        steps_append(&all, ladder_tell(&s->scene, row->recipient, row->why, message, w->arena),
+                                     w->arena);
+        tells.items = arena_array(w->arena, Step, all.count + 1);
+        for (size_t i = 0; i < all.count; i++)
+                if (!text_equal(all.items[i].recipient, act->by) &&
+                    !is_told(&event->steps, all.items[i].recipient, w->now) &&
+                    !is_told(&tells, all.items[i].recipient, WALL_NEVER))
+                        tells.items[tells.count++] = all.items[i];
+        return tells;
+}
+
+static void undo_say(Subject *s, const Act *act, const CaseEvent *undone, const Case *back)
+{
+        const FollowUp *kept = follow_up_find(back->follow_ups, undone->keeps);
+        if (undone->kind == EVENT_KEPT)
+                subject_say(s, PHRASE("It is not done yet, says %who%: %what%"), act->by, kept ? kept->what : TEXT(""));
+        else if (undone->kind != EVENT_ESCALATE && is_beside_ladder(undone))
+                subject_say(s, PHRASE("Taken back by %who%: %what%"), act->by, undone->note);
+        else if (undone->kind != EVENT_ESCALATE && back->state != CASE_OPEN)
+                s->note = back->state == CASE_CLOSED ? back->outcome : TEXT_NONE;
+        else if (undone->kind == EVENT_ESCALATE || undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN)
+                s->note = party_name(s->scene.owner);
+        else
+                subject_say(s,
+                            undone->kind == EVENT_CLOSE ? PHRASE("%who% has taken back that the case was closed.")
+                                                        : PHRASE("%who% has taken back that the customer was reached."),
+                            act->by, TEXT_NONE);
+}
+
+/* Who has told a contact twice, or was not the only one, hears that the case is still settled. */
+static void standing_find(const Past *p, const Case *back, int32_t undone, Arena *arena, Act *act)
+{
+        EventKind kind = back->state == CASE_CLOSED ? EVENT_CLOSE : EVENT_CONTACT;
+        for (int32_t i = p->count; i > 0 && back->state != CASE_OPEN && act->stands == 0; i--)
+                if (i != undone && past_event(p, i)->kind == kind && undone_by(p, i) == 0) {
+                        act->stands = i;
+                        act->stands_by = arena_text(arena, past_event(p, i)->by);
+                }
+}
+
+int resolve_undo(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        if (s->c.sequence > EVENTS_MAX)
+                return act_refuse(w->batch, act,
+                                  "too much has happened with it to go through once more; reopen lets it go on");
+        Case before, *back = arena_new_of(w->arena, Case);
+        EventRow *events;
+        Delivery *messages;
+        const DeliveryFilter filter = { .case_number = act->case_number, .limit = MESSAGES_LOOKED_AT };
+        int event_count = store_events(w->store, act->case_number, PAGE_ALL, w->arena, &events);
+        int message_count = event_count < 0 ? event_count : store_deliveries(w->store, &filter, w->arena, &messages);
+        if (message_count < 0)
+                return message_count;
+        must(event_count == s->c.sequence);
+        const Past past = { events, event_count };
+        const Messages m = { messages, (size_t)message_count };
+        int r = act_choose(w, &past, act, &event->undoes);
+        if (r < 0 || act->reason)
+                return r;
+        case_without(w, &past, event->undoes, act->case_number, &before, back);
+        const CaseEvent *undone = past_event(&past, event->undoes);
+        standing_find(&past, back, event->undoes, w->batch->arena, act);
+        bool was_open = s->c.state == CASE_OPEN;
+        LadderScene now = s->scene;
+        event->back = back;
+        follow_ups_restore(s->c.follow_ups, back->follow_ups, w->arena, event);
+        event->owner = back->owner;
+        event->owner_is_group = back->owner_is_group;
+        if (back->state == CASE_OPEN)
+                r = ladder_resume(w, s, &past, &m, &before, event);
+        if (r < 0 || back->mode != MODE_LIVE)
+                return r;
+        if (back->state == CASE_OPEN && (undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN))
+                event->tells = steps_without(ladder_tell_owner(&now, MESSAGE_CLAIMED, w->arena), act->by);
+        else if (is_beside_ladder(undone) || back->state == CASE_OPEN || was_open)
+                event->tells = tells_of_undo(w, s, &m, act, event, undone);
+        undo_say(s, act, undone, back);
+        return 0;
+}
+
+/* ---- open again ------------------------------------------------------------------------------------------------- */
+
+/* Who was reached was promised a call and got it: a new promise begins now. Who was not still waits since their answer.
+ * The owner is told by the event itself, which has the reason, in place of the ladder's alert. */
+int resolve_reopen(Work *w, Subject *s, Act *act, CaseEvent *event)
+{
+        if (text_trim(act->note).len == 0)
+                return act_refuse(w->batch, act, "it takes a reason: what has happened since");
+        if (s->c.state == CASE_OPEN)
+                return 0; /* the table knows what to say */
+        Party owner = owner_then(w, s, &s->c, event);
+        event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
+        subject_scene(w, s, owner);
+        work_event_start(w, s, event->mode, wall_is_set(s->c.contacted_at) ? w->now : s->c.submitted_at, event);
+        subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
+        if (event->mode != MODE_LIVE)
+                return 0;
+        owner_alert_leave_out(&event->steps);
+        event->tells = ladder_tell_owner(&s->scene, MESSAGE_REOPENED, w->arena);
+        event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
+        return 0;
+}

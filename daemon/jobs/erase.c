@@ -1,0 +1,158 @@
+/* erase.c - what is personal is taken out of one case; its rows stay, and with them the figures. Nothing else ever changes
+ * an event. What is changed in one does not reach the case as it stands, so they still replay to it (promise S5): notes are
+ * not part of it, promises only until they are kept, and who the customer is goes by an event of its own. */
+#include <errno.h>
+
+#include "cases/erasure.h"
+#include "cases/events.h"
+#include "cases/inputs.h"
+#include "jobs/retention.h"
+#include "store/id.h"
+
+enum {
+        ROWS_AT_ONCE = 32
+};
+
+/* ---- answers ---------------------------------------------------------------------------------------------------- */
+
+/* In place of the trail, which quotes the fields. */
+static const char *const TRAILS[ERASURE_MAX] = {
+        [ERASURE_COMMENTS] = "{\"erased\":\"comments\"}",
+        [ERASURE_PERSON] = "{\"erased\":\"person\"}",
+};
+
+/* Of a field that the configuration has no more, only what was stored is known. */
+bool field_is_erased(const Config *config, Text source, Text name, const JsonValue *value, Erasure erasure)
+{
+        const Source *found = config_source(config, source);
+        FieldId field = FIELD_KNOWN_MAX;
+        const FieldPlace *place = field_find(&config->fields, name, &field) && found ? found->place_of[field] : NULL;
+        bool has_text = json_type(value) == JSON_TEXT || json_type(value) == JSON_ARRAY;
+        Erasure with = place ? place->erased_with : field_erased_with(field, has_text);
+        return with != ERASURE_NONE && with <= erasure;
+}
+
+static Text fields_left(const Work *w, const ResponseRow *row, Erasure erasure)
+{
+        const JsonValue *fields = NULL;
+        Buffer b = buffer_in(w->arena);
+        JsonWriter left = json_writer(&b);
+        json_open(&left, '{');
+        if (json_read_in(w->arena, row->fields, &fields) == JSON_FAULT_NONE)
+                for (JsonWalk walk = json_walk(fields); json_next(&walk);)
+                        if (!field_is_erased(w->config, row->source, walk.key, walk.value, erasure)) {
+                                json_key_text(&left, walk.key);
+                                value_copy(walk.value, &left);
+                        }
+        json_close(&left, '}');
+        return buffer_text(&b);
+}
+
+/* Its id leads to the person in the survey tool: the mark of it stays, by which the answer is known if it comes again. */
+static int response_erase(const Work *w, ResponseRow row, Erasure erasure)
+{
+        if (text_is(row.trail, TRAILS[ERASURE_PERSON]))
+                return 0;
+        row.fields = fields_left(w, &row, erasure);
+        row.trail = text_from(TRAILS[erasure]);
+        if (erasure == ERASURE_PERSON) {
+                row.id = id_mark(w->turn->reply_key, row.source, row.id, w->arena);
+                row.traceparent = TEXT_NONE;
+        }
+        return store_response_erase(w->store, &row);
+}
+
+static bool is_taken(Erasing *e, WallTime at)
+{
+        if (at.us >= e->before.us)
+                e->oldest_left = wall_earlier(e->oldest_left, at);
+        return at.us < e->before.us;
+}
+
+/* How many were looked at. */
+static int responses_erase(const Work *w, Erasing *e)
+{
+        ResponseRow *rows;
+        int count = store_responses_after(w->store, e->case_number, e->response, ROWS_AT_ONCE, w->arena, &rows);
+        int r = count;
+        for (int i = 0; i < count && r >= 0; i++) {
+                e->response = rows[i].row;
+                if (is_taken(e, rows[i].submitted_at))
+                        r = response_erase(w, rows[i], e->erasure);
+        }
+        return r < 0 ? r : count;
+}
+
+/* ---- events ----------------------------------------------------------------------------------------------------- */
+
+static int event_erase(const Work *w, Erasing *e, EventRow *row)
+{
+        CaseEvent *event = &row->event;
+        Text cause = config_cause(w->config, event->cause);
+        bool is_ours = event->kind == EVENT_DUE || text_is(event->by, "roster");
+        bool has_note = event->note.data && !is_ours && is_taken(e, event->at);
+        if (e->erasure == ERASURE_PERSON) {
+                case_event_erase(event, w->arena);
+                event->cause = cause;
+        } else if (!has_note && event->follow_ups.count == 0) {
+                return 0;
+        }
+        if (has_note)
+                event->note = TEXT(WORDS_ERASED);
+        for (size_t i = 0; i < event->follow_ups.count; i++) /* copies of notes */
+                if (event->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
+                        event->follow_ups.items[i].what = TEXT(WORDS_ERASED);
+        return store_event_erase(w->store, row);
+}
+
+static int events_erase(const Work *w, Erasing *e)
+{
+        EventRow *rows;
+        int count = store_events_after(w->store, e->case_number, e->sequence, ROWS_AT_ONCE, w->arena, &rows);
+        int r = count;
+        for (int i = 0; i < count && r >= 0; i++) {
+                e->sequence = rows[i].sequence;
+                r = event_erase(w, e, &rows[i]);
+        }
+        return r < 0 ? r : count;
+}
+
+int work_erase(Work *w, Erasing *e)
+{
+        int responses = responses_erase(w, e), events = responses < 0 ? responses : events_erase(w, e);
+        if (events < 0)
+                return events;
+        e->is_done = responses < ROWS_AT_ONCE && events < ROWS_AT_ONCE;
+        int r = e->is_done ? store_deliveries_erase(w->store, e->case_number) : 0;
+        return r < 0 ? r : responses + events;
+}
+
+/* ---- the case itself -------------------------------------------------------------------------------------------- */
+
+static int forget_decide(Work *w, Subject *s, Text by)
+{
+        CaseOutcome outcome;
+        CaseEvent event = { .kind = EVENT_FORGET, .engine = CASE_ENGINE, .at = w->now, .by = by };
+        event.cause = config_cause(w->config, s->c.cause);
+        int r = work_tell_over(w, s, &event);
+        if (r >= 0)
+                r = store_deliveries_drop(w->store, s->c.number, w->now);
+        return r < 0 ? r : work_decide(w, s, &event, &outcome);
+}
+
+/* The newest answer first: messages that say that it is over are made of it. */
+int work_case_forget(Work *w, int64_t case_number, Text by)
+{
+        Subject s;
+        ResponseRow newest;
+        int r = store_response_of_case(w->store, case_number, w->arena, &newest);
+        if (r >= 0)
+                r = response_erase(w, newest, ERASURE_PERSON);
+        if (r >= 0 || r == -ENOENT)
+                r = subject_load(w, case_number, false, &s);
+        if (r < 0)
+                return r;
+        r = forget_decide(w, &s, by);
+        subject_done(&s);
+        return r;
+}

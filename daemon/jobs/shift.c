@@ -1,0 +1,187 @@
+/* shift.c - a unit's share of unhappy answers, or the cases of one cause there, went beyond the control limit: one case, which is
+ * the unit's. Nobody is to be called in it, so it has neither window nor ladder; its leader looks for the common cause. */
+#include "cases/events.h"
+#include "cases/owners.h"
+#include "jobs/jobs.h"
+#include "report/shifts.h"
+#include "store/id.h"
+
+enum {
+        DAYS_BACK_MAX = 7 /* of those on which the service did not look */
+};
+
+/* Whom most of its people have, if there is such a one: Boyer and Moore's vote. */
+static Text usual_manager(const Roster *roster, Text unit, WallTime now)
+{
+        Text manager = TEXT_NONE;
+        int lead = 0;
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                if (!text_equal(p->unit, unit) || p->manager.len == 0 || roster_person(roster, p->id, now) != p)
+                        continue;
+                if (lead == 0)
+                        manager = p->manager;
+                lead += text_equal(manager, p->manager) ? 1 : -1;
+        }
+        return manager;
+}
+
+Party work_unit_leader(Work *w, Text unit)
+{
+        const Roster *roster = &w->config->roster;
+        Text id = config_unit(w->config, unit)->leader;
+        if (work_owner_is_gone(w, id))
+                id = usual_manager(roster, unit, w->now);
+        Party leader = work_owner_is_gone(w, id) ? work_catch_all(w) : roster_party(roster, id, w->now);
+        return work_cover(w, leader, &(CaseEvent){ 0 });
+}
+
+static Text percent(Arena *arena, double share)
+{
+        return arena_textf(arena, "%.0f %%", 100 * share);
+}
+
+static Text shift_words(Arena *arena, const Language *language, Text cause, const Chart *chart)
+{
+        static const char *const WORDS[] = {
+                PHRASE("%n% of %all% answers were unhappy (%share%, %days%). Usual: %usual%. Limit: %limit%."),
+                PHRASE("%cause%: %n% cases in %all% answers (%share%, %days%). Usual: %usual%. Limit: %limit%."),
+        };
+        const ChartPoint *p = &chart->points[0];
+        Text days = tally_day_text(arena, p->last_day);
+        if (p->first_day < p->last_day)
+                days = arena_join(arena, tally_day_text(arena, p->first_day), TEXT(" \u2013 "), days);
+        return phrase_with(arena, language, WORDS[cause.data != NULL], { "cause", cause },
+                           { "n", arena_textf(arena, "%lld", (long long)p->unhappy) },
+                           { "all", arena_textf(arena, "%lld", (long long)p->answers) },
+                           { "share", percent(arena, chart_share(p)) }, { "days", days },
+                           { "usual", percent(arena, chart->line.centre) },
+                           { "limit", percent(arena, chart_limit(chart->line, p->answers)) });
+}
+
+static int leader_give(Work *w, Subject *s, Party leader, CaseEvent *event)
+{
+        CaseOutcome outcome;
+        subject_scene(w, s, leader);
+        event->engine = CASE_ENGINE;
+        event->at = w->now;
+        event_owner(event, leader);
+        event->tells = ladder_tell_owner(&s->scene, MESSAGE_SHIFT, w->arena);
+        s->note = event->note;
+        return work_decide(w, s, event, &outcome);
+}
+
+static int case_open(Work *w, Party leader, Text name, const Chart *chart, Shift *shift)
+{
+        Subject s = { .memory = arena_new(4096), .policy = &w->config->policies[0] }; /* of which nothing applies */
+        CaseEvent event = {
+                .kind = EVENT_FLAGGED,
+                .by = TEXT("survey"),
+                .case_id = id_of_case(w->now, TEXT("unit"), name),
+                .mode = MODE_UNIT,
+                .unit = shift->unit,
+                .rule = TEXT("control-limit"),
+                .severity = SEVERITY_NORMAL,
+                .policy_name = s.policy->name,
+                .policy_version = s.policy->version,
+                .submitted_at = w->now,
+                .note = shift_words(w->arena, leader.person ? language_find(leader.person->language) : NULL,
+                                    shift->cause, chart),
+        };
+        int r = store_case_next(w->store, &s.c.number);
+        if (r >= 0)
+                r = leader_give(w, &s, leader, &event);
+        subject_done(&s);
+        shift->case_number = s.c.number;
+        return r < 0 ? r : store_shift_add(w->store, shift);
+}
+
+/* One bad week is one case, in however many of the unit's charts it shows, and causes show later. */
+static int case_find(Work *w, Shift *shift)
+{
+        Shift *known;
+        int count = store_shifts(w->store, shift->unit, INT64_MAX, CHART_CAUSE_DAYS, w->arena, &known);
+        for (int i = 0; i < count && shift->cause.data; i++)
+                if (!known[i].cause.data && known[i].last_day >= shift->first_day - CHART_CAUSE_DAYS)
+                        shift->case_number = known[i].case_number;
+        return MIN_OF(count, 0);
+}
+
+static int shift_begin(Work *w, SignalRow signal, const ChartSeries *series, const Chart *chart)
+{
+        const Party leader = work_unit_leader(w, series->unit);
+        Shift shift = { 0, series->unit, series->cause, chart->points[0].first_day, chart->points[0].last_day };
+        int r = case_find(w, &shift);
+        const Text with = shift.case_number > 0 ? TEXT("is about those days")
+                                                : arena_join(w->arena, TEXT("is with "), party_name(leader));
+        if (r >= 0 && shift.case_number == 0)
+                r = case_open(w, leader, signal.name, chart, &shift);
+        signal.words = arena_textf(
+                w->arena,
+                TEXT_F " Rule: Laney %c', 3 sigma; a false alarm on fewer than 1 in %d days. Case %lld " TEXT_F ".",
+                TEXT_ARG(shift_words(w->arena, NULL, shift.cause, chart)), shift.cause.data ? 'u' : 'p',
+                CHART_FALSE_ALARM_DAYS, (long long)shift.case_number, TEXT_ARG(with));
+        return r < 0 ? r : store_signal_add(w->store, &signal);
+}
+
+int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known)
+{
+        const SignalRow signal = { round->kind, history.items[0].name, round->day };
+        ChartSeries series = { signal.name, .days = history };
+        Chart chart;
+        bool is_cause = signal.kind == TALLY_CAUSE && series_of_name(w->turn->config, signal.name, &series);
+        int r = is_cause ? series_load(w->store, &series, w->arena) : 0;
+        if (r < 0)
+                return r;
+        if (known) {
+                series_chart(&series, w->turn->config, round->day, &chart);
+                bool is_over = chart_is_back(&chart) && chart.points[0].last_day > series_last_day(&series, known->day);
+                return is_over ? store_signal_remove(w->store, signal.kind, signal.name) : 0;
+        }
+        for (int64_t day = MAX_OF(round->first_day, round->day - DAYS_BACK_MAX) + 1; day <= round->day; day++) {
+                series_chart(&series, w->turn->config, day, &chart);
+                if (chart_is_above(&chart, 0) && chart.points[0].last_day == series_last_day(&series, day))
+                        return shift_begin(w, signal, &series, &chart);
+        }
+        return 0;
+}
+
+static int cause_count(Work *w, const Case *c, int64_t by)
+{
+        const Measure *m = &c->measure;
+        if (m->mode != MODE_LIVE || c->is_drill || !m->unit.data || !config_cause(w->config, c->cause).data)
+                return 0;
+        const int64_t day = zone_day(w->config->zone, m->asked_at);
+        const Tally both[] = { { TALLY_CAUSE, series_name(m->unit, c->cause, w->arena), day, .unhappy = by },
+                               { TALLY_CAUSE, series_name(m->unit, TEXT(""), w->arena), day, .unhappy = by } };
+        return work_tallies(w, (TallyList){ both, COUNT_OF(both) });
+}
+
+int work_cause_tally(Work *w, const Case *before, const Case *next)
+{
+        if (w->config->signals.reader_count == 0 || text_equal(before->cause, next->cause))
+                return 0;
+        int r = cause_count(w, before, -1);
+        return r < 0 ? r : cause_count(w, next, 1);
+}
+
+static int unit_case_hand_over(Work *w, int64_t number)
+{
+        Subject s;
+        int r = subject_load(w, number, false, &s);
+        if (r < 0)
+                return r;
+        r = leader_give(w, &s, work_unit_leader(w, s.c.unit),
+                        &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT("roster") });
+        subject_done(&s);
+        return r;
+}
+
+int work_unit_cases_hand_over(Work *w)
+{
+        Case *cases;
+        int count = store_cases_of_units(w->store, TEXT_NONE, 0, w->arena, &cases), r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++)
+                if (work_owner_is_gone(w, cases[i].owner))
+                        r = unit_case_hand_over(w, cases[i].number);
+        return r;
+}

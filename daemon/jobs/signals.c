@@ -1,0 +1,260 @@
+/* signals.c - no signal is a signal. Once a day a round goes through all that is counted, a few things a turn. A signal is a
+ * row for as long as it holds, so it is told once; a round that was cut off begins again and finds nothing twice. */
+#include <errno.h>
+
+#include "cases/owners.h"
+#include "cluster/cluster.h"
+#include "core/outside.h"
+#include "core/rhythm.h"
+#include "jobs/jobs.h"
+#include "outbox/outbox.h"
+#include "report/shifts.h"
+
+#define LOOKED "signals_day" /* of the last whole round */
+
+enum {
+        THINGS_AT_ONCE = 32, /* a turn */
+        NAME_CHARACTERS = 24,
+        BEHIND_HOURS_MAX = 6 /* a round waits until Kafka is read to its end, but a topic that is gone is news, too */
+};
+
+int work_tallies(Work *w, TallyList list)
+{
+        int r = 0;
+        for (size_t i = 0; i < list.count && r >= 0; i++)
+                if (list.items[i].name.data)
+                        r = store_tally_add(w->store, &list.items[i]);
+        return r;
+}
+
+/* ---- what is watched -------------------------------------------------------------------------------------------- */
+
+/* What the configuration names is missed even if it never came. False: there are no more. */
+static bool named_get(const Config *config, TallyKind kind, size_t i, Text *ret)
+{
+        *ret = kind == TALLY_SOURCE && i < config->source_count                ? config->sources[i].name
+               : kind == TALLY_RULE && i < config->rules.count                 ? config->rules.rules[i].name
+               : kind == TALLY_TERRITORY && i < config->roster.territory_count ? config->roster.territories[i].pattern
+                                                                               : TEXT_NONE;
+        return ret->data != NULL;
+}
+
+static bool is_watched(const Work *w, TallyKind kind, Text name)
+{
+        const Config *config = w->turn->config;
+        Text named;
+        if (kind == TALLY_ACCOUNT)
+                return config->signals.key_accounts != NULL;
+        if (kind == TALLY_UNIT)
+                return roster_has_unit(&config->roster, name);
+        if (kind == TALLY_CAUSE)
+                return series_of_name(config, name, &(ChartSeries){ 0 });
+        if (kind == TALLY_OWNER)
+                return roster_has(&config->roster, name, w->now);
+        if (kind == TALLY_TERRITORY) {
+                const Territory *row = roster_territory(&config->roster, name, w->now);
+                return row && text_equal(row->pattern, name) && !text_is(name, "*");
+        }
+        for (size_t i = 0; named_get(config, kind, i, &named); i++)
+                if (text_equal(named, name))
+                        return true;
+        return false;
+}
+
+/* A day without anything says since when. */
+static int watch_begin(Work *w, const Round *round, Text name)
+{
+        TallyList history;
+        int r = store_tallies(w->store, round->kind, name, 1, w->arena, &history);
+        if (r < 0 || history.count > 0 || !is_watched(w, round->kind, name))
+                return r;
+        return store_tally_add(w->store, &(Tally){ round->kind, name, round->day });
+}
+
+/* ---- one thing -------------------------------------------------------------------------------------------------- */
+
+static Text answers_words(Arena *arena, TallyKind kind, const Rhythm *r)
+{
+        Buffer b = buffer_in(arena);
+        buffer_putf(&b, "Nothing for %lld days, since %s" TEXT_F ". ", (long long)r->quiet_days,
+                    r->heard_days > 0 ? "" : "counting began on ", TEXT_ARG(tally_day_text(arena, r->last_day)));
+        if (r->is_learnt)
+                buffer_putf(&b,
+                            "Before, it %s on %lld of %lld days. Rule: longer than its usual pauses, and a chance "
+                            "below 1 in %d%s.",
+                            kind == TALLY_RULE ? "fired" : "had answers", (long long)r->heard_days, (long long)r->days,
+                            RHYTHM_ODDS, kind == TALLY_RULE ? "; two weeks at least" : "");
+        else
+                buffer_putf(&b, "Rule: %lld days, where too little came to learn a rhythm.", (long long)r->limit);
+        return buffer_text(&b);
+}
+
+static Text acts_words(Arena *arena, const Rhythm *r)
+{
+        Text before = r->is_learnt ? arena_textf(arena, "Before, they acted on %lld of %lld such days. ",
+                                                 (long long)r->heard_days, (long long)r->days)
+                                   : TEXT("");
+        return arena_textf(arena,
+                           "Asked to call on %lld days since " TEXT_F ", and nothing was recorded. " TEXT_F
+                           "Rule: %lld such days in a row. Do the messages arrive?",
+                           (long long)r->quiet_days, TEXT_ARG(tally_day_text(arena, r->last_day)), TEXT_ARG(before),
+                           (long long)r->limit);
+}
+
+/* What was last heard before a source fell silent is no news of its own. */
+static int quiet_look(Work *w, Round *round, TallyList history, const SignalRow *known)
+{
+        const Tally *t = history.items;
+        Rhythm r = (t->kind == TALLY_OWNER ? rhythm_of_acts : rhythm_of_answers)(history, round->day);
+        if (r.quiet_days < r.limit)
+                return known ? store_signal_remove(w->store, t->kind, t->name) : 0;
+        if (t->kind == TALLY_SOURCE && r.heard_days > 0)
+                round->source_silent_day = MAX_OF(round->source_silent_day, r.last_day);
+        if (t->kind != TALLY_SOURCE && t->kind != TALLY_OWNER && r.last_day <= round->source_silent_day)
+                return 0;
+        Text words = t->kind == TALLY_OWNER ? acts_words(w->arena, &r) : answers_words(w->arena, t->kind, &r);
+        return known ? 0 : store_signal_add(w->store, &(SignalRow){ t->kind, t->name, round->day, words });
+}
+
+static Text name_shown(Arena *arena, TallyKind kind, Text name)
+{
+        return (kind == TALLY_ACCOUNT ? outside_name : wording_cut)(arena, name, NAME_CHARACTERS);
+}
+
+/* Its counts do not say of which source they are: the shortest period counts, by the time that retention believes. */
+static bool account_is_too_old(const Work *w, int64_t last_day)
+{
+        const Config *config = w->turn->config;
+        const WallTime now = w->turn->forgetting.row.round_at, last = zone_day_begins(config->zone, last_day);
+        for (const Source *s = config->sources; s < config->sources + config->source_count && wall_is_set(now); s++)
+                if (s->place_of[FIELD_ACCOUNT] &&
+                    wall_before(last, retention_start(&s->retention, ERASURE_PERSON, now)))
+                        return true;
+        return false;
+}
+
+static int thing_look(Work *w, Round *round, Text name)
+{
+        SignalRow row;
+        TallyList history;
+        int r = store_signal_load(w->store, round->kind, name, w->arena, &row);
+        const SignalRow *known = r < 0 ? NULL : &row;
+        if (r >= 0 || r == -ENOENT)
+                r = store_tallies(w->store, round->kind, name, RHYTHM_DAYS, w->arena, &history);
+        if (r < 0)
+                return r;
+        if (round->kind == TALLY_ACCOUNT && account_is_too_old(w, history.items[0].day))
+                return store_account_erase(w->store, name, name_shown(w->arena, TALLY_ACCOUNT, name));
+        if (!is_watched(w, round->kind, name))
+                return store_signal_remove(w->store, round->kind, name);
+        return (round->kind == TALLY_UNIT || round->kind == TALLY_CAUSE ? work_shift_look : quiet_look)(w, round,
+                                                                                                        history, known);
+}
+
+/* ---- telling ---------------------------------------------------------------------------------------------------- */
+
+static Text news_words(Arena *arena, const SignalRow *rows, int count)
+{
+        static const struct {
+                const char *one, *is, *many;
+        } WORDS[TALLY_KIND_MAX] = {
+                [TALLY_SOURCE] = { "Source", "is silent", "sources are silent" },
+                [TALLY_TERRITORY] = { "Territory", "is silent", "territories are silent" },
+                [TALLY_ACCOUNT] = { "Key account", "is silent", "key accounts are silent" },
+                [TALLY_RULE] = { "Rule", "does not fire", "rules do not fire" },
+                [TALLY_UNIT] = { "Unit", "has more unhappy answers", "units have more unhappy answers" },
+                [TALLY_OWNER] = { "Messages to", "are not acted on", "owners do not act on their messages" },
+                [TALLY_CAUSE] = { "In", "is the cause more often", "causes are more frequent" },
+        };
+        const TallyKind kind = rows[0].kind;
+        Text name = name_shown(arena, kind, rows[0].name);
+        if (count == 1)
+                return arena_textf(arena, "%s " TEXT_F " %s\n" TEXT_F, WORDS[kind].one, TEXT_ARG(name), WORDS[kind].is,
+                                   TEXT_ARG(rows[0].words));
+        return arena_textf(arena, "%d %s\n" TEXT_F ": " TEXT_F " All of them: closedloopctl signals", count,
+                           WORDS[kind].many, TEXT_ARG(name), TEXT_ARG(rows[0].words));
+}
+
+/* However many are new: one message. Who has got the case of the one shift has had theirs. */
+static int kind_tell(Work *w, TallyKind kind)
+{
+        const Config *config = w->turn->config;
+        SignalRow *rows;
+        int count = store_signals_take(w->store, kind, w->arena, &rows), r = MIN_OF(count, 0);
+        ChartSeries one = { count == 1 ? rows[0].name : TEXT_NONE };
+        bool has_case =
+                count == 1 && (kind == TALLY_UNIT || (kind == TALLY_CAUSE && series_of_name(config, one.unit, &one)));
+        Party leader = has_case ? work_unit_leader(w, one.unit) : (Party){ 0 };
+        for (size_t i = 0; i < config->signals.reader_count && count > 0 && r >= 0; i++) {
+                const Person *reader = work_person_for(w, config->signals.readers[i]);
+                for (size_t j = 0; j < i; j++)
+                        if (reader == work_person_for(w, config->signals.readers[j]))
+                                reader = NULL;
+                if (reader && reader != leader.person)
+                        r = work_tell_signal(w, reader, hours_next_open(&reader->hours, reader->zone, w->now),
+                                             news_words(w->arena, rows, count));
+        }
+        return r;
+}
+
+/* ---- the round -------------------------------------------------------------------------------------------------- */
+
+static int round_step(Work *w, Round *round)
+{
+        Text name;
+        if (named_get(w->turn->config, round->kind, round->named++, &name))
+                return watch_begin(w, round, name);
+        int r = store_tally_after(w->store, round->kind, (Text){ round->after, round->after_len }, w->arena, &name);
+        if (r == -ENOENT) {
+                round->named = round->after_len = 0;
+                return kind_tell(w, round->kind++);
+        }
+        if (r < 0)
+                return r;
+        must(name.len <= sizeof(round->after));
+        memcpy(round->after, name.data, name.len);
+        round->after_len = name.len;
+        return thing_look(w, round, name);
+}
+
+static void round_rest(const Work *w, Round *round, int64_t day)
+{
+        *round = (Round){ .at = zone_day_begins(w->turn->config->zone, day + 1) };
+}
+
+/* A day that is not read yet looks like one on which nothing came. */
+static int round_begin(Work *w, Round *round)
+{
+        int64_t today = zone_day(w->turn->config->zone, w->now), looked = today - 1;
+        int r = work_number_get(w, LOOKED, &looked);
+        if (!wall_is_set(round->waits_since))
+                round->waits_since = w->now;
+        Span waited = wall_since(w->now, round->waits_since);
+        if (looked == today)
+                round_rest(w, round, today);
+        else if (work_is_behind(w) && waited.us < BEHIND_HOURS_MAX * SPAN_HOUR.us)
+                round->at = wall_add(w->now, waited.us < SPAN_MINUTE.us ? SPAN_SECOND : SPAN_MINUTE);
+        else
+                *round = (Round){ .day = today, .first_day = MIN_OF(looked, today - 1) };
+        return r;
+}
+
+int work_signals(Work *w)
+{
+        Round *round = &w->turn->signals;
+        if (w->turn->config->signals.reader_count == 0)
+                round->at = WALL_NEVER;
+        if (work_holds(w) || wall_before(w->now, round->at))
+                return 0;
+        int r = round->day == 0 ? round_begin(w, round) : 0;
+        for (int i = 0; i < THINGS_AT_ONCE && r >= 0 && round->day != 0 && round->kind < TALLY_KIND_MAX; i++) {
+                ArenaMark start = arena_mark(w->arena);
+                r = round_step(w, round);
+                arena_rewind(w->arena, start);
+        }
+        if (r < 0 || round->kind < TALLY_KIND_MAX)
+                return r;
+        r = work_number_set(w, LOOKED, round->day);
+        round_rest(w, round, round->day);
+        return r < 0 ? r : work_unit_cases_hand_over(w);
+}

@@ -1,0 +1,108 @@
+/* sight.c - a case as one person is shown it. */
+#include <errno.h>
+
+#include "cases/events.h"
+#include "core/outside.h"
+
+enum {
+        COMMENT_CHARACTERS = 4000
+};
+
+/* It is they, or somebody who is away and for whom they stand in. */
+static bool acts_for(const Subject *s, Text id, Text other)
+{
+        const Staff staff = ladder_staff(&s->scene);
+        const Party party = roster_party(staff.roster, other, staff.now);
+        if (text_equal(id, other) || !staff_is_away(&staff, party))
+                return text_equal(id, other);
+        Party found =
+                staff_stand_in(&staff, party, text_equal(other, s->c.owner) ? TEXT_NONE : s->c.owner, s->memory).party;
+        return party_is_somebody(found) && (text_equal(party_id(found), id) || group_has(found.group, id));
+}
+
+static bool keeps_something(const Subject *s, Text id)
+{
+        for (size_t i = 0; i < s->c.follow_ups.count; i++)
+                if (acts_for(s, id, s->c.follow_ups.items[i].who))
+                        return true;
+        return false;
+}
+
+/* Why the case concerns them today. */
+static RecipientKind role_of(const Subject *s, Text id)
+{
+        const Party owner = s->scene.owner, catch_all = s->scene.catch_all;
+        const struct {
+                bool holds;
+                RecipientKind role;
+        } roles[] = {
+                { text_equal(party_id(owner), id) || group_has(owner.group, id), RECIPIENT_OWNER },
+                { acts_for(s, id, party_manager(owner)), RECIPIENT_MANAGER },
+                { acts_for(s, id, party_director(owner)), RECIPIENT_DIRECTOR },
+                { owner.person && text_equal(owner.person->delegate, id), RECIPIENT_DELEGATE },
+                { text_equal(party_id(catch_all), id) || group_has(catch_all.group, id), RECIPIENT_CATCH_ALL },
+                { keeps_something(s, id), RECIPIENT_PERSON },
+        };
+        for (size_t i = 0; i < COUNT_OF(roles); i++)
+                if (roles[i].holds)
+                        return roles[i].role;
+        return RECIPIENT_INFORM;
+}
+
+static void values_take(const Subject *s, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
+{
+        const Case *c = subject_case(s);
+        const Person *manager = c ? roster_person(s->scene.roster, party_manager(s->scene.owner), now) : NULL;
+        bool is_asked = ret->role != RECIPIENT_INFORM;
+        Facts facts = {
+                .now = now,
+                .message = !c         ? MESSAGE_THANKS
+                           : is_asked ? MESSAGE_WINDOW_MISSED
+                                      : MESSAGE_ALERT, /* which asks its reader to act, or not */
+                .c = c,
+                .response = s->response,
+                .reader_name = reader->name,
+                .reader_zone = reader->zone,
+                .language = language_find(reader->language),
+                .owner_name = c ? party_name(s->scene.owner) : TEXT_NONE,
+                .manager_name = manager ? manager->name : TEXT_NONE,
+                .why = ret->role,
+                .told_at = ret->outlook.c.told_at,
+        };
+        wording_values(&facts, arena, ret->values);
+        for (size_t i = 0; i < WORDING_MAX; i++)
+                ret->values[i] = arena_text(arena, ret->values[i]);
+        if (is_asked && s->response)
+                ret->comment = arena_text(
+                        arena, outside_words(arena, response_text(s->response, FIELD_COMMENT), COMMENT_CHARACTERS));
+}
+
+int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret)
+{
+        Work w = work_alone(turn, arena, now);
+        CaseSight sight = { .reader = roster_person(&turn->config->roster, reader, now) };
+        Subject s;
+        int r = sight.reader ? subject_load(&w, case_number, true, &s) : -ENOENT;
+        if (r < 0)
+                return r;
+        r = work_forecast(&w, &s, WALL_NEVER, 8, arena, &sight.outlook);
+        if (r >= 0) {
+                sight.role = role_of(&s, reader);
+                values_take(&s, sight.reader, now, arena, &sight);
+                *ret = sight;
+        }
+        subject_done(&s);
+        return r;
+}
+
+int turn_sight_of_promoter(Turn *turn, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
+{
+        Work w = work_alone(turn, arena, now);
+        Subject s;
+        int r = subject_of_promoter(&w, number, arena, &s);
+        if (r < 0)
+                return r;
+        *ret = (CaseSight){ .reader = reader, .role = RECIPIENT_OWNER, .outlook.c = s.c };
+        values_take(&s, reader, now, arena, ret);
+        return 0;
+}

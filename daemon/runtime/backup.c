@@ -1,0 +1,280 @@
+/* backup.c - a copy of the store while it is in use: taken in steps between questions, read again as a whole by a process
+ * of its own (which may take minutes and holds up nobody), and only then given its name. The last good one is known
+ * from the store's own meta row: "MICROSECONDS BYTES FILE". */
+#include <errno.h>
+#include <fcntl.h>
+#include <math.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/child.h"
+#include "base/clock.h"
+#include "base/notice.h"
+#include "runtime/maintenance.h"
+
+static const char META_KEY[] = "last_backup";
+
+struct Backup {
+        Maintenance *maintenance;
+        Arena *arena;
+        const char *file;
+        StoreCopy *copy;
+        int percent, percent_found; /* the latter is the viewer's until the call is done */
+        int error;
+        Text words; /* what went wrong */
+        int64_t bytes;
+        WallTime ended_at;
+        pid_t child; /* 0: none */
+        int pipe;    /* what it says; -1 */
+        Buffer said;
+        sd_event_source *io;
+        BackupDone done;
+        void *userdata;
+};
+
+/* ---- the last one ----------------------------------------------------------------------------------------------- */
+
+void maintenance_load(Maintenance *m, Store *store)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Text row = TEXT_NONE, at, bytes;
+        LastBackup last = { 0 };
+        if (store_meta_get(store, META_KEY, arena, &row) >= 0 && row.data && text_split(&row, ' ', &at) &&
+            text_split(&row, ' ', &bytes) && text_integer(at, &last.at.us) && text_integer(bytes, &last.bytes))
+                (void)snprintf(last.file, sizeof(last.file), TEXT_F, TEXT_ARG(row));
+        m->last_backup = last;
+}
+
+/* The copy is good whether or not the store can remember it now. */
+static void remember_run(void *userdata, Turn *turn, WallTime now)
+{
+        Backup *b = userdata;
+        Store *store = turn_store(turn);
+        b->ended_at = now;
+        int r = store_begin(store);
+        if (r >= 0)
+                r = store_meta_set(
+                        store, META_KEY,
+                        arena_textf(b->arena, "%lld %lld %s", (long long)now.us, (long long)b->bytes, b->file));
+        (void)!store_end(store, r);
+}
+
+/* ---- one after the other ---------------------------------------------------------------------------------------- */
+
+static void backup_free(Backup *b)
+{
+        b->maintenance->backup = NULL;
+        b->io = sd_event_source_disable_unref(b->io);
+        if (b->pipe >= 0)
+                (void)close(b->pipe);
+        (void)arena_free(b->arena);
+}
+
+static void backup_end(Backup *b)
+{
+        Maintenance *m = b->maintenance;
+        if (b->error == 0) {
+                m->last_backup = (LastBackup){ .at = b->ended_at, .bytes = b->bytes };
+                (void)snprintf(m->last_backup.file, sizeof(m->last_backup.file), "%s", b->file);
+                notice_log(NOTICE_BACKUP_MADE, ABOUT_NOTHING, "\"%s\", %lld bytes", b->file, (long long)b->bytes);
+        } else {
+                notice_log(NOTICE_BACKUP_FAILED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(b->words));
+        }
+        b->done(b->userdata, b->error, b->error == 0 ? text_from(b->file) : b->words);
+        backup_free(b);
+}
+
+static void backup_fail(Backup *b, int error, Text words)
+{
+        b->error = error;
+        b->words = arena_text(b->arena, words);
+}
+
+static void end_done(void *userdata)
+{
+        backup_end(userdata);
+}
+
+/* It takes the name that it was to have, or goes. */
+static void copy_end_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        Backup *b = userdata;
+        int r = b->error == 0 ? store_copy_publish(b->copy, b->file, &b->bytes) : 0;
+        if (r < 0)
+                backup_fail(b, r, text_from(store_error(turn_store(turn))));
+        b->copy = store_copy_free(b->copy);
+}
+
+static void copy_end_done(void *userdata)
+{
+        Backup *b = userdata;
+        if (b->error == 0)
+                committer_call(b->maintenance->committer,
+                               (Call){ .run = remember_run, .done = end_done, .userdata = b });
+        else
+                backup_end(b);
+}
+
+static void copy_end(Backup *b)
+{
+        viewer_ask(b->maintenance->viewer, *b->maintenance->config,
+                   (Call){ .run = copy_end_run, .done = copy_end_done, .userdata = b });
+}
+
+/* ---- reading it again ------------------------------------------------------------------------------------------- */
+
+static void child_reap(Backup *b)
+{
+        int status = child_wait(b->child);
+        b->child = 0;
+        if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
+                backup_fail(b, -EUCLEAN,
+                            b->said.len > 0 ? text_trim(buffer_text(&b->said)) : TEXT("the copy could not be checked"));
+}
+
+static int on_said(sd_event_source *source UNUSED, int fd, uint32_t revents UNUSED, void *userdata)
+{
+        Backup *b = userdata;
+        char text[512];
+        ssize_t n = read(fd, text, sizeof(text));
+        if (n < 0 && (errno == EAGAIN || errno == EINTR))
+                return 0;
+        if (n > 0) {
+                if (b->said.len < sizeof(text))
+                        buffer_put(&b->said, (Text){ text, (size_t)n });
+                return 0;
+        }
+        b->io = sd_event_source_disable_unref(b->io);
+        child_reap(b);
+        copy_end(b);
+        return 0;
+}
+
+static int check_start(Backup *b)
+{
+        int ends[2];
+        if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) < 0)
+                return -errno;
+        int r = child_spawn("--verify", store_copy_part(b->copy), ends[1], ends[1], &b->child);
+        (void)close(ends[1]);
+        b->pipe = ends[0];
+        return r < 0 ? r : sd_event_add_io(b->maintenance->event, &b->io, b->pipe, EPOLLIN, on_said, b);
+}
+
+/* ---- taking it -------------------------------------------------------------------------------------------------- */
+
+static void step_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        Backup *b = userdata;
+        Store *store = turn_store(turn);
+        int r = b->copy ? 0 : store_copy_begin(store, b->file, &b->copy);
+        if (r >= 0)
+                r = store_copy_step(b->copy, &b->percent_found);
+        if (r >= 0)
+                return;
+        backup_fail(b, r, text_from(store_error(store)));
+}
+
+static void step_done(void *userdata)
+{
+        Backup *b = userdata;
+        b->percent = b->percent_found;
+        if (b->error == 0 && b->maintenance->is_stopping)
+                backup_fail(b, -EAGAIN, TEXT("the service is stopping"));
+        if (b->error == 0 && b->percent < 100) {
+                viewer_ask(b->maintenance->viewer, *b->maintenance->config,
+                           (Call){ .run = step_run, .done = step_done, .userdata = b });
+                return;
+        }
+        int r = b->error == 0 ? check_start(b) : 0;
+        if (r < 0)
+                backup_fail(b, r, arena_textf(b->arena, "could not check the copy: %s", strerror(-r)));
+        if (b->error != 0)
+                copy_end(b);
+}
+
+/* The room that is left there was kept for what people do. */
+static bool would_fill_the_store(const Maintenance *m, Text file)
+{
+        struct stat store, folder;
+        const char *slash = committer_is_low(m->committer) ? memrchr(file.data, '/', file.len) : NULL;
+        if (!slash || stat((*m->config)->sqlite_path.data, &store) < 0)
+                return false;
+        char path[sizeof(m->last_backup.file)];
+        (void)snprintf(path, sizeof(path), "%.*s/", (int)(slash - file.data), file.data);
+        return stat(path, &folder) == 0 && folder.st_dev == store.st_dev;
+}
+
+bool backup_start(Maintenance *m, Text file, BackupDone done, void *userdata, const char **ret_reason)
+{
+        *ret_reason = m->backup                                 ? "a backup is under way already"
+                      : m->is_stopping                          ? "the service is stopping"
+                      : file.len == 0 || file.data[0] != '/'    ? "the file's path has to begin with \"/\""
+                      : file.len >= sizeof(m->last_backup.file) ? "the file's path is too long"
+                      : would_fill_the_store(m, file) ? "the disk of the store is full: name a file on another one"
+                                                      : NULL;
+        if (*ret_reason)
+                return false;
+        Arena *arena = arena_new(1024);
+        Backup *b = arena_new_of(arena, Backup);
+        *b = (Backup){ .maintenance = m,
+                       .arena = arena,
+                       .file = arena_text(arena, file).data,
+                       .pipe = -1,
+                       .done = done,
+                       .userdata = userdata };
+        b->said = buffer_in(arena);
+        m->backup = b;
+        viewer_ask(m->viewer, *m->config, (Call){ .run = step_run, .done = step_done, .userdata = b });
+        return true;
+}
+
+void maintenance_stop(Maintenance *m)
+{
+        m->is_stopping = true;
+        if (m->backup && m->backup->child > 0)
+                (void)kill(m->backup->child, SIGKILL);
+}
+
+void maintenance_end(Maintenance *m)
+{
+        Backup *b = m->backup;
+        if (!b)
+                return;
+        if (b->child > 0) {
+                (void)kill(b->child, SIGKILL);
+                child_reap(b);
+        }
+        backup_free(b);
+}
+
+/* ---- how it goes ------------------------------------------------------------------------------------------------ */
+
+double backup_age(const Maintenance *m, WallTime now)
+{
+        if ((*m->config)->postgresql.conninfo.data) /* not ours to know */
+                return NAN;
+        return wall_is_set(m->last_backup.at) ? (double)wall_since(now, m->last_backup.at).us / 1e6 : INFINITY;
+}
+
+void backup_status(const Maintenance *m, JsonWriter *w)
+{
+        const LastBackup *last = &m->last_backup;
+        if ((*m->config)->postgresql.conninfo.data)
+                return;
+        json_key(w, "backup");
+        json_open(w, '{');
+        json_field_bool(w, "under_way", m->backup != NULL);
+        if (m->backup)
+                json_field_integer(w, "percent", m->backup->percent);
+        json_field_time(w, "last_at", last->at);
+        if (wall_is_set(last->at)) {
+                json_members(w, J_WORD("file", last->file), J_INTEGER("bytes", last->bytes));
+        }
+        json_close(w, '}');
+}

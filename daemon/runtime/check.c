@@ -1,0 +1,76 @@
+/* check.c - the store is looked through after the start: a table each second, not with PostgreSQL; and its facts are
+ * kept packed. */
+#include <errno.h>
+
+#include "base/clock.h"
+#include "base/notice.h"
+#include "runtime/maintenance.h"
+
+static void check_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        Maintenance *m = userdata;
+        (void)!store_check_step(turn_store(turn), &m->check_found); /* damage ends the process: store_failure() */
+}
+
+static void check_done(void *userdata)
+{
+        Maintenance *m = userdata;
+        m->check = m->check_found;
+        m->check_under_way = false;
+        if (!m->check.is_done)
+                return;
+        if (m->check.is_too_large)
+                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING,
+                           "not here, it is too large for that: closedloopctl backup checks its copy");
+        else
+                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables are sound", m->check.checked);
+}
+
+static void packing_run(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        Maintenance *m = userdata;
+        const int r = store_facts_pack(turn_store(turn), &m->packs_from);
+        m->packs_at = mono_add(clock_mono(), r == -EAGAIN ? SPAN_DAY : SPAN_MINUTE);
+        if (r == -EAGAIN)
+                notice_log(NOTICE_REPORTS_SLOW, ABOUT_NOTHING, "%s", store_error(turn_store(turn)));
+}
+
+static void packing_ask(Maintenance *m);
+
+static void packing_done(void *userdata)
+{
+        Maintenance *m = userdata;
+        m->packing_under_way = false;
+        if (m->packs_from > 0 && !m->is_stopping)
+                packing_ask(m);
+}
+
+static void packing_ask(Maintenance *m)
+{
+        m->packing_under_way = true;
+        viewer_ask(m->viewer, *m->config, (Call){ .run = packing_run, .done = packing_done, .userdata = m });
+}
+
+void maintenance_pack(Maintenance *m)
+{
+        if (!m->packing_under_way && !m->is_stopping && !mono_before(clock_mono(), m->packs_at))
+                packing_ask(m);
+}
+
+void maintenance_tick(Maintenance *m)
+{
+        if (m->check.is_done || m->check_under_way || (*m->config)->postgresql.conninfo.data)
+                return;
+        m->check_under_way = true;
+        viewer_ask(m->viewer, *m->config, (Call){ .run = check_run, .done = check_done, .userdata = m });
+}
+
+void check_status(const Maintenance *m, JsonWriter *w)
+{
+        const StoreCheck *check = &m->check;
+        if ((*m->config)->postgresql.conninfo.data)
+                return;
+        json_key(w, "store_check");
+        json_object(w, J_BOOL("is_done", check->is_done), J_BOOL("is_too_large", check->is_too_large),
+                    J_INTEGER("tables", check->tables), J_INTEGER("checked", check->checked));
+}

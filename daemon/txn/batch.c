@@ -1,0 +1,138 @@
+#include "txn/batch.h"
+
+#include <stdlib.h>
+
+Batch *batch_new(const Config *config)
+{
+        Arena *arena = arena_new(16 * 1024);
+        Batch *batch = arena_new_of(arena, Batch);
+        batch->arena = arena;
+        batch->config = config_ref(config);
+        batch->wake_at = WALL_NEVER;
+        return batch;
+}
+
+Batch *batch_free(Batch *batch)
+{
+        if (!batch)
+                return NULL;
+        for (size_t i = 0; i < batch->input_count; i++)
+                if (batch->inputs[i].kind == INPUT_ANSWER) {
+                        (void)arena_free(batch->inputs[i].answer.memory);
+                        (void)config_unref(batch->inputs[i].answer.judged_by);
+                }
+        for (Delivery *d = batch->deliveries; d;) {
+                Delivery *next = d->next;
+                (void)delivery_free(d);
+                d = next;
+        }
+        (void)config_unref(batch->config);
+        (void)arena_free(batch->arena);
+        return NULL;
+}
+
+Input *batch_add(Batch *batch, InputKind kind)
+{
+        batch->inputs =
+                arena_grow(batch->arena, batch->inputs, batch->input_count, &batch->input_capacity, sizeof(Input));
+        Input *input = &batch->inputs[batch->input_count++];
+        *input = (Input){ .kind = kind };
+        if (kind == INPUT_ANSWER)
+                batch->answer_count++;
+        return input;
+}
+
+void batch_reconfigure(Batch *batch, const Config *config)
+{
+        Config *before = batch->config;
+        for (size_t i = 0; i < batch->input_count; i++)
+                if (batch->inputs[i].kind == INPUT_ANSWER && !batch->inputs[i].answer.judged_by)
+                        batch->inputs[i].answer.judged_by = config_ref(before);
+        batch->config = config_ref(config);
+        (void)config_unref(before);
+}
+
+bool batch_has_moved(const Batch *batch)
+{
+        return batch->move_count > 0 || batch->tallies.count > 0 || batch->published > 0;
+}
+
+bool batch_is_empty(const Batch *batch)
+{
+        return batch->input_count == 0 && !batch_has_moved(batch);
+}
+
+size_t batch_room(const Batch *batch)
+{
+        bool is_full =
+                batch->delivery_count >= batch->deliveries_wanted || batch->delivery_bytes >= batch->bytes_wanted;
+        return is_full ? 0 : batch->deliveries_wanted - batch->delivery_count;
+}
+
+void batch_withdraw(Batch *batch, Withdrawal withdrawal)
+{
+        batch->withdrawals = arena_grow(batch->arena, batch->withdrawals, batch->withdrawal_count,
+                                        &batch->withdrawal_capacity, sizeof(Withdrawal));
+        withdrawal.accepted.recipient = arena_text(batch->arena, withdrawal.accepted.recipient);
+        batch->withdrawals[batch->withdrawal_count++] = withdrawal;
+}
+
+static bool is_same_message(const MessageKey *a, const Delivery *b)
+{
+        return a->epoch == b->epoch && a->rung == b->rung && a->occurrence == b->occurrence && a->row != b->row &&
+               text_equal(a->recipient, b->recipient);
+}
+
+static bool is_withdrawn(const Batch *batch, const Delivery *d)
+{
+        for (size_t i = 0; i < batch->withdrawal_count && (d->about->c || d->about->list); i++) {
+                const Withdrawal *x = &batch->withdrawals[i];
+                if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
+                    (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
+                                         : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
+                        return true;
+        }
+        return false;
+}
+
+bool batch_withdraws(const Batch *batch, const Delivery *d)
+{
+        for (size_t i = 0; d->about->list && i < d->about->list->shown_count; i++)
+                if (is_withdrawn(batch, d->about->list->shown[i]))
+                        return true;
+        return is_withdrawn(batch, d);
+}
+
+bool input_is_of_log(const Input *input)
+{
+        return (input->kind == INPUT_ANSWER && input->answer.dead_letter == 0 && !input->answer.is_again) ||
+               (input->kind == INPUT_ACT && input->act->record && input->act->record->row == 0) ||
+               input->kind == INPUT_DEAD || input->kind == INPUT_DRILL || input->kind == INPUT_PLACE;
+}
+
+void batch_cut(Batch *batch, size_t count)
+{
+        batch->input_count = count;
+        batch->answer_count = 0;
+        for (size_t i = 0; i < count; i++)
+                batch->answer_count += batch->inputs[i].kind == INPUT_ANSWER;
+}
+
+int act_refuse(const Batch *batch, Act *act, const char *format, ...)
+{
+        va_list args;
+        va_start(args, format);
+        act->reason = arena_textv(batch->arena, format, args).data;
+        va_end(args);
+        return 0;
+}
+
+const char *duty_text(Duty duty)
+{
+        static const char *const texts[DUTY_MAX] = {
+                [DUTY_MAILBOX] = "mailbox",           [DUTY_TELEGRAM] = "telegram", [DUTY_EVENTS] = "events",
+                [DUTY_DEAD_LETTERS] = "dead-letters", [DUTY_ABSENCES] = "absences",
+        };
+        must(duty < DUTY_MAX);
+        return texts[duty];
+}

@@ -1,0 +1,69 @@
+/* subject.h - what a decision or a message is about, and what is looked up for it. */
+#pragma once
+
+#include "txn/txn.h"
+
+/* What a decision is about; made for each case that is touched. */
+typedef struct Subject {
+        Case c;             /* as it was before */
+        Response *response; /* NULL if none could be read, or none was wanted yet */
+        const Policy *policy;
+        LadderScene scene;
+        Arena *memory;  /* of the response and of the deliveries; the subject is one of its users */
+        StepList asked; /* what those hear who were asked for help, when that is over */
+        Text note;      /* for the messages that this decision sends */
+        const char *saying; /* a phrase with %who% and %what%, in which the note is the latter; NULL: it stands alone */
+        Text sayer;         /* id of who says it */
+        Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
+        const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
+        const Linked *linked;     /* see subject_link() */
+        Credit *credit;           /* see subject_credit() */
+        const AboutList *list;    /* of a list, which has nothing else but its memory */
+} Subject;
+
+/* NULL: it is a promoter. */
+static inline const Case *subject_case(const Subject *s)
+{
+        return s->c.number > 0 ? &s->c : NULL;
+}
+
+/* subject.c */
+/* with_answer: what the customer said is wanted in any case; else subject_answer() reads it when it is, and most rungs
+ * are decided without. -ENOENT */
+int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret) MUST_CHECK;
+int subject_answer(Work *w, Subject *s) MUST_CHECK;
+void subject_done(Subject *s);
+void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
+/* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
+int subject_of_promoter(Work *w, int64_t number, Arena *memory, Subject *ret) MUST_CHECK;
+/* The case with its answer, or the promoter, in memory that stays the caller's. -ENOENT */
+int subject_of_message(Work *w, const Delivery *row, Arena *memory, Subject *ret) MUST_CHECK;
+/* The note's words, for each reader in their language. */
+static inline void subject_say(Subject *s, const char *saying, Text by, Text what)
+{
+        s->saying = saying;
+        s->sayer = by;
+        s->note = what;
+}
+Text work_name(const Work *w, Text by); /* "an administrator" */
+/* The contact that counts, or the act that has closed it; *ret NULL: it is open, or nobody knows any more. */
+int work_settled_by(Work *w, const Case *c, const CaseEvent **ret) MUST_CHECK;
+/* Fills the scene for this owner; the response's route gives the list of whom to inform. */
+void subject_scene(Work *w, Subject *s, Party owner);
+Party work_catch_all(Work *w);
+Staff work_staff(Work *w);
+const Person *work_reader(const Work *w, const Delivery *row); /* NULL: a channel, or they have left */
+bool work_owner_is_gone(const Work *w, Text owner);
+/* Lives as long as the batch's Config, or as the turn: a delivery, which holds the former, may point to it. */
+const Policy *work_policy(Work *w, Text name, int version);
+
+/* credit.c */
+int subject_credit(Work *w, Subject *s, const Case *c, const Delivery *row) MUST_CHECK; /* if this message thanks */
+int work_win_tell(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK; /* rooms hear of a win, and of its undoing */
+bool work_is_win(const Work *w, const Delivery *row);                      /* told to a room */
+
+/* linked.c */
+/* Finds the nearest other case, for a message that is about to leave. */
+int subject_link(Work *w, Subject *s, const Case *c) MUST_CHECK;
+/* The case whose contact stands for a call of this severity, too; 0: none, the customer is to be called. */
+int work_reached_in(Work *w, Text customer, Severity severity, int64_t *ret) MUST_CHECK;
