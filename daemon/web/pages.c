@@ -243,9 +243,9 @@ static void act_add(Visit *v, const char *verb)
         word_add(v, arena_textf(arena, "%lld", (long long)v->link.case_number));
         option_add(v, "--by", v->link.person);
         option_add(v, "--key",
-                   arena_textf(arena, "page " TEXT_F " " TEXT_F " " TEXT_F " %s", TEXT_ARG(v->link.person),
-                               TEXT_ARG(web_field(v->request, "sequence")), TEXT_ARG(web_field(v->request, "result")),
-                               verb));
+                   arena_textf(arena, "page %lld " TEXT_F " " TEXT_F " " TEXT_F " %s", (long long)v->link.case_number,
+                               TEXT_ARG(v->link.person), TEXT_ARG(web_field(v->request, "sequence")),
+                               TEXT_ARG(web_field(v->request, "result")), verb));
 }
 
 /* Of a promise for today, told in the evening, there is little left. */

@@ -324,3 +324,16 @@ def test_the_page_speaks_https_by_itself_and_shows_a_renewed_certificate_after_a
         assert "web.certificate" in str(error)
     assert asked(second).status == 200
     assert daemon.stop() == 0
+
+
+def test_a_rep_records_the_same_actions_on_several_cases_in_a_row(env: Env) -> None:
+    daemon, receivers, _ = opened(env)
+    more = answers(3)[1:]
+    for answer in more:
+        answer["answers"] = {"nps": 1}
+        answer["account"]["territory"] = "UKI"
+    env.kafka().produce(daemon.ctl("why", 1)["responses"][0]["topic"], more)
+    eventually(lambda: len(links_to(receivers, "ana")) == 3, "Ana has three alerts")
+    for link in links_to(receivers, "ana"):
+        assert [Phone(link).send(result=result).status for result in ("voicemail", "spoke", "recovered")] == [200] * 3
+    assert [(case["attempts"], case["outcome"]) for case in daemon.ctl("cases")] == [(1, "recovered")] * 3
