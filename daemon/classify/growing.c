@@ -1,4 +1,4 @@
-#include "turn/growing.h"
+#include "classify/growing.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "turn/judge.h"
+#include "classify/judge.h"
 
 #include <stdlib.h>
 
