@@ -3,6 +3,9 @@ UNIT_TESTS := $(patsubst tests/unit/%.c,$(B)/unit/%,$(wildcard tests/unit/test_*
 
 FUZZED := $(patsubst tests/fuzz/%.c,%,$(filter-out %/replay.c,$(wildcard tests/fuzz/*.c)))
 
+# Optimising the tests' own code would only lengthen the build.
+$(B)/tests/unit/%.o: EXTRA_CFLAGS += -O0 -U_FORTIFY_SOURCE
+
 tests-build: $(UNIT_TESTS) $(B)/scenario $(B)/player $(B)/docs-tables $(FUZZED:%=$(B)/fuzz/%)
 
 $(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(B)/libclosedloop.a
@@ -28,20 +31,28 @@ $(B)/tests/statements: $(B)/tests/system/statements.o $(B)/libclosedloop.a
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-check: ## everything that fits in half an hour: installs what it needs, ends with "N passed, N failed"
+check: ## the main tests, in about ten minutes; installs what it needs and ends with "N passed, N failed"
 	@tests/deps check
-	@tests/check all
+	@tests/check main
+
+check-full: ## what check leaves out: the other system tests, ASan and UBSan, restarts, three instances, clang-tidy
+	@tests/deps full
+	@tests/check full
+
+check-release: ## before a release: bare Debian 12 and 13, the package, TSan, soak, the simulated year, fuzzing
+	@tests/deps release
+	@tests/check release
 
 check-unit: ## unit tests and scenarios; SAN=address, undefined or thread
 	@tests/deps unit
 	@tests/check unit$(if $(SAN), SAN=$(SAN))
 
 check-system: ## the real daemon against a real Kafka; NAME=test_daemon:test_x for one
-	@tests/deps check
+	@tests/deps full
 	@tests/check system $(NAME)
 
 check-inside: ## check-system, which fails where no systemd can be booted to run the daemon in its hardened unit
-	@tests/deps check
+	@tests/deps full
 	@INSIDE=must tests/check system $(NAME)
 
 fuzz: ## look for bytes from strangers that do harm; MINUTES=1 for each parser and for the daemon, NAME=http for one
@@ -60,7 +71,7 @@ fuzz-daemon:
 	@SEED=$${SEED:-$$RANDOM$$$$} REQUESTS=$$(($(or $(MINUTES),1) * 5000)) CLOSEDLOOPD=build/address/closedloopd \
 	        CLOSEDLOOPCTL=build/address/closedloopctl tests/system/run test_strangers:test_what_strangers_make_up_is_answered_and_ends_nothing
 
-soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check runs a minute of it
+soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check-release runs a minute of it
 	@tests/deps check
 	@$(MAKE) -s --no-print-directory $(PROGRAMS)
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
@@ -70,4 +81,4 @@ demo: ## see it work, in a minute and without a Kafka; KEEP=1 leaves it running 
 	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)
 
-.PHONY: tests-build check check-unit check-system check-inside fuzz fuzz-daemon soak demo
+.PHONY: tests-build check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo

@@ -9,7 +9,7 @@ LINT_STEPS := lint-text lint-format lint-cppcheck lint-analyzer lint-warnings li
 
 lint: ## what compilers, analysers and the house rules say
 	@tests/deps lint
-	@$(MAKE) --no-print-directory -k $(LINT_STEPS)
+	@$(MAKE) --no-print-directory -j1 -k $(LINT_STEPS)
 
 format: ## lay the .c files out
 	@tests/deps lint
@@ -46,7 +46,11 @@ lint-warnings:
 lint-unit: $(PROGRAMS)
 	@echo '  LINT unit'; tests/lint/unit $(B)
 
-lint-tidy:
-	@echo '  LINT clang-tidy'; tests/lint/tidy -- $(SOURCE_FLAGS:-I/%=-isystem /%)
+TIDY_FLAGS = $(SOURCE_FLAGS:-I/%=-isystem /%)
+tidy-flags:
+	@:$(info $(TIDY_FLAGS))
 
-.PHONY: lint format $(LINT_STEPS)
+lint-tidy:
+	@echo '  LINT clang-tidy'; tests/lint/tidy -- $(TIDY_FLAGS)
+
+.PHONY: lint format tidy-flags $(LINT_STEPS)

@@ -34,7 +34,7 @@ def program(name: str) -> str:
     folders = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"), key=lambda path: -float(path.parts[-3]))
     found = shutil.which(name, path=os.pathsep.join([*(str(path.parent) for path in folders), *os.get_exec_path(), "/usr/sbin"]))
     if not found:
-        raise RuntimeError(f"{name} is not installed; run tests/deps check")
+        raise RuntimeError(f"{name} is not installed; run tests/deps full")
     return found
 
 

@@ -18,7 +18,7 @@ def tried(release: str, script: str) -> None:
 
 
 def test_a_bare_debian_gets_all_that_the_tests_need_and_the_lints_pass_there(env: Env):
-    tried(running_release(), "tests/deps check; tests/deps lint; export MAKEFLAGS='-j2 LTO= CFLAGS=-O2'; make all build/docs-tables build/scenario; "
+    tried(running_release(), "tests/deps release; tests/deps lint; export MAKEFLAGS='-j2 LTO= CFLAGS=-O2'; make all build/docs-tables build/scenario; "
                              "tests/docs/write --check; make lint-text lint-format lint-analyzer lint-unit")
 
 
