@@ -80,6 +80,19 @@ static int input_read(const char *path, size_t bytes_max, Arena *arena, Text *re
         return r;
 }
 
+/* The text of a reply comes before its attachments, so the start is enough. The mail server expects all of it to be read. */
+static int mail_read(Arena *arena, Text *ret)
+{
+        char *start = arena_alloc(arena, FILE_BYTES_MAX), rest[4096];
+        *ret = (Text){ start, fread(start, 1, FILE_BYTES_MAX, stdin) };
+        while (fread(rest, 1, sizeof(rest), stdin) > 0)
+                continue;
+        if (!ferror(stdin))
+                return 0;
+        fprintf(stderr, "closedloopctl: could not read the mail: %s\n", strerror(errno));
+        return -EIO;
+}
+
 /* The daemon works in another folder. */
 static Text path_whole(const char *path, Arena *arena)
 {
@@ -114,7 +127,10 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
         json_open(&w, '{');
         if ((words->verb == VERB_MAP_TEST && words->count > 2) || words->verb == VERB_MAIL) {
                 Text input;
-                if (input_read(words->count > 3 ? words->list[3].data : "-", FILE_BYTES_MAX, arena, &input) < 0)
+                const char *path = words->count > 3 ? words->list[3].data : "-";
+                int r = words->verb == VERB_MAIL ? mail_read(arena, &input)
+                                                 : input_read(path, FILE_BYTES_MAX, arena, &input);
+                if (r < 0)
                         return EX_NOINPUT;
                 char *hex = arena_alloc(arena, input.len * 2 + 1);
                 if (input.len > 0)
