@@ -24,6 +24,9 @@ $(B)/player: $(B)/tests/year/player.o $(B)/libclosedloop.a
 $(B)/tests/mockbroker: $(B)/tests/system/mockbroker.o
 	$(LINK)
 
+# SQL statements register themselves, so the query plan tests link every object of the store.
+$(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/store/%,$(SOURCES)))
+
 $(B)/tests/statements: $(B)/tests/system/statements.o $(B)/libclosedloop.a
 	$(LINK)
 

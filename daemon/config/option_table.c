@@ -159,6 +159,12 @@ const Option OPTIONS[] = {
         { "inbox.imap", OPTION_TEXT,
           .sentence = "IMAP server and folder, such as imaps://mail.example.com/INBOX; omit it if the mail server "
                       "pipes replies to closedloopctl mail" },
+        { "inbox.graph", OPTION_TEXT,
+          .sentence = "Microsoft Graph mailbox to read instead of IMAP, such as "
+                      "https://graph.microsoft.com/v1.0/users/loop@example.com; requires oauth" },
+        { "inbox.oauth", OPTION_TEXT, .sentence = "OAuth client for the IMAP (XOAUTH2) or Graph login" },
+        { "inbox.private_network", OPTION_FLAG, .fallback = "true", .sentence = "allow graph to be a private address" },
+        { "inbox.plain_http", OPTION_FLAG, .fallback = "false", .sentence = "allow an http:// URL in graph" },
         { "inbox.user", OPTION_TEXT, .sentence = "IMAP user name; required with imap" },
         { "inbox.password", OPTION_SECRET, .sentence = "IMAP password" },
         { "inbox.address", OPTION_TEXT,
@@ -195,6 +201,13 @@ const Option OPTIONS[] = {
         { "territories", OPTION_TEXT, .fallback = "\"territories.csv\"",
           .sentence = "CSV file of territories and their owners" },
         { "groups", OPTION_TEXT, .fallback = "\"groups.csv\"", .sentence = "CSV file of groups and their members" },
+        { "columns", OPTION_GROUP, .sentence = "column headings of unedited CRM or HR exports" },
+        { "columns.*", OPTION_GROUP, .sentence = "the table: people, territories, groups or absences" },
+        { "columns.*.*", OPTION_TEXTS,
+          .sentence = "heading in the file for this column; several are joined with a space, and \"-\" ignores the "
+                      "column" },
+        { "date_order", OPTION_CHOICE, "auto|day-first|month-first", .fallback = "\"auto\"",
+          .sentence = "how CSV files write dates such as 03/04/2026; auto infers it from each file's other dates" },
         { "time_zone", OPTION_TEXT, .fallback = "\"UTC\"",
           .sentence = "default time zone for people, groups and sources" },
         { "holidays", OPTION_TEXTS,
@@ -279,6 +292,9 @@ const Option OPTIONS[] = {
         { "channel.room", OPTION_TEXT, .only = "type=slack-app",
           .sentence = "Slack channel id, such as C012AB3CD; without it, direct messages go to the user with the e-mail "
                       "address in people.csv" },
+        { "channel.app_token", OPTION_SECRET, .only = "type=slack-app",
+          .sentence = "app-level token (xapp-..., scope connections:write); buttons then use Socket Mode and need no "
+                      "inbound port" },
         { "channel.signing_secret", OPTION_SECRET, .only = "type=slack-app",
           .sentence = "Slack signing secret; with web.url it enables reply buttons" },
         { "channel.buttons", OPTION_FLAG, .only = "type=telegram|mattermost",

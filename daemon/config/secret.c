@@ -58,6 +58,8 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                 return fail(l, where, "%s could not be read: %s", what, strerror(-r));
         if (path && secret->kind == SECRET_FILE && file_is_public(path))
                 setting_warning(l, where, "%s can be read by everybody on this machine", what);
+        if (path)
+                secret->path = arena_text(l->arena, text_from(path));
         return path != NULL;
 }
 

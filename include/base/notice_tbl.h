@@ -369,6 +369,14 @@
           "The responses arrived while the field mapping was wrong. The mapping is fixed, but they have caused no " \
           "alerts.", \
           "Run the command in the log line. Known responses do not alert twice.") \
+        X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
+          "some responses have an unreadable score", \
+          "These responses cannot be classified and open no case.", \
+          "Add labels or correct the path in the source, reload, then run closedloopctl replay.") \
+        X(TERRITORY_UNKNOWN, WARNING, "13bc7ad08028478385ed4d4f42978be4", \
+          "responses name territories that are not in territories.csv", \
+          "Their cases go to the default owner.", \
+          "Add the territories, or a * row, to territories.csv and reload.") \
         X(SHARE_CHANGED, WARNING, "34f84e1bd44046f3a28a506046965af6", \
           "the share of dissatisfied responses changed suddenly", \
           "Customer sentiment has changed, or the survey's scale, labels or questions have.", \
@@ -466,12 +474,19 @@
           "could not fetch chat replies", \
           "The chat service is unreachable, or another program or webhook receives this bot's updates. Telegram " \
           "keeps button presses for a day.", \
-          "The daemon keeps retrying. If another program uses the bot, give closedloopd its own bot or set buttons " \
+          "The daemon keeps retrying. For Slack Socket Mode, check app_token and the proxy. " \
+          "If another program uses the bot, give closedloopd its own bot or set buttons " \
           "= false in the channel.") \
         X(ANSWERS_AGAIN, NOTICE, "f40f4b50b42947269494ec2f207e9684", \
           "chat replies are being fetched again", \
           "The chat service is available again and waiting replies are being processed.", \
           "No action is needed.") \
+        X(MAIL_IGNORED, WARNING, "14b62538702941ae8e2563fddbf3b5f1", \
+          "incoming mail was not applied to a case", \
+          "The message has no valid reply address, or its sender is not the person that the notification was sent " \
+          "to.", \
+          "Find the message in the inbox. If a rep sends from another address, correct people.csv; check that the " \
+          "mail server keeps the +tag of the reply address.") \
         X(MAIL_BROKEN, ERR, "052041e6c7f8446f99827674c6150086", \
           "a mail could not be fetched and was set aside", \
           "The mail server lists the message but cannot return it, usually because it is corrupt. It may be a rep's" \

@@ -32,7 +32,10 @@ typedef struct Secret {
         SecretKind kind;
         Text name;
         Text value;
+        Text path; /* of a file or credential, with a NUL, for reading it again */
 } Secret;
+
+typedef struct OAuthClient OAuthClient;
 
 typedef enum ChannelType {
         CHANNEL_WEBHOOK,
@@ -68,6 +71,7 @@ typedef struct Channel {
         Secret secret;                /* webhook: whsec_ + base64 */
         Secret token;                 /* ntfy, pagerduty, slack-app, webhook */
         Secret signing_secret;        /* slack-app: signs what Slack asks of us */
+        Secret app_token;             /* slack-app: enables Socket Mode */
         bool is_bearer;               /* the token is sent in a header */
         Text method, content_type, headers; /* webhook; headers: lines, each ended by CR LF. Absent: as for chats */
         Body body;
@@ -149,6 +153,9 @@ typedef struct InboxAccess {
         Text address; /* where replies go; name+anything@... gets there too */
         Span every;
         bool deletes; /* mails that were taken in */
+        Text graph;               /* Microsoft Graph mailbox URL; absent: none */
+        const OAuthClient *oauth; /* NULL: password login */
+        bool allows_private_network, allows_plain_http;
 } InboxAccess;
 
 /* A made-up unhappy answer that is sent the whole way: see turn/drill.c. */
