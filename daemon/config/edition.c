@@ -7,6 +7,7 @@
 #include <errno.h>
 
 #include "base/base64.h"
+#include "config/encoding.h"
 #include "config/loader.h"
 
 struct SeenFile {
@@ -38,12 +39,16 @@ void loader_note(Loader *l, Text name, Text content)
 int loader_read(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
-        if (l->purpose.own)
-                return edition_file(l->purpose.edition.files, kept_as, arena, ret);
-        int r = file_read(arena, loader_path(l, name).data, bytes_max, ret);
-        if (r >= 0)
-                loader_note(l, kept_as, *ret);
-        return r;
+        Text bytes;
+        int r = l->purpose.own ? edition_file(l->purpose.edition.files, kept_as, arena, &bytes)
+                               : file_read(arena, loader_path(l, name).data, bytes_max, &bytes);
+        if (r < 0)
+                return r;
+        if (!l->purpose.own)
+                loader_note(l, kept_as, bytes);
+        *ret = text_ends(name, TEXT(".ics")) ? text_decode_unicode(arena, bytes)
+                                             : file_decode(arena, name, bytes, l->report);
+        return 0;
 }
 
 static int edition_folder(Loader *l, Text kept_as, FolderList *ret)

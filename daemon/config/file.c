@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "config/encoding.h"
+
 static int descriptor_read(int fd, Arena *arena, size_t bytes_max, Text *ret)
 {
         struct stat status;
@@ -75,33 +77,37 @@ int folder_list(Arena *arena, const char *path, FolderList *ret)
         return 0;
 }
 
-/* Of the first line that is none of UTF-8, or has a byte 0. */
-static unsigned first_foreign_line(Text content)
+const char *file_error_text(Arena *arena, int error, size_t bytes_max)
 {
-        Text rest = content, part;
-        unsigned line = 1;
-        while (text_split(&rest, '\n', &part) && text_is_utf8(part) &&
-               (part.len == 0 || !memchr(part.data, '\0', part.len)))
-                line++;
-        return line;
+        bool is_mib = bytes_max >= 1 << 20;
+        if (error != -EFBIG)
+                return strerror(-error);
+        return arena_textf(arena, "%s (limit: %zu %s)", strerror(EFBIG), bytes_max >> (is_mib ? 20 : 10),
+                           is_mib ? "MiB" : "KiB")
+                .data;
+}
+
+Text file_decode(Arena *arena, Text name, Text bytes, Report *report)
+{
+        unsigned line = text_undecodable_line(bytes);
+        if (line > 0)
+                report_warning(report, name, line,
+                               "unknown text encoding, read as Windows-1252; save the file as UTF-8");
+        return text_decode(arena, bytes);
 }
 
 bool file_is_text(Text name, Text *content, Report *report)
 {
-        bool is_utf16 = text_starts(*content, TEXT("\xff\xfe")) || text_starts(*content, TEXT("\xfe\xff"));
-        *content = text_without_bom(*content);
-        if (text_starts(*content, TEXT("PK\x03\x04")) || text_starts(*content, TEXT("\xd0\xcf\x11\xe0")))
+        if (text_starts(*content, TEXT("PK\x03\x04")) || text_starts(*content, TEXT("\xd0\xcf\x11\xe0"))) {
                 report_error(report, name, 0, "this is a spreadsheet's own format; save it there as \"CSV UTF-8\"");
-        else if (!text_is_utf8(*content))
-                report_error(report, name, first_foreign_line(*content),
-                             "this line is not UTF-8 but %s; a spreadsheet saves as \"CSV UTF-8\", or run: "
-                             "iconv -f %s -t UTF-8 " TEXT_F " >new",
-                             is_utf16 ? "UTF-16" : "probably Windows-1252", is_utf16 ? "UTF-16" : "WINDOWS-1252",
-                             TEXT_ARG(name));
-        else if (content->len > 0 && memchr(content->data, '\0', content->len))
-                report_error(report, name, first_foreign_line(*content), "a byte 0 stands here; this is no text file");
-        else
+                return false;
+        }
+        *content = file_decode(report->arena, name, *content, report);
+        size_t len = content->len > 0 ? strnlen(content->data, content->len) : 0;
+        if (len == content->len && text_is_utf8(*content))
                 return true;
+        report_error(report, name, report_line(*content, len),
+                     "not a text file: it contains a NUL byte or cannot be converted to UTF-8");
         return false;
 }
 

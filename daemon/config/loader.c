@@ -13,7 +13,7 @@ Text loader_path(const Loader *l, Text name)
 const Zone *loader_zone(Loader *l, Text name, const char **reterr_message)
 {
         const Zone *zone = l->zone;
-        int r = text_is_empty(name) ? 0 : zone_load(l->zones, name, &zone);
+        int r = text_is_empty(name) ? 0 : zone_find(l->zones, name, &zone);
         if (r == 0)
                 return zone;
         const char *why;

@@ -32,6 +32,7 @@ enum {
         PERSON_UNTIL,
         PERSON_COUNTRY,
         PERSON_HOLIDAYS,
+        PERSON_CHAT_NAME,
         PERSON_COLUMNS,
 };
 
@@ -58,6 +59,7 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_COUNTRY] = { "country", false,
                              "whose holidays they have, in place of the unit's: de stands for holidays/de.ics" },
         [PERSON_HOLIDAYS] = { "holidays", false, "further calendars of days off, their own: names of .ics files" },
+        [PERSON_CHAT_NAME] = { "chat_name", false, "Mattermost user name, if it differs from id" },
 };
 
 enum {
@@ -168,7 +170,8 @@ static void roster_file(Loader *l, const char *key, Text *ret_name, Text *ret_co
                 setting->is_bad = true; /* so that -T does not name a file that is not there */
                 roster_look_aside(l, key, setting->text);
         } else if (r < 0) {
-                setting_error(l, setting, "%s: %s could not be read: %s", key, quoted(l, setting->text), strerror(-r));
+                setting_error(l, setting, "%s: %s could not be read: %s", key, quoted(l, setting->text),
+                              file_error_text(l->scratch, r, ROSTER_BYTES_MAX));
                 l->people_are_incomplete = true;
         }
 }
@@ -200,10 +203,11 @@ static Text cell_line(const RosterRow *row, size_t column)
         if (text_has_control(cell))
                 row_error(row, "%s holds control characters, such as a line feed", name);
         else if (is_rounded(cell.data))
-                row_error(row,
-                          "%s %s was rounded by a spreadsheet; give the column the format \"text\" there, and enter it "
-                          "again",
-                          name, quoted(row->l, cell));
+                row_report(
+                        row, !LISTS[row->list].columns[column].is_required,
+                        "%s %s was rounded by a spreadsheet; give the column the format \"text\" there, and enter it "
+                        "again",
+                        name, quoted(row->l, cell));
         else if (is_failed_formula(cell))
                 row_error(row, "%s %s is a formula that failed in the spreadsheet; mend it there", name,
                           quoted(row->l, cell));
@@ -477,7 +481,9 @@ static Person person_read(const RosterRow *row)
                 .director = cell_line(row, PERSON_DIRECTOR),
                 .delegate = cell_line(row, PERSON_DELEGATE),
                 .unit = cell_line(row, PERSON_UNIT),
+                .chat_name = cell_line(row, PERSON_CHAT_NAME),
         };
+        (void)text_scan(&p.chat_name, "@");
         if (p.language.len > 35 || !text_is_word(p.language, "-_"))
                 row_error(row, "language %s is none; write it as \"en\" or \"pt-BR\"", quoted(row->l, p.language));
         else if (!language_is_known(p.language))
@@ -699,7 +705,9 @@ void load_roster(Loader *l)
 {
         persons_load(l);
         groups_load(l);
+        roster_index_people(&l->config->roster, l->arena);
         persons_check(l);
         territories_load(l);
+        roster_index_territories(&l->config->roster, l->arena);
         territories_check_case(l);
 }

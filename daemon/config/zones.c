@@ -2,8 +2,11 @@
 
 #include <errno.h>
 #include <sys/stat.h>
+#include <unicode/ucal.h>
+#include <unicode/ustring.h>
 
 #include "config/file.h"
+#include "core/name_index.h"
 
 enum {
         YEAR_FIRST = 1970,
@@ -291,6 +294,7 @@ struct ZoneCache {
         Arena *arena;
         const char *folder;
         Loaded *loaded;
+        NameIndex *spellings, *cities; /* built when the first name is not found as written */
 };
 
 ZoneCache *zone_cache_new(Arena *arena, const char *folder)
@@ -419,4 +423,89 @@ Text zone_nearest(const ZoneCache *cache, Text name)
         if (!found.data && city.len > 0)
                 found = nearest_to(names, city, true, scratch);
         return arena_text(cache->arena, found);
+}
+
+/* ---- Other spellings ---- */
+
+/* "W. Europe Standard Time" is "Europe/Berlin". */
+static Text windows_to_iana(Arena *arena, Text name)
+{
+        UChar windows[NAME_BYTES_MAX], iana[NAME_BYTES_MAX];
+        char utf8[NAME_BYTES_MAX];
+        int32_t len = 0;
+        UErrorCode status = U_ZERO_ERROR; /* after a failure the following calls do nothing */
+        (void)u_strFromUTF8(windows, NAME_BYTES_MAX, &len, name.data, (int32_t)name.len, &status);
+        len = ucal_getTimeZoneIDForWindowsID(windows, len, NULL, iana, NAME_BYTES_MAX, &status);
+        (void)u_strToUTF8(utf8, NAME_BYTES_MAX, &len, iana, len, &status);
+        return U_SUCCESS(status) && len > 0 ? arena_text(arena, (Text){ utf8, (size_t)len }) : TEXT_NONE;
+}
+
+static Text iana_to_windows(Arena *arena, Text name)
+{
+        UChar iana[NAME_BYTES_MAX], windows[NAME_BYTES_MAX];
+        char utf8[NAME_BYTES_MAX];
+        int32_t len = 0;
+        UErrorCode status = U_ZERO_ERROR;
+        (void)u_strFromUTF8(iana, NAME_BYTES_MAX, &len, name.data, (int32_t)name.len, &status);
+        len = ucal_getWindowsTimeZoneID(iana, len, windows, NAME_BYTES_MAX, &status);
+        (void)u_strToUTF8(utf8, NAME_BYTES_MAX, &len, windows, len, &status);
+        return U_SUCCESS(status) && len > 0 ? arena_text(arena, (Text){ utf8, (size_t)len }) : TEXT_NONE;
+}
+
+static Text with_spaces(Arena *arena, Text name)
+{
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < name.len; i++)
+                buffer_put_char(&b, name.data[i] == '_' ? ' ' : name.data[i]);
+        return buffer_text(&b);
+}
+
+static void spellings_index(ZoneCache *cache, Arena *scratch)
+{
+        Text rest, name, target;
+        cache->spellings = name_index_new(cache->arena);
+        cache->cities = name_index_new(cache->arena);
+        if (names_open(cache, scratch, &rest) < 0)
+                return;
+        while (names_next(&rest, &name, &target)) {
+                Text kept = arena_text(cache->arena, name), windows = iana_to_windows(scratch, name);
+                name_index_add(cache->spellings, with_spaces(scratch, name), kept);
+                if (after_slash(name).len < name.len)
+                        name_index_add(cache->cities, with_spaces(scratch, after_slash(name)),
+                                       target.data ? arena_text(cache->arena, target) : kept);
+                if (windows.data && !text_is(windows, "UTC") && !name_index_has(cache->spellings, windows))
+                        name_index_add(cache->spellings, windows, windows_to_iana(cache->arena, windows));
+        }
+}
+
+/* "(UTC+01:00) Amsterdam, Berlin" in Windows, "(GMT+01:00) Central European Time (Europe/Berlin)" in Salesforce,
+ * "(UTC-05:00) Eastern Time (US & Canada)". */
+static Text display_name_find(const ZoneCache *cache, Text name, Arena *scratch)
+{
+        Text rest = name, part, found = TEXT_NONE;
+        const char *last = memrchr(name.data, '(', name.len);
+        if (!last)
+                return TEXT_NONE;
+        if (text_ends(name, TEXT(")")))
+                found = name_index_find(cache->spellings,
+                                        (Text){ last + 1, (size_t)(name.data + name.len - last) - 2 });
+        bool has_offset = name.data[0] == '(' && text_split(&rest, ')', &part);
+        rest = text_trim(rest);
+        if (!found.data && text_ends(rest, TEXT("Time (US & Canada)")) && text_split(&rest, ' ', &part))
+                return name_index_find(cache->spellings, arena_join(scratch, part, TEXT(" Standard Time")));
+        while (has_offset && !found.data && text_split(&rest, ',', &part))
+                found = name_index_find(cache->cities, part);
+        return found;
+}
+
+int zone_find(ZoneCache *cache, Text name, const Zone **ret)
+{
+        int r = zone_load(cache, name, ret);
+        if (r != -ENOENT || name.len == 0)
+                return r;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+        if (!cache->spellings)
+                spellings_index(cache, scratch);
+        Text spaced = with_spaces(scratch, name), found = name_index_find(cache->spellings, spaced);
+        return zone_load(cache, found.data ? found : display_name_find(cache, spaced, scratch), ret);
 }

@@ -100,7 +100,8 @@ static bool plan_party(Plan *p, Party party, Step step, bool owner_counts)
 
 static bool plan_id(Plan *p, Text id, Step step)
 {
-        return plan_party(p, roster_party(p->scene->roster, id, p->scene->now), step, false);
+        const Roster *roster = p->scene->roster;
+        return plan_party(p, roster_party(roster, roster_canonical_id(roster, id), p->scene->now), step, false);
 }
 
 /* Manager, director, catch-all: the first of them that is there and is not the owner. */

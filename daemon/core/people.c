@@ -1,5 +1,22 @@
 #include "core/people.h"
 
+#include "core/name_index.h"
+
+typedef struct RosterNames {
+        NameIndex *ids;
+        NameIndex *aliases; /* e-mail addresses and names */
+        NameIndex *units;
+} RosterNames;
+
+typedef struct TerritoryNames {
+        NameIndex *patterns;
+        size_t prefix_bytes_max; /* of the longest wildcard */
+} TerritoryNames;
+
+enum {
+        INEXACT_BYTES_MAX = 1024 /* longer values in a response match only exactly */
+};
+
 int person_order(const void *left, const void *right)
 {
         const Person *a = left, *b = right;
@@ -73,10 +90,8 @@ static TerritoryRange range_of_byte(TerritoryRange range, size_t place, int byte
         return (TerritoryRange){ range.rows + first, end - first };
 }
 
-const Territory *roster_territory(const Roster *roster, Text territory, WallTime at)
+static const Territory *territory_as_written(const Roster *roster, Text territory, WallTime at)
 {
-        if (text_is_empty(territory))
-                return NULL;
         TerritoryRange range = { roster->territories, roster->territory_count };
         const Territory *best = territory_in_force(range, territory, at);
         if (best)
@@ -94,6 +109,121 @@ const Territory *roster_territory(const Roster *roster, Text territory, WallTime
                 range = range_of_byte(range, place, (uint8_t)territory.data[place]);
         }
         return best;
+}
+
+static Text wildcard_prefix(Arena *arena, Text pattern)
+{
+        Text normal = name_normalize(arena, pattern);
+        return (Text){ normal.data, normal.len - 1 };
+}
+
+static const Territory *territory_named(const Roster *roster, Text name, WallTime at)
+{
+        Text pattern = name_index_find(roster->territory_names->patterns, name);
+        TerritoryRange all = { roster->territories, roster->territory_count };
+        return pattern.data ? territory_in_force(all, pattern, at) : NULL;
+}
+
+/* A row that is more specific than the wildcard that matched as written, if one did. */
+static const Territory *territory_inexact(const Roster *roster, Text territory, const Territory *wildcard, WallTime at)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        const Territory *row = territory_named(roster, territory, at);
+        if (row)
+                return row;
+        Text normal = name_normalize(scratch, territory);
+        size_t matched = wildcard ? wildcard_prefix(scratch, wildcard->pattern).len : 0;
+        for (size_t len = MIN_OF(normal.len, roster->territory_names->prefix_bytes_max); len > matched; len--) {
+                row = territory_named(roster, arena_join(scratch, text_cut(normal, len), TEXT("*")), at);
+                /* "DE *" must not match "Denmark". */
+                if (row && (!text_ends(row->pattern, TEXT(" *")) || normal.data[len - 1] == ' '))
+                        return row;
+        }
+        return wildcard;
+}
+
+const Territory *roster_territory(const Roster *roster, Text territory, WallTime at)
+{
+        if (text_is_empty(territory) || roster->territory_count == 0)
+                return NULL;
+        const Territory *row = territory_as_written(roster, territory, at);
+        if ((row && text_equal(row->pattern, territory)) || !roster->territory_names ||
+            territory.len > INEXACT_BYTES_MAX)
+                return row;
+        return territory_inexact(roster, territory, row, at);
+}
+
+void roster_index_territories(Roster *roster, Arena *arena)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        TerritoryNames *names = arena_new_of(arena, TerritoryNames);
+        names->patterns = name_index_new(arena);
+        for (size_t i = 0; i < roster->territory_count; i++) {
+                Text pattern = roster->territories[i].pattern;
+                size_t prefix_bytes = text_ends(pattern, TEXT("*")) ? wildcard_prefix(scratch, pattern).len : 0;
+                name_index_add(names->patterns, pattern, pattern);
+                names->prefix_bytes_max = MAX_OF(names->prefix_bytes_max, prefix_bytes);
+        }
+        roster->territory_names = names;
+}
+
+/* "Lima, Ana" becomes "Ana Lima", and "Ana Lima <ana@example.com>" the address. */
+static Text alias_of(Arena *arena, Text name)
+{
+        Text rest = name, first;
+        if (text_ends(name, TEXT(">")) && text_split(&rest, '<', &first) && rest.data)
+                return (Text){ rest.data, rest.len - 1 };
+        return text_split(&rest, ',', &first) && rest.data ? arena_join(arena, rest, TEXT(" "), first) : name;
+}
+
+void roster_index_people(Roster *roster, Arena *arena)
+{
+        RosterNames *names = arena_new_of(arena, RosterNames);
+        *names = (RosterNames){ name_index_new(arena), name_index_new(arena), name_index_new(arena) };
+        for (size_t i = 0; i < roster->person_count; i++) {
+                const Person *p = &roster->persons[i];
+                name_index_add(names->ids, p->id, p->id);
+                name_index_add(names->aliases, p->email, p->id);
+                name_index_add(names->aliases, alias_of(arena, p->name), p->id);
+                name_index_add(names->units, p->unit, p->unit);
+        }
+        for (size_t i = 0; i < roster->group_count; i++)
+                name_index_add(names->ids, roster->groups[i].id, roster->groups[i].id);
+        roster->names = names;
+}
+
+Text roster_resolve(const Roster *roster, Text written)
+{
+        const Person *person = roster_person_last(roster, written, WALL_NEVER);
+        const Group *group = roster_group(roster, written);
+        if (person || group)
+                return person ? person->id : group->id;
+        if (!roster->names || written.len > INEXACT_BYTES_MAX)
+                return TEXT_NONE;
+        if (name_index_has(roster->names->ids, written))
+                return name_index_find(roster->names->ids, written);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        return name_index_find(roster->names->aliases, alias_of(scratch, written));
+}
+
+bool roster_is_ambiguous(const Roster *roster, Text written)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
+        return roster->names && !roster_resolve(roster, written).data &&
+               (name_index_has(roster->names->ids, written) ||
+                name_index_has(roster->names->aliases, alias_of(scratch, written)));
+}
+
+Text roster_canonical_id(const Roster *roster, Text written)
+{
+        Text id = roster_resolve(roster, written);
+        return id.data ? id : written;
+}
+
+Text roster_canonical_unit(const Roster *roster, Text written)
+{
+        Text unit = roster->names ? name_index_find(roster->names->units, written) : TEXT_NONE;
+        return unit.data ? unit : written;
 }
 
 Party roster_party(const Roster *roster, Text id, WallTime at)

@@ -46,22 +46,6 @@ static Party party_owner(const Router *router, Text id, Text *ret_why)
         return owner;
 }
 
-/* An answer says "br-s", the list "BR-S": the trail has to tell why nobody was found. */
-static Text in_other_case(const Router *router, Text territory)
-{
-        for (int small = 0; small < 2; small++) {
-                char *other = arena_alloc(router->arena, territory.len);
-                for (size_t i = 0; i < territory.len; i++) {
-                        char c = char_lower(territory.data[i]);
-                        other[i] = (char)(c - (char_is_letter(c) && !small ? 'a' - 'A' : 0));
-                }
-                const Territory *row = roster_territory(router->roster, (Text){ other, territory.len }, router->at);
-                if (row && !text_is(row->pattern, "*"))
-                        return arena_textf(router->arena, "; " TEXT_F " is, and case counts", TEXT_ARG(row->pattern));
-        }
-        return TEXT("");
-}
-
 static Party territory_owner(const Router *router, Text *ret_why)
 {
         const Value *value = response_value(router->r, FIELD_TERRITORY);
@@ -71,9 +55,8 @@ static Party territory_owner(const Router *router, Text *ret_why)
         if (!territory.data)
                 *ret_why = arena_textf(router->arena, "territory is %s", value_why_text(value->why));
         else if (!row)
-                *ret_why =
-                        arena_textf(router->arena, "territory \"" TEXT_F "\" is not in the list now" TEXT_F,
-                                    TEXT_ARG(foreign(router, territory)), TEXT_ARG(in_other_case(router, territory)));
+                *ret_why = arena_textf(router->arena, "territory \"" TEXT_F "\" is not in the list now",
+                                       TEXT_ARG(foreign(router, territory)));
         else
                 *ret_why = arena_join(router->arena, TEXT("territory "), row->pattern, TEXT(" belongs to "), row->owner,
                                       party_is_somebody(owner) ? TEXT("") : TEXT(", who is not in the roster now"));
@@ -85,7 +68,8 @@ static Party field_owner(const Router *router, FieldId field, Text *ret_why)
         const Value *value = response_value(router->r, field);
         Text id = response_text(router->r, field);
         Text name = field_name(router, field);
-        Party owner = id.data ? roster_party(router->roster, id, router->at) : (Party){ 0 };
+        Party owner = id.data ? roster_party(router->roster, roster_canonical_id(router->roster, id), router->at)
+                              : (Party){ 0 };
         if (!id.data)
                 *ret_why = arena_textf(router->arena, TEXT_F " is %s", TEXT_ARG(name),
                                        value->type == VALUE_UNKNOWN ? value_why_text(value->why) : "not a text");
@@ -159,7 +143,7 @@ static void not_informed(Router *router, Text why)
 
 static void inform_add(Router *router, Text id, Routed *ret)
 {
-        Party party = roster_party(router->roster, id, router->at);
+        Party party = roster_party(router->roster, roster_canonical_id(router->roster, id), router->at);
         bool is_there = party_is_somebody(party);
         Text found = is_there ? party_id(party) : TEXT_NONE;
         if (is_there &&
@@ -268,6 +252,6 @@ Party route_party(const RouteTable *table, const Roster *roster, Response *r, Wa
                 const Territory *row = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
                 id = row ? row->owner : TEXT_NONE;
         }
-        Party party = roster_party(roster, id, at);
+        Party party = roster_party(roster, roster_canonical_id(roster, id), at);
         return party_is_somebody(party) ? party : roster_party(roster, last->owner, at);
 }

@@ -1,23 +1,32 @@
 #include "core/silence.h"
 
+#include "core/customer_id.h"
+#include "core/name_index.h"
+
 static bool is_meant(Text wanted, Text given)
 {
         return !wanted.data || (given.data && text_equal(wanted, given));
 }
 
-static bool is_in_territory(Text wanted, Text given)
+/* A case keeps the territory as its response spelled it; the roster has the usual spelling. */
+static bool is_in_territory(Text wanted, Text given, const Roster *roster, WallTime at)
 {
-        if (!text_ends(wanted, TEXT("*")))
-                return is_meant(wanted, given);
-        return given.data && text_starts(given, (Text){ wanted.data, wanted.len - 1 });
+        if (!wanted.data || !given.data)
+                return !wanted.data;
+        const Territory *row = roster_territory(roster, given, at);
+        Text listed = row ? row->pattern : given, prefix = { wanted.data, wanted.len - 1 };
+        if (text_ends(wanted, TEXT("*")))
+                return text_starts(given, prefix) || text_starts(listed, prefix);
+        return names_match(wanted, given) && roster_territory(roster, wanted, at) == row;
 }
 
 static bool is_about(const Silence *s, const Roster *roster, const Case *c, WallTime at)
 {
         return is_meant(s->rule, c->rule) && (!s->rule.data || c->severity <= s->severity) &&
-               is_meant(s->source, c->source) && is_meant(s->customer, c->customer) &&
-               is_in_territory(s->territory, c->territory) &&
-               (!s->unit.data || text_equal(s->unit, party_unit(roster, roster_party(roster, c->owner, at), at)));
+               is_meant(s->source, c->source) && (!s->customer.data || customer_equal(s->customer, c->customer)) &&
+               is_in_territory(s->territory, c->territory, roster, at) &&
+               (!s->unit.data || text_equal(roster_canonical_unit(roster, s->unit),
+                                            party_unit(roster, roster_party(roster, c->owner, at), at)));
 }
 
 static const Silence *longest(SilenceList list, const Roster *roster, const Case *c, WallTime at, WallTime beyond)

@@ -21,5 +21,11 @@ int folder_list(Arena *arena, const char *path, FolderList *ret) MUST_CHECK;
 /* Does the name say that the file is not to be read: "nps.conf.off", "nps.conf~", "README"? */
 bool name_is_put_aside(Text name);
 
-/* Is it UTF-8, and no byte of it 0? Skips a byte order mark. False after reporting, with the command that mends it. */
+/* strerror() for a result of file_read(); states the limit if the file is too large. */
+const char *file_error_text(Arena *arena, int error, size_t bytes_max);
+
+/* text_decode(), with a warning if the encoding is in doubt. */
+Text file_decode(Arena *arena, Text name, Text bytes, Report *report);
+
+/* Rejects binary files: false after reporting. Content that is not UTF-8 yet is decoded into the report's arena. */
 bool file_is_text(Text name, Text *content, Report *report);

@@ -24,6 +24,10 @@ ZoneCache *zone_cache_new(Arena *arena, const char *folder);
  * -EBADMSG: the file is damaged. Others: it could not be read. */
 int zone_load(ZoneCache *cache, Text name, const Zone **ret) MUST_CHECK;
 
+/* The same for a name as people and Windows write it: "europe/berlin", "America/New York", "W. Europe Standard Time" (from
+ * ICU), "(UTC+01:00) Amsterdam, Berlin, Bern". */
+int zone_find(ZoneCache *cache, Text name, const Zone **ret) MUST_CHECK;
+
 /* The existing zone whose name is nearest, for "did you mean": "Europe/Berln", "berlin", "Germany/Berlin" -> "Europe/Berlin".
  * TEXT_NONE if nothing is near. */
 Text zone_nearest(const ZoneCache *cache, Text name);

@@ -29,6 +29,7 @@ typedef struct Person {
         Text manager, director, delegate; /* ids; absent: nobody */
         Text unit;
         WallTime from, until; /* WALL_NONE, WALL_NEVER when open */
+        Text chat_name;       /* Mattermost user name; absent: the id */
 } Person;
 
 /* Who of a group gets a new case. */
@@ -65,7 +66,21 @@ typedef struct Roster {
         size_t group_count;
         const Territory *territories;
         size_t territory_count;
+        const struct RosterNames *names; /* NULL: only exact ids match */
+        const struct TerritoryNames *territory_names;
 } Roster;
+
+/* Enable inexact matching, once the persons and groups, or the territories, are in place. */
+void roster_index_people(Roster *roster, Arena *arena);
+void roster_index_territories(Roster *roster, Arena *arena);
+
+/* The id of the person (employed at any time) or group that is meant: the exact id, or else, ignoring case, spacing and
+ * Unicode form, an id, an e-mail address or a name ("Ana Lima", "Lima, Ana"). TEXT_NONE if there is no unique match. */
+Text roster_resolve(const Roster *roster, Text written);
+bool roster_is_ambiguous(const Roster *roster, Text written);
+/* The same, but returns what was written if there is no unique match. */
+Text roster_canonical_id(const Roster *roster, Text written);
+Text roster_canonical_unit(const Roster *roster, Text written);
 
 int person_order(const void *a, const void *b); /* by id in byte order, then from */
 int group_order(const void *a, const void *b); /* by id */
@@ -77,7 +92,7 @@ size_t roster_first_row(const Roster *roster, Text id); /* of persons: the first
 const Group *roster_group(const Roster *roster, Text id);
 bool group_has(const Group *group, Text person); /* NULL: nobody is in it */
 /* Exact beats wildcard, the longer wildcard beats the shorter; of rows in force at that time. NULL: not in the list,
- * or no territory given. */
+ * or no territory given. Case, spacing and Unicode form count only between rows that differ in nothing else. */
 const Territory *roster_territory(const Roster *roster, Text territory, WallTime at);
 
 /* Somebody who can own a case: a person, or a group. Both NULL: nobody. */

@@ -137,7 +137,6 @@ static void a_route_that_names_nobody_falls_to_the_catch_all(void **state UNUSED
                 const char *account, *why; /* of the route that matched */
         } cases[] = {
                 { "\"territory\":\"FR\"", "territory \\\"FR\\\" is not in the list now" },
-                { "\"territory\":\"uki\"", "territory \\\"uki\\\" is not in the list now; UKI is, and case counts" },
                 { "\"territory\":\"US\"", "territory \\\"US\\\" is not in the list now" }, /* until June */
                 { "\"territory\":\"UKI\"", "territory UKI belongs to ben, who is not in the roster now" },
                 { "\"annual_value\":1e6", "key_account_manager is not in the message" },

@@ -1,0 +1,106 @@
+#include "config/encoding.h"
+
+#include <iconv.h>
+
+#include "base/buffer.h"
+
+enum {
+        SNIFF_BYTES = 256,
+        UTF8_GROWTH = 3 /* output bytes per input byte, at most */
+};
+
+/* A code unit that cannot be converted becomes U+FFFD. */
+static void convert(iconv_t converter, size_t unit_bytes, Text bytes, Buffer *b)
+{
+        char *in = (char *)(uintptr_t)bytes.data;
+        size_t in_left = bytes.len, room = bytes.len * UTF8_GROWTH, out_left = room;
+        char *out = buffer_room(b, room);
+        while (in_left > 0 && iconv(converter, &in, &in_left, &out, &out_left) == (size_t)-1) {
+                size_t skipped = MIN_OF(unit_bytes, in_left);
+                out = mempcpy(out, "\ufffd", UTF8_GROWTH);
+                out_left -= UTF8_GROWTH;
+                in += skipped;
+                in_left -= skipped;
+        }
+        b->len += room - out_left;
+}
+
+/* Without a byte order mark, UTF-16 is recognised by the NUL in every other byte of ASCII text. */
+static const char *wide_encoding(Text bytes)
+{
+        size_t zeros[2] = { 0 }, sniffed = MIN_OF(bytes.len, (size_t)SNIFF_BYTES);
+        if (text_starts(bytes, TEXT("\xff\xfe\0\0")) || text_starts(bytes, TEXT("\0\0\xfe\xff")))
+                return "UTF-32";
+        if (text_starts(bytes, TEXT("\xff\xfe")) || text_starts(bytes, TEXT("\xfe\xff")))
+                return "UTF-16";
+        for (size_t i = 0; i < sniffed; i++)
+                zeros[i % 2] += bytes.data[i] == '\0';
+        if (sniffed < 4 || MAX_OF(zeros[0], zeros[1]) <= sniffed / 4 || MIN_OF(zeros[0], zeros[1]) > sniffed / 32)
+                return NULL;
+        return zeros[1] > zeros[0] ? "UTF-16LE" : "UTF-16BE";
+}
+
+Text text_decode_unicode(Arena *arena, Text bytes)
+{
+        const char *encoding = wide_encoding(bytes);
+        iconv_t converter = encoding ? iconv_open("UTF-8", encoding) : (iconv_t)-1;
+        if (converter == (iconv_t)-1)
+                return text_without_bom(bytes);
+        Buffer b = buffer_in(arena);
+        convert(converter, strcmp(encoding, "UTF-32") == 0 ? 4 : 2, bytes, &b);
+        (void)iconv_close(converter);
+        return text_without_bom(buffer_text(&b));
+}
+
+static bool is_legacy_text(Text bytes)
+{
+        return bytes.len > 0 && !text_is_utf8(bytes) && !memchr(bytes.data, '\0', bytes.len);
+}
+
+/* Line by line, because rows are appended to UTF-8 files by tools that write Windows-1252. */
+Text text_decode(Arena *arena, Text bytes)
+{
+        Text rest = text_decode_unicode(arena, bytes), line;
+        iconv_t converter = is_legacy_text(rest) ? iconv_open("UTF-8", "WINDOWS-1252") : (iconv_t)-1;
+        if (converter == (iconv_t)-1)
+                return rest;
+        Buffer b = buffer_in(arena);
+        while (text_split(&rest, '\n', &line)) {
+                if (text_is_utf8(line))
+                        buffer_put(&b, line);
+                else
+                        convert(converter, 1, line, &b);
+                if (rest.data)
+                        buffer_put_char(&b, '\n');
+        }
+        (void)iconv_close(converter);
+        return buffer_text(&b);
+}
+
+/* Western text has no unassigned bytes, no long runs of accented letters and no symbols inside words. */
+static bool is_plausible_1252(Text line)
+{
+        static const char unassigned[] = "\x81\x8d\x8f\x90\x9d",
+                          in_words[] = "\x85\x92\x96\x97\x9a\x9c\x9e\xa0\xad\xb4\xb7";
+        size_t run = 0;
+        for (size_t i = 0; i < line.len; i++) {
+                uint8_t byte = (uint8_t)line.data[i];
+                run = byte < 0x80 ? 0 : run + 1;
+                if (run == 0)
+                        continue;
+                bool is_in_word = i > 0 && i + 1 < line.len && char_is_letter(line.data[i - 1]) &&
+                                  char_is_letter(line.data[i + 1]);
+                if (run > 3 || strchr(unassigned, byte) || (is_in_word && byte < 0xc0 && !strchr(in_words, byte)))
+                        return false;
+        }
+        return true;
+}
+
+unsigned text_undecodable_line(Text bytes)
+{
+        Text rest = is_legacy_text(bytes) ? text_without_bom(bytes) : TEXT_NONE, line;
+        for (unsigned number = 1; text_split(&rest, '\n', &line); number++)
+                if (!text_is_utf8(line) && !is_plausible_1252(line))
+                        return number;
+        return 0;
+}

@@ -1,0 +1,16 @@
+/* encoding.h - converts text files to UTF-8, however an editor or a spreadsheet saved them.
+ * Owns:    nothing. A result is part of the input, or a NUL-terminated copy in the arena.
+ * Errors:  none. Binary data (NUL bytes that are not UTF-16 or UTF-32) is returned unchanged. */
+#pragma once
+
+#include "base/arena.h"
+
+/* Reads UTF-8, UTF-16 and UTF-32 and removes the byte order mark. Lines that are not valid UTF-8 are Windows-1252. */
+Text text_decode(Arena *arena, Text bytes);
+
+/* The same without the Windows-1252 step. iCalendar may fold a line inside a UTF-8 character, so its reader calls this,
+ * unfolds, and then calls text_decode(). */
+Text text_decode_unicode(Arena *arena, Text bytes);
+
+/* The first line that is neither UTF-8 nor plausible as Windows-1252, such as Mac Roman or Shift JIS; 0 if none. */
+unsigned text_undecodable_line(Text bytes);
