@@ -123,11 +123,41 @@ static void arena_forget(void *arena UNUSED, void *pointer UNUSED)
 {
 }
 
+/* Java and JavaScript cut strings by UTF-16 units, which can split an emoji. 1: the text starts with the escape of a high
+ * surrogate; 2: of a low one; 0: neither. */
+static int surrogate_half(Text text)
+{
+        if (text.len < 6 || !text_starts(text, TEXT("\\u")) || char_lower(text.data[2]) != 'd' ||
+            strspn(text.data + 2, "0123456789abcdefABCDEF") < 4)
+                return 0;
+        return char_lower(text.data[3]) >= 'c' ? 2 : text.data[3] >= '8';
+}
+
+/* A copy with U+FFFD for every unpaired surrogate. */
+static char *surrogates_replace(Arena *arena, Text text)
+{
+        char *copy = memcpy(arena_alloc(arena, text.len + 1), text.data, text.len);
+        for (size_t i = 0; i < text.len; i++) {
+                Text rest = { copy + i, text.len - i };
+                int half = surrogate_half(rest);
+                if (half == 1 && surrogate_half(text_from_offset(rest, 6)) == 2)
+                        i += 11;
+                else if (half > 0)
+                        memcpy(copy + i, "\\ufffd", 6);
+                else if (copy[i] == '\\')
+                        i++;
+        }
+        return copy;
+}
+
 static JsonFault document_read(Arena *arena, Text text, yyjson_doc **ret, yyjson_read_err *reterr)
 {
         yyjson_alc in_arena = { arena_malloc, arena_realloc, arena_forget, arena };
         /* The bytes are only written with the in-situ flag. */
         *ret = yyjson_read_opts((char *)(uintptr_t)text.data, text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena, reterr);
+        if (!*ret && text.len > 0 && memmem(text.data, text.len, "\\u", 2))
+                *ret = yyjson_read_opts(surrogates_replace(arena, text), text.len, YYJSON_READ_BIGNUM_AS_RAW, &in_arena,
+                                        reterr);
         if (*ret)
                 return JSON_FAULT_NONE;
         return text_trim(text).len == 0 ? JSON_FAULT_EMPTY

@@ -2,12 +2,15 @@
 
 #include <math.h>
 
+#include "core/sink.h"
+
 enum {
         TALLY_LOOKED_MAX = 1000,
         RUN_MIN = 30, /* answers in a row without what most had until then */
         SHARE_WINDOW = 100,
         SHARE_BEFORE_MAX = 4000,
-        MISFITS_NEEDED = 6, /* what the service itself needs finds a place, whatever else is missing */
+        EXAMPLE_BYTES_MAX = 40,
+        MISFITS_NEEDED = 8, /* what the service itself needs finds a place, whatever else is missing */
 };
 static const double SURPRISE = 9; /* chance would need a milliard windows */
 
@@ -35,7 +38,7 @@ static void misfit_begin(Fit *fit, uint8_t what, Text words)
                 return;
         if (!m)
                 m = &fit->misfits[fit->misfit_count++];
-        *m = (Misfit){ .what = what, .since = what == MISFIT_SHARE ? fit->now.since : fit->tallies[what].since };
+        *m = (Misfit){ .what = what, .since = what >= MISFIT_SHARE ? fit->now.since : fit->tallies[what].since };
         memcpy(m->words, words.data, text_cut(words, MISFIT_BYTES - 1).len);
 }
 
@@ -213,6 +216,75 @@ static void share_look(Fit *fit, bool is_unhappy, WallTime at, Arena *scratch)
         *now = (Share){ 0 };
 }
 
+/* ---- unreadable scores and unknown territories ------------------------------------------------------------------ */
+
+/* A wrong path may lead to a comment, an address or a phone number, which must stay out of the log. */
+static Text example_text(Text value, Arena *scratch)
+{
+        size_t digits = 0;
+        for (size_t i = 0; i < value.len; i++)
+                digits += char_is_digit(value.data[i]);
+        if (value.len == 0 || value.len > EXAMPLE_BYTES_MAX || memchr(value.data, '@', value.len) || digits > 6)
+                return TEXT("");
+        return arena_join(scratch, TEXT(", for example \""), sink_log(scratch, value), TEXT("\""));
+}
+
+/* Updates the text without notifying again. */
+static void sporadic_report(Fit *fit, uint8_t what, WallTime at, Text words)
+{
+        const Misfit before = is_wrong(fit, what) ? *misfit_find(fit, what) : (Misfit){ .since = at };
+        misfit_begin(fit, what, words);
+        Misfit *m = misfit_find(fit, what);
+        must(m != NULL);
+        m->since = wall_earlier(before.since, at);
+        m->is_told = before.is_told;
+}
+
+/* Counts a response without the fault. */
+static bool sporadic_is_over(FitSporadic *s)
+{
+        if (s->count == 0 || ++s->clean < FIT_CLEAN)
+                return false;
+        *s = (FitSporadic){ 0 };
+        return true;
+}
+
+void fit_look_score(Fit *fit, const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch)
+{
+        FieldId field = rules_unreadable_score(rules, verdict, r);
+        if (field == FIELDS_MAX)
+                return;
+        fit->scores = (FitSporadic){ .count = fit->scores.count + 1 };
+        Buffer b = buffer_in(scratch);
+        buffer_put(&b, arena_join(scratch, unknown_words(r, field, scratch), TEXT(" in ")));
+        buffer_put_count(&b, fit->scores.count, "response");
+        buffer_put(&b, example_text(response_raw_text(r, field), scratch));
+        sporadic_report(fit, MISFIT_SCORE, r->place.record_time, buffer_text(&b));
+}
+
+void fit_look_territory(Fit *fit, const Roster *roster, Response *r, WallTime now, Arena *scratch)
+{
+        Text territory = roster->territory_count > 0 ? response_text(r, FIELD_TERRITORY) : TEXT_NONE;
+        if (!territory.data || roster_territory(roster, territory, now)) {
+                if (sporadic_is_over(&fit->territories))
+                        fit_forget_territories(fit);
+                return;
+        }
+        fit->territories = (FitSporadic){ .count = fit->territories.count + 1 };
+        Text example = example_text(territory, scratch);
+        sporadic_report(fit, MISFIT_TERRITORY, r->place.record_time,
+                        arena_textf(scratch, "unknown territory in %u of the sampled responses" TEXT_F,
+                                    fit->territories.count, TEXT_ARG(example)));
+}
+
+void fit_forget_territories(Fit *fit)
+{
+        Misfit *m = misfit_find(fit, MISFIT_TERRITORY);
+        fit->territories = (FitSporadic){ 0 };
+        if (m)
+                misfit_remove(fit, m);
+}
+
 /* ---- all of it -------------------------------------------------------------------------------------------------- */
 
 void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch)
@@ -229,8 +301,11 @@ void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch)
                 else if (is_judged || !place->has_scale) /* else it was told just now */
                         field_look(fit, r, place, scratch);
         }
-        if (is_judged)
-                share_look(fit, kind == VERDICT_CALL, r->place.record_time, scratch);
+        if (!is_judged)
+                return;
+        share_look(fit, kind == VERDICT_CALL, r->place.record_time, scratch);
+        if (sporadic_is_over(&fit->scores))
+                misfit_end(fit, MISFIT_SCORE);
 }
 
 static uint64_t mix(uint64_t hash, uint64_t more)

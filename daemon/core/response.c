@@ -1,6 +1,9 @@
 #include "core/response.h"
 
 #include "core/fold.h"
+#include "core/name_index.h"
+#include "core/number.h"
+#include "core/spelling.h"
 #include "core/timestamp.h"
 
 static const int64_t FUTURE_MINUTES_MAX = 5; /* clocks that differ, not answers from tomorrow */
@@ -18,6 +21,7 @@ static const char *const value_why_texts[WHY_MAX] = {
         [WHY_NO_LABEL] = "none of its labels",
         [WHY_TOO_LONG] = "too long a list",
         [WHY_NOBODY] = "a word for nobody",
+        [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",
 };
 DEFINE_TEXT(ValueWhy, value_why)
 
@@ -78,23 +82,65 @@ static bool is_infinite(Text text, Arena *arena)
                text_integer(exponent, &power);
 }
 
+static Value value_number(double number)
+{
+        return (Value){ .type = VALUE_NUMBER, .number = number };
+}
+
+static bool is_no_answer(Text text)
+{
+        char buffer[PLAIN_BYTES];
+        Text plain = spelling_plain(text, buffer);
+        return text_means_null(text) ||
+               (text.len < PLAIN_BYTES && !text_has_control(text) &&
+                spelling_is_one_of(
+                        plain,
+                        "|na|not applicable|no answer|no opinion|skipped|don't know|prefer not to say|"
+                        "keine angabe|weiß nicht|no aplica|no sabe|ne sais pas|sans avis|nao se aplica|nao sei"));
+}
+
+/* "1,200" is 1.2 on a scale that ends before 1200, and 1200 in a field with a unit. */
+static Value number_choose(const FieldPlace *place, Number n)
+{
+        if (n.decimal == n.grouped || (place->has_scale && n.grouped > place->scale_max))
+                return value_number(n.decimal);
+        return place->unit.data ? value_number(n.grouped) : value_unknown(WHY_AMBIGUOUS);
+}
+
+static Value formatted_number(const FieldPlace *place, Text text)
+{
+        bool is_score = place->has_scale || (place->field >= FIELD_NPS && place->field <= FIELD_CES);
+        double score = 0, scale_max = place->has_scale ? place->scale_max : place->field == FIELD_NPS ? 10 : 0;
+        Number n;
+        for (size_t i = 0; i < place->label_count; i++)
+                if (text.len < PLAIN_BYTES && names_match(place->labels[i].label, text))
+                        return value_number(place->labels[i].number);
+        is_score = is_score && score_parse(text, scale_max, &score);
+        /* As a score, "(3)" is not an accountant's -3. */
+        if (number_parse(text, &n) && !(is_score && n.decimal < 0))
+                return number_choose(place, n);
+        if (is_score)
+                return value_number(score);
+        return value_unknown(is_no_answer(text) ? WHY_NULL : place->label_count > 0 ? WHY_NO_LABEL : WHY_NOT_A_NUMBER);
+}
+
 /* Digits that 64 bits do not hold may still be a double. */
 static Value text_as_number(const FieldPlace *place, Text text, bool is_huge, Arena *arena)
 {
         double number;
         for (size_t i = 0; place && i < place->label_count; i++)
                 if (text_fold_equal(arena, place->labels[i].label, text))
-                        return (Value){ .type = VALUE_NUMBER, .number = place->labels[i].number };
+                        return value_number(place->labels[i].number);
         if (text_number(text, &number))
-                return (Value){ .type = VALUE_NUMBER, .number = number };
+                return value_number(number);
         if (is_huge || is_infinite(text, arena))
                 return value_unknown(WHY_INFINITE);
-        return value_unknown(place && place->label_count > 0 ? WHY_NO_LABEL : WHY_NOT_A_NUMBER);
+        return place ? formatted_number(place, text) : value_unknown(WHY_NOT_A_NUMBER);
 }
 
 static Value number_read(const FieldPlace *place, const JsonValue *value, Arena *arena)
 {
-        Value v = value_unknown(WHY_NOT_A_NUMBER);
+        Value v = value_unknown(json_type(value) == JSON_NULL ? WHY_NULL : WHY_NOT_A_NUMBER);
         if (json_number(value, &v.number))
                 v.type = VALUE_NUMBER;
         else if (json_text(value).data)
@@ -129,11 +175,14 @@ static Text written_text(const JsonValue *value, Arena *arena)
 }
 
 /* Survey tools write a single choice as a list of one. */
+static const JsonValue *single_choice(const JsonValue *value)
+{
+        return json_type(value) == JSON_ARRAY && json_count(value) == 1 ? json_at(value, 0) : value;
+}
+
 static Value text_read(const JsonValue *value, Arena *arena)
 {
-        if (json_type(value) == JSON_ARRAY && json_count(value) == 1)
-                value = json_at(value, 0);
-        Text text = written_text(value, arena);
+        Text text = written_text(single_choice(value), arena);
         if (!text.data)
                 return value_unknown(WHY_NOT_A_TEXT);
         return text.len > 0 ? (Value){ .type = VALUE_TEXT, .text = text } : value_unknown(WHY_NULL);
@@ -141,13 +190,9 @@ static Value text_read(const JsonValue *value, Arena *arena)
 
 static Value flag_read(const JsonValue *value, Arena *arena)
 {
-        static const char *const words[] = { "no", "yes", "false", "true", "0", "1" };
-        if (json_type(value) == JSON_BOOL)
-                return (Value){ .type = VALUE_FLAG, .flag = json_is_true(value) };
-        Text text = written_text(value, arena);
-        for (size_t i = 0; i < COUNT_OF(words); i++)
-                if (text_is_in_any_case(text, words[i]))
-                        return (Value){ .type = VALUE_FLAG, .flag = i % 2 == 1 };
+        Value v = { .type = VALUE_FLAG, .flag = json_is_true(value) };
+        if (json_type(value) == JSON_BOOL || flag_parse(written_text(value, arena), &v.flag))
+                return v;
         return value_unknown(WHY_NOT_A_FLAG);
 }
 
@@ -174,9 +219,9 @@ static Value list_read(const JsonValue *value, Arena *arena)
 static Value value_read(FieldType type, const FieldPlace *place, const JsonValue *value, Arena *arena)
 {
         must(type < FIELD_TYPE_MAX);
-        return type == FIELD_TYPE_NUMBER ? number_read(place, value, arena)
+        return type == FIELD_TYPE_NUMBER ? number_read(place, single_choice(value), arena)
                : type == FIELD_TYPE_TEXT ? text_read(value, arena)
-               : type == FIELD_TYPE_FLAG ? flag_read(value, arena)
+               : type == FIELD_TYPE_FLAG ? flag_read(single_choice(value), arena)
                                          : list_read(value, arena);
 }
 
@@ -216,6 +261,8 @@ static Value field_read(Response *r, FieldId field)
                 return value_unknown(WHY_NOT_MAPPED);
         FieldType type = r->fields->fields[field].type;
         const JsonValue *value = place_find(r, place, type, &why);
+        if (!value && why == WHY_ABSENT && place->fallback)
+                return value_read(type, place, place->fallback, r->arena);
         if (!value)
                 return value_unknown(why);
         Value v = place->join.data ? joined_read(r, place) : value_read(type, place, value, r->arena);
@@ -267,6 +314,25 @@ Text response_near(Response *r, FieldId field, Arena *arena)
         return is_absent ? path_near(&place->paths[0], r->root, arena) : TEXT_NONE;
 }
 
+FieldId response_first_unreadable(Response *r, uint64_t fields)
+{
+        for (; fields; fields &= fields - 1) {
+                FieldId field = (FieldId)__builtin_ctzll(fields);
+                const Value *v = response_value(r, field);
+                if (v->type == VALUE_UNKNOWN && (v->why == WHY_NOT_A_NUMBER || v->why == WHY_NO_LABEL ||
+                                                 v->why == WHY_INFINITE || v->why == WHY_AMBIGUOUS))
+                        return field;
+        }
+        return FIELDS_MAX;
+}
+
+Text response_raw_text(Response *r, FieldId field)
+{
+        ValueWhy why;
+        const FieldPlace *place = r->source->place_of[field];
+        return place ? written_text(single_choice(place_find(r, place, FIELD_TYPE_TEXT, &why)), r->arena) : TEXT_NONE;
+}
+
 struct Folded {
         const Folded *next;
         FieldId field;
@@ -294,10 +360,30 @@ const Text *response_folded(Response *r, FieldId field, size_t *ret_count)
         return found->items;
 }
 
+/* Every part is required. Separators inside a part are escaped, so that different parts never give the same id. */
+static Text composite_id_read(Response *r, const FieldPlace *named)
+{
+        Buffer b = buffer_in(r->arena);
+        for (size_t i = 0; i < named->path_count; i++) {
+                Text part = written_text(path_look(r, &named->paths[i]), r->arena);
+                if (part.len == 0)
+                        return TEXT_NONE;
+                buffer_put(&b, i > 0 ? named->join : TEXT_NONE);
+                for (; part.len > 0; part = text_from_offset(part, 1)) {
+                        if (part.data[0] == '\\' || (named->join.len > 0 && part.data[0] == named->join.data[0]))
+                                buffer_put_char(&b, '\\');
+                        buffer_put_char(&b, part.data[0]);
+                }
+        }
+        return buffer_text(&b);
+}
+
 /* A flag is no id: every answer would have the same one, and all but the first would be taken for repeats. */
 static Text id_read(Response *r, const FieldPlace *named)
 {
         ValueWhy why;
+        if (named->join.data)
+                return composite_id_read(r, named);
         const JsonValue *value = place_find(r, named, FIELD_TYPE_TEXT, &why);
         return json_type(value) == JSON_BOOL ? TEXT_NONE : written_text(value, r->arena);
 }
@@ -306,7 +392,9 @@ Text place_text(const Place *place, Arena *arena)
 {
         Text id = arena_textf(arena, TEXT_F "/%d/%lld", TEXT_ARG(place->topic), place->partition,
                               (long long)place->offset);
-        return place->log > 0 ? arena_textf(arena, TEXT_F "/%d", TEXT_ARG(id), place->log) : id;
+        if (place->log > 0)
+                id = arena_textf(arena, TEXT_F "/%d", TEXT_ARG(id), place->log);
+        return place->item > 0 ? arena_textf(arena, TEXT_F "#%d", TEXT_ARG(id), place->item) : id;
 }
 
 void response_date(Response *r)

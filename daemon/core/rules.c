@@ -58,6 +58,16 @@ static bool is_judged(const RuleSet *rules, const Verdict *verdict, Response *r,
         return !reads_scores;
 }
 
+FieldId rules_unreadable_score(const RuleSet *rules, const Verdict *verdict, Response *r)
+{
+        const uint64_t scores = rules->scaled_fields | 1u << FIELD_NPS | 1u << FIELD_CSAT | 1u << FIELD_CES;
+        uint64_t needed = 0;
+        for (size_t i = 0; i < rules->count; i++)
+                if (verdict->truths[i] == TRUTH_UNKNOWN && rules->rules[i].then == THEN_CALL)
+                        needed |= expr_reads(rules->rules[i].when);
+        return response_first_unreadable(r, needed & scores);
+}
+
 void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret)
 {
         const Rule *decided = NULL;
@@ -70,6 +80,12 @@ void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret
                         decided = rule;
         }
         ret->rule = decided;
+        bool is_final = decided && (decided->then == THEN_CALL || decided->overrides);
+        if (!is_final && rules_unreadable_score(rules, ret, r) < FIELDS_MAX) {
+                ret->rule = NULL;
+                ret->kind = VERDICT_UNJUDGEABLE;
+                return;
+        }
         if (decided)
                 ret->kind = decided->then == THEN_CALL    ? VERDICT_CALL
                             : decided->then == THEN_THANK ? VERDICT_THANK

@@ -5,6 +5,9 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "core/datetime.h"
+#include "core/spelling.h"
+
 enum {
         YEAR_MIN = 1970,
         YEAR_MAX = 2200,
@@ -121,34 +124,64 @@ static bool iso8601_read(Text text, const Zone *zone, WallTime *ret)
         return true;
 }
 
-bool timestamp_said(Text text, const Zone *zone, WallTime now, bool is_ahead, WallTime *ret)
+/* Any unambiguous spelling of a date with a time of day. */
+static bool spelled_read(Text text, const Zone *zone, WallTime *ret)
 {
-        char given[PATTERN_BYTES_MAX + 1] = "";
-        struct tm t = { .tm_wday = -1 };
+        DateTime t;
         if (iso8601_read(text, zone, ret))
                 return true;
-        if (text.len > PATTERN_BYTES_MAX || !text.data)
+        if (!datetime_parse(text, DATE_ORDER_UNKNOWN, &t) || !t.has_time || t.civil.year < YEAR_MIN ||
+            t.civil.year > YEAR_MAX)
                 return false;
-        memcpy(given, text.data, text.len);
-        const char *end = strptime(given, "%a", &t); /* 0 is Sunday */
-        end = strptime(end ? end : given, "%H:%M", &t);
-        if (end && *end == ':')
-                end = strptime(end, ":%S", &t);
-        if (!end || *end != '\0')
-                return false;
-        Civil c = zone_local(zone, now);
-        int64_t day = civil_days(c.year, c.month, c.day);
-        int step = t.tm_wday < 0 ? 1 : 7, passed = t.tm_wday < 0 ? 0 : (c.weekday + 1 - t.tm_wday + 7) % 7;
-        day += is_ahead && passed > 0 ? 7 - passed : -passed;
-        for (int tries = 0; tries < 2; tries++, day += step) {
-                c = civil_from_days(day);
-                c.hour = (int8_t)t.tm_hour;
-                c.minute = (int8_t)t.tm_min;
-                c.second = (int8_t)MIN_OF(t.tm_sec, 59);
-                *ret = zone_instant(zone, &c);
-                if (!is_ahead || ret->us > now.us)
-                        break;
+        *ret = datetime_instant(&t, zone);
+        return true;
+}
+
+static WallTime instant_on(const Zone *zone, int64_t day, TimeOfDay t)
+{
+        Civil c = civil_from_days(day);
+        c.hour = (int8_t)t.hour;
+        c.minute = (int8_t)t.minute;
+        c.second = (int8_t)MIN_OF(t.second, 59);
+        return zone_instant(zone, &c);
+}
+
+bool day_said(Text word, int64_t today, bool is_ahead, int64_t *ret)
+{
+        static const char *const near[] = { "yesterday", "today", "tomorrow" };
+        for (int i = 0; i < 3; i++) {
+                if (text_is_in_any_case(word, near[i])) {
+                        *ret = today + i - 1;
+                        return true;
+                }
         }
+        int weekday = word.len > 1 ? weekday_parse(word, 0) : -1;
+        if (weekday < 0)
+                return false;
+        int passed = (civil_from_days(today).weekday - weekday + 7) % 7;
+        *ret = today + (is_ahead && passed > 0 ? 7 - passed : -passed);
+        return true;
+}
+
+bool timestamp_said(Text text, const Zone *zone, WallTime now, bool is_ahead, WallTime *ret)
+{
+        char buffer[PLAIN_BYTES];
+        Text plain = spelling_plain(text, buffer), word = spelling_word(plain);
+        Text rest = text_trim(text_from_offset(plain, word.len));
+        int64_t day = zone_day(zone, now);
+        TimeOfDay t;
+        if (spelled_read(plain, zone, ret))
+                return true;
+        /* Alone, "12.10" could be a date and "2026" a year. */
+        if (word.len == 0 && strspn(rest.data, "0123456789.") == rest.len)
+                return false;
+        (void)text_scan(&rest, "at ");
+        if ((word.len > 0 && !day_said(word, day, is_ahead, &day)) || !time_of_day_take(&rest, &t) || rest.len > 0 ||
+            t.is_bare || t.hour > 23 || t.minute > 59 || t.second > 61)
+                return false;
+        if (is_ahead && !wall_before(now, instant_on(zone, day, t)))
+                day += word.len == 0 ? 1 : weekday_parse(word, 0) >= 0 ? 7 : 0;
+        *ret = instant_on(zone, day, t);
         return true;
 }
 
@@ -200,10 +233,12 @@ bool timestamp_read(const Source *source, const JsonValue *value, WallTime *ret)
         const Zone *zone = source->zone ? source->zone : &ZONE_UTC;
         Text text = text_trim(json_text(value));
         WallTime t;
-        bool is_read = source->timestamp_format == TIMESTAMP_ISO8601 ? iso8601_read(text, zone, &t)
-                       : source->timestamp_format == TIMESTAMP_PATTERN
-                               ? text.data && timestamp_pattern_read(source->timestamp_pattern, zone, text, &t)
-                               : epoch_read(value, text, &t);
+        /* A pattern states the order of day and month, so no other order is tried. */
+        bool is_read =
+                source->timestamp_format == TIMESTAMP_PATTERN
+                        ? text.data && (timestamp_pattern_read(source->timestamp_pattern, zone, text, &t) ||
+                                        iso8601_read(text, zone, &t))
+                        : iso8601_read(text, zone, &t) || epoch_read(value, text, &t) || spelled_read(text, zone, &t);
         if (!is_read || t.us < SECONDS_MIN * 1000000)
                 return false;
         *ret = t;

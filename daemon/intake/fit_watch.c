@@ -7,8 +7,8 @@ enum {
         LOOKS_A_SECOND = 50 /* answers: next to nothing of a busy second, and all of a quiet one */
 };
 
-static const NoticeId MISFIT_NOTICES[] = { NOTICE_FIELD_MISSING, NOTICE_NOTHING_JUDGED, NOTICE_SHARE_CHANGED,
-                                           NOTICE_FITS_AGAIN };
+static const NoticeId MISFIT_NOTICES[] = { NOTICE_FIELD_MISSING,    NOTICE_NOTHING_JUDGED,    NOTICE_SHARE_CHANGED,
+                                           NOTICE_SCORE_UNREADABLE, NOTICE_TERRITORY_UNKNOWN, NOTICE_FITS_AGAIN };
 
 void fits_renew(Feed *f, const Config *before)
 {
@@ -22,6 +22,9 @@ void fits_renew(Feed *f, const Config *before)
                             fit_mapping(&before->sources[i], &before->rules) ==
                                     fit_mapping(&config->sources[j], &config->rules))
                                 f->fits[j] = old[i];
+        for (size_t i = 0; old && i < config->source_count; i++)
+                if (!text_equal(before->lists[LIST_TERRITORIES], config->lists[LIST_TERRITORIES]))
+                        fit_forget_territories(&f->fits[i]);
         free(old);
         free(f->judged);
         f->judged = calloc(config->source_count, sizeof(*f->judged));
@@ -31,9 +34,11 @@ void fits_renew(Feed *f, const Config *before)
 
 static NoticeId notice_of(const Misfit *m)
 {
-        return m->what == MISFIT_JUDGED  ? NOTICE_NOTHING_JUDGED
-               : m->what == MISFIT_SHARE ? NOTICE_SHARE_CHANGED
-                                         : NOTICE_FIELD_MISSING;
+        return m->what == MISFIT_JUDGED      ? NOTICE_NOTHING_JUDGED
+               : m->what == MISFIT_SHARE     ? NOTICE_SHARE_CHANGED
+               : m->what == MISFIT_SCORE     ? NOTICE_SCORE_UNREADABLE
+               : m->what == MISFIT_TERRITORY ? NOTICE_TERRITORY_UNKNOWN
+                                             : NOTICE_FIELD_MISSING;
 }
 
 static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_news, Arena *arena)
@@ -59,7 +64,11 @@ Text feed_misfits(const Feed *f, size_t source, NoticeId id, Arena *arena)
 
 size_t feed_misfit_count(const Feed *f, size_t source)
 {
-        return f->fits[source].misfit_count;
+        const Fit *fit = &f->fits[source];
+        size_t count = 0;
+        for (size_t i = 0; i < fit->misfit_count; i++)
+                count += fit->misfits[i].what != MISFIT_TERRITORY;
+        return count;
 }
 
 static void misfits_tell(Feed *f, size_t index, NoticeId id)
@@ -71,6 +80,8 @@ static void misfits_tell(Feed *f, size_t index, NoticeId id)
                 return;
         notice_log(id, about_topic(source->topic), "source \"" TEXT_F "\": " TEXT_F, TEXT_ARG(source->name),
                    TEXT_ARG(words));
+        if (id == NOTICE_TERRITORY_UNKNOWN) /* the default route may be meant for them */
+                return;
         committer_tell(f->committer, "%s, source \"" TEXT_F "\": " TEXT_F ". %s", row->subject, TEXT_ARG(source->name),
                        TEXT_ARG(words), row->cure);
 }
@@ -78,7 +89,8 @@ static void misfits_tell(Feed *f, size_t index, NoticeId id)
 /* Does it forget customers? A wrong territory or time does not. */
 static bool passes_over(const Source *source, const Misfit *m)
 {
-        return m->what == FIELD_ID || m->what >= MISFIT_JUDGED ||
+        return m->what == FIELD_ID || m->what == MISFIT_JUDGED || m->what == MISFIT_SHARE ||
+               (m->what == MISFIT_SCORE && !m->is_over) || /* they can still be replayed once a label is added */
                (m->what == FIELD_CUSTOMER && source->anonymous == ANONYMOUS_COUNT);
 }
 

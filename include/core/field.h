@@ -145,6 +145,8 @@ typedef struct FieldPlace { /* where one source keeps one field */
         const Label *labels;
         size_t label_count;
         Erasure erased_with;
+        Text label; /* caption on the case page and in templates; absent: not shown */
+        const JsonValue *fallback; /* used when no path exists in the record; NULL: none */
 } FieldPlace;
 
 typedef enum TimestampFormat {
@@ -186,6 +188,7 @@ typedef struct Source {
         bool stops_at_gap; /* records have expired unread: stand still instead of going on */
         bool ignores_tombstones;
         JsonLimits limits;
+        const struct RecordFormat *format; /* NULL: one JSON response per record */
 } Source;
 
 /* For so long after an answer was stored, another record with its id may change it. 0: none does. */

@@ -9,12 +9,14 @@
  * Owns:    nothing; no clock: the caller decides how many answers are looked at. */
 #pragma once
 
+#include "core/people.h"
 #include "core/rules.h"
 
 enum {
         FIT_SOON = 20,
         FIT_LATE = 200,
-        MISFITS_MAX = 12, /* of one source; further fields are the same mistake */
+        FIT_CLEAN = 1000,
+        MISFITS_MAX = 14, /* of one source; further fields are the same mistake */
         MISFIT_BYTES = 400,
         IDS_KNOWN = 8, /* the last ones: as many surveys may come side by side */
 };
@@ -23,6 +25,8 @@ enum {
 enum {
         MISFIT_JUDGED = FIELDS_MAX, /* hardly an answer can be read or judged */
         MISFIT_SHARE,
+        MISFIT_SCORE,     /* some scores are unreadable */
+        MISFIT_TERRITORY, /* some territories are not in the roster */
 };
 
 typedef struct Misfit {
@@ -45,16 +49,26 @@ typedef struct Share {
         WallTime since;
 } Share;
 
+/* A fault that matters even if few responses have it. It is over after FIT_CLEAN responses without it. */
+typedef struct FitSporadic {
+        uint32_t count, clean;
+} FitSporadic;
+
 typedef struct Fit {
         FitTally tallies[MISFIT_JUDGED + 1]; /* of fields, and of what could be judged */
         uint64_t ids[IDS_KNOWN];          /* hashed */
         uint32_t id_next;
         Share before, now;
+        FitSporadic scores, territories;
         Misfit misfits[MISFITS_MAX];
         size_t misfit_count;
 } Fit;
 
 void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch);
+/* For every unjudgeable response, not only for a sample: each may be a dissatisfied customer. */
+void fit_look_score(Fit *fit, const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch);
+void fit_look_territory(Fit *fit, const Roster *roster, Response *r, WallTime now, Arena *scratch);
+void fit_forget_territories(Fit *fit); /* the roster has changed */
 /* A record that is no answer; r: NULL, or one that lacks its id. */
 void fit_look_unreadable(Fit *fit, Response *r, const char *reason, WallTime at, Arena *scratch);
 /* What is over has been told. */

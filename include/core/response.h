@@ -27,6 +27,7 @@ typedef enum ValueWhy {
         WHY_NO_LABEL,
         WHY_TOO_LONG, /* a list of more than LIST_ITEMS_MAX */
         WHY_NOBODY,   /* a customer "N/A": everybody without one would share a case */
+        WHY_AMBIGUOUS, /* "1,200" */
         WHY_MAX,
 } ValueWhy;
 
@@ -63,6 +64,7 @@ typedef struct Place { /* in Kafka */
         WallTime record_time; /* when it arrived, if the record has none: always set */
         int32_t log;          /* which log of that name: 0, and one more each time that the topic was made anew */
         bool is_undated;      /* the record had no time, or one that cannot be */
+        int32_t item;         /* index of the response in a record that is split */
 } Place;
 
 Text place_text(const Place *place, Arena *arena); /* "topic/partition/offset", which no other record ever has */
@@ -126,6 +128,12 @@ const Text *response_folded(Response *r, FieldId field, size_t *ret_count);
 Text response_explain_unknown(Response *r, FieldId field, Arena *arena);
 /* Of a field that is not in the message: the keys that are (path_near()); else absent. Not once it is kept. */
 Text response_near(Response *r, FieldId field, Arena *arena);
+
+/* Which of these fields (bit n: field n) is the first that is present but cannot be read; FIELDS_MAX if none is. A number
+ * outside the scale does not count: surveys use such codes for "no answer". */
+FieldId response_first_unreadable(Response *r, uint64_t fields);
+/* A text, number or flag as it appears in the record; absent for anything else. Not once it is kept. */
+Text response_raw_text(Response *r, FieldId field);
 
 /* Reads the time and every mapped field, and copies all texts into the arena, so that the document may go. */
 void response_keep(Response *r, Arena *arena);

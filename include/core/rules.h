@@ -69,5 +69,9 @@ typedef struct Verdict {
  * nobody satisfied who gave no score. */
 void rules_judge(const RuleSet *rules, Response *r, Arena *scratch, Verdict *ret);
 
+/* A score that is present but unreadable and might have opened a case; FIELDS_MAX if there is none. Such a response is
+ * unjudgeable however good its other scores are. */
+FieldId rules_unreadable_score(const RuleSet *rules, const Verdict *verdict, Response *r);
+
 /* The trail for `why`: one JSON array, an object a rule: rule, result, clause, decided. */
 void rules_write_trail(const RuleSet *rules, const Verdict *verdict, Response *r, Arena *scratch, JsonWriter *w);

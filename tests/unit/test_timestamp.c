@@ -49,7 +49,7 @@ static void iso_times_without_a_zone_are_in_the_sources_zone(void **state UNUSED
                 { "\"2026-11-20\"", "unreadable" },
                 { "\"yesterday\"", "unreadable" },
                 { "\"\"", "unreadable" },
-                { "1795161600", "unreadable" },
+                { "1795161600", "2026-11-20T08:00:00.000Z" },
                 { "null", "unreadable" },
                 { "{\"at\":1}", "unreadable" },
                 { "\"2026-11-20T07:43:58Z\\u0000\"", "unreadable" },
@@ -106,7 +106,7 @@ static void epoch_times_are_numbers_or_texts_that_are_numbers(void **state UNUSE
                 { "1e300", "unreadable" },
                 { "-1e300", "unreadable" },
                 { "true", "unreadable" },
-                { "\"2026-11-20T08:00:00Z\"", "unreadable" },
+                { "\"2026-11-20T08:00:00Z\"", "2026-11-20T08:00:00.000Z" },
         };
         static const Case milliseconds[] = {
                 { "1795161600123", "2026-11-20T08:00:00.123Z" },
