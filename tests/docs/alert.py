@@ -1,4 +1,4 @@
-"""alert - draws docs/alert.svg, the alert on a phone, from the words in its <desc>. tests/unit/test_wording.c insists that these
+"""alert - draws docs/images/alert.svg, the alert on a phone, from the words in its <desc>. tests/unit/test_wording.c insists that these
 are what the program says."""
 
 import re

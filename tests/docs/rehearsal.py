@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""rehearsal.py - the example of docs/rehearsal.md: a made-up spring of the scenarios' company, by two policies.
+"""rehearsal.py - the example of docs/simulation.md: a made-up spring of the scenarios' company, by two policies.
 
 tests/docs/write takes its text from here. Run by itself, it takes the picture anew."""
 
@@ -57,4 +57,4 @@ if __name__ == "__main__":
     from chats import browsed
     with tempfile.NamedTemporaryFile("w", suffix=".html", encoding="utf-8") as page:
         print(rehearsed("--html"), file=page, flush=True)
-        browsed({"pages": [], "pictures": [{"url": f"file://{page.name}", "width": 980, "fullPage": True, "path": str(ROOT / "docs/rehearsal.png")}]})
+        browsed({"pages": [], "pictures": [{"url": f"file://{page.name}", "width": 980, "fullPage": True, "path": str(ROOT / "docs/images/rehearsal.png")}]})

@@ -1,15 +1,17 @@
 /* tables.c - prints the parts of the documentation that are tables in the code: what they show cannot be wrong
  * for long; and the journal's catalog.
  *
- *   tables views|states|metrics|options|fields|columns|receivers|names|messages|verbs|acts|catalog */
+ *   tables views|states|metrics|options|fields|columns|receivers|names|messages|verbs|acts|catalog|expand */
 #include <stdio.h>
 #include <syslog.h>
 
 #include "base/notice.h"
 #include "config/option.h"
 #include "core/case.h"
+#include "ctl/help.h"
 #include "deliver/receiver.h"
 #include "desk/verb.h"
+#include "expand.h"
 #include "store/store.h"
 #include "web/metrics.h"
 
@@ -19,7 +21,7 @@ static void views_print(void)
         const char *view = "";
         for (size_t i = 0; store_view_column(i, &c); i++) {
                 if (strcmp(view, c.view) != 0)
-                        printf("%s**`%s`**: %s\n\n| column | meaning |\n|---|---|\n", i ? "\n" : "", c.view,
+                        printf("%s## %s\n\n%s\n\n| Column | Meaning |\n|---|---|\n", i ? "\n" : "", c.view,
                                c.view_meaning);
                 view = c.view;
                 printf("| `%s`%s%s%s | %s |\n", c.column, c.is_time ? ", `" : "", c.is_time ? c.column : "",
@@ -44,12 +46,15 @@ static void states_print(void)
 
 static void verbs_print(void)
 {
-        for (VerbId id = 0; id < VERB_ID_MAX; id++) {
-                Text usage = text_from(VERBS[id].usage), line;
-                const char *space = "- `";
-                for (; text_split(&usage, '\n', &line); space = " ")
-                        printf("%s" TEXT_F, space, TEXT_ARG(text_trim(line)));
-                printf("`: %s\n", VERBS[id].help);
+        CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
+        const Verb *verb;
+        for (size_t group = 0; help_group_title(group); group++) {
+                printf("\n## %s\n\n", help_group_title(group));
+                for (size_t i = 0; (verb = help_command(i)); i++) {
+                        Text usage = usage_unwrap(verb, arena);
+                        if (help_group_of(verb) == group)
+                                printf("- `" TEXT_F "`: %s\n", TEXT_ARG(usage), verb->help);
+                }
         }
 }
 
@@ -76,7 +81,7 @@ static void act_fields_print(const char *usage, bool is_needed)
 
 static void acts_print(void)
 {
-        printf("| `act` | needs | may say | what it means |\n|---|---|---|---|\n");
+        printf("| `act` | Required | Optional | Effect |\n|---|---|---|---|\n");
         for (VerbId id = 0; id < VERB_ID_MAX; id++) {
                 const Verb *verb = &VERBS[id];
                 if (!verb_option(verb, TEXT("key")).data)
@@ -85,7 +90,7 @@ static void acts_print(void)
                 act_fields_print(verb->usage, true);
                 printf(" | ");
                 act_fields_print(verb->usage, false);
-                printf(" | %.*s |\n", (int)strcspn(verb->help, ";"), verb->help);
+                printf(" | %.*s |\n", (int)strcspn(verb->help, ".;"), verb->help);
         }
 }
 
@@ -99,7 +104,7 @@ static void written(void (*write)(Buffer *b))
 
 static void fields_print(void)
 {
-        printf("| field | type | what it is |\n|---|---|---|\n");
+        printf("| Field | Type | Meaning |\n|---|---|---|\n");
         for (FieldId i = 0; i < FIELD_KNOWN_MAX; i++)
                 printf("| `%s` | %s | %s |\n", field_known(i)->name, field_type_text(field_known(i)->type),
                        field_known(i)->sentence);
@@ -112,10 +117,10 @@ static const char *priority_text(int priority)
 
 static void messages_print(void)
 {
-        printf("| what the line begins with | why | what to do |\n|---|---|---|\n");
+        printf("| Message | Cause | Remedy |\n|---|---|---|\n");
         for (NoticeId id = 0; id < NOTICE_MAX; id++) {
                 const NoticeRow *row = notice_row(id);
-                if (row->priority > LOG_WARNING && text_starts(text_from(row->cure), TEXT("Nothing.")))
+                if (row->priority > LOG_WARNING && text_starts(text_from(row->cure), TEXT("No action")))
                         continue; /* the journal explains it, and nobody has to look it up */
                 printf("| %s *(%s)* | %s | %s |\n", row->subject, priority_text(row->priority), row->cause, row->cure);
         }
@@ -140,7 +145,7 @@ static void catalog_print(void)
         for (NoticeId id = 0; id < NOTICE_MAX; id++) {
                 const NoticeRow *row = notice_row(id);
                 printf("%s-- %s\nSubject: %s\nDefined-By: closedloopd\n"
-                       "Documentation: file:///usr/share/doc/closedloop/docs/messages.md\n\n",
+                       "Documentation: file:///usr/share/doc/closedloop/docs/troubleshooting.md\n\n",
                        id ? "\n" : "", row->message_id, row->subject);
                 paragraph_print(text_from(row->cause));
                 printf("\nWhat to do:\n");
@@ -150,7 +155,7 @@ static void catalog_print(void)
 
 static void receivers_print(void)
 {
-        printf("| type | system | what arrives | title, text, small print at most | a yes |\n|---|---|---|---|---|\n");
+        printf("| Type | Service | Format | Maximum title, text, footer | Success reply |\n|---|---|---|---|---|\n");
         for (ChannelType type = 0; type < CHANNEL_TYPE_MAX; type++) {
                 const Receiver *r = receiver_of(type);
                 if (!r)
@@ -167,7 +172,7 @@ static void names_print(void)
 {
 #define ROW(constant, name, meaning) { name, meaning },
         static const char *const ROWS[][2] = { BODY_ROWS(ROW) };
-        printf("| name | what it is |\n|---|---|\n| ");
+        printf("| Variable | Value |\n|---|---|\n| ");
         for (size_t i = 0; i < COUNT_OF(ROWS); i++)
                 printf(ROWS[i][1][0] ? "`%s` | %s |\n%s" : "`%s`, ", ROWS[i][0], ROWS[i][1],
                        i + 1 < COUNT_OF(ROWS) ? "| " : "");
@@ -192,6 +197,7 @@ int main(int argc, char **argv)
                 { "verbs", verbs_print, NULL },
                 { "acts", acts_print, NULL },
                 { "names", names_print, NULL },
+                { "expand", template_expand, NULL },
         };
         for (size_t i = 0; argc > 1 && i < COUNT_OF(tables); i++) {
                 if (strcmp(argv[1], tables[i].name) != 0)

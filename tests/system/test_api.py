@@ -156,7 +156,7 @@ def test_the_description_names_every_act_and_field(env: Env) -> None:
     said = systems[""].ask("openapi.json")
     assert said.status == 200 and said.said["openapi"] == "3.1.0"
     act = said.said["components"]["schemas"]["Act"]["properties"]
-    rows = [row for row in (ROOT / "docs" / "cases.md").read_text(encoding="utf-8").splitlines() if "[--key KEY]" in row]
-    assert act["act"]["enum"] == [row.split("`")[1].split()[0] for row in rows]
+    rows = [row for row in (ROOT / "docs" / "commands.md").read_text(encoding="utf-8").splitlines() if "[--key KEY]" in row]
+    assert sorted(act["act"]["enum"]) == sorted(row.split("`")[1].split()[0] for row in rows)
     options = {word.strip("[]").removeprefix("--").replace("-", "_") for row in rows for word in row.split("`")[1].split() if "--" in word}
     assert options == set(act) - {"act", "case"}

@@ -1,5 +1,5 @@
 """A customer asks what is stored, and to be forgotten: markers are planted, and the bytes of all files are searched.
-docs/forgetting.md shows what the commands say here; DOCS_WRITE=1 writes it anew."""
+docs/security.md shows what the commands say here; DOCS_WRITE=1 writes it anew."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def found(daemon: Daemon) -> list[str]:
 
 def as_in_the_documentation(daemon: Daemon, command: str) -> None:
     said = subprocess.run([CTL, "-s", daemon.socket, *command.split()], capture_output=True, text=True, check=True).stdout
-    page = ROOT / "docs" / "forgetting.md"
+    page = ROOT / "docs" / "security.md"
     before, start, rest = page.read_text(encoding="utf-8").partition(f"$ closedloopctl {command}\n")
     shown, end, after = rest.partition("```")
     if os.environ.get("DOCS_WRITE"):

@@ -504,14 +504,14 @@ def test_a_halt_of_the_machine_ends_it_in_order(env: Env):
               logged="the service is stopping", log=said)
 
 
-def test_the_first_alert_of_the_readme_is_set_up_with_the_commands_that_stand_there(env: Env):
+def test_the_sample_configuration_is_adapted_with_the_commands_of_the_manual(env: Env):
     """Up to the message itself, which a machine without a network cannot send."""
     found = machine()
-    chapter = (ROOT / "README.md").read_text(encoding="utf-8").split("## Your first alert")[1].split("\n## ")[0]
+    chapter = (ROOT / "docs" / "getting-started.md").read_text(encoding="utf-8").split("## Editing the sample")[1].split("\n## ")[0]
     commands = re.findall(r"sudo ([^&\n]+\w)", "\n".join(re.findall(r"^ {7}(.+)$", chapter, re.MULTILINE)))
     channels = re.search(r" {7}channels = \(.*?\n {7}\);", chapter, re.DOTALL)
     routes = re.search(r"`(routes = .*?;)`", chapter)
-    assert channels and routes and len(commands) == 10, commands
+    assert channels and routes and len(commands) == 5, commands
     found.file("/etc/closedloop/channels.d/company.conf").write_text(channels[0], encoding="utf-8")
     main = found.file("/etc/closedloop/closedloopd.conf")
     main.write_text(re.sub(r"^routes = \(.*?^\);", routes[1], main.read_text(encoding="utf-8"), flags=re.DOTALL | re.MULTILINE),
@@ -523,7 +523,7 @@ def test_the_first_alert_of_the_readme_is_set_up_with_the_commands_that_stand_th
         put, = (command for command in commands if "/dev/stdin" in command)
         found.ask("sh", "-c", f"cd /root && {put.replace('slack-ana', name)} <{name}")
     said = {command: found.run("sh", "-c", f"cd /root && {command}") for command in commands
-            if command != "make install" and "/dev/stdin" not in command}
+            if "/dev/stdin" not in command}
     sent = said.pop("closedloopctl notify test slack-ana ana")
     assert sent.returncode == 75 and "could not resolve the host name" in sent.stderr, sent
     assert not any(done.returncode for done in said.values()), said

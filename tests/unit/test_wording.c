@@ -1184,18 +1184,18 @@ static void assert_shown(const Scene *s, const char *path)
 static void the_readme_shows_messages_as_they_are(void **state)
 {
         Scene *s = *state;
-        assert_shown(s, "docs/alert.svg");
+        assert_shown(s, "docs/images/alert.svg");
         s->facts.message = MESSAGE_REMINDER;
         s->facts.now = wall("2026-11-20T17:40:02Z");
         s->facts.next_at = wall("2026-11-21T13:00:00Z");
-        assert_shown(s, "README.md");
+        assert_shown(s, "docs/notifications.md");
         s->facts.message = MESSAGE_HELP_NEEDED;
         s->facts.told_at = wall("2026-11-20T12:02:00Z");
         s->c.attempts = 1;
         s->c.last_attempt_at = wall("2026-11-20T14:10:00Z");
         s->c.last_attempt_result = TEXT("voicemail");
         to_manager(s);
-        assert_shown(s, "README.md");
+        assert_shown(s, "docs/notifications.md");
 }
 
 static void built_in_texts_compile_and_do_not_shout(void **state)

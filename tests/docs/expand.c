@@ -1,0 +1,99 @@
+#include "expand.h"
+
+#include <stdio.h>
+
+#include "config/option.h"
+#include "ctl/help.h"
+
+Text usage_unwrap(const Verb *verb, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (Text rest = text_from(verb->usage), line; text_split(&rest, '\n', &line);)
+                buffer_putf(&b, " " TEXT_F, TEXT_ARG(text_trim(line)));
+        return text_trim(buffer_text(&b));
+}
+
+/* One line of roff text, without Markdown's backquotes. Long lists of choices may break after a bar. */
+static void roff_print(char font, Text text)
+{
+        printf("\\&\\f%c", font);
+        for (size_t i = 0; i < text.len; i++) {
+                char c = text.data[i];
+                const char *escape = c == '\\' ? "\\e" : c == '-' ? "\\-" : c == '|' ? "|\\:" : c == '`' ? "" : NULL;
+                if (escape)
+                        printf("%s", escape);
+                else
+                        putchar(c);
+        }
+        puts("\\fR");
+}
+
+static void commands_print(Arena *arena)
+{
+        const Verb *verb;
+        for (size_t group = 0; help_group_title(group); group++) {
+                printf(".SS %s\n", help_group_title(group));
+                for (size_t i = 0; (verb = help_command(i)); i++) {
+                        if (help_group_of(verb) != group)
+                                continue;
+                        puts(".TP");
+                        roff_print('B', usage_unwrap(verb, arena));
+                        roff_print('R', text_from(verb->help));
+                }
+        }
+}
+
+static void usages_print(Arena *arena)
+{
+        for (size_t i = 0; help_command(i); i++) {
+                Text usage = usage_unwrap(help_command(i), arena);
+                printf(TEXT_F "\n", TEXT_ARG(usage));
+        }
+}
+
+/* Prints each row of a three-column Markdown table as a paragraph, headed by its first one or two cells. */
+static void table_print(void (*write)(Buffer *b), bool has_two_keys, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        write(&b);
+        Text rest = buffer_text(&b), row;
+        for (size_t line = 0; text_split(&rest, '\n', &row); line++) {
+                Text cells[4];
+                size_t count = 0;
+                for (; count < COUNT_OF(cells) && text_split(&row, '|', &cells[count]); count++)
+                        cells[count] = text_trim(cells[count]);
+                if (line < 2 || count < COUNT_OF(cells))
+                        continue;
+                puts(".TP");
+                if (has_two_keys) {
+                        roff_print('B', arena_textf(arena, TEXT_F ": " TEXT_F, TEXT_ARG(cells[1]), TEXT_ARG(cells[2])));
+                } else {
+                        roff_print('B', cells[1]);
+                        roff_print('R', cells[2]);
+                        puts(".br\nValue:");
+                }
+                roff_print('R', cells[3]);
+        }
+}
+
+void template_expand(void)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(65536);
+        char line[1024];
+        while (fgets(line, sizeof line, stdin)) {
+                const char *version = strstr(line, "@VERSION@");
+                if (version)
+                        printf("%.*s%s%s", (int)(version - line), line, CLOSEDLOOP_VERSION,
+                               version + strlen("@VERSION@"));
+                else if (strcmp(line, "@COMMANDS@\n") == 0)
+                        commands_print(arena);
+                else if (strcmp(line, "@USAGES@\n") == 0)
+                        usages_print(arena);
+                else if (strcmp(line, "@OPTIONS@\n") == 0)
+                        table_print(option_write_table, false, arena);
+                else if (strcmp(line, "@COLUMNS@\n") == 0)
+                        table_print(roster_write_columns, true, arena);
+                else
+                        printf("%s", line);
+        }
+}

@@ -1,0 +1,11 @@
+/* expand.h - fills the templates in docs/man from the command and option tables. */
+#pragma once
+
+#include "base/arena.h"
+#include "desk/verb.h"
+
+/* Copies standard input to standard output, replacing @VERSION@, @COMMANDS@, @USAGES@, @OPTIONS@ and @COLUMNS@. */
+void template_expand(void);
+
+/* The command's usage on one line. */
+Text usage_unwrap(const Verb *verb, Arena *arena);
