@@ -1,23 +1,39 @@
-# install.mk - DESTDIR is for packagers; prefix for programs, unit and documents. The configuration is in /etc/closedloop in
-# any case: that is where the programs look for it.
+# install.mk - installation and the Debian package. The configuration is in /etc/closedloop whatever the prefix.
 prefix ?= /usr
 PREFIX ?= $(prefix)
 SBINDIR ?= $(PREFIX)/sbin
 BINDIR ?= $(PREFIX)/bin
 SYSTEMDDIR ?= $(PREFIX)/lib/systemd
+UNITDIR ?= $(SYSTEMDDIR)/system
 DOCDIR ?= $(PREFIX)/share/doc/closedloop
+MANDIR ?= $(PREFIX)/share/man
+# "no" leaves /etc/closedloop for "closedloopctl init" to fill.
+SAMPLE_CONFIG ?= yes
 
-UNIT := $(DESTDIR)$(SYSTEMDDIR)/system/closedloopd.service
-WATCH := $(DESTDIR)$(SYSTEMDDIR)/system/closedloopd-reload
+UNIT := $(DESTDIR)$(UNITDIR)/closedloopd.service
+WATCH := $(DESTDIR)$(UNITDIR)/closedloopd-reload
 SYSUSERS := $(DESTDIR)$(PREFIX)/lib/sysusers.d/closedloop.conf
 TMPFILES := $(DESTDIR)$(PREFIX)/lib/tmpfiles.d/closedloop.conf
 CATALOG := $(DESTDIR)$(SYSTEMDDIR)/catalog/closedloopd.catalog
+COMPLETION := $(DESTDIR)$(PREFIX)/share/bash-completion/completions/closedloopctl
 DOCS := $(DESTDIR)$(DOCDIR)
 CONF := $(DESTDIR)/etc/closedloop
 PLACED := sed 's|/usr/sbin/|$(SBINDIR)/|; s|/usr/bin/closedloopctl|$(BINDIR)/closedloopctl|; s|/usr/share/doc/closedloop|$(DOCDIR)|g'
-IS_LIVE = [ -z "$(DESTDIR)" ] && [ -d /run/systemd/system ]
+IS_LIVE = [ -z "$(DESTDIR)" ] && [ -d /run/systemd/system ] && [ "$$(id -u)" = 0 ]
 
-install: $(PROGRAMS) $(B)/closedloopd.catalog ## install programs, unit and a first configuration (DESTDIR, prefix)
+MAN_PAGES := closedloopd.8 closedloopctl.1 closedloopd.conf.5
+SAMPLE := conf/closedloopd.conf conf/*.csv conf/*.d conf/templates
+
+all: $(addprefix $(B)/man/,$(MAN_PAGES) closedloopctl.bash)
+
+$(B)/man/%: docs/man/%.in $(B)/docs-tables
+	@mkdir -p $(@D); echo '  GEN  $@'; $(B)/docs-tables expand <$< >$@.new && mv $@.new $@
+
+# $(call install_tree,PATHS,PREFIX TO STRIP,DESTINATION)
+install_tree = set -e; for dir in $$(find $(1) -type f -printf '%h/\n' | sort -u); do \
+        install -D -m 0644 -t $(3)/$${dir\#$(2)} $$(find $(1) -type f -path "$$dir*" -not -path "$$dir*/*"); done
+
+install: all ## install programs, units, manual and a sample configuration (DESTDIR, prefix, SAMPLE_CONFIG=no)
 	install -D -m 0755 -t $(DESTDIR)$(SBINDIR) $(B)/closedloopd
 	install -D -m 0755 -t $(DESTDIR)$(BINDIR) $(B)/closedloopctl
 	$(PLACED) systemd/closedloopd.service | install -D -m 0644 /dev/stdin $(UNIT)
@@ -25,22 +41,40 @@ install: $(PROGRAMS) $(B)/closedloopd.catalog ## install programs, unit and a fi
 	$(PLACED) $(B)/closedloopd.catalog | install -D -m 0644 /dev/stdin $(CATALOG)
 	install -D -m 0644 systemd/closedloop.sysusers $(SYSUSERS)
 	install -D -m 0644 systemd/closedloop.tmpfiles $(TMPFILES)
-	@set -e; for file in README.md $$(find docs -type f); do install -D -m 0644 $$file $(DOCS)/$$file; done
+	install -D -m 0644 $(B)/man/closedloopctl.bash $(COMPLETION)
+	@set -e; for page in $(MAN_PAGES); do \
+	        $(PLACED) $(B)/man/$$page | install -D -m 0644 /dev/stdin $(DESTDIR)$(MANDIR)/man$${page##*.}/$$page; done
+	@# Pages of an earlier version would otherwise stay.
+	@rm -f $(DOCS)/docs/*.md $(DOCS)/docs/*.png $(DOCS)/docs/*.svg
+	install -D -m 0644 -t $(DOCS) README.md
+	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/examples conf/presets)) $(SAMPLE),,$(DOCS))
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials
-	@# What an administrator has changed or taken away is theirs: a configuration that is there is left alone.
-	@set -e; if [ -e $(CONF)/closedloopd.conf ]; then echo "kept $(CONF) as it is"; else \
-	        cd conf; for file in $$(find . -type f -not -path "./receivers/*" -not -path "./examples/*"); do install -D -m 0644 $$file $(CONF)/$$file; done; fi
-	@[ -d $(CONF)/holidays ] || install -D -m 0644 -t $(CONF)/holidays conf/holidays/*
-	@[ -n "$(DESTDIR)" ] || printf '%s\n' "next: systemd-sysusers && systemd-tmpfiles --create closedloop.conf && \
-	systemctl daemon-reload && journalctl --update-catalog" "then: edit $(CONF), closedloopd -t, systemctl enable --now closedloopd"
+	@[ -d $(CONF)/holidays ] || { install -D -m 0644 -t $(CONF)/holidays conf/holidays/* && chmod 0755 $(CONF)/holidays/make; }
+	@if $(IS_LIVE); then systemd-sysusers $(SYSUSERS) && systemd-tmpfiles --create $(TMPFILES) && \
+	        systemctl daemon-reload && journalctl --update-catalog; fi
+	@if [ -e $(CONF)/closedloopd.conf ]; then echo "kept $(CONF) as it is"; \
+	elif [ "$(SAMPLE_CONFIG)" = no ]; then echo "next: closedloopctl init /etc/closedloop"; \
+	else $(call install_tree,$(SAMPLE),conf/,$(CONF)); \
+	        echo "next: edit the sample in $(CONF), closedloopd -t, systemctl enable --now closedloopd"; fi
 
-uninstall: ## stop the service and remove what install put there; configuration and state stay
-	@# Without its files it would go on, and tell people, until the next boot.
+uninstall: ## stop the service and remove the installed files; configuration and data stay
+	@# A running daemon would otherwise keep sending notifications until the next boot.
 	@if $(IS_LIVE) && [ -e $(WATCH).path ]; then systemctl disable --now closedloopd-reload.path; fi
 	@if $(IS_LIVE) && [ -e $(UNIT) ]; then systemctl disable --now closedloopd; fi
 	rm -f $(DESTDIR)$(SBINDIR)/closedloopd $(DESTDIR)$(BINDIR)/closedloopctl $(UNIT) $(WATCH).path $(WATCH).service $(SYSUSERS) $(TMPFILES) $(CATALOG)
+	rm -f $(COMPLETION) $(addprefix $(DESTDIR)$(MANDIR)/man?/,$(MAN_PAGES))
 	rm -rf $(DOCS)
 	@if $(IS_LIVE); then systemctl daemon-reload; fi
 
-.PHONY: install uninstall
+# dpkg-buildpackage cleans its source tree and writes to the parent directory, so it gets a copy.
+deb: ## build the Debian package, build/closedloopd_VERSION_ARCH.deb
+	@tests/deps deb
+	@[ "$$(dpkg-parsechangelog -S Version)" = $(VERSION) ] || { echo "debian/changelog has no entry for $(VERSION)" >&2; exit 1; }
+	rm -rf build/deb build/closedloopd_*.deb
+	mkdir -p build/deb/source
+	cp -a Makefile README.md bench conf daemon debian docs include systemd tests build/deb/source
+	cd build/deb/source && env -u MAKEFLAGS -u MFLAGS dpkg-buildpackage --build=binary --no-sign
+	cp build/deb/closedloopd_$(VERSION)_*.deb build/
+
+.PHONY: install uninstall deb

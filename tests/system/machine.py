@@ -97,6 +97,18 @@ def installed_system(release: str, packages: str = "", unpacked: tuple[str, ...]
     return folder
 
 
+def bootable_system(release: str) -> Path:
+    return installed_system(release, PACKAGES, UNPACKED if release == running_release() else ())
+
+
+def apt_configure(root: Path) -> None:
+    """Gives the system this computer's network settings for apt."""
+    (root / "etc/dpkg/dpkg.cfg.d/test").write_text("force-unsafe-io\n", encoding="ascii")
+    configured = checked(["apt-config", "dump"]).splitlines()
+    network = [line for line in configured if line.startswith(("Acquire::http", "Acquire::https", "Acquire::Check"))]
+    (root / "etc/apt/apt.conf.d/network").write_text("\n".join(network) + "\n", encoding="utf-8")
+
+
 class Bare:
     """A Debian with nothing but git and make, and the sources in /src, as git has them or would take them. Of what was
     installed in the one before, only the downloads are kept."""
@@ -105,8 +117,7 @@ class Bare:
 
     def __init__(self, release: str):
         need_container()
-        # That of a booted machine serves for its own release, too: every Debian has a systemd.
-        system = installed_system(release, PACKAGES, UNPACKED) if release == running_release() else installed_system(release)
+        system = bootable_system(release)
         self.folder = Path(tempfile.mkdtemp(prefix="bare-", dir=CACHE))        # /tmp may be memory
         self.downloads = CACHE / f"{release}-downloads"
         self.downloads.mkdir(exist_ok=True)
@@ -117,10 +128,7 @@ class Bare:
         (root / "src").mkdir()
         checked(["sh", "-ec", 'git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$0"',
                  root / "src"], cwd=ROOT)
-        (root / "etc/dpkg/dpkg.cfg.d/test").write_text("force-unsafe-io\n", encoding="ascii")
-        configured = checked(["apt-config", "dump"]).splitlines()
-        network = [line for line in configured if line.startswith(("Acquire::http", "Acquire::https", "Acquire::Check"))]
-        (root / "etc/apt/apt.conf.d/network").write_text("\n".join(network) + "\n", encoding="utf-8")
+        apt_configure(root)
         try:
             self.run(self.PREPARE)
         except AssertionError as error:
@@ -180,9 +188,10 @@ class ControlGroup:
 
 
 class Machine:
-    """is_private: with a network of its own, that has nothing but a loopback; else it shares this computer's."""
+    """is_private: with a network of its own, that has nothing but a loopback; else it shares this computer's.
+    Without programs, the service is not installed, and the release may differ from this computer's."""
 
-    def __init__(self, folder: Path, programs: Path, is_private: bool = True, binds: tuple[Path, ...] = ()):
+    def __init__(self, folder: Path, programs: Optional[Path], is_private: bool = True, binds: tuple[Path, ...] = (), release: str = ""):
         need_container()
         self.root = folder / "root"
         self.console = folder / "console.log"
@@ -192,8 +201,9 @@ class Machine:
         self.leader = 0
         self.group = ControlGroup()
         folder.mkdir(parents=True, exist_ok=True)
-        checked(["cp", "-a", "--reflink=auto", installed_system(running_release(), PACKAGES, UNPACKED), self.root])
-        self.install(programs)
+        checked(["cp", "-a", "--reflink=auto", bootable_system(release or running_release()), self.root])
+        if programs:
+            self.install(programs)
 
     def install(self, programs: Path) -> None:
         with open(CACHE / "lock", "w", encoding="ascii") as lock:       # it may build what it installs
@@ -261,15 +271,15 @@ class Machine:
         self.group.close()
         shutil.rmtree(self.root.parent, ignore_errors=True)
 
-    def run(self, *command: Any) -> subprocess.CompletedProcess:
+    def run(self, *command: Any, seconds_max: float = 120) -> subprocess.CompletedProcess:
         """Inside, as root."""
         return subprocess.run(["nsenter", f"--target={self.leader}", "--all", "--wdns=/", "env", "-i", "LC_ALL=C.UTF-8",
                                "PATH=/usr/sbin:/usr/bin:/sbin:/bin", *map(str, command)],
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False,
-                              timeout=120)
+                              timeout=seconds_max)
 
-    def ask(self, *command: Any) -> str:
-        done = self.run(*command)
+    def ask(self, *command: Any, seconds_max: float = 120) -> str:
+        done = self.run(*command, seconds_max=seconds_max)
         if done.returncode != 0:
             raise AssertionError(f"{' '.join(map(str, command))} exited with {done.returncode}:\n{done.stdout}{done.stderr}")
         return done.stdout
