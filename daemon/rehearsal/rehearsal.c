@@ -379,7 +379,6 @@ int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until)
         if (error < 0)
                 return error;
         judge_leave_no_trail(r->stage.judge);
-        r->error = store_hurry(turn_store(r->stage.turn));
         return 0;
 }
 

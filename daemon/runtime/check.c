@@ -1,8 +1,5 @@
-/* check.c - the store is looked through after the start: a table each second, not with PostgreSQL; and its facts are
- * kept packed. */
-#include <errno.h>
+/* check.c - the store is looked through after the start: a table each second, not with PostgreSQL. */
 
-#include "base/clock.h"
 #include "base/notice.h"
 #include "runtime/maintenance.h"
 
@@ -24,37 +21,6 @@ static void check_done(void *userdata)
                            "not here, it is too large for that: closedloopctl backup checks its copy");
         else
                 notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables are sound", m->check.checked);
-}
-
-static void packing_run(void *userdata, Turn *turn, WallTime now UNUSED)
-{
-        Maintenance *m = userdata;
-        const int r = store_facts_pack(turn_store(turn), &m->packs_from);
-        m->packs_at = mono_add(clock_mono(), r == -EAGAIN ? SPAN_DAY : SPAN_MINUTE);
-        if (r == -EAGAIN)
-                notice_log(NOTICE_REPORTS_SLOW, ABOUT_NOTHING, "%s", store_error(turn_store(turn)));
-}
-
-static void packing_ask(Maintenance *m);
-
-static void packing_done(void *userdata)
-{
-        Maintenance *m = userdata;
-        m->packing_under_way = false;
-        if (m->packs_from > 0 && !m->is_stopping)
-                packing_ask(m);
-}
-
-static void packing_ask(Maintenance *m)
-{
-        m->packing_under_way = true;
-        viewer_ask(m->viewer, *m->config, (Call){ .run = packing_run, .done = packing_done, .userdata = m });
-}
-
-void maintenance_pack(Maintenance *m)
-{
-        if (!m->packing_under_way && !m->is_stopping && !mono_before(clock_mono(), m->packs_at))
-                packing_ask(m);
 }
 
 void maintenance_tick(Maintenance *m)

@@ -1,8 +1,10 @@
 /* case_codec.c - the stored form of events and steps. What is written reads back the same (promise S5). */
-#include "table.h"
+#include "store/events.h"
+#include "store/internal.h"
+#include "store/retention.h"
 
 /* [rung, occurrence, why, message, recipient, due, again]: positions, not names: there are five in each case. */
-void steps_write(StepList steps, JsonWriter *w)
+static void steps_write(StepList steps, JsonWriter *w)
 {
         json_open(w, '[');
         for (size_t i = 0; i < steps.count; i++) {
@@ -50,7 +52,7 @@ static bool step_read(const JsonValue *array, Step *ret)
         return true;
 }
 
-bool steps_read(Arena *arena, const JsonValue *array, StepList *ret)
+static bool steps_read(Arena *arena, const JsonValue *array, StepList *ret)
 {
         size_t count = json_count(array);
         if (json_type(array) != JSON_ARRAY || count > STEPS_MAX)
@@ -65,7 +67,7 @@ bool steps_read(Arena *arena, const JsonValue *array, StepList *ret)
 }
 
 /* [number, kind, who, what, due, next, asked] */
-void follow_ups_write(FollowUpList list, JsonWriter *w)
+static void follow_ups_write(FollowUpList list, JsonWriter *w)
 {
         json_open(w, '[');
         for (const FollowUp *f = list.items, *end = f + list.count; f < end; f++) {
@@ -97,7 +99,7 @@ static bool follow_up_read(const JsonValue *array, FollowUp *ret)
         return ret->who.data != NULL;
 }
 
-bool follow_ups_read(Arena *arena, const JsonValue *array, FollowUpList *ret)
+static bool follow_ups_read(Arena *arena, const JsonValue *array, FollowUpList *ret)
 {
         size_t count = json_count(array), i = 0;
         if (json_type(array) != JSON_ARRAY || count > 2 * FOLLOW_UPS_MAX)
@@ -382,3 +384,64 @@ bool case_event_read(Arena *arena, const JsonValue *o, EventKind kind, CaseEvent
         *ret = e;
         return true;
 }
+
+/* ---- as columns: JSON text, or NULL for an empty list ---- */
+
+static int steps_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        const StepList *value = member;
+        Buffer b = buffer_in(db->scratch);
+        JsonWriter w = json_writer(&b);
+        steps_write(*value, &w);
+        *ret = (BoundValue)V_TEXT(value->count == 0 ? TEXT_NONE : buffer_text(&b));
+        return 0;
+}
+
+static int steps_column_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        const JsonValue *json;
+        return !text.data || (json_read_in(arena, text, &json) == JSON_FAULT_NONE && steps_read(arena, json, member));
+}
+
+const Codec steps_codec = { steps_column_bind, steps_column_read };
+
+static int follow_ups_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        const FollowUpList *value = member;
+        Buffer b = buffer_in(db->scratch);
+        JsonWriter w = json_writer(&b);
+        follow_ups_write(*value, &w);
+        *ret = (BoundValue)V_TEXT(value->count == 0 ? TEXT_NONE : buffer_text(&b));
+        return 0;
+}
+
+static int follow_ups_column_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        const JsonValue *json;
+        return !text.data ||
+               (json_read_in(arena, text, &json) == JSON_FAULT_NONE && follow_ups_read(arena, json, member));
+}
+
+const Codec follow_ups_codec = { follow_ups_column_bind, follow_ups_column_read };
+
+static int event_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        const CaseEvent *value = member;
+        Buffer b = buffer_in(db->scratch);
+        JsonWriter w = json_writer(&b);
+        case_event_write(value, &w);
+        *ret = (BoundValue)V_TEXT(buffer_text(&b));
+        return 0;
+}
+
+static int event_column_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        const JsonValue *json;
+        return json_read_in(arena, text, &json) == JSON_FAULT_NONE &&
+               case_event_read(arena, json, ((CaseEvent *)member)->kind, member);
+}
+
+const Codec event_codec = { event_column_bind, event_column_read };

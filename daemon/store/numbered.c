@@ -1,7 +1,7 @@
 /* Texts that repeat: policies (name and version), sources and topics. An answer's row and its two unique keys would
  * hold the same long names over and over: by number, an answer costs a tenth less. There are as many as the
  * configuration ever named, so a list is enough; what was found moves to its front. */
-#include "backend.h"
+#include "store/internal.h"
 
 #include <errno.h>
 
@@ -22,10 +22,17 @@ void numbered_doubt(Store *store)
         store->policies.may_lack = store->names.may_lack = true;
 }
 
+ROW_TYPE(NUMBERED, "numbered", Numbered, { OF(Numbered, number) }, { OF(Numbered, text) }, { OF(Numbered, version) });
+STATEMENT(SQL_POLICIES, SCAN, "SELECT {numbered} FROM (SELECT number, name AS text, version FROM policy) AS kept",
+          .rows = &NUMBERED);
+STATEMENT(SQL_NAMES, SCAN,
+          "SELECT {numbered} FROM (SELECT number, text, " TYPED("0", "bigint") " AS version FROM name) AS kept",
+          .rows = &NUMBERED);
+
 static int list_read(Store *store, NumberedList *list)
 {
-        StatementId id = list == &store->policies ? STATEMENT_POLICIES : STATEMENT_NAMES;
-        int r = rows_find(store, id, NULL, store->numbered_memory, &list->items);
+        const Statement *id = list == &store->policies ? &SQL_POLICIES : &SQL_NAMES;
+        int r = rows_find(store->db, id, NULL, store->numbered_memory, &list->items);
         if (r >= 0)
                 *list = (NumberedList){ list->items, (size_t)r, (size_t)r, .is_read = true };
         return MIN_OF(r, 0);
@@ -48,29 +55,22 @@ static const Numbered *list_find(NumberedList *list, Numbered wanted)
 
 static int numbered_find(Store *store, NumberedList *list, Numbered wanted, const Numbered **ret)
 {
-        store->numbered_error = 0;
+        int r = 0;
         *ret = list_find(list, wanted);
         /* Outside a turn others may add names at any time. What is only asked ahead can do without. */
-        const bool is_outside = store->is_shared && !store->has_begun && !store->asks_first;
+        const bool is_outside = store->db->is_shared && !store->db->has_begun && !store->db->asks_first;
         if (!*ret && (!list->is_read || list->may_lack || is_outside)) {
-                store->numbered_error = list_read(store, list);
+                r = list_read(store, list);
                 *ret = list_find(list, wanted);
         }
-        return *ret ? 0 : store->numbered_error < 0 ? store->numbered_error : -ENOENT;
-}
-
-int row_unreadable(Store *store, const char *row, int64_t number)
-{
-        return store->numbered_error < 0
-                       ? store->numbered_error
-                       : store_refuse(store, -EUCLEAN, "%s %lld cannot be read back", row, (long long)number);
+        return *ret ? 0 : r < 0 ? r : -ENOENT;
 }
 
 /* A statement that adds one and gives its number. */
-static int numbered_add(Store *store, NumberedList *list, StatementId id, const BoundValue *values, Numbered new,
+static int numbered_add(Store *store, NumberedList *list, const Statement *id, const BoundValue *values, Numbered new,
                         int64_t *ret)
 {
-        int r = number_find(store, id, values, 0, ret);
+        int r = number_find(store->db, id, values, 0, ret);
         if (r < 0 || !list->is_read)
                 return r;
         list->items =
@@ -81,34 +81,49 @@ static int numbered_add(Store *store, NumberedList *list, StatementId id, const 
 
 /* ---- policies --------------------------------------------------------------------------------------------------- */
 
-int number_of_policy(Store *store, Text name, int version, int64_t *ret)
+static int number_of_policy(Store *store, Text name, int version, int64_t *ret)
 {
         const Numbered *n;
         int r = numbered_find(store, &store->policies, (Numbered){ .text = name, .version = version }, &n);
         if (r == -ENOENT)
-                return store_refuse(store, r, "policy \"" TEXT_F "\" version %d is not kept", TEXT_ARG(name), version);
+                return db_refuse(store->db, r, "policy \"" TEXT_F "\" version %d is not kept", TEXT_ARG(name), version);
         if (r >= 0)
                 *ret = n->number;
         return r;
 }
+
+STATEMENT(SQL_POLICY_ADD, KEYED,
+          "INSERT INTO policy (number, name, version, text, kept_at) "
+          "VALUES (" NEXT_NUMBER("policy") ", ?, ?, ?, ?) RETURNING number");
 
 int policy_add(Store *store, const Policy *p, WallTime now)
 {
         int64_t number;
         const BoundValue *values = VALUES(V_TEXT(p->name), V_INTEGER(p->version), V_TEXT(p->text), V_TIME(now));
         Numbered new = { .text = p->name, .version = p->version };
-        return numbered_add(store, &store->policies, STATEMENT_POLICY_ADD, values, new, &number);
+        return numbered_add(store, &store->policies, &SQL_POLICY_ADD, values, new, &number);
 }
 
-bool policy_of_number(Store *store, int64_t number, Arena *arena, Text *ret_name, int32_t *ret_version)
+static int policy_bind(Db *db, const void *row, const void *member, BoundValue *ret)
 {
-        const Numbered *n;
-        if (numbered_find(store, &store->policies, (Numbered){ .number = number }, &n) < 0)
-                return false;
-        *ret_name = arena_text(arena, n->text);
-        *ret_version = n->version;
-        return true;
+        ret->kind = BOUND_INTEGER;
+        return number_of_policy(db->userdata, *(const Text *)member, ((const Case *)row)->policy_version,
+                                &ret->integer);
 }
+
+static int policy_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row, void *member)
+{
+        Store *store = db->userdata;
+        const Numbered *n;
+        const int r = numbered_find(store, &store->policies, (Numbered){ db->driver->integer(cursor, column) }, &n);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        *(Text *)member = arena_text(arena, n->text);
+        ((Case *)row)->policy_version = n->version;
+        return 1;
+}
+
+const Codec policy_codec = { policy_bind, policy_read };
 
 /* ---- names ------------------------------------------------------------------------------------------------------ */
 
@@ -121,20 +136,30 @@ int number_of_name(Store *store, Text name, int64_t *ret)
         return r;
 }
 
+STATEMENT(SQL_NAME_ADD, KEYED, "INSERT INTO name (number, text) VALUES (" NEXT_NUMBER("name") ", ?) RETURNING number");
+
 int number_for_name(Store *store, Text name, int64_t *ret)
 {
         const Numbered unknown = { .text = name };
         int r = number_of_name(store, name, ret);
-        return r != -ENOENT
-                       ? r
-                       : numbered_add(store, &store->names, STATEMENT_NAME_ADD, VALUES(V_TEXT(name)), unknown, ret);
+        return r != -ENOENT ? r : numbered_add(store, &store->names, &SQL_NAME_ADD, VALUES(V_TEXT(name)), unknown, ret);
 }
 
-bool name_of_number(Store *store, int64_t number, Arena *arena, Text *ret)
+static int name_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
 {
-        const Numbered *n;
-        if (number != 0 && numbered_find(store, &store->names, (Numbered){ .number = number }, &n) < 0)
-                return false;
-        *ret = number == 0 ? TEXT_NONE : arena ? arena_text(arena, n->text) : n->text;
-        return true;
+        ret->kind = BOUND_INTEGER;
+        return number_for_name(db->userdata, *(const Text *)member, &ret->integer);
 }
+
+static int name_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        Store *store = db->userdata;
+        const Numbered wanted = { db->driver->integer(cursor, column) }, *n = &wanted;
+        const int r = wanted.number == 0 ? 0 : numbered_find(store, &store->names, wanted, &n);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        *(Text *)member = arena_text(arena, n->text);
+        return 1;
+}
+
+const Codec name_codec = { name_bind, name_read };

@@ -1,7 +1,9 @@
 /* A whole store goes from one database into the other: row by row, in one transaction on each side. Tables and columns are
  * taken from SQLite's own catalogue, so none can be forgotten here. */
-#include "pgsql.h"
-#include "sqlite.h"
+#include "store/transfer.h"
+#include "db/postgres.h"
+#include "db/sqlite.h"
+#include "store/schema.h"
 
 #include <errno.h>
 #include <openssl/sha.h>
@@ -40,8 +42,8 @@ static void statement_freep(sqlite3_stmt **s)
 
 static int prepare(Store *store, const char *sql, sqlite3_stmt **ret)
 {
-        int code = sqlite3_prepare_v2(store->db, sql, -1, ret, NULL);
-        return code == SQLITE_OK ? 0 : store_failed(store, code);
+        int code = sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, ret, NULL);
+        return code == SQLITE_OK ? 0 : sqlite_failed(store->db, code);
 }
 
 /* On either side. 1: it has found a row. */
@@ -49,8 +51,9 @@ static int sql_run(Store *store, const char *sql)
 {
         CLEANUP(pgsql_result_freep) PGresult *result = NULL;
         CLEANUP(statement_freep) sqlite3_stmt *s = NULL;
-        int r = store->is_shared ? pgsql_read(store, &(Query){ .sql = sql }, NULL, &result) : prepare(store, sql, &s);
-        return r < 0 ? r : s ? sqlite_driver.step(store, (Cursor *)s) : PQntuples(result) > 0;
+        int r = store->db->is_shared ? pgsql_read(store->db, &(Query){ .sql = sql }, NULL, &result)
+                                     : prepare(store, sql, &s);
+        return r < 0 ? r : s ? sqlite_driver.step(store->db, (Cursor *)s) : PQntuples(result) > 0;
 }
 
 static int shape_read(Store *file, const char *name, Arena *arena, Shape *ret)
@@ -62,7 +65,7 @@ static int shape_read(Store *file, const char *name, Arena *arena, Shape *ret)
                 return r;
         *ret = (Shape){ .name = name, .count = sqlite3_column_count(s) };
         if (ret->count > MARKS_MAX)
-                return store_refuse(file, -EUCLEAN, "the table %s is not of closedloopd", name);
+                return db_refuse(file->db, -EUCLEAN, "the table %s is not of closedloopd", name);
         for (int i = 0; i < ret->count; i++) {
                 Text type = text_from(sqlite3_column_decltype(s, i));
                 ret->nulls[i].kind = text_is(type, "INTEGER") ? BOUND_TIME
@@ -104,16 +107,16 @@ static int row_put(Walk *w, const BoundValue *row, size_t bytes)
 {
         if (w->insert) {
                 Cursor *cursor = sqlite_bind(w->insert, row);
-                int r = sqlite_driver.step(w->to, cursor);
-                sqlite_driver.done(w->to, cursor);
+                int r = sqlite_driver.step(w->to->db, cursor);
+                sqlite_driver.done(w->to->db, cursor);
                 return r;
         }
-        pgsql_send(w->to, (PgsqlRequest){ &w->shape->insert }, row);
+        pgsql_send(w->to->db, (PgsqlRequest){ &w->shape->insert }, row);
         w->queued_bytes += bytes;
         if (w->queued_bytes < QUEUED_BYTES_MAX)
                 return 0;
         w->queued_bytes = 0;
-        return pgsql_wait(w->to);
+        return pgsql_wait(w->to->db);
 }
 
 static int row_take(Walk *w, const BoundValue *row)
@@ -162,7 +165,7 @@ static int sqlite_walk(Walk *w)
 {
         CLEANUP(statement_freep) sqlite3_stmt *s = NULL;
         int r = prepare(w->from, w->shape->select, &s);
-        while (r >= 0 && (r = sqlite_driver.step(w->from, (Cursor *)s)) > 0)
+        while (r >= 0 && (r = sqlite_driver.step(w->from->db, (Cursor *)s)) > 0)
                 r = sqlite_row_take(w, s);
         return r;
 }
@@ -174,7 +177,7 @@ static int pgsql_walk(Walk *w)
                         arena_textf(w->scratch, "DECLARE whole NO SCROLL CURSOR FOR %s", w->shape->select).data);
         while (r >= 0) {
                 CLEANUP(pgsql_result_freep) PGresult *rows = NULL;
-                r = pgsql_read(w->from, &(Query){ .sql = "FETCH 128 FROM whole" }, NULL, &rows);
+                r = pgsql_read(w->from->db, &(Query){ .sql = "FETCH 128 FROM whole" }, NULL, &rows);
                 if (r >= 0 && PQntuples(rows) == 0)
                         return sql_run(w->from, "CLOSE whole");
                 for (int i = 0; r >= 0 && i < PQntuples(rows); i++)
@@ -187,10 +190,10 @@ static int table_walk(Shape *shape, Store *from, Store *to, TableProof *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         CLEANUP(statement_freep) sqlite3_stmt *insert = NULL;
-        int r = to && !to->is_shared ? prepare(to, shape->insert.sql, &insert) : 0;
+        int r = to && !to->db->is_shared ? prepare(to, shape->insert.sql, &insert) : 0;
         Walk w = { shape, from, to, insert, .scratch = scratch, .found.table = shape->name };
         if (r >= 0)
-                r = from->is_shared ? pgsql_walk(&w) : sqlite_walk(&w);
+                r = from->db->is_shared ? pgsql_walk(&w) : sqlite_walk(&w);
         *ret = w.found;
         return r;
 }
@@ -199,15 +202,15 @@ static int table_copy(Store *from, Store *to, const char *name, Arena *arena, Ta
 {
         Shape *shape = arena_new_of(arena, Shape); /* requests that are queued point here */
         TableProof back;
-        int r = shape_read(from->is_shared ? to : from, name, arena, shape);
+        int r = shape_read(from->db->is_shared ? to : from, name, arena, shape);
         if (r >= 0)
                 r = table_walk(shape, from, to, ret);
         if (r >= 0)
                 r = table_walk(shape, to, NULL, &back);
         if (r >= 0 && (back.rows != ret->rows || back.digest != ret->digest))
-                return store_refuse(to, -EUCLEAN,
-                                    "the table %s reads back other than it was written (%lld rows of %lld)", name,
-                                    (long long)back.rows, (long long)ret->rows);
+                return db_refuse(to->db, -EUCLEAN,
+                                 "the table %s reads back other than it was written (%lld rows of %lld)", name,
+                                 (long long)back.rows, (long long)ret->rows);
         return r;
 }
 
@@ -217,10 +220,10 @@ static int table_make_way(Store *to, Text name, Arena *arena)
                 return sql_run(to, arena_textf(arena, "DELETE FROM %s", name.data).data);
         int r = sql_run(to, arena_textf(arena, "SELECT 1 FROM %s LIMIT 1", name.data).data);
         return r <= 0 ? r
-                      : store_refuse(to, -EEXIST,
-                                     "it is not empty: the table %s has rows. Two stores cannot be merged; "
-                                     "take a new one, on which no closedloopd has run",
-                                     name.data);
+                      : db_refuse(to->db, -EEXIST,
+                                  "it is not empty: the table %s has rows. Two stores cannot be merged; "
+                                  "take a new one, on which no closedloopd has run",
+                                  name.data);
 }
 
 /* ---- the store -------------------------------------------------------------------------------------------------- */
@@ -234,22 +237,22 @@ static bool is_copied(Text table)
 static int shared_take(Store *shared)
 {
         int r = store_begin(shared);
-        shared->pgsql->patience = SPAN_HOUR;
+        shared->db->pgsql->patience = SPAN_HOUR;
         if (r >= 0)
                 r = sql_run(shared, "SET LOCAL idle_in_transaction_session_timeout = '10 min'");
         if (r >= 0)
                 r = sql_run(shared, "SELECT 1 FROM instance WHERE expires_at > extract(epoch FROM now()) * 1000000");
         return r <= 0 ? r
-                      : store_refuse(shared, -EBUSY,
-                                     "it is in use. Stop closedloopd on every machine; one that was "
-                                     "killed counts until store.lease is over");
+                      : db_refuse(shared->db, -EBUSY,
+                                  "it is in use. Stop closedloopd on every machine; one that was "
+                                  "killed counts until store.lease is over");
 }
 
 static int tables_copy(Transfer *t, Store *file, Store *shared, Arena *arena)
 {
         Store *from = t->is_back ? shared : file, *to = t->is_back ? file : shared;
         Text *names;
-        const int count = rows_find(file, STATEMENT_TABLES, NULL, arena, &names);
+        const int count = rows_find(file->db, &SQL_TABLES, NULL, arena, &names);
         int r = count < 0 ? count : shared_take(shared);
         if (r >= 0)
                 r = store_begin(file);
@@ -262,10 +265,11 @@ static int tables_copy(Transfer *t, Store *file, Store *shared, Arena *arena)
         for (int i = 0; i < count && r >= 0; i++)
                 if (is_copied(names[i]))
                         r = table_copy(from, to, names[i].data, arena, &t->tables[t->table_count++]);
-        shared->pgsql->has_written = !t->is_back;
+        shared->db->pgsql->has_written = !t->is_back;
         if (r >= 0)
-                r = to->driver->commit(to); /* not store_commit(): the figures in memory are those of an empty store */
-        return r >= 0 && t->is_back ? log_to_file(file) : r;
+                r = to->db->driver->commit(
+                        to->db); /* not store_commit(): the figures in memory are those of an empty store */
+        return r >= 0 && t->is_back ? log_to_file(file->db) : r;
 }
 
 static int file_transfer(Transfer *t, const char *path, Store *shared, Arena *arena)
@@ -278,8 +282,8 @@ static int file_transfer(Transfer *t, const char *path, Store *shared, Arena *ar
                 return r;
         r = tables_copy(t, file, shared, arena);
         if (r < 0)
-                t->message = file->error[0] ? arena_textf(arena, "\"%s\": %s", path, file->error)
-                                            : arena_textf(arena, "the store in PostgreSQL: %s", shared->error);
+                t->message = file->db->error[0] ? arena_textf(arena, "\"%s\": %s", path, file->db->error)
+                                                : arena_textf(arena, "the store in PostgreSQL: %s", shared->db->error);
         store_rollback(shared);
         return r;
 }

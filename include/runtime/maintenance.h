@@ -1,5 +1,4 @@
 /* maintenance.h - looks after the store while it is in use: a backup when somebody asks for one, a check of each table
- * after the start, and each minute the facts of changed cases are packed for reports. All go step by step
  * between the questions that people ask.
  * Owns:    the backup under way.
  * Called:  from the loop thread. */
@@ -25,14 +24,10 @@ typedef struct Maintenance {
         LastBackup last_backup;
         StoreCheck check, check_found; /* the latter is the viewer's until the call is done */
         bool check_under_way;
-        int64_t packs_from; /* the viewer's while a round is under way, ... */
-        MonoTime packs_at;  /* ... as is this: the next one begins no sooner */
-        bool packing_under_way;
 } Maintenance;
 
 void maintenance_load(Maintenance *m, Store *store); /* when the last backup was made */
 void maintenance_tick(Maintenance *m);               /* each second */
-void maintenance_pack(Maintenance *m);               /* every few seconds, when the viewer is woken anyway */
 void maintenance_stop(Maintenance *m);               /* a backup under way ends by itself then */
 void maintenance_end(Maintenance *m);                /* it did not end in time */
 

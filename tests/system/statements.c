@@ -3,34 +3,33 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "../../daemon/store/pgsql.h"
+#include "db/postgres.h"
+#include "store/internal.h"
 
 #define SET(name, value) "SET " name " = '" value "'; "
-#define KIND(id, kind, sql) #kind,
 
-static void set_print(Store *store, StatementId id, Text of_sqlite)
+static void set_print(Store *store, const Statement *id, Text of_sqlite)
 {
         long marks = 0;
-        for (const char *at = store->pgsql->statements[id].bare; (at = strchr(at, '$')) != NULL; at++)
+        for (const char *at = store->db->pgsql->statements[id->index].bare; (at = strchr(at, '$')) != NULL; at++)
                 marks = MAX_OF(marks, strtol(at + 1, NULL, 10));
-        const Query *q = marks > 0 ? pgsql_set_query(store->pgsql, id, (int)marks, false) : NULL;
+        const Query *q = marks > 0 ? pgsql_set_query(store->db->pgsql, id, (int)marks, false) : NULL;
         if (q)
-                printf("%s\tTURN\t%s\t%s\n", q->name, of_sqlite.data, q->sql);
+                printf("%s\tKEYED\t%s\t%s\n", q->name, of_sqlite.data, q->sql);
 }
 
 int main(void)
 {
-        static const char *const kinds[] = { STORE_STATEMENTS(KIND) };
         CLEANUP(store_freep) Store *store = store_new(&pgsql_driver, NULL);
-        pgsql_attach(store, "", NULL);
+        pgsql_attach(store->db, "", NULL);
         puts(PGSQL_PLANNING(SET));
-        for (int i = STATEMENT_ROLLBACK + 1; i < STATEMENT_MAX; i++) {
-                const Query *q = &store->pgsql->statements[i].query;
-                Text both = table_statement(store->scratch, statement_texts[i], &store->tables[i], &store->binds[i]);
-                printf("%s\t%s\t%s\t%s\n", q->name, kinds[i], sql_in(DIALECT_SQLITE, both.data, store->scratch).data,
-                       q->sql);
-                if (pgsql_set_writes((StatementId)i) || (kinds[i][0] == 'T' && text_starts(both, TEXT("SELECT "))))
-                        set_print(store, (StatementId)i, sql_in(DIALECT_SQLITE, both.data, store->scratch));
+        for (size_t i = 0; i < statement_count; i++) {
+                const Statement *s = statements[i];
+                const Text sql = statement_expand(store->db, s, DIALECT_SQLITE, store->db->scratch);
+                printf("%s\t%s\t%s\t%s\n", s->name, s->plan == PLAN_KEYED ? "KEYED" : "SCAN", sql.data,
+                       store->db->pgsql->statements[i].query.sql);
+                if (s->row_key.count > 0 || (s->plan == PLAN_KEYED && text_starts(sql, TEXT("SELECT "))))
+                        set_print(store, s, sql);
         }
         return 0;
 }

@@ -83,7 +83,7 @@ def test_both_have_the_same_tables_and_views_and_the_way_there_and_back_changes_
 
     types = {"INTEGER": "bigint", "REAL": "double precision", "TEXT": "text C", "BLOB": "bytea"}
     theirs = rows(server, "SELECT table_name, column_name, concat_ws(' ', data_type, collation_name), is_nullable = 'NO' FROM information_schema.columns "
-                          "WHERE table_schema = 'public' AND table_name NOT IN ('turn', 'turn_writer', 'case_stamp') "
+                          "WHERE table_schema = 'public' AND table_name NOT IN ('turn', 'turn_writer') "
                           "ORDER BY table_name, ordinal_position")
     with closing(sqlite3.connect(first)) as store:
         assert [row for row in theirs if not row[0].startswith("v_")] == [
@@ -157,7 +157,7 @@ def test_each_statement_of_a_turn_takes_the_indexes_that_sqlite_takes_whenever_i
                               f"'[], '), $sql${theirs}$sql$) FROM pg_prepared_statements WHERE name = '{name.removesuffix('_SET')}'); END $do$")
             elif theirs:
                 script.append(f'PREPARE "{name}" AS {theirs}')
-            if kind == "TURN" and theirs:
+            if kind == "KEYED" and theirs:
                 script.append(f'EXPLAIN (FORMAT JSON) EXECUTE "{name}"' + f"({', '.join(['NULL'] * marks)})" * (marks > 0))
                 allowed[name] = {*sqlite_ways(store, ours, marks), AS_GOOD.get(name.removesuffix("_SET"))}
     for when in "new", "empty", "filled":
@@ -226,7 +226,7 @@ def test_each_role_can_do_its_own_and_what_is_postgresqls_to_do_is_said(env: Env
     assert "migrate-store --tables" in said("doctor", "-c", daemon.config)
     migrate(owner, "--tables")
     for upgrader in owner, server.conninfo(user="postgres"):
-        server.sql("UPDATE turn SET views_hash = 0; DROP TABLE case_stamp", user="closedloop_owner")     # as before an upgrade
+        server.sql("UPDATE turn SET views_hash = 0", user="closedloop_owner")     # as before an upgrade
         assert "migrate-store --tables" in run(DAEMON, "-c", daemon.config, code=77)
         migrate(upgrader, "--tables")
     assert "has the tables of this version" in said("doctor", "-c", daemon.config)

@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "../../daemon/store/pgsql.h"
+#include "db/postgres.h"
+#include "store/internal.h"
 
 /* NULL: this run is on SQLite. */
 static inline const char *postgres_conninfo(void)

@@ -13,7 +13,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "../../daemon/store/sqlite.h"
+#include "db/sqlite.h"
+#include "store/schema.h"
+#include "store/store.h"
 #include "postgres_sample.h"
 
 /* ---- a store for each test -------------------------------------------------------------------------------------- */
@@ -55,7 +57,7 @@ static UNUSED int make_folder(void **state UNUSED)
 
 static UNUSED int take_folder(void **state UNUSED)
 {
-        static const char *const suffixes[] = { "", "-wal", "-shm", "-journal", ".ballast" };
+        static const char *const suffixes[] = { "", "-wal", "-shm", "-journal", ".ballast", ".schema-1.bak", ".schema-3.bak" };
         store = store_free(store);
         for (size_t i = 0; i < COUNT_OF(suffixes); i++) {
                 char file[128];
@@ -183,11 +185,11 @@ static UNUSED int64_t query(const char *sql)
         sqlite3_stmt *s;
         if (postgres_conninfo()) {
                 CLEANUP(pgsql_result_freep) PGresult *found = NULL;
-                assert_int_equal(pgsql_read(store, &(Query){ .sql = sql }, NULL, &found), 0);
+                assert_int_equal(pgsql_read(store->db, &(Query){ .sql = sql }, NULL, &found), 0);
                 assert_true(PQntuples(found) > 0);
                 return pgsql_integer(found, 0, 0);
         }
-        assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, &s, NULL), SQLITE_OK);
         assert_int_equal(sqlite3_step(s), SQLITE_ROW);
         int64_t value = sqlite3_column_int64(s, 0);
         (void)sqlite3_finalize(s);
@@ -197,8 +199,8 @@ static UNUSED int64_t query(const char *sql)
 /* Past the store's statements, on its connection. */
 static UNUSED int sql_run(Store *on, const char *sql)
 {
-        return postgres_conninfo() ? pgsql_read(on, &(Query){ .sql = sql_in(DIALECT_PGSQL, sql, arena).data }, NULL, NULL)
-                                   : sqlite3_exec(on->db, sql_in(DIALECT_SQLITE, sql, arena).data, NULL, NULL, NULL);
+        return postgres_conninfo() ? pgsql_read(on->db, &(Query){ .sql = sql_in(DIALECT_PGSQL, sql, arena).data }, NULL, NULL)
+                                   : sqlite3_exec(on->db->sqlite->handle, sql_in(DIALECT_SQLITE, sql, arena).data, NULL, NULL, NULL);
 }
 
 static UNUSED CaseEvent sample_event(void)

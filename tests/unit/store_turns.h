@@ -73,7 +73,7 @@ static UNUSED void table_dump(Buffer *b, const char *table)
 {
         sqlite3_stmt *s;
         Text sql = arena_textf(b->arena, "SELECT * FROM %s ORDER BY 1, 2", table);
-        assert_int_equal(sqlite3_prepare_v2(store->db, sql.data, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql.data, -1, &s, NULL), SQLITE_OK);
         while (sqlite3_step(s) == SQLITE_ROW) {
                 buffer_putf(b, "%s", table);
                 for (int i = 0; i < sqlite3_column_count(s); i++) {
@@ -92,7 +92,7 @@ static UNUSED Text store_dump(Arena *in)
         Buffer b = buffer_in(in);
         sqlite3_stmt *s;
         const char *sql = "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name";
-        assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, &s, NULL), SQLITE_OK);
         while (sqlite3_step(s) == SQLITE_ROW)
                 table_dump(&b, (const char *)sqlite3_column_text(s, 0));
         assert_int_equal(sqlite3_finalize(s), SQLITE_OK);

@@ -18,7 +18,8 @@ static void start(void)
         Text message;
         turn = turn_free(turn);
         assert_int_equal(open_at(path), 0);
-        assert_int_equal(sqlite3_exec(store->db, "PRAGMA synchronous = OFF", NULL, NULL, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_exec(store->db->sqlite->handle, "PRAGMA synchronous = OFF", NULL, NULL, NULL),
+                         SQLITE_OK);
         assert_int_equal(turn_new(store, arena, &turn, &message), 0);
         assert_int_equal(turn_adopt(turn, config, now, arena, &message), 0);
 }
@@ -65,9 +66,9 @@ static int settle(void)
 {
         int most = 0;
         for (bool has_more = true; has_more;) {
-                int before = sqlite3_total_changes(store->db);
+                int before = sqlite3_total_changes(store->db->sqlite->handle);
                 has_more = run(batch_new(config));
-                most = MAX_OF(most, sqlite3_total_changes(store->db) - before);
+                most = MAX_OF(most, sqlite3_total_changes(store->db->sqlite->handle) - before);
         }
         return most;
 }
@@ -199,10 +200,10 @@ static void it_is_not_done_while_somebody_reads_what_was_before(void **state UNU
 static int64_t database_steps(void)
 {
         int64_t steps = 0;
-        for (int i = 0; i < STATEMENT_MAX; i++)
-                steps += store->statements[i]
-                                 ? sqlite3_stmt_status(store->statements[i], SQLITE_STMTSTATUS_VM_STEP, true)
-                                 : 0;
+        for (int i = 0; i < STATEMENTS_MAX; i++)
+                steps += store->db->sqlite->statements[i] ? sqlite3_stmt_status(store->db->sqlite->statements[i],
+                                                                                SQLITE_STMTSTATUS_VM_STEP, true)
+                                                          : 0;
         return steps;
 }
 

@@ -84,7 +84,7 @@ static void a_turn_knows_whether_others_have_written(void **state UNUSED)
         assert_int_equal(word_write(other, "a"), 0);
         assert_false(others_wrote(other));
         assert_true(others_wrote(store));
-        pgsql_disconnect(store->pgsql);
+        pgsql_disconnect(store->db->pgsql);
         assert_true(others_wrote(store));
 }
 
@@ -112,9 +112,9 @@ static void stall(bool is_in_pipeline)
 {
         begin();
         assert_int_equal(store_meta_set(store, "stalled", TEXT("x")), 0);
-        assert_int_equal(is_in_pipeline ? PQflush(store->pgsql->connection) : pgsql_wait(store), 0);
+        assert_int_equal(is_in_pipeline ? PQflush(store->db->pgsql->connection) : pgsql_wait(store->db), 0);
         pgsql_stall.us = 300 * 1000;
-        pgsql_disconnect(other->pgsql);
+        pgsql_disconnect(other->db->pgsql);
         assert_int_equal(PATIENTLY(word_write(other, "waiter")), 0);
         pgsql_stall = SPAN_MINUTE;
         assert_int_equal(store_end(store, 0), -ENOTCONN);
@@ -168,7 +168,7 @@ static void an_error_that_nobody_looked_at_still_ends_the_transaction(void **sta
 static void a_silent_network_is_given_up_on(void **state UNUSED)
 {
         proxy.is_silent = true;
-        store->pgsql->patience.us = 1;
+        store->db->pgsql->patience.us = 1;
         assert_int_equal(word_write(store, "a"), -ENOTCONN);
         assert_says(store_error(store), "has not answered");
         proxy.is_silent = false;
@@ -291,7 +291,7 @@ static void a_batch_in_doubt_that_was_not_committed_happens_later(void **state)
 
 static int64_t trips_since(int64_t *before)
 {
-        int64_t trips = store->pgsql->round_trips - *before;
+        int64_t trips = store->db->pgsql->round_trips - *before;
         *before += trips;
         return trips;
 }
@@ -313,7 +313,7 @@ static int64_t trips_of_strangers(Scene *s, size_t count)
                 assert_int_equal(judge_record(s->judge, s->config, source, &place, json, TUESDAY, answer, &why),
                                  JUDGED_SATISFIED);
         }
-        int64_t so_far = store->pgsql->round_trips;
+        int64_t so_far = store->db->pgsql->round_trips;
         assert_int_equal(batch_run(s, batch), 0);
         (void)batch_free(batch);
         return trips_since(&so_far);
@@ -337,7 +337,7 @@ static Trips trips_of(size_t count, bool links_cases)
                 ((Scene *)s)->offset = 1 + (int64_t)(i % count);
                 batch_answer(s, batches[1 + i / count], TUESDAY);
         }
-        int64_t so_far = store->pgsql->round_trips;
+        int64_t so_far = store->db->pgsql->round_trips;
         assert_int_equal(batch_run(s, batches[1]), 0);
         trips.answers = trips_since(&so_far);
         assert_int_equal(batches[1]->delivery_count, count);

@@ -1,4 +1,4 @@
-#include "../../daemon/store/table.h"
+#include "store/views.h"
 #include "store_sample.h"
 
 #include <errno.h>
@@ -219,14 +219,14 @@ static void a_view_that_has_changed_is_made_again(void **state UNUSED)
 static int make_analyst(void **state)
 {
         int r = make_memory(state);
-        return r < 0 ? r : sqlite3_exec(store->db, "PRAGMA trusted_schema = ON", NULL, NULL, NULL);
+        return r < 0 ? r : sqlite3_exec(store->db->sqlite->handle, "PRAGMA trusted_schema = ON", NULL, NULL, NULL);
 }
 
 static void assert_value(const char *sql, const char *expected)
 {
         sqlite3_stmt *s;
-        if (sqlite3_prepare_v2(store->db, sql, -1, &s, NULL) != SQLITE_OK)
-                fail_msg("%s: %s", sql, sqlite3_errmsg(store->db));
+        if (sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, &s, NULL) != SQLITE_OK)
+                fail_msg("%s: %s", sql, sqlite3_errmsg(store->db->sqlite->handle));
         assert_int_equal(sqlite3_step(s), SQLITE_ROW);
         const char *value = (const char *)sqlite3_column_text(s, 0);
         if (!value || strcmp(value, expected) != 0)
@@ -417,7 +417,7 @@ static void every_column_of_every_view_is_documented_in_order(void **state UNUSE
                         continue;
                 Text sql = arena_textf(arena, "SELECT * FROM %s", t->view);
                 sqlite3_stmt *s;
-                assert_int_equal(sqlite3_prepare_v2(store->db, sql.data, -1, &s, NULL), SQLITE_OK);
+                assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql.data, -1, &s, NULL), SQLITE_OK);
                 for (int i = 0; i < sqlite3_column_count(s); i++) {
                         assert_true(store_view_column(index++, &column));
                         assert_string_equal(column.view, t->view);
@@ -491,12 +491,12 @@ static void every_text_that_is_stored_says_whether_it_is_personal(void **state U
                           "WHERE t.type = 'table' AND c.type NOT IN ('INTEGER', 'REAL')";
         sqlite3_stmt *s;
         int personal = 0;
-        assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, &s, NULL), SQLITE_OK);
         while (sqlite3_step(s) == SQLITE_ROW) {
                 const char *table = (const char *)sqlite3_column_text(s, 0);
                 const char *column = (const char *)sqlite3_column_text(s, 1);
                 if (privacy_of(table, column) == PRIVACY_UNSAID)
-                        fail_msg("%s.%s: say OURS or PERSONAL in daemon/store/column_tbl.h", table, column);
+                        fail_msg("%s.%s: say OURS or PERSONAL in daemon/store/schema/tables.c", table, column);
                 personal += privacy_of(table, column) == PRIVACY_PERSONAL;
         }
         (void)sqlite3_finalize(s);
@@ -514,7 +514,7 @@ static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
         };
         for (const Table *t = store_tables; t->name; t++) {
                 const Beside *b = store_besides;
-                while (b->what && store->tables[b->find] != t)
+                while (b->what && statement_table(store->db, b->find) != t)
                         b++;
                 for (const Column *c = t->columns; c < t->columns + t->count; c++) {
                         Text name = arena_textf(arena, "%s.%s", t->name, c->name);

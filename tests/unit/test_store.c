@@ -633,7 +633,7 @@ static void events_to_be_published_are_numbered_once_and_those_of_a_case_stand_t
         }
         assert_int_equal(store_events_out(store, 1, 1, arena, &rows), 1);
         assert_int_equal(rows[0].row, 3);
-        store->event_out_last = 0; /* as after a start */
+        store->db->sequence = 0; /* as after a start */
         assert_int_equal(store_events_out_trim(store, 4), 0);
         commit();
         begin();
@@ -655,14 +655,14 @@ static bool step_walks(const char *sql, const char *step)
                strcmp(step, "SCAN pending") != 0 && !takes_first;
 }
 
-static void assert_no_walk(StatementId id)
+static void assert_no_walk(const Statement *id)
 {
-        assert_int_equal(sqlite_compile(store, id), 0);
-        const char *sql = sqlite3_sql(store->statements[id]);
+        assert_int_equal(sqlite_compile(store->db, id), 0);
+        const char *sql = sqlite3_sql(store->db->sqlite->statements[id->index]);
         bool scans = false, sorts = false;
         sqlite3_stmt *s;
         Text explain = arena_textf(arena, "EXPLAIN QUERY PLAN %s", sql);
-        assert_int_equal(sqlite3_prepare_v2(store->db, explain.data, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, explain.data, -1, &s, NULL), SQLITE_OK);
         while (sqlite3_step(s) == SQLITE_ROW) {
                 const char *step = (const char *)sqlite3_column_text(s, 3);
                 if (step_walks(sql, step))
@@ -697,11 +697,9 @@ static void an_owner_finds_the_most_urgent_of_their_cases_also_after_a_hand_over
 
 static void no_statement_of_a_turn_walks_through_a_table(void **state UNUSED)
 {
-#define IS_OF_A_TURN(id, kind, sql) [STATEMENT_##id] = sizeof(#kind) == sizeof("TURN") && #kind[0] == 'T',
-        static const bool of_a_turn[STATEMENT_MAX] = { STORE_STATEMENTS(IS_OF_A_TURN) };
-        for (int id = 0; id < STATEMENT_MAX; id++)
-                if (of_a_turn[id] && id != STATEMENT_BEGIN && id != STATEMENT_COMMIT && id != STATEMENT_ROLLBACK)
-                        assert_no_walk((StatementId)id);
+        for (size_t i = 0; i < statement_count; i++)
+                if (statements[i]->plan == PLAN_KEYED)
+                        assert_no_walk(statements[i]);
 }
 
 static void every_statement_is_reset_before_a_function_returns(void **state UNUSED)
@@ -714,8 +712,8 @@ static void every_statement_is_reset_before_a_function_returns(void **state UNUS
         assert_int_equal(store_case_load(store, 99, arena, &found), -ENOENT);
         commit();
         (void)counts_at(NOON);
-        for (int id = 0; id < STATEMENT_MAX; id++)
-                assert_false(sqlite3_stmt_busy(store->statements[id]));
+        for (size_t i = 0; i < statement_count; i++)
+                assert_false(sqlite3_stmt_busy(store->db->sqlite->statements[i]));
 }
 
 int main(void)

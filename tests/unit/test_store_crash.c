@@ -29,7 +29,7 @@ static int turns_until_the_power_fails(void)
                 r = turn_add(from);
                 promised = r < 0 ? promised : from + turn_answers;
                 if (r == 0 && crash_random(4) == 0)
-                        r = log_to_file(store);
+                        r = log_to_file(store->db);
         }
         return r;
 }
@@ -93,7 +93,8 @@ static void a_store_that_does_not_sync_is_caught(void **state UNUSED)
                 crash_random_state = seed;
                 promised = 0;
                 assert_int_equal(open_at(path), 0);
-                assert_int_equal(sqlite3_exec(store->db, "PRAGMA synchronous = OFF", NULL, NULL, NULL), SQLITE_OK);
+                assert_int_equal(sqlite3_exec(store->db->sqlite->handle, "PRAGMA synchronous = OFF", NULL, NULL, NULL),
+                                 SQLITE_OK);
                 crash_disk_plan(100 + (int64_t)crash_random(100));
                 (void)!turns_until_the_power_fails();
                 store = store_free(store);

@@ -61,7 +61,8 @@ static int run_turns(Run *run)
                 r = run_turn(run, from);
                 if (r < 0)
                         return r;
-                store->log_frames += from == CHECKPOINT_AFTER * turn_answers ? 1000 : 0; /* as if it had been long */
+                store->db->sqlite->log_frames +=
+                        from == CHECKPOINT_AFTER * turn_answers ? 1000 : 0; /* as if it had been long */
                 r = store_checkpoint(store);
                 if (r < 0 && r != -ENOSPC)
                         return r;

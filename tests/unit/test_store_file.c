@@ -215,7 +215,7 @@ static void a_full_disk_is_told_and_leaves_everything_readable(void **state UNUS
         assert_int_equal(turn_add(0), 0);
         int64_t offset = turn_answers, pages = query("PRAGMA page_count");
         Text sql = arena_textf(arena, "PRAGMA max_page_count = %lld", (long long)pages + 3);
-        assert_int_equal(sqlite3_exec(store->db, sql.data, NULL, NULL, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_exec(store->db->sqlite->handle, sql.data, NULL, NULL, NULL), SQLITE_OK);
         int r = 0;
         for (; r == 0 && offset < 10000; offset += turn_answers)
                 r = turn_add(offset);
@@ -332,17 +332,17 @@ static void a_long_log_goes_into_the_file_by_itself_and_when_idle(void **state U
         assert_int_equal(store_checkpoint(store), 0);
         int64_t offset = 0;
         int before = 0;
-        for (; store->log_frames >= before; offset += turn_answers) {
-                before = store->log_frames;
+        for (; store->db->sqlite->log_frames >= before; offset += turn_answers) {
+                before = store->db->sqlite->log_frames;
                 assert_int_equal(turn_add(offset), 0);
         }
         assert_in_range(before, 3900, 4000); /* forced */
-        while (store->log_frames < 1000) {
+        while (store->db->sqlite->log_frames < 1000) {
                 assert_int_equal(turn_add(offset), 0);
                 offset += turn_answers;
         }
         assert_int_equal(store_checkpoint(store), 0);
-        assert_int_equal(store->log_frames, 0);
+        assert_int_equal(store->db->sqlite->log_frames, 0);
         assert_sound();
 }
 

@@ -1,7 +1,4 @@
 #include <pthread.h>
-#include <signal.h>
-#include <sys/resource.h>
-#include <sys/vfs.h>
 
 #include "store/id.h"
 #include "store_turns.h"
@@ -49,7 +46,8 @@ static void it_sees_what_was_committed_when_it_began_and_nothing_later(void **st
 
 static void it_cannot_write(void **state UNUSED)
 {
-        assert_int_equal(sqlite3_exec(reader->db, "DELETE FROM cases", NULL, NULL, NULL), SQLITE_READONLY);
+        assert_int_equal(sqlite3_exec(reader->db->sqlite->handle, "DELETE FROM cases", NULL, NULL, NULL),
+                         SQLITE_READONLY);
         assert_int_equal(store_meta_set(reader, "a", TEXT("x")), -EROFS);
 }
 
@@ -63,11 +61,11 @@ static void a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards(v
                 assert_int_equal(turn_add(offset += turn_answers), 0);
         assert_int_equal(cases_seen(), turn_answers);
         assert_int_equal(store_commit(reader), 0);
-        int during = store->log_copied + store->log_frames;
-        assert_int_equal(log_to_file(store), 0);
+        int during = store->db->sqlite->log_copied + store->db->sqlite->log_frames;
+        assert_int_equal(log_to_file(store->db), 0);
         assert_int_equal(turn_add(offset += turn_answers), 0);
         assert_true(during > 4000);
-        assert_true(store->log_copied + store->log_frames < 100);
+        assert_true(store->db->sqlite->log_copied + store->db->sqlite->log_frames < 100);
         assert_sound();
 }
 
@@ -81,10 +79,10 @@ static void an_interrupted_look_is_no_damage(void **state UNUSED)
 {
         sqlite3_stmt *s;
         const char *endless = "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT sum(i) FROM n";
-        assert_int_equal(sqlite3_prepare_v2(reader->db, endless, -1, &s, NULL), SQLITE_OK);
-        sqlite3_progress_handler(reader->db, 1000, interrupted, NULL);
-        assert_int_equal(store_failed(reader, sqlite3_step(s)), -ECANCELED);
-        sqlite3_progress_handler(reader->db, 0, NULL, NULL);
+        assert_int_equal(sqlite3_prepare_v2(reader->db->sqlite->handle, endless, -1, &s, NULL), SQLITE_OK);
+        sqlite3_progress_handler(reader->db->sqlite->handle, 1000, interrupted, NULL);
+        assert_int_equal(sqlite_failed(reader->db, sqlite3_step(s)), -ECANCELED);
+        sqlite3_progress_handler(reader->db->sqlite->handle, 0, NULL, NULL);
         assert_int_equal(sqlite3_finalize(s), SQLITE_INTERRUPT);
         assert_int_equal(store_failure(store), 0);
 }
@@ -113,10 +111,10 @@ static void a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage(v
         assert_int_equal(store_failure(store), 0);
 }
 
-/* ---- packed facts ----------------------------------------------------------------------------------------------- */
+/* ---- facts ------------------------------------------------------------------------------------------------------ */
 
 enum {
-        MANY = 6000 /* more than a shelf keeps in memory */
+        MANY = 6000 /* more than one fetch from PostgreSQL */
 };
 
 static void sql_do(const char *sql)
@@ -124,7 +122,7 @@ static void sql_do(const char *sql)
         if (postgres_conninfo())
                 (void)postgres_ask(sql, NULL);
         else
-                assert_int_equal(sqlite3_exec(store->db, sql, NULL, NULL, NULL), SQLITE_OK);
+                assert_int_equal(sqlite3_exec(store->db->sqlite->handle, sql, NULL, NULL, NULL), SQLITE_OK);
 }
 
 #define IF(number, then, otherwise) "CASE WHEN " number " <> 0 THEN " then " ELSE " otherwise " END"
@@ -182,112 +180,14 @@ static uint64_t facts_hash(Store *of, WallTime from, WallTime until)
         return text_hash(buffer_text(&b));
 }
 
-static int questions, blocks_read;
-
-static Cursor *counted_ask(Store *of, StatementId id, const BoundValue *marks, bool is_long)
+static void assert_reader_agrees(WallTime from, WallTime until)
 {
-        questions++;
-        if (id == STATEMENT_FACTS)
-                blocks_read +=
-                        (int)MIN_OF(marks[3].integer / BLOCK_CASES - marks[2].integer / BLOCK_CASES + 1, (int64_t)MANY);
-        return store->driver->ask(of, id, marks, is_long);
-}
-
-/* The writer has no shelf: it reads the rows. Gives of how many blocks the reader had to. */
-static int reader_agrees(WallTime from, WallTime until)
-{
-        static Driver counting;
-        counting = *store->driver;
-        counting.ask = counted_ask;
-        reader->driver = &counting;
-        questions = blocks_read = 0;
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(facts_hash(reader, from, until), facts_hash(store, from, until));
         store_rollback(reader);
-        return blocks_read;
 }
 
-#define BLOCKS_READ() reader_agrees(WALL_NONE, WALL_NONE)
-
-static int round_make(void)
-{
-        int r;
-        int64_t next = 0;
-        do {
-                assert_int_equal(store_begin(reader), 0);
-                r = store_facts_pack(reader, &next);
-                store_rollback(reader);
-        } while (next > 0);
-        return r;
-}
-
-static void packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read_again(void **state UNUSED)
-{
-        static const char *const changes[] = {
-                "UPDATE cases SET value = 17 WHERE number = 256",
-                "UPDATE cases SET cause = NULL WHERE number = 511",
-                "DELETE FROM cases WHERE number = 700",
-                "INSERT INTO cases SELECT * FROM gone; DROP TABLE gone",
-        };
-        many_cases_add();
-        sql_do("CREATE TABLE gone AS SELECT * FROM cases WHERE number = 700");
-        assert_true(BLOCKS_READ() > MANY / BLOCK_CASES);
-        assert_true(questions < MANY / BLOCK_CASES / 2); /* each may be a way across the network */
-        assert_int_equal(BLOCKS_READ(), 0);
-        assert_true(questions < MANY / BLOCK_CASES / 2);
-        for (int from = 250; from < 260; from++)
-                assert_int_equal(reader_agrees(noon_plus(from), noon_plus(2 * from + 5)), 0);
-        for (size_t i = 0; i < COUNT_OF(changes); i++) {
-                sql_do(changes[i]);
-                assert_int_equal(BLOCKS_READ(), 1);
-                assert_int_equal(BLOCKS_READ(), 0);
-        }
-        sql_do("UPDATE cases SET score = 3");
-        assert_int_equal(round_make(), 0);
-        assert_int_equal(BLOCKS_READ(), 0);
-}
-
-static void what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it(void **state UNUSED)
-{
-        many_cases_add();
-        const uint64_t before = facts_hash(store, WALL_NONE, WALL_NONE);
-        sql_do("BEGIN; UPDATE cases SET value = 17 WHERE number = 1");
-        assert_int_equal(store_begin(reader), 0);
-        assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
-        sql_do("COMMIT");
-        assert_int_equal(facts_hash(reader, WALL_NONE, WALL_NONE), before);
-        store_rollback(reader);
-        assert_int_equal(BLOCKS_READ(), 1);
-        assert_int_not_equal(facts_hash(store, WALL_NONE, WALL_NONE), before);
-}
-
-/* As when a standby takes over that lacks the last commit. */
-static void what_was_packed_is_not_used_when_the_database_has_gone_back(void **state UNUSED)
-{
-        many_cases_add();
-        sql_do("CREATE TABLE stamps AS TABLE case_stamp");
-        sql_do("UPDATE cases SET our_delay = our_delay + 1 WHERE number = 1");
-        assert_int_equal(round_make(), 0);
-        sql_do("UPDATE cases SET our_delay = our_delay - 1 WHERE number = 1;"
-               "DELETE FROM case_stamp; INSERT INTO case_stamp TABLE stamps; DROP TABLE stamps");
-        assert_int_equal(BLOCKS_READ(), 1);
-}
-
-static void a_change_by_hand_is_seen_and_holds_up_no_turn_at_the_case_beside_it(void **state UNUSED)
-{
-        many_cases_add();
-        assert_int_equal(round_make(), 0);
-        sql_do("BEGIN; SET LOCAL search_path = ''; UPDATE public.cases SET value = 17 WHERE number = 1");
-        assert_int_equal(postgres_ask("SELECT current_schema IS NULL", NULL), true);
-        begin();
-        assert_int_equal(store_contact_sample(store, 2, NOON), 0);
-        commit();
-        assert_int_equal(BLOCKS_READ(), 1);
-        sql_do("COMMIT");
-        assert_int_equal(BLOCKS_READ(), 1);
-}
-
-/* Each commit moves something from one block to another. */
+/* Each commit moves something from one case to another. */
 static void *values_move(void *is_done)
 {
         for (int i = 0; i < 300; i++) {
@@ -325,78 +225,7 @@ static void a_walk_sees_one_moment_however_much_is_written_beside_it(void **stat
         }
         assert_int_equal(pthread_join(writer, NULL), 0);
         assert_int_equal(wrong, 0);
-        (void)BLOCKS_READ();
-}
-
-static void no_statement_changes_cases_unseen(void **state UNUSED)
-{
-        for (StatementId id = 0; id < STATEMENT_MAX; id++)
-                assert_true(!strstr(statement_texts[id], "DELETE FROM cases") &&
-                            !strstr(statement_texts[id], "REPLACE INTO cases") &&
-                            !strstr(statement_texts[id], "REPLACE cases"));
-}
-
-/* -1: there is none. */
-static int shelf_file(void)
-{
-        for (int fd = 0; fd < 256; fd++) {
-                char name[512] = "";
-                if (readlink(arena_textf(arena, "/proc/self/fd/%d", fd).data, name, sizeof(name) - 1) > 0 &&
-                    strstr(name, "/etilqs_") && strstr(name, " (deleted)"))
-                        return fd;
-        }
-        return -1;
-}
-
-static void the_shelf_tells_nothing_and_damage_to_it_changes_no_figure(void **state UNUSED)
-{
-        many_cases_add();
-        assert_int_equal(round_make(), 0);
-        const int fd = shelf_file();
-        char *bytes = arena_alloc(arena, 4 << 20);
-        const ssize_t len = pread(fd, bytes, 4 << 20, 0);
-        assert_true(len > 500000);
-        assert_null(memmem(bytes, (size_t)len, "her cellar", 10));
-        for (off_t at = 30000; at < len; at += 50021)
-                assert_int_equal(pwrite(fd, "damage", 6, at), 6);
-        assert_true(BLOCKS_READ() > 0);
-        assert_int_equal(ftruncate(fd, 20000), 0);
-        (void)BLOCKS_READ();
-        assert_int_equal(store_failure(store), 0);
-}
-
-static void without_room_for_the_shelf_rows_are_read_until_a_round_finds_some(void **state UNUSED)
-{
-        struct rlimit before;
-        many_cases_add();
-        assert_int_equal(getrlimit(RLIMIT_FSIZE, &before), 0);
-        (void)signal(SIGXFSZ, SIG_IGN);
-        assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 100000, before.rlim_max }), 0);
-        const int r = round_make();
-        assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
-        assert_int_equal(r, -EAGAIN);
-        assert_true(BLOCKS_READ() > MANY / BLOCK_CASES);
-        assert_int_equal(shelf_file(), -1);
-        assert_int_equal(store_failure(store), 0);
-        assert_int_equal(round_make(), 0);
-        assert_int_equal(BLOCKS_READ(), 0);
-}
-
-static int nearly_full(const char *name, struct statfs *ret)
-{
-        assert_string_equal(name, postgres_conninfo() ? getenv("TMPDIR") : path);
-        *ret = (struct statfs){ .f_bsize = 4096, .f_bavail = 10000 };
-        return 0;
-}
-
-static void the_last_room_on_the_disk_is_left_to_the_store(void **state UNUSED)
-{
-        many_cases_add();
-        assert_int_equal(round_make(), 0);
-        store_statfs = nearly_full;
-        const int given_back = round_make(), file = shelf_file(), not_taken = round_make();
-        store_statfs = statfs;
-        assert_true(given_back == -EAGAIN && file == -1 && not_taken == -EAGAIN && shelf_file() == -1);
+        assert_reader_agrees(WALL_NONE, WALL_NONE);
 }
 
 static void a_row_that_cannot_be_read_fails_only_its_own_period(void **state UNUSED)
@@ -404,9 +233,8 @@ static void a_row_that_cannot_be_read_fails_only_its_own_period(void **state UNU
         int room = MANY;
         many_cases_add();
         sql_do("UPDATE cases SET outcome = 'unheard of' WHERE number = 302");
-        assert_int_equal(round_make(), 0);
-        assert_int_equal(reader_agrees(noon_plus(303), WALL_NONE), 2); /* its block: as a whole, then that period */
-        assert_int_equal(reader_agrees(noon_plus(290), noon_plus(302)), 2);
+        assert_reader_agrees(noon_plus(303), WALL_NONE);
+        assert_reader_agrees(noon_plus(290), noon_plus(302));
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_take, &room)), -EUCLEAN);
 }
@@ -423,37 +251,26 @@ static void what_a_visit_cannot_read_is_not_passed_over(void **state UNUSED)
         assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_refuse, NULL)), -EUCLEAN);
 }
 
-static void a_round_that_was_broken_off_is_made_again(void **state UNUSED)
-{
-        int64_t next = 0;
-        many_cases_add();
-        assert_int_equal(store_begin(reader), 0);
-        store_interrupt(reader);
-        assert_int_equal(store_end(reader, store_facts_pack(reader, &next)), -ECANCELED);
-        assert_int_equal(round_make(), 0);
-        assert_int_equal(BLOCKS_READ(), 0);
-}
-
 static int fact_interrupt(const Fact *fact UNUSED, void *count)
 {
         store_interrupt(reader);
         return ++*(int *)count;
 }
 
-static void an_interrupt_ends_a_walk_with_its_block(void **state UNUSED)
+static void an_interrupt_ends_a_walk(void **state UNUSED)
 {
         int count = 0;
         many_cases_add();
         assert_int_equal(store_begin(reader), 0);
         assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_interrupt, &count)),
                          -ECANCELED);
-        assert_in_range(count, 1, BLOCK_CASES);
-        (void)BLOCKS_READ();
+        assert_int_equal(count, 1);
+        assert_reader_agrees(WALL_NONE, WALL_NONE);
 }
 
 static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSED)
 {
-        assert_int_equal(store_damaged(reader, "row %d is missing", 7), -EUCLEAN);
+        assert_int_equal(db_damaged(reader->db, "row %d is missing", 7), -EUCLEAN);
         assert_int_equal(store_failure(store), -EUCLEAN);
         assert_string_equal(store_error(store), "row 7 is missing");
         assert_int_equal(store_begin(store), -EUCLEAN);
@@ -488,30 +305,17 @@ int main(void)
                 BESIDE(a_look_forgets_nothing_that_operators_are_just_told),
                 BESIDE(a_walk_visits_each_case_once_and_one_that_is_given_up_is_no_damage),
                 BESIDE(damage_that_one_connection_meets_ends_all_writing),
-                BESIDE(packed_facts_are_those_of_the_rows_and_only_what_has_changed_is_read_again),
-                BESIDE(what_was_packed_before_a_commit_could_be_seen_is_not_used_after_it),
                 BESIDE(a_walk_sees_one_moment_however_much_is_written_beside_it),
-                BESIDE(the_shelf_tells_nothing_and_damage_to_it_changes_no_figure),
-                BESIDE(without_room_for_the_shelf_rows_are_read_until_a_round_finds_some),
-                BESIDE(the_last_room_on_the_disk_is_left_to_the_store),
                 BESIDE(a_row_that_cannot_be_read_fails_only_its_own_period),
                 BESIDE(what_a_visit_cannot_read_is_not_passed_over),
-                BESIDE(a_round_that_was_broken_off_is_made_again),
-                BESIDE(an_interrupt_ends_a_walk_with_its_block),
+                BESIDE(an_interrupt_ends_a_walk),
         };
         const struct CMUnitTest of_sqlite[] = {
                 BESIDE(it_cannot_write),
                 BESIDE(a_long_look_holds_up_no_turn_and_the_log_is_short_again_afterwards),
-                BESIDE(no_statement_changes_cases_unseen),
                 BESIDE(an_interrupted_look_is_no_damage),
         };
-        const struct CMUnitTest of_postgresql[] = {
-                BESIDE(what_was_packed_is_not_used_when_the_database_has_gone_back),
-                BESIDE(a_change_by_hand_is_seen_and_holds_up_no_turn_at_the_case_beside_it),
-        };
-        (void)unsetenv("SQLITE_TMPDIR");
-        (void)setenv("TMPDIR", "/tmp", true); /* where the shelf's file is then; SQLite looks only once */
+
         int failed = cmocka_run_group_tests(tests, NULL, NULL);
-        return failed + (postgres_conninfo() ? cmocka_run_group_tests(of_postgresql, NULL, NULL)
-                                             : cmocka_run_group_tests(of_sqlite, NULL, NULL));
+        return failed + (postgres_conninfo() ? 0 : cmocka_run_group_tests(of_sqlite, NULL, NULL));
 }

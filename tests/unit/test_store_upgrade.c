@@ -56,7 +56,7 @@ static Text schema_text(void)
         sqlite3_stmt *s;
         Buffer b = buffer_in(arena);
         const char *sql = "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type, name";
-        assert_int_equal(sqlite3_prepare_v2(store->db, sql, -1, &s, NULL), SQLITE_OK);
+        assert_int_equal(sqlite3_prepare_v2(store->db->sqlite->handle, sql, -1, &s, NULL), SQLITE_OK);
         while (sqlite3_step(s) == SQLITE_ROW)
                 buffer_putf(&b, "%s\n", (const char *)sqlite3_column_text(s, 0));
         assert_int_equal(sqlite3_finalize(s), SQLITE_OK);
@@ -119,7 +119,8 @@ static void every_case_of_an_older_store_is_there_with_its_events(void **state U
                 assert_int_equal(count, r->cases);
                 for (int n = 0; n < count; n++)
                         assert_replayed(&cases[n]);
-                (void)sqlite3_exec(store->db, "PRAGMA trusted_schema = ON", NULL, NULL, NULL); /* as for analysts */
+                (void)sqlite3_exec(store->db->sqlite->handle, "PRAGMA trusted_schema = ON", NULL, NULL,
+                                   NULL); /* as for analysts */
                 assert_int_equal(query("SELECT count(*) FROM v_case"), r->cases);
                 assert_int_equal(query("SELECT count(*) FROM v_response"), r->responses);
                 assert_int_equal(query("SELECT count(*) FROM v_case_event"), r->events);
@@ -181,6 +182,24 @@ static void an_upgrade_that_fails_leaves_the_store_as_it_was(void **state UNUSED
         assert_int_equal(query("PRAGMA user_version"), schema_version);
 }
 
+static void a_store_is_not_upgraded_without_a_backup(void **state UNUSED)
+{
+        const char *backup = arena_textf(arena, "%s.schema-1.bak", path).data;
+        Text message;
+        struct stat info;
+        write_directly(path, file_text(VERSION_1));
+        assert_int_equal(mkdir(backup, 0700), 0);
+        assert_true(store_open(path, arena, &store, &message) < 0);
+        assert_non_null(strstr(message.data, "could not back up"));
+        assert_int_equal(ask_directly(path, "PRAGMA user_version"), 1);
+        assert_int_equal(rmdir(backup), 0);
+        assert_int_equal(open_at(path), 0);
+        assert_int_equal(store_verify(backup, arena, &message), 0);
+        assert_int_equal(ask_directly(backup, "PRAGMA user_version"), 1);
+        assert_int_equal(ask_directly(backup, "SELECT count(*) FROM v_case"), 9);
+        assert_true(stat(backup, &info) == 0 && (info.st_mode & 0777) == 0600);
+}
+
 int main(void)
 {
         (void)umask(0077);
@@ -190,6 +209,7 @@ int main(void)
                 ON_DISK(what_is_known_of_channels_survives_an_upgrade),
                 ON_DISK(a_list_that_waits_keeps_its_cases_through_an_upgrade),
                 ON_DISK(an_upgrade_that_fails_leaves_the_store_as_it_was),
+                ON_DISK(a_store_is_not_upgraded_without_a_backup),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,223 @@
+/* What a turn will ask is asked ahead, in one round trip. Nobody else writes during a turn, so an answer stays true until
+ * this turn writes what it is about; then it is forgotten, and the database is asked as usual. */
+#include "db/prefetch.h"
+
+enum {
+        BUCKETS = 4096
+};
+
+typedef struct Known Known;
+struct Known {
+        Known *next;      /* in its bucket */
+        uint64_t subject; /* hash of statement and keys */
+        Text whole;       /* statement and all marks */
+        int64_t era;      /* of its look-up */
+        Cursor *cursor;   /* NULL: a note, or ... */
+        bool is_learnt;   /* ... what it would find is as the one who has said so knows */
+        int64_t written;  /* the one of its rows that was, since; 0: none; -1: who knows */
+};
+
+struct Ahead {
+        Arena *memory;
+        bool is_asking;
+        const Statement *lookups[STATEMENTS_MAX + 1]; /* those that name a table; ends with NULL */
+        int64_t eras[STATEMENTS_MAX];                 /* incremented to invalidate all results of a statement */
+        int64_t lasts
+                [STATEMENTS_MAX]; /* of a statement that finds the last row number: its present result; 0: unknown */
+        Known *buckets[BUCKETS];
+};
+
+static uint64_t subject_of(const Statement *q, const BoundValue *marks)
+{
+        uint64_t parts[1 + COUNT_OF(q->prefetch->keys)] = { q->index };
+        for (size_t i = 0; marks && i < COUNT_OF(q->prefetch->keys) && q->prefetch->keys[i].kind; i++)
+                parts[1 + i] = marks[i].kind == BOUND_TEXT ? text_hash(marks[i].text) : (uint64_t)marks[i].integer;
+        return text_hash((Text){ (const char *)parts, sizeof(parts) });
+}
+
+static Text whole_of(Ahead *a, const Statement *statement, const BoundValue *marks)
+{
+        Buffer b = buffer_in(a->memory);
+        buffer_put_integer(&b, (int64_t)statement->index);
+        for (const BoundValue *v = marks; v && v->kind != BOUND_END; v++) {
+                int64_t number = v->kind != BOUND_TEXT ? v->integer : v->text.data ? (int64_t)v->text.len : -1;
+                buffer_put(&b, (Text){ (const char *)&number, sizeof(number) });
+                buffer_put(&b, v->kind == BOUND_TEXT ? v->text : TEXT_NONE);
+        }
+        return buffer_text(&b);
+}
+
+static void known_add(Ahead *a, Known known)
+{
+        Known **first = &a->buckets[known.subject % BUCKETS];
+        known.next = *first;
+        *first = arena_new_of(a->memory, Known);
+        **first = known;
+}
+
+static const Known *known_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
+{
+        ArenaMark start = arena_mark(a->memory);
+        Text whole = whole_of(a, q, marks);
+        const Known *k = a->buckets[subject_of(q, marks) % BUCKETS];
+        while (k && (k->era != a->eras[q->index] || (k->written != 0 && k->written != but_for) ||
+                     !text_equal(k->whole, whole)))
+                k = k->next;
+        arena_rewind(a->memory, start);
+        return k;
+}
+
+static Cursor *answer_find(Ahead *a, const Statement *q, const BoundValue *marks, int64_t but_for)
+{
+        const Known *k = known_find(a, q, marks, but_for);
+        return k ? k->cursor : NULL;
+}
+
+/* ---- asking ------------------------------------------------------------------------------------------------------ */
+
+void ahead_set(Db *db, bool is_asking)
+{
+        must(db->is_shared && (db->has_begun || db->asks_first));
+        if (!db->ahead) {
+                Arena *memory = arena_new(1 << 16);
+                db->ahead = arena_new_of(memory, Ahead);
+                db->ahead->memory = memory;
+                for (size_t i = 0, count = 0; i < statement_count; i++)
+                        if (statements[i]->prefetch && statements[i]->prefetch->table)
+                                db->ahead->lookups[count++] = statements[i];
+        }
+        db->ahead->is_asking = is_asking;
+}
+
+bool ahead_ask(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        Ahead *a = db->ahead;
+        const Statement *q = a && statement->prefetch ? statement : NULL;
+        if (q && (a->is_asking || q->prefetch->recurs) && !answer_find(a, q, marks, 0))
+                known_add(a, (Known){ NULL, subject_of(q, marks), whole_of(a, statement, marks), a->eras[q->index],
+                                      a->is_asking ? db->driver->ask_ahead(db, statement, marks)
+                                                   : db->driver->ask(db, statement, marks, false) });
+        return q && a->is_asking;
+}
+
+Cursor *ahead_answer(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        return db->ahead && statement->prefetch ? answer_find(db->ahead, statement, marks, 0) : NULL;
+}
+
+bool ahead_finds_only(Db *db, const Statement *statement, const BoundValue *marks, int64_t number)
+{
+        const Driver *d = db->driver;
+        Ahead *a = db->ahead;
+        const Known *k = a && !a->is_asking ? known_find(a, statement, marks, number) : NULL;
+        if (!k || k->is_learnt)
+                return k != NULL;
+        Cursor *s = k->cursor;
+        int r = d->step(db, d->again(s));
+        if (r > 0 && d->integer(s, 0) == number)
+                r = d->step(db, s);
+        d->done(db, s);
+        return r == 0;
+}
+
+void ahead_learn(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        Ahead *a = db->ahead;
+        if (a)
+                known_add(a, (Known){ NULL, subject_of(statement, marks), whole_of(a, statement, marks),
+                                      a->eras[statement->index], .is_learnt = true });
+}
+
+bool ahead_has_learnt(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        const Known *k = db->ahead ? known_find(db->ahead, statement, marks, 0) : NULL;
+        return k && k->is_learnt;
+}
+
+int64_t *ahead_last(Db *db, const Statement *statement)
+{
+        return &db->ahead->lasts[statement->index];
+}
+
+void ahead_end(Db *db)
+{
+        Ahead *a = steal(db->ahead);
+        if (!a)
+                return;
+        for (size_t i = 0; i < BUCKETS; i++)
+                for (const Known *k = a->buckets[i]; k; k = k->next)
+                        if (k->cursor)
+                                db->driver->done(db, k->cursor);
+        (void)arena_free(a->memory);
+}
+
+/* ---- writing ----------------------------------------------------------------------------------------------------- */
+
+static void row_forget(Ahead *a, const Statement *q, const Table *t, const void *row)
+{
+        const int64_t number = *(const int64_t *)((const char *)row + t->columns->offset);
+        BoundValue marks[COUNT_OF(q->prefetch->keys)] = { 0 };
+        for (size_t i = 0; i < COUNT_OF(marks) && q->prefetch->keys[i].kind; i++) {
+                const void *at = (const char *)row + q->prefetch->keys[i].offset;
+                if (q->prefetch->keys[i].kind == COLUMN_TEXT)
+                        marks[i] = (BoundValue)V_TEXT(*(const Text *)at);
+                else
+                        marks[i].integer =
+                                q->prefetch->keys[i].kind == COLUMN_INT32 ? *(const int32_t *)at : *(const int64_t *)at;
+        }
+        const uint64_t subject = subject_of(q, marks);
+        for (Known *k = a->buckets[subject % BUCKETS]; k; k = k->next)
+                if (k->subject == subject && (k->cursor || k->is_learnt))
+                        k->written = number > 0 && (k->written == 0 || k->written == number) ? number : -1;
+}
+
+/* Absent: it may write any table. */
+static Text table_written(const Statement *statement)
+{
+        static const char *const verbs[] = { "INSERT INTO ", "UPDATE ", "DELETE FROM " };
+        for (size_t i = 0; i < COUNT_OF(verbs); i++) {
+                const size_t len = strlen(verbs[i]);
+                if (strncmp(statement->sql, verbs[i], len) == 0)
+                        return (Text){ statement->sql + len, strcspn(statement->sql + len, " ") };
+        }
+        return TEXT_NONE;
+}
+
+void ahead_written(Db *db, const Statement *statement, const void *row)
+{
+        Ahead *a = db->ahead;
+        must(!a->is_asking);
+        if (statement->keeps_prefetched)
+                return;
+        const Text table = table_written(statement);
+        const bool is_of_row = row && statement->row_key.count > 0;
+        for (const Statement **each = a->lookups; *each; each++) {
+                const Statement *q = *each;
+                if (table.data && !text_is(table, q->prefetch->table))
+                        continue;
+                if (is_of_row && q->prefetch->keys[0].kind) {
+                        row_forget(a, q, statement_table(db, statement), row);
+                } else if (!is_of_row || db->bindings[statement->index].how == '?') {
+                        a->eras[q->index]++;
+                        a->lasts[q->index] = 0;
+                }
+        }
+}
+
+void ahead_note(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        Text whole = whole_of(db->ahead, statement, marks);
+        known_add(db->ahead, (Known){ .subject = text_hash(whole), .whole = whole });
+}
+
+int ahead_notes(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        Ahead *a = db->ahead;
+        ArenaMark start = arena_mark(a->memory);
+        Text whole = whole_of(a, statement, marks);
+        int count = 0;
+        for (const Known *k = a->buckets[text_hash(whole) % BUCKETS]; k; k = k->next)
+                count += text_equal(k->whole, whole);
+        arena_rewind(a->memory, start);
+        return count;
+}

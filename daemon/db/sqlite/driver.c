@@ -1,0 +1,321 @@
+/* Statements and transactions, as SQLite has them. A cursor is the prepared statement itself; of one that could not be
+ * compiled, the store. */
+#include "db/sqlite.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* ---- errors ----------------------------------------------------------------------------------------------------- */
+
+static int constraint_errno(int extended)
+{
+        bool is_unique = extended == SQLITE_CONSTRAINT_UNIQUE || extended == SQLITE_CONSTRAINT_PRIMARYKEY ||
+                         extended == SQLITE_CONSTRAINT_ROWID;
+        return is_unique ? -EEXIST : -EINVAL;
+}
+
+static int code_errno(int extended)
+{
+        switch (extended & 0xff) {
+        case SQLITE_FULL:
+                return -ENOSPC;
+        case SQLITE_CORRUPT:
+        case SQLITE_NOTADB:
+        case SQLITE_ERROR: /* a statement that does not fit: the tables are not as this program has made them */
+                return -EUCLEAN;
+        case SQLITE_BUSY:
+        case SQLITE_LOCKED:
+                return -EBUSY;
+        case SQLITE_CONSTRAINT:
+                return constraint_errno(extended);
+        case SQLITE_NOMEM:
+                return -ENOMEM;
+        case SQLITE_READONLY:
+                return -EROFS;
+        case SQLITE_TOOBIG:
+                return -E2BIG;
+        case SQLITE_INTERRUPT:
+                return -ECANCELED;
+        default: /* IOERR, CANTOPEN, and what should not happen */
+                return -EIO;
+        }
+}
+
+/* A user's share of a disk: nothing was written, as on a full disk. */
+static bool share_is_full(Db *db)
+{
+        static const int files[] = { SQLITE_FCNTL_FILE_POINTER, SQLITE_FCNTL_JOURNAL_POINTER };
+        bool is_full = false;
+        for (size_t i = 0; i < COUNT_OF(files); i++) {
+                sqlite3_file *file = NULL;
+                int last = 0;
+                if (sqlite3_file_control(db->sqlite->handle, "main", files[i], &file) == SQLITE_OK && file &&
+                    file->pMethods && file->pMethods->xFileControl(file, SQLITE_FCNTL_LAST_ERRNO, &last) == SQLITE_OK)
+                        is_full |= last == EDQUOT;
+        }
+        return is_full;
+}
+
+int sqlite_failed(Db *db, int code)
+{
+        int error = code_errno(code);
+        (void)snprintf(db->error, sizeof(db->error), "%s",
+                       db->sqlite->handle ? sqlite3_errmsg(db->sqlite->handle) : sqlite3_errstr(code));
+        if (code == SQLITE_IOERR_WRITE && share_is_full(db))
+                error = -ENOSPC;
+        if (error == -EIO || error == -EUCLEAN)
+                db_leave(db, error);
+        return error;
+}
+
+const char *sqlite_path(const Db *db)
+{
+        const char *path = db->sqlite->handle ? sqlite3_db_filename(db->sqlite->handle, "main") : NULL;
+        return path ? path : "";
+}
+
+/* ---- statements ------------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_BEGIN, SCAN, EITHER("BEGIN", ""));
+STATEMENT(SQL_BEGIN_WRITE, SCAN, EITHER("BEGIN IMMEDIATE", ""));
+STATEMENT(SQL_COMMIT, SCAN, EITHER("COMMIT", ""));
+STATEMENT(SQL_ROLLBACK, SCAN, EITHER("ROLLBACK", ""));
+
+int sqlite_compile(Db *db, const Statement *statement)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(8192);
+        const Text sql = statement_expand(db, statement, DIALECT_SQLITE, arena);
+        int code = db->sqlite->statements[statement->index]
+                           ? SQLITE_OK
+                           : sqlite3_prepare_v3(db->sqlite->handle, sql.data, -1, SQLITE_PREPARE_PERSISTENT,
+                                                &db->sqlite->statements[statement->index], NULL);
+        return code == SQLITE_OK ? 0 : sqlite_failed(db, code);
+}
+
+/* Tables that are not as this program has made them are to show at the start, so all statements are compiled then; unless
+ * this process has seen them fit the same tables before. Else each is compiled when it is first needed. */
+int sqlite_prepare(Db *db)
+{
+        static _Atomic uint64_t known_to_fit;
+        Text schema;
+        int code = sql_ask(db->sqlite->handle, "SELECT group_concat(sql) FROM sqlite_schema", db->scratch, &schema);
+        int r = code == SQLITE_OK ? 0 : sqlite_failed(db, code);
+        const uint64_t hash = text_hash(schema);
+        for (size_t i = 0; i < statement_count && r >= 0; i++) {
+                arena_reset(db->scratch);
+                (void)statement_expand(db, statements[i], DIALECT_SQLITE, db->scratch);
+                /* A rollback must not depend on memory being available. */
+                r = hash == known_to_fit && statements[i] != &SQL_ROLLBACK ? 0 : sqlite_compile(db, statements[i]);
+        }
+        arena_reset(db->scratch);
+        if (r >= 0)
+                known_to_fit = hash;
+        return r;
+}
+
+static int mark_bind(sqlite3_stmt *s, int mark, const BoundValue *v)
+{
+        switch (v->kind) {
+        case BOUND_INTEGER:
+                return sqlite3_bind_int64(s, mark, v->integer);
+        case BOUND_TIME:
+                return v->integer != 0 ? sqlite3_bind_int64(s, mark, v->integer) : sqlite3_bind_null(s, mark);
+        case BOUND_REAL:
+                return v->real.is_known ? sqlite3_bind_double(s, mark, v->real.number) : sqlite3_bind_null(s, mark);
+        case BOUND_TEXT:
+                return sqlite3_bind_text64(s, mark, v->text.data, v->text.len, SQLITE_STATIC, SQLITE_UTF8);
+        case BOUND_BYTES:
+                return sqlite3_bind_blob64(s, mark, v->text.data, v->text.len, SQLITE_STATIC);
+        case BOUND_END:
+                break;
+        }
+        return SQLITE_MISUSE;
+}
+
+/* Only a mark too many, a text of over 1 GB or no memory can fail here. */
+Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
+{
+        for (int i = 0; marks && marks[i].kind != BOUND_END; i++)
+                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+        return (Cursor *)s;
+}
+
+static Cursor *ask(Db *db, const Statement *statement, const BoundValue *marks, bool is_long UNUSED)
+{
+        if (!db->sqlite->statements[statement->index] && (db->sqlite->uncompiled = sqlite_compile(db, statement)) < 0)
+                return (Cursor *)db;
+        return sqlite_bind(db->sqlite->statements[statement->index], marks);
+}
+
+static int step(Db *db, Cursor *cursor)
+{
+        if (cursor == (Cursor *)db)
+                return db->sqlite->uncompiled;
+        int code = sqlite3_step((sqlite3_stmt *)cursor);
+        return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : sqlite_failed(db, code);
+}
+
+static void done(Db *db, Cursor *cursor)
+{
+        if (cursor != (Cursor *)db)
+                (void)sqlite3_reset((sqlite3_stmt *)cursor); /* repeats the error of the step, which has been seen */
+}
+
+static int run(Db *db, const Statement *statement, const BoundValue *marks)
+{
+        Cursor *cursor = ask(db, statement, marks, false);
+        int r = step(db, cursor);
+        done(db, cursor);
+        must(r <= 0);
+        return r;
+}
+
+static int change(Db *db, const Statement *statement, const BoundValue *marks, int64_t *ret_number)
+{
+        int r = run(db, statement, marks);
+        if (r >= 0)
+                r = sqlite3_changes(db->sqlite->handle);
+        if (r > 0 && ret_number)
+                *ret_number = sqlite3_last_insert_rowid(db->sqlite->handle);
+        return r;
+}
+
+static int64_t integer_of(Cursor *cursor, int column)
+{
+        return sqlite3_column_int64((sqlite3_stmt *)cursor, column);
+}
+
+static Real real_from(sqlite3_value *v)
+{
+        return sqlite3_value_type(v) == SQLITE_NULL ? (Real){ 0 } : (Real){ sqlite3_value_double(v), true };
+}
+
+static Text text_from_value(sqlite3_value *v)
+{
+        const char *data = sqlite3_value_blob(v);
+        if (data)
+                return (Text){ data, (size_t)sqlite3_value_bytes(v) };
+        if (sqlite3_value_type(v) == SQLITE_NULL)
+                return TEXT_NONE;
+        must(sqlite3_value_bytes(v) == 0); /* else there was no memory */
+        return TEXT("");                   /* which has no address */
+}
+
+static Real real_of(Cursor *cursor, int column)
+{
+        return real_from(sqlite3_column_value((sqlite3_stmt *)cursor, column));
+}
+
+static Text text_of(Cursor *cursor, int column)
+{
+        return text_from_value(sqlite3_column_value((sqlite3_stmt *)cursor, column));
+}
+
+/* ---- transactions ------------------------------------------------------------------------------------------------ */
+
+/* What is written to a file that has lost its name is gone when the process ends. */
+static int file_is_in_place(Db *db)
+{
+        int has_moved = 0;
+        (void)sqlite3_file_control(db->sqlite->handle, "main", SQLITE_FCNTL_HAS_MOVED, &has_moved);
+        return has_moved ? db_refuse(db, -ENXIO,
+                                     "its file was removed, moved or replaced. Before anything else: "
+                                     "closedloopctl backup FILE saves what is in it; then stop the service and "
+                                     "restore that")
+                         : 0;
+}
+
+static int begin(Db *db)
+{
+        int r = db->is_reader ? 0 : file_is_in_place(db);
+        return r < 0 ? r : run(db, db->is_reader ? &SQL_BEGIN : &SQL_BEGIN_WRITE, NULL);
+}
+
+/* The write-ahead log goes into the file when nothing else is to be done (from 8 MB on), at the latest at four times
+ * that: what a start has to read back after a crash stays small. As long as somebody reads what was before, the rest of
+ * it stays in the log, which grows meanwhile. */
+enum {
+        LOG_FRAMES_IDLE = 1000,
+        LOG_FRAMES_MAX = 4 * LOG_FRAMES_IDLE
+};
+
+int log_to_file(Db *db)
+{
+        int code = sqlite3_wal_checkpoint_v2(db->sqlite->handle, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
+        if (code != SQLITE_OK)
+                return sqlite_failed(db, code);
+        db->sqlite->log_copied += db->sqlite->log_frames;
+        db->sqlite->log_frames = 0;
+        return 0;
+}
+
+int sqlite_checkpoint(Db *db)
+{
+        return db->sqlite->log_frames < LOG_FRAMES_IDLE ? 0 : log_to_file(db);
+}
+
+/* The commit stands, so a full disk is the next one's matter; but after a failed sync the process must go, before
+ * another sync seems to succeed: the log still has everything. */
+int sqlite_log_limit(Db *db)
+{
+        int r = db->sqlite->log_frames < LOG_FRAMES_MAX ? 0 : log_to_file(db);
+        return r == -ENOSPC || r == -ENOMEM ? 0 : r;
+}
+
+static int commit(Db *db)
+{
+        return run(db, &SQL_COMMIT, NULL);
+}
+
+/* Some errors (disk full, no memory) have ended the transaction already. */
+static void rollback(Db *db)
+{
+        if (!sqlite3_get_autocommit(db->sqlite->handle))
+                (void)run(db, &SQL_ROLLBACK, NULL);
+}
+
+/* ---- the connection ---------------------------------------------------------------------------------------------- */
+
+static int peek(Db *db, DbSnapshot *ret)
+{
+        *ret = (DbSnapshot){ 0 };
+        return file_is_in_place(db);
+}
+
+static void interrupt(Db *reader)
+{
+        sqlite3_interrupt(reader->sqlite->handle);
+}
+
+static void disconnect(Db *db)
+{
+        if (!db->sqlite)
+                return;
+        for (size_t i = 0; i < statement_count; i++)
+                (void)sqlite3_finalize(db->sqlite->statements[i]);
+        (void)sqlite3_close(db->sqlite->copied);
+        if (db->sqlite->handle && atomic_load(&db->failure->error) != 0)
+                (void)sqlite3_db_config(db->sqlite->handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+        (void)sqlite3_close(
+                db->sqlite->handle); /* the writer's is the last: it brings the log into the file and removes it */
+        free(db->sqlite->blanking);
+        free(db->sqlite);
+}
+
+const Driver sqlite_driver = {
+        .begin = begin,
+        .commit = commit,
+        .rollback = rollback,
+        .change = change,
+        .ask = ask,
+        .step = step,
+        .done = done,
+        .integer = integer_of,
+        .real = real_of,
+        .text = text_of,
+        .peek = peek,
+        .open_reader = sqlite_open_reader,
+        .interrupt = interrupt,
+        .close = disconnect,
+};

@@ -1,0 +1,272 @@
+/* Cases and what happened to them. */
+#include "store/cases.h"
+#include "store/internal.h"
+
+#include <errno.h>
+
+/* ---- writing ---------------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_CASE_NEXT, KEYED, "SELECT max(number) + 1 FROM cases", PREFETCH("cases"));
+
+int store_case_next(Store *store, int64_t *ret)
+{
+        int r = store->case_next != 0 ? 0 : number_find(store->db, &SQL_CASE_NEXT, NULL, 1, &store->case_next);
+        *ret = store->case_next;
+        return r;
+}
+
+STATEMENT(SQL_CASE_ADD, KEYED, "INSERT INTO cases ({cases}) VALUES ({cases?})", .row_key = { 0, 1 });
+
+int store_case_add(Store *store, const Case *c)
+{
+        int r = statement_change_one(store->db, &SQL_CASE_ADD, c, NULL);
+        if (r < 0)
+                return r;
+        if (store->db->ahead) {
+                ahead_note(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
+                ahead_learn(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
+        }
+        if (store->case_next > 0)
+                store->case_next = MAX_OF(store->case_next, c->number + 1);
+        figures_count_case(&store->figures, 1, c);
+        return 0;
+}
+
+STATEMENT(SQL_CASE_SAVE, KEYED, "UPDATE cases SET {cases=} WHERE number = ? AND sequence = ?", .row_key = { -2, 1 });
+STATEMENT(SQL_CASE_SAVE_IN_PLACE, KEYED, "UPDATE cases SET {cases~} WHERE number = ? AND sequence = ?",
+          .row_key = { -2, 1 });
+
+static int case_change(Store *store, const Case *before, const Case *c)
+{
+        bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
+                           before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner);
+        return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
+                                    VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
+}
+
+STATEMENT(SQL_CASE_FORGET, KEYED, "UPDATE cases SET customer = NULL, account = 0, forgotten_at = ? WHERE number = ?");
+
+int store_case_save(Store *store, const Case *before, const Case *c)
+{
+        int r = case_change(store, before, c);
+        if (r == 0)
+                return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
+                                 (long long)c->number);
+        if (r > 0 && case_is_forgotten(c)) /* the one change of what is fixed */
+                r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
+                                  VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
+        if (r < 0)
+                return r;
+        figures_count_case(&store->figures, -1, before);
+        figures_count_case(&store->figures, 1, c);
+        return 0;
+}
+
+/* ---- reading ---------------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_CASE_LOAD, KEYED, "SELECT {cases} FROM cases WHERE number = ?",
+          PREFETCH("cases", { BY_MEMBER(Case, number) }));
+
+int store_case_load(Store *store, int64_t number, Arena *arena, Case *ret)
+{
+        return row_find(store->db, &SQL_CASE_LOAD, VALUES(V_INTEGER(number)), arena, ret);
+}
+
+static int case_of_customer(Store *store, const Statement *id, Text source, Text customer, Arena *arena, Case *ret)
+{
+        int64_t number;
+        int r = number_of_name(store, source, &number);
+        return r < 0 ? r : row_find(store->db, id, VALUES(V_TEXT(customer), V_INTEGER(number)), arena, ret);
+}
+
+STATEMENT(SQL_CASE_OF_CUSTOMER, KEYED, "SELECT {cases}" THEIR_NEWEST("?1", "?2") " LIMIT 1",
+          PREFETCH("cases", { BY_MEMBER(Case, customer) }));
+
+int store_case_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
+{
+        return case_of_customer(store, &SQL_CASE_OF_CUSTOMER, source, customer, arena, ret);
+}
+
+STATEMENT(SQL_CASE_NOT_CLOSED_OF_CUSTOMER, KEYED,
+          "SELECT {cases} FROM cases WHERE number" THEIR_NUMBERS("?1", "?2", "64") " AND " NOT_BY("state") " < 3 "
+          "ORDER BY state, number DESC LIMIT 1");
+
+int store_case_not_closed_of_customer(Store *store, Text source, Text customer, Arena *arena, Case *ret)
+{
+        return case_of_customer(store, &SQL_CASE_NOT_CLOSED_OF_CUSTOMER, source, customer, arena, ret);
+}
+
+static int in_touch(Store *store, const Statement *id, BoundValue whose, InTouch which, Arena *arena, Case **ret_rows)
+{
+        const BoundValue *values = VALUES(whose, V_INTEGER(which.since.us), V_INTEGER(which.limit));
+        return ahead_finds_only(store->db, id, values, which.beside)
+                       ? 0
+                       : rows_find(store->db, id, values, arena, ret_rows);
+}
+
+/* clang-format off */
+/* Of the newest of some cases, those that wait for a call or have had one since ?2. */
+#define IN_TOUCH(which)                                                                                      \
+        "SELECT {cases} FROM cases WHERE number" AMONG("SELECT number FROM cases WHERE " which " LIMIT 256") \
+        " AND ((state = 1 AND mode = 0) OR coalesce(contacted_at, first_contact_at) > ?2) "                  \
+        "ORDER BY number DESC LIMIT ?3"
+/* clang-format on */
+STATEMENT(SQL_CUSTOMER_IN_TOUCH, KEYED, IN_TOUCH(THEIRS("?1") NEWEST_FIRST),
+          PREFETCH("cases", { BY_MEMBER(Case, customer) }));
+
+int store_customer_in_touch(Store *store, Text customer, InTouch which, Arena *arena, Case **ret_rows)
+{
+        return in_touch(store, &SQL_CUSTOMER_IN_TOUCH, (BoundValue)V_TEXT(customer), which, arena, ret_rows);
+}
+
+STATEMENT(SQL_ACCOUNT_IN_TOUCH, KEYED, IN_TOUCH("account = ?1 AND account <> 0 ORDER BY number DESC"),
+          PREFETCH("cases", { BY_MEMBER(Case, account) }));
+
+int store_account_in_touch(Store *store, int64_t account, InTouch which, Arena *arena, Case **ret_rows)
+{
+        return in_touch(store, &SQL_ACCOUNT_IN_TOUCH, (BoundValue)V_INTEGER(account), which, arena, ret_rows);
+}
+
+STATEMENT(SQL_CASE_NEXT_DUE, KEYED, "SELECT due_at FROM cases WHERE due_at > ? ORDER BY due_at LIMIT 1");
+
+int store_next_due(Store *store, WallTime after, WallTime *ret)
+{
+        return number_find(store->db, &SQL_CASE_NEXT_DUE, VALUES(V_INTEGER(after.us)), WALL_NEVER.us, &ret->us);
+}
+
+STATEMENT(SQL_CASES_COUNT_DUE, SCAN,
+          "SELECT count(*) FROM (SELECT due_at FROM cases WHERE due_at <= ? LIMIT 100000) AS due");
+
+int store_count_due(Store *store, WallTime now, int64_t *ret)
+{
+        return number_find(store->db, &SQL_CASES_COUNT_DUE, VALUES(V_INTEGER(now.us)), 0, ret);
+}
+
+/* ---- lists ------------------------------------------------------------------------------------------------------ */
+
+ROW_TYPE(CASE_DUE, "case_due", CasePlace, { AS("due_at", CasePlace, at) }, { OF(CasePlace, number) });
+/* two halves: SQLite's comparison of pairs would walk through all that are due at the same moment */
+STATEMENT(SQL_CASES_DUE, KEYED,
+          "SELECT {case_due} FROM cases WHERE "
+          EITHER("due_at = ?1 AND number > ?2 UNION ALL SELECT {case_due} FROM cases WHERE due_at > ?1 "
+                "AND due_at <= ?3", "(due_at, number) > (?1, ?2) AND due_at <= greatest(?1, ?3)")
+          " ORDER BY due_at, number LIMIT ?4", .rows = &CASE_DUE);
+
+int store_cases_due(Store *store, CasePlace after, WallTime now, size_t limit, Arena *arena, CasePlace **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASES_DUE,
+                         VALUES(V_INTEGER(after.at.us), V_INTEGER(after.number), V_INTEGER(now.us), V_INTEGER(limit)),
+                         arena, ret_rows);
+}
+
+ROW_TYPE(CASE_OWNER, "case_owner", CaseOwner, { AS("window_ends_at", CaseOwner, place.at) },
+         { AS("number", CaseOwner, place.number) }, { OF(CaseOwner, owner) },
+         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) }, { OF(CaseOwner, is_held) });
+STATEMENT(SQL_CASE_OWNERS, KEYED,
+          "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND "
+          EITHER("window_ends_at = ?1 AND number > ?2 UNION ALL SELECT {case_owner} FROM cases WHERE state < 3 "
+                "AND state = 1 AND mode = 0 AND window_ends_at > ?1", "(window_ends_at, number) > (?1, ?2)")
+          " ORDER BY window_ends_at, number LIMIT ?3", .rows = &CASE_OWNER);
+
+int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASE_OWNERS,
+                         VALUES(V_INTEGER(after.at.us), V_INTEGER(after.number), V_INTEGER(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_CASES_OF_OWNER, KEYED,
+          "SELECT {cases} FROM cases WHERE owner = ? AND state < 3 AND mode = 0 "
+          "ORDER BY state, window_ends_at, number LIMIT ?");
+
+int store_cases_of_owner(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASES_OF_OWNER, VALUES(V_TEXT(owner), V_INTEGER(limit)), arena, ret_rows);
+}
+
+/* What no index finds is looked for among the newest only: a list must not hold up the turns (100 ms at the most). */
+enum {
+        CASES_WALKED_MAX = 100000
+};
+
+/* clang-format off */
+/* Of each list of cases: ?1 how far it may walk, ?2 owner, ?3 territory, ?4 customer (NULL: any), ?5 and ?6 whether only
+ * open and only overdue ones are asked for, ?7 now, ?8 how many are wanted. */
+#define CASE_FILTER                                                                                    \
+        ANY_OR("owner", "?2") " AND " ANY_OR("territory", "?3") " AND " ANY_OR("customer", "?4")       \
+        " AND (" IS_OFF("?5") " OR state < 3) AND (" IS_OFF("?6") " OR (state = 1 AND mode IN (0, 2) " \
+        "AND window_ends_at < ?7)) ORDER BY number DESC LIMIT ?8"
+/* clang-format on */
+STATEMENT(SQL_CASES_ALL, SCAN,
+          "SELECT {cases} FROM (SELECT * FROM cases WHERE number < ?9 ORDER BY number DESC LIMIT ?1) AS newest "
+          "WHERE " CASE_FILTER);
+STATEMENT(SQL_CASES_OPEN, SCAN,
+          "SELECT {cases} FROM cases WHERE number"
+          AMONG("SELECT number FROM cases WHERE state < 3 AND number < ?9 ORDER BY number DESC LIMIT ?1")
+          " AND " CASE_FILTER);
+/* by their index, where a walk back from the newest would mostly pass closed ones */
+STATEMENT(SQL_CASES_OPEN_FEW, SCAN,
+          "SELECT {cases} FROM cases WHERE number"
+          AMONG("SELECT number FROM cases WHERE state < 3 AND +number < ?9 ORDER BY +number DESC LIMIT ?1")
+          " AND " CASE_FILTER);
+STATEMENT(SQL_CASES_OVERDUE, SCAN,
+          "SELECT {cases} FROM cases WHERE number"
+          AMONG("SELECT number FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) "
+                "AND window_ends_at < ?7 AND number < ?9 ORDER BY number DESC LIMIT ?1") " AND " CASE_FILTER);
+STATEMENT(SQL_CASES_OF_CUSTOMER, SCAN,
+          "SELECT {cases} FROM cases WHERE number"
+          AMONG("SELECT number FROM cases WHERE " THEIRS("?4") " AND number < ?9" NEWEST_FIRST " LIMIT ?1")
+          " AND " CASE_FILTER);
+
+int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret_rows)
+{
+        const Statement *id = filter->customer.data  ? &SQL_CASES_OF_CUSTOMER
+                              : filter->only_overdue ? &SQL_CASES_OVERDUE
+                              : filter->only_open    ? &SQL_CASES_OPEN
+                                                     : &SQL_CASES_ALL;
+        const int64_t *cases = store->figures.cases;
+        int r = id == &SQL_CASES_OPEN && store->db->is_reader ? figures_load(store) : 0;
+        if (r < 0)
+                return r;
+        if (id == &SQL_CASES_OPEN && cases[CASE_CLOSED] > cases[CASE_OPEN] + cases[CASE_CONTACTED])
+                id = &SQL_CASES_OPEN_FEW;
+        size_t limit = filter->limit > 0 ? MIN_OF(filter->limit, STORE_LIST_MAX) : STORE_LIST_MAX;
+        bool may_skip = filter->owner.data || filter->territory.data || filter->customer.data;
+        return rows_find(store->db, id,
+                         VALUES(V_INTEGER(may_skip ? CASES_WALKED_MAX : limit), V_TEXT(filter->owner),
+                                V_TEXT(filter->territory), V_TEXT(filter->customer), V_INTEGER(filter->only_open),
+                                V_INTEGER(filter->only_overdue), V_INTEGER(filter->now.us), V_INTEGER(limit),
+                                V_INTEGER(filter->before > 0 ? filter->before : INT64_MAX)),
+                         arena, ret_rows);
+}
+
+STATEMENT(SQL_CASES_OF_UNITS, KEYED,
+          "SELECT {cases} FROM cases WHERE state < 3 AND state = 1 AND mode = 3 AND " ANY_OR("owner", "?1")
+          " LIMIT ?2");
+
+int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, Case **ret_rows)
+{
+        return rows_find(store->db, &SQL_CASES_OF_UNITS, VALUES(V_TEXT(owner), V_LIMIT(limit)), arena, ret_rows);
+}
+
+Case case_copy(Arena *arena, const Case *c)
+{
+        Case copy = *c;
+        const Table *t = &store_tables[0];
+        for (const Column *column = t->columns; column < t->columns + t->count; column++) {
+                Text *text = (void *)((char *)&copy + column->offset);
+                if (column->kind == COLUMN_TEXT || column->codec == &name_codec || column->codec == &policy_codec)
+                        *text = arena_text(arena, *text);
+        }
+        copy.steps.items = arena_array(arena, Step, c->steps.count);
+        for (size_t i = 0; i < c->steps.count; i++) {
+                copy.steps.items[i] = c->steps.items[i];
+                copy.steps.items[i].recipient = arena_text(arena, c->steps.items[i].recipient);
+        }
+        copy.follow_ups.items = arena_array(arena, FollowUp, c->follow_ups.count);
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                copy.follow_ups.items[i] = c->follow_ups.items[i];
+                copy.follow_ups.items[i].who = arena_text(arena, c->follow_ups.items[i].who);
+                copy.follow_ups.items[i].what = arena_text(arena, c->follow_ups.items[i].what);
+        }
+        return copy;
+}

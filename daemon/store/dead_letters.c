@@ -1,0 +1,119 @@
+#include "store/dead_letters.h"
+#include "store/internal.h"
+#include "store/retention.h"
+
+#include <errno.h>
+
+STATEMENT(SQL_DEAD_LETTER_ADD, KEYED,
+          "INSERT INTO dead_letter ({dead_letter}) VALUES ({dead_letter?}) "
+          "ON CONFLICT (topic, partition, record_offset, log) DO NOTHING");
+
+int store_dead_letter_add(Store *store, DeadLetterRow *row)
+{
+        row->bytes = (int64_t)(row->key.len + row->value.len + row->headers.len);
+        int r = row_add(store->db, &SQL_DEAD_LETTER_ADD, row);
+        if (r > 0) {
+                store->figures.dead_letters++;
+                store->figures.dead_letter_bytes += row->bytes;
+        }
+        return r;
+}
+
+STATEMENT(SQL_DEAD_LETTER_SAVE, KEYED,
+          "UPDATE dead_letter SET state = ?1 WHERE number = ?2 AND (state = 1 OR " TYPED("?1", "bigint") " >= 3)");
+
+int store_dead_letter_save(Store *store, int64_t row, DeadLetterState state)
+{
+        return statement_change(store->db, &SQL_DEAD_LETTER_SAVE, NULL, VALUES(V_INTEGER(state), V_INTEGER(row)));
+}
+
+STATEMENT(SQL_DEAD_LETTERS_ALL, SCAN, "SELECT {dead_letter_line} FROM dead_letter ORDER BY number DESC LIMIT ?");
+
+int store_dead_letters_all(Store *store, size_t limit, Arena *arena, DeadLetterRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_DEAD_LETTERS_ALL, VALUES(V_LIMIT(limit)), arena, ret_rows);
+}
+
+/* clang-format off */
+#define OLDEST_IN(state) \
+        EITHER("state = " state " ORDER BY number", "state BETWEEN " state " AND " state " ORDER BY state, number")
+/* clang-format on */
+STATEMENT(SQL_DEAD_LETTERS_PENDING, KEYED, "SELECT {dead_letter} FROM dead_letter WHERE " OLDEST_IN("1") " LIMIT ?");
+
+int store_dead_letters_pending(Store *store, size_t limit, Arena *arena, DeadLetterRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_DEAD_LETTERS_PENDING, VALUES(V_LIMIT(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_DEAD_LETTERS_AFTER, KEYED,
+          "SELECT {dead_letter} FROM dead_letter WHERE number > ? AND bytes > 0 AND state <> 3 ORDER BY number LIMIT "
+          "?");
+
+int store_dead_letters_after(Store *store, int64_t row, size_t limit, Arena *arena, DeadLetterRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_DEAD_LETTERS_AFTER, VALUES(V_INTEGER(row), V_LIMIT(limit)), arena, ret_rows);
+}
+
+STATEMENT(SQL_DEAD_LETTER_OLDEST, KEYED,
+          "SELECT {dead_letter_line} FROM dead_letter WHERE bytes > 0 AND " OLDEST_IN("?1") " LIMIT 1");
+STATEMENT(SQL_DEAD_LETTER_TRIM, KEYED,
+          "UPDATE dead_letter SET key = NULL, value = NULL, headers = NULL, bytes = 0, reason = ?, "
+          "state = CASE state WHEN 1 THEN 0 ELSE state END WHERE number = ?");
+
+/* 1: the oldest in this state has lost its bytes; 0: none is left that has any. */
+static int trim_one(Store *store, DeadLetterState state)
+{
+        DeadLetterRow oldest;
+        int r = row_find(store->db, &SQL_DEAD_LETTER_OLDEST, VALUES(V_INTEGER(state)), store->db->scratch, &oldest);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        store->figures.dead_letter_bytes -= oldest.bytes;
+        dead_letter_erase(&oldest, store->db->scratch); /* nobody could tell later whom its reason quotes */
+        return statement_change(store->db, &SQL_DEAD_LETTER_TRIM, NULL,
+                                VALUES(V_TEXT(oldest.reason), V_INTEGER(oldest.row)));
+}
+
+/* A smaller limit after a reload is reached over several turns. */
+enum {
+        TRIMMED_AT_ONCE_MAX = 1000
+};
+
+int store_dead_letters_trim(Store *store, int64_t bytes_max, bool takes_all, int64_t *ret_lost)
+{
+        static const DeadLetterState order[] = { DEAD_LETTER_PUBLISHED, DEAD_LETTER_REPLAYED, DEAD_LETTER_LEFT,
+                                                 DEAD_LETTER_KEPT, DEAD_LETTER_PENDING };
+        enum {
+                DECIDED = 3 /* of them */
+        };
+        size_t at = 0, count = takes_all ? COUNT_OF(order) : DECIDED;
+        int64_t lost = 0;
+        for (int i = 0; i < TRIMMED_AT_ONCE_MAX && at < count && store->figures.dead_letter_bytes > bytes_max; i++) {
+                int r = trim_one(store, order[at]);
+                if (r < 0)
+                        return r;
+                lost += r == 1 && at >= DECIDED;
+                at += r == 0;
+        }
+        *ret_lost = lost;
+        return 0;
+}
+
+const char *dead_letter_state_text(DeadLetterState state)
+{
+        static const char *const texts[DEAD_LETTER_STATE_MAX] = {
+                [DEAD_LETTER_KEPT] = "kept",           [DEAD_LETTER_PENDING] = "pending",
+                [DEAD_LETTER_PUBLISHED] = "published", [DEAD_LETTER_REPLAYED] = "replayed",
+                [DEAD_LETTER_LEFT] = "left",
+        };
+        must(state < DEAD_LETTER_STATE_MAX);
+        return texts[state];
+}
+
+void dead_letter_erase(DeadLetterRow *row, Arena *arena)
+{
+        const char *quote = memchr(row->reason.data, '"', row->reason.len);
+        if (quote)
+                row->reason =
+                        arena_textf(arena, "%.*s" WORDS_ERASED, (int)(quote - row->reason.data), row->reason.data);
+        row->key = row->value = row->headers = TEXT_NONE;
+}

@@ -1,0 +1,65 @@
+#include "store/due.h"
+#include "store/internal.h"
+
+STATEMENT(SQL_CASES_TO_RECHECK, KEYED,
+          "SELECT {number} FROM cases WHERE is_held = 1 AND recheck_at <= ?1 "
+          "UNION ALL SELECT {number} FROM cases WHERE is_held = 1 AND recheck_at > ?2 LIMIT ?3");
+
+int store_cases_to_recheck(Store *store, WallTime now, WallTime horizon, size_t limit, Arena *arena,
+                           int64_t **ret_numbers)
+{
+        return rows_find(store->db, &SQL_CASES_TO_RECHECK,
+                         VALUES(V_INTEGER(now.us), V_INTEGER(horizon.us), V_LIMIT(limit)), arena, ret_numbers);
+}
+
+STATEMENT(SQL_CASE_RECHECK_SET, KEYED, "UPDATE cases SET recheck_at = ? WHERE number = ?",
+          .row_key = { -1, 1 }, .keeps_prefetched = true);
+
+int store_case_recheck_set(Store *store, int64_t number, WallTime at)
+{
+        return statement_run(store->db, &SQL_CASE_RECHECK_SET, NULL, VALUES(V_INTEGER(at.us), V_INTEGER(number)));
+}
+
+STATEMENT(SQL_CASE_IS_HELD, KEYED, "SELECT is_held FROM cases WHERE number = ?",
+          PREFETCH("cases", { BY_MEMBER(Case, number) }));
+
+int store_case_is_held(Store *store, int64_t number, bool *ret)
+{
+        int64_t is_held;
+        const int r = number_find(store->db, &SQL_CASE_IS_HELD, VALUES(V_INTEGER(number)), 0, &is_held);
+        if (r >= 0)
+                *ret = is_held != 0;
+        return r;
+}
+
+ROW_TYPE(CHANNEL_DUE, "channel_due", ChannelDue, { AS("text", ChannelDue, channel) }, { OF(ChannelDue, next_at) });
+STATEMENT(SQL_CHANNELS_DUE, KEYED,
+          PENDING_CHANNELS "SELECT {channel_due} FROM (SELECT text, "
+          "(SELECT min(next_at) FROM delivery WHERE state = 0 AND channel = text) AS next_at FROM pending) AS pending "
+          "WHERE next_at IS NOT NULL", .rows = &CHANNEL_DUE);
+
+int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows)
+{
+        return rows_find(store->db, &SQL_CHANNELS_DUE, NULL, arena, ret_rows);
+}
+
+ROW_TYPE(INCONSISTENCIES, "counts", Inconsistencies, { OF(Inconsistencies, cases_without_step) },
+         { OF(Inconsistencies, steps_overdue) }, { OF(Inconsistencies, deliveries_without_attempt) });
+/* A held case waits for its pending alert; an entry of a list waits for that list, or for the sweep that follows it. */
+STATEMENT(SQL_INCONSISTENCIES, SCAN,
+          "SELECT {counts} FROM (SELECT "
+          "(SELECT count(*) FROM cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND due_at IS NULL "
+          " AND (steps IS NOT NULL OR owner <> ?2) AND NOT (is_held = 1 AND EXISTS "
+          " (SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND +d.state = 0))) AS cases_without_step, "
+          "(SELECT count(*) FROM cases WHERE due_at < ?1) AS steps_overdue, "
+          "(SELECT count(*) FROM delivery AS d WHERE state = 0 AND next_at IS NULL AND NOT (list > 0 AND (EXISTS "
+          " (SELECT 1 FROM delivery AS l WHERE l.case_number = 0 AND l.epoch = 1 AND l.rung = -1 "
+          "  AND l.occurrence = d.list AND +l.state = 0) "
+          " OR EXISTS (SELECT 1 FROM sweep WHERE sweep.list = d.list)))) AS deliveries_without_attempt) AS found",
+          .rows = &INCONSISTENCIES);
+
+int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all, Inconsistencies *ret)
+{
+        return row_find(store->db, &SQL_INCONSISTENCIES, VALUES(V_INTEGER(overdue_before.us), V_TEXT(catch_all)), NULL,
+                        ret);
+}

@@ -1,0 +1,142 @@
+#include "store/grouping.h"
+#include "store/internal.h"
+
+STATEMENT(SQL_GATE_LOAD, KEYED, "SELECT {gate} FROM gate WHERE recipient = ? AND channel = ? AND kind = ?",
+          PREFETCH("gate", { { COLUMN_TEXT } }, .recurs = true));
+
+int store_gate_load(Store *store, Arena *arena, GateRow *gate)
+{
+        GateRow *found;
+        int count =
+                rows_find(store->db, &SQL_GATE_LOAD,
+                          VALUES(V_TEXT(gate->recipient), V_TEXT(gate->channel), V_INTEGER(gate->kind)), arena, &found);
+        if (count > 0)
+                *gate = *found;
+        return MIN_OF(count, 0);
+}
+
+STATEMENT(SQL_GATE_SAVE, KEYED,
+          "INSERT INTO gate ({gate}) VALUES ({gate?}) ON CONFLICT (recipient, channel, kind) "
+          "DO UPDATE SET passed_at = excluded.passed_at, list = excluded.list");
+
+int store_gate_save(Store *store, const GateRow *gate)
+{
+        return statement_run(store->db, &SQL_GATE_SAVE, gate, NULL);
+}
+
+STATEMENT(SQL_PASSED_ADD, KEYED, "INSERT INTO passed (recipient, at) VALUES (?, ?)");
+STATEMENT(SQL_PASSED_TRIM, KEYED, "DELETE FROM passed WHERE recipient = ? AND at NOT BETWEEN ? AND ?");
+
+int store_passed_add(Store *store, Text recipient, WallTime now, WallTime kept_from)
+{
+        int r = statement_run(store->db, &SQL_PASSED_TRIM, NULL,
+                              VALUES(V_TEXT(recipient), V_TIME(kept_from), V_TIME(now)));
+        return r < 0 ? r : statement_run(store->db, &SQL_PASSED_ADD, NULL, VALUES(V_TEXT(recipient), V_TIME(now)));
+}
+
+STATEMENT(SQL_PASSED_AT, KEYED,
+          "SELECT at FROM passed WHERE recipient = ? AND at <= ? ORDER BY at DESC LIMIT 1 OFFSET ?",
+          PREFETCH("passed", { { COLUMN_TEXT } }, .recurs = true));
+
+int store_passed_at(Store *store, Text recipient, WallTime now, int back, WallTime *ret)
+{
+        return number_find(store->db, &SQL_PASSED_AT, VALUES(V_TEXT(recipient), V_TIME(now), V_INTEGER(back - 1)),
+                           WALL_NONE.us, &ret->us);
+}
+
+/* ---- lists and their entries ------------------------------------------------------------------------------------ */
+
+STATEMENT(SQL_LIST, KEYED,
+          "SELECT {delivery} FROM delivery WHERE case_number = 0 AND epoch = 1 AND rung = -1 AND occurrence = ? "
+          "ORDER BY " NOT_BY("number"), PREFETCH("delivery", { BY_MEMBER(Delivery, occurrence) }, .recurs = true));
+
+int store_list(Store *store, int64_t list, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store->db, &SQL_LIST, VALUES(V_INTEGER(list)), arena, ret_rows);
+}
+
+ROW_TYPE(LIST_COUNTS, "list_counts", ListCounts, { AS("count(*)", ListCounts, entries) },
+         { AS("count(*) FILTER (WHERE state = 0)", ListCounts, pending) },
+         /* a plain 0 would let PostgreSQL go through all that is pending */
+         { AS("(SELECT due_at FROM delivery WHERE list > 0 AND list = ?1 AND state = " EITHER(
+                      "0", "(SELECT 0)") " ORDER BY number LIMIT 1)",
+              ListCounts, since) });
+STATEMENT(SQL_LIST_COUNTS, KEYED, "SELECT {list_counts} FROM delivery WHERE list > 0 AND list = ?1",
+          .rows = &LIST_COUNTS);
+
+int store_list_counts(Store *store, int64_t list, ListCounts *ret)
+{
+        return row_find(store->db, &SQL_LIST_COUNTS, VALUES(V_INTEGER(list)), store->db->scratch, ret);
+}
+
+ROW_TYPE(ENTRY_CASE, "entry_case", int64_t, { .name = "case_number", .kind = COLUMN_INTEGER });
+STATEMENT(SQL_LIST_CASES, KEYED,
+          "SELECT {entry_case} FROM delivery WHERE list > 0 AND list = ? AND +state = 0 AND case_number <> 0 "
+          "ORDER BY rank, number LIMIT ?", .rows = &ENTRY_CASE);
+
+int store_list_cases(Store *store, int64_t list, Arena *arena, int64_t **ret_rows)
+{
+        return rows_find(store->db, &SQL_LIST_CASES, VALUES(V_INTEGER(list), V_INTEGER(STORE_LIST_MAX)), arena,
+                         ret_rows);
+}
+
+STATEMENT(SQL_ENTRIES, KEYED,
+          "SELECT {delivery} FROM delivery WHERE list > 0 AND list = ? "
+          "AND (state = 0 OR (" IS_OFF("?") " AND state <> 3)) ORDER BY rank, number" PAGED);
+
+int store_entries(Store *store, int64_t list, bool only_pending, Page page, Arena *arena, Delivery **ret_rows)
+{
+        return rows_find(store->db, &SQL_ENTRIES,
+                         VALUES(V_INTEGER(list), V_INTEGER(only_pending), V_LIMIT(page.limit), V_INTEGER(page.skip)),
+                         arena, ret_rows);
+}
+
+STATEMENT(SQL_ENTRIES_OF_CASE, KEYED,
+          "SELECT {delivery} FROM delivery WHERE case_number = ? AND +state = 0 AND list <> 0",
+          PREFETCH("delivery", { BY_MEMBER(Delivery, case_number) }));
+
+int store_entries_of_case(Store *store, int64_t case_number, int64_t beside, Arena *arena, Delivery **ret_rows)
+{
+        const BoundValue *marks = VALUES(V_INTEGER(case_number));
+        return ahead_finds_only(store->db, &SQL_ENTRIES_OF_CASE, marks, beside)
+                       ? 0
+                       : rows_find(store->db, &SQL_ENTRIES_OF_CASE, marks, arena, ret_rows);
+}
+
+STATEMENT(SQL_SWEEP_SAVE, KEYED,
+          "INSERT INTO sweep ({sweep}) VALUES ({sweep?}) "
+          "ON CONFLICT (list, state) DO UPDATE SET after_entry = excluded.after_entry");
+
+int store_sweep_save(Store *store, const SweepRow *sweep)
+{
+        return statement_run(store->db, &SQL_SWEEP_SAVE, sweep, NULL);
+}
+
+STATEMENT(SQL_SWEEP_NEXT, KEYED, "SELECT {sweep} FROM sweep WHERE list > 0 ORDER BY list LIMIT 1");
+
+int store_sweep_next(Store *store, SweepRow *ret)
+{
+        return row_find(store->db, &SQL_SWEEP_NEXT, NULL, store->db->scratch, ret);
+}
+
+STATEMENT(SQL_SWEEP_ENTRIES, KEYED,
+          "SELECT {delivery} FROM delivery WHERE list > 0 AND list = ? AND state = ? AND number > ? "
+          "ORDER BY number LIMIT ?");
+
+int store_sweep_entries(Store *store, const SweepRow *sweep, size_t limit, Arena *arena, Delivery **ret_rows)
+{
+        int count = rows_find(
+                store->db, &SQL_SWEEP_ENTRIES,
+                VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state), V_INTEGER(sweep->after), V_INTEGER(limit)),
+                arena, ret_rows);
+        for (int i = 0; i < count && sweep->state == DELIVERY_PENDING; i++)
+                ahead_learn(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER((*ret_rows)[i].row)));
+        return count;
+}
+
+STATEMENT(SQL_SWEEP_END, KEYED, "DELETE FROM sweep WHERE list = ? AND state = ?");
+
+int store_sweep_end(Store *store, const SweepRow *sweep)
+{
+        return statement_run(store->db, &SQL_SWEEP_END, NULL, VALUES(V_INTEGER(sweep->list), V_INTEGER(sweep->state)));
+}

@@ -1,0 +1,25 @@
+#include "store/meta.h"
+#include "store/internal.h"
+
+#include <errno.h>
+
+STATEMENT(SQL_META_GET, KEYED, "SELECT value AS {text} FROM meta WHERE key = ?");
+
+int store_meta_get(Store *store, const char *key, Arena *arena, Text *ret)
+{
+        int r = row_find(store->db, &SQL_META_GET, VALUES(V_TEXT(text_from(key))), arena, ret);
+        if (r == -ENOENT)
+                *ret = TEXT_NONE;
+        return r == -ENOENT ? 0 : r;
+}
+
+STATEMENT(SQL_META_SET, KEYED,
+          "INSERT INTO meta (key, value) VALUES (?, ?) ON CONFLICT (key) DO UPDATE SET value = excluded.value");
+STATEMENT(SQL_META_TAKE, KEYED, "DELETE FROM meta WHERE key = ?");
+
+int store_meta_set(Store *store, const char *key, Text value)
+{
+        if (!value.data)
+                return statement_run(store->db, &SQL_META_TAKE, NULL, VALUES(V_TEXT(text_from(key))));
+        return statement_run(store->db, &SQL_META_SET, NULL, VALUES(V_TEXT(text_from(key)), V_TEXT(value)));
+}

@@ -1,0 +1,177 @@
+/* Reports have no index of their own. A case id starts with the time of its first response, so the index of ids gives the
+ * range of case numbers that a period covers. */
+#include "store/reporting.h"
+#include "store/internal.h"
+
+#include <errno.h>
+
+typedef struct NumberRange {
+        int64_t first, last;
+} NumberRange;
+
+ROW_TYPE(RANGE, "range", NumberRange, { AS("min(" NOT_BY("number") ")", NumberRange, first) },
+         { AS("max(" NOT_BY("number") ")", NumberRange, last) });
+STATEMENT(SQL_FACT_NUMBERS, SCAN, "SELECT {range} FROM cases WHERE id >= ? AND id < ?", .rows = &RANGE);
+
+static int range_find(Store *store, WallTime from, WallTime until, NumberRange *ret)
+{
+        *ret = (NumberRange){ 0, INT64_MAX };
+        if (from.us <= 0)
+                return 0;
+        const int64_t most = (INT64_C(1) << 48) - 1;
+        const int64_t ms[] = { from.us / 1000, wall_is_set(until) ? MIN_OF(until.us / 1000 + 1, most) : most };
+        char ids[2][6];
+        for (int i = 0; i < 2; i++)
+                for (int j = 0; j < 6; j++)
+                        ids[i][j] = (char)(ms[i] >> (40 - 8 * j));
+        return row_find(store->db, &SQL_FACT_NUMBERS,
+                        VALUES({ BOUND_BYTES, .text = { ids[0], 6 } }, { BOUND_BYTES, .text = { ids[1], 6 } }), NULL,
+                        ret);
+}
+
+static int outcome_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        *(Outcome *)member = OUTCOME_MAX;
+        return text.len == 0 || outcome_parse(text, member);
+}
+
+static const Codec outcome_codec = { .read = outcome_read };
+
+ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX },
+         { OF(Fact, asked_at) }, { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) },
+         { OF(Fact, closed_at) },
+         { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END", Fact, waits_until) },
+         { OF(Fact, owner) }, { OF(Fact, rep) }, { AS("rep_unit", Fact, unit) }, { OF(Fact, department) },
+         { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
+         { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, cause) },
+         { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) }, { OF(Fact, worked) },
+         { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) }, { OF(Fact, confirmation) });
+
+#define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
+#define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
+#define V_PERIOD(from, until) V_INTEGER((from).us), V_INTEGER(wall_is_set(until) ? (until).us - 1 : INT64_MAX)
+
+typedef struct FactWalk {
+        FactVisit visit;
+        void *userdata;
+} FactWalk;
+
+static int fact_visit(const void *row, void *userdata)
+{
+        const FactWalk *walk = userdata;
+        Fact f = *(const Fact *)row;
+        Text *const names[] = { &f.owner, &f.rep, &f.unit, &f.department, &f.territory, &f.rule, &f.cause };
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                if (names[i]->len == 0)
+                        *names[i] = TEXT_NONE;
+        f.rep = f.rep.data ? f.rep : f.owner;
+        return walk->visit(&f, walk->userdata);
+}
+
+STATEMENT(SQL_FACTS, SCAN, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED " ORDER BY number",
+          .rows = &FACT, .is_binary = true);
+STATEMENT(SQL_FACTS_WOKEN, SCAN, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED,
+          .rows = &FACT);
+
+int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        FactWalk walk = { visit, userdata };
+        NumberRange range;
+        int r = range_find(store, from, until, &range);
+        if (r < 0)
+                return r;
+        const BoundValue *values = VALUES(V_PERIOD(from, until), V_INTEGER(range.first), V_INTEGER(range.last));
+        r = rows_visit(store->db, &SQL_FACTS, values, fact_visit, &walk);
+        return r < 0 ? r : rows_visit(store->db, &SQL_FACTS_WOKEN, values, fact_visit, &walk);
+}
+
+STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED,
+          .rows = &FACT);
+
+int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        return rows_visit(store->db, &SQL_FACTS_WAITING, VALUES(V_PERIOD(from, until)), fact_visit,
+                          &(FactWalk){ visit, userdata });
+}
+
+STATEMENT(SQL_FACTS_FOLLOWED_UP, SCAN, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL",
+          .rows = &FACT);
+
+int store_facts_followed_up(Store *store, FactVisit visit, void *userdata)
+{
+        return rows_visit(store->db, &SQL_FACTS_FOLLOWED_UP, VALUES(V_INTEGER(0), V_INTEGER(INT64_MAX)), fact_visit,
+                          &(FactWalk){ visit, userdata });
+}
+
+STATEMENT(SQL_FACT_ACTS, SCAN,
+          "SELECT case_number, " MEMBER("detail", "by") " FROM case_event WHERE case_number BETWEEN ?1 AND ?2 "
+          "AND kind = ?3 AND (kind <> 6 OR " MEMBER("detail", "may_quote") " IS NOT NULL)");
+
+int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata)
+{
+        const Driver *d = store->db->driver;
+        NumberRange range;
+        int r = range_find(store, from, until, &range);
+        if (r < 0)
+                return r;
+        Cursor *s = d->ask(store->db, &SQL_FACT_ACTS,
+                           VALUES(V_INTEGER(range.first), V_INTEGER(range.last), V_INTEGER(kind)), true);
+        while (r >= 0 && (r = d->step(store->db, s)) > 0)
+                r = visit(d->integer(s, 0), d->text(s, 1), userdata);
+        d->done(store->db, s);
+        return r;
+}
+
+STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?");
+
+int store_contact_sample(Store *store, int64_t number, WallTime now)
+{
+        return statement_run(store->db, &SQL_CONTACT_SAMPLE, NULL, VALUES(V_TIME(now), V_INTEGER(number)));
+}
+
+STATEMENT(SQL_CONTACT_CONFIRM, KEYED,
+          "UPDATE cases SET confirmation = ?1 WHERE confirmation = 1 AND number = (SELECT max(number) FROM cases "
+          "WHERE " THEIRS("?2") " AND sampled_at = (SELECT max(sampled_at) FROM cases WHERE " THEIRS("?2")
+          " AND sampled_at <= ?3))", .keeps_prefetched = true);
+
+int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached)
+{
+        return statement_run(
+                store->db, &SQL_CONTACT_CONFIRM, NULL,
+                VALUES(V_INTEGER(was_reached ? CONFIRMATION_YES : CONFIRMATION_NO), V_TEXT(customer), V_TIME(said_at)));
+}
+
+STATEMENT(SQL_CONFIRMATION, KEYED, "SELECT confirmation FROM cases WHERE number = ?");
+
+int store_confirmation(Store *store, int64_t number)
+{
+        int64_t found;
+        int r = number_find(store->db, &SQL_CONFIRMATION, VALUES(V_INTEGER(number)), CONFIRMATION_NONE, &found);
+        return r < 0 ? r : (int)found;
+}
+
+ROW_TYPE(SECOND_SCORE, "second_score", SecondScore, { AS("second_score", SecondScore, score) },
+         { AS("second_at", SecondScore, at) });
+STATEMENT(SQL_SECOND_SCORE, KEYED,
+          "UPDATE cases SET {second_score=} WHERE asked_at >= ?5 AND asked_at < ?2 "
+          "AND coalesce(first_contact_at, promised_at) < ?2 "
+          "AND (second_at IS NULL OR second_at > ?2 OR second_at <= first_contact_at) "
+          "AND number" THEIR_NUMBERS("?3", "?4", "16"), .rows = &SECOND_SCORE, .keeps_prefetched = true);
+
+int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second)
+{
+        int64_t number;
+        int r = number_of_name(store, source, &number);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return statement_run(store->db, &SQL_SECOND_SCORE, second,
+                             VALUES(V_TEXT(customer), V_INTEGER(number), V_INTEGER(since.us)));
+}
+
+STATEMENT(SQL_SECOND_SCORE_OF, KEYED, "SELECT {second_score} FROM cases WHERE number = ?", .rows = &SECOND_SCORE);
+
+int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret)
+{
+        return row_find(store->db, &SQL_SECOND_SCORE_OF, VALUES(V_INTEGER(case_number)), NULL, ret);
+}

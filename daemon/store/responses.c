@@ -1,0 +1,154 @@
+#include "store/responses.h"
+#include "store/internal.h"
+
+#include <errno.h>
+
+#define BY_ID(id, source) VALUES(V_TEXT(id), V_INTEGER(source))
+#define BY_PLACE(place, topic) \
+        VALUES(V_INTEGER((place).offset), V_INTEGER((place).partition), V_INTEGER(topic), V_INTEGER((place).log))
+
+STATEMENT(SQL_RESPONSE_FIND, KEYED, "SELECT {response} FROM response WHERE response_id = ? AND source = ?",
+          PREFETCH("response", { BY_MEMBER(ResponseRow, id) }));
+STATEMENT(SQL_RESPONSE_AT, KEYED,
+          "SELECT number FROM response WHERE record_offset = ? AND partition = ? AND topic = ? AND log = ?",
+          PREFETCH("response", { BY_MEMBER(ResponseRow, place.offset), BY_MEMBER(ResponseRow, place.partition) }));
+STATEMENT(SQL_RESPONSE_LAST, KEYED, "SELECT max(number) FROM response", PREFETCH("response"));
+
+void store_response_foresee(Store *store, Text source, Text id, const Place *place)
+{
+        int64_t number;
+        if (number_of_name(store, source, &number) >= 0)
+                (void)ahead_ask(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number));
+        if (number_of_name(store, place->topic, &number) >= 0)
+                (void)ahead_ask(store->db, &SQL_RESPONSE_AT, BY_PLACE(*place, number));
+        (void)ahead_ask(store->db, &SQL_CASE_NEXT, NULL);
+        (void)ahead_ask(store->db, &SQL_RESPONSE_LAST, NULL);
+        (void)ahead_ask(store->db, &SQL_DELIVERY_LAST, NULL);
+}
+
+/* The number of the row that it has found ahead; 0: none; -1: not known. */
+static int64_t found_ahead(Store *store, const Statement *id, const BoundValue *marks)
+{
+        int64_t number;
+        return ahead_answer(store->db, id, marks) && number_find(store->db, id, marks, 0, &number) >= 0 ? number : -1;
+}
+
+STATEMENT(SQL_RESPONSE_ADD, KEYED,
+          "INSERT INTO response ({response}) VALUES ({response?}) ON CONFLICT "
+          EITHER("(source, response_id) DO NOTHING ON CONFLICT (topic, partition, record_offset, log) ", "")
+          "DO NOTHING", .row_key = { 0, 1 });
+
+int store_response_add(Store *store, ResponseRow *row)
+{
+        int64_t source, topic;
+        if (!store->db->ahead || number_of_name(store, row->source, &source) < 0 ||
+            number_of_name(store, row->place.topic, &topic) < 0)
+                return row_add(store->db, &SQL_RESPONSE_ADD, row);
+        const int64_t by_id = found_ahead(store, &SQL_RESPONSE_FIND, BY_ID(row->id, source));
+        const int64_t by_place = found_ahead(store, &SQL_RESPONSE_AT, BY_PLACE(row->place, topic));
+        if (by_id == 0 && by_place == 0)
+                return row_add_new(store->db, &SQL_RESPONSE_ADD, &SQL_RESPONSE_LAST, row);
+        return by_id > 0 || by_place > 0 ? 0 : row_add(store->db, &SQL_RESPONSE_ADD, row);
+}
+
+int store_response_find(Store *store, Text source, Text id, Arena *arena, ResponseRow *ret)
+{
+        int64_t number;
+        int r = number_of_name(store, source, &number);
+        return r < 0 ? r : row_find(store->db, &SQL_RESPONSE_FIND, BY_ID(id, number), arena, ret);
+}
+
+STATEMENT(SQL_RESPONSE_REMOVE, KEYED, "DELETE FROM response WHERE number = ?");
+
+int store_response_remove(Store *store, int64_t row)
+{
+        return statement_run(store->db, &SQL_RESPONSE_REMOVE, NULL, VALUES(V_INTEGER(row)));
+}
+
+STATEMENT(SQL_RESPONSE_WAITING, KEYED,
+          "SELECT {response} FROM response WHERE settles_at IS NOT NULL ORDER BY settles_at, number LIMIT 1");
+
+int store_response_waiting(Store *store, Arena *arena, ResponseRow *ret)
+{
+        return row_find(store->db, &SQL_RESPONSE_WAITING, NULL, arena, ret);
+}
+
+STATEMENT(SQL_RESPONSES_SHIFT, SCAN, "UPDATE response SET settles_at = settles_at + ? WHERE settles_at IS NOT NULL");
+
+int store_responses_shift(Store *store, Span by)
+{
+        return statement_run(store->db, &SQL_RESPONSES_SHIFT, NULL, VALUES(V_INTEGER(by.us)));
+}
+
+ROW_TYPE(RESPONSE_ID, "response_id", ResponseKey, { AS("number", ResponseKey, row) },
+         { CODED(name_codec, "source", ResponseKey, source) }, { AS("response_id", ResponseKey, id) },
+         { AS("CASE WHEN NOT " IS_OFF("?3") " THEN " MEMBER("fields", "customer") " END", ResponseKey, customer) },
+         { OF(ResponseKey, recorded_at) });
+STATEMENT(SQL_RESPONSE_IDS, KEYED,
+          "SELECT {response_id} FROM response WHERE number < ?1 ORDER BY number DESC LIMIT ?2", .rows = &RESPONSE_ID);
+
+int store_response_ids(Store *store, int64_t before, size_t limit, bool with_customers, Arena *arena,
+                       ResponseKey **ret_rows)
+{
+        return rows_find(store->db, &SQL_RESPONSE_IDS,
+                         VALUES(V_INTEGER(before), V_INTEGER(limit), V_INTEGER(with_customers)), arena, ret_rows);
+}
+
+STATEMENT(SQL_RESPONSES_OF_CASE, KEYED,
+          "SELECT {response} FROM response WHERE case_number = ? ORDER BY number DESC" PAGED);
+STATEMENT(SQL_RESPONSE_STANDING, KEYED,
+          "SELECT {response} FROM response WHERE case_number = ? AND is_withdrawn = 0 ORDER BY number DESC LIMIT 1",
+          PREFETCH("response", { BY_MEMBER(ResponseRow, case_number) }));
+
+int store_response_of_case(Store *store, int64_t case_number, Arena *arena, ResponseRow *ret)
+{
+        int r = row_find(store->db, &SQL_RESPONSE_STANDING, VALUES(V_INTEGER(case_number)), arena, ret);
+        if (r != -ENOENT)
+                return r;
+        return row_find(store->db, &SQL_RESPONSES_OF_CASE,
+                        VALUES(V_INTEGER(case_number), V_PAGE(((Page){ .limit = 1 }))), arena, ret);
+}
+
+STATEMENT(SQL_RESPONSE_AFTER, KEYED,
+          "SELECT min(submitted_at) FROM response WHERE case_number = ? AND submitted_at >= ? AND is_withdrawn = 0");
+
+int store_response_after(Store *store, int64_t case_number, WallTime t, WallTime *ret)
+{
+        return number_find(store->db, &SQL_RESPONSE_AFTER, VALUES(V_INTEGER(case_number), V_INTEGER(t.us)),
+                           WALL_NEVER.us, &ret->us);
+}
+
+int store_responses_of_case(Store *store, int64_t case_number, Page page, Arena *arena, ResponseRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_RESPONSES_OF_CASE, VALUES(V_INTEGER(case_number), V_PAGE(page)), arena,
+                         ret_rows);
+}
+
+STATEMENT(SQL_RESPONSES_OF_ID, SCAN, "SELECT {response} FROM response WHERE response_id = ?",
+          PREFETCH("response", { BY_MEMBER(ResponseRow, id) }));
+
+int store_responses_of_id(Store *store, Text id, Arena *arena, ResponseRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_RESPONSES_OF_ID, VALUES(V_TEXT(id)), arena, ret_rows);
+}
+
+STATEMENT(SQL_ANONYMOUS_ADD, KEYED,
+          "INSERT INTO anonymous (source, territory, answers, first_at, last_at) VALUES (?1, ?2, 1, ?3, ?3) "
+          "ON CONFLICT (source, territory) DO UPDATE SET answers = anonymous.answers + 1, last_at = excluded.last_at");
+
+int store_anonymous_add(Store *store, Text source, Text territory, WallTime now)
+{
+        int64_t number;
+        int r = number_for_name(store, source, &number);
+        if (r < 0)
+                return r;
+        return statement_run(store->db, &SQL_ANONYMOUS_ADD, NULL,
+                             VALUES(V_INTEGER(number), V_TEXT(territory.data ? territory : TEXT("")), V_TIME(now)));
+}
+
+STATEMENT(SQL_ANONYMOUS, SCAN, "SELECT {anonymous} FROM anonymous ORDER BY answers DESC, territory, source LIMIT ?");
+
+int store_anonymous(Store *store, size_t limit, Arena *arena, AnonymousRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_ANONYMOUS, VALUES(V_LIMIT(limit)), arena, ret_rows);
+}

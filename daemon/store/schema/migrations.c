@@ -1,0 +1,572 @@
+/* The tables, as ordered migrations, for both databases. What people may build on are the views
+ * (views.c); these tables are ours to change.
+ *
+ * Lean, because each index and each text costs a microsecond an answer: numbers that the process hands out are the
+ * keys, ids are 16 bytes that begin with their time (so they append), indexes cover only the rows that somebody looks
+ * for. No foreign keys: every row is written in the transaction that writes what it refers to, by one program, and each
+ * declared key would cost a look-up for each row. Times are microseconds since 1970, states and kinds the numbers of
+ * their enums: those never change their meaning. */
+#include "core/quiet.h"
+#include "core/silence.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
+#include "store/reporting.h"
+#include "store/retention.h"
+#include "store/schema.h"
+
+_Static_assert(CASE_OPEN == 1 && CASE_CONTACTED == 2 && CASE_CLOSED == 3 && CASE_STATE_MAX == 4, "stored");
+_Static_assert(MODE_LIVE == 0 && MODE_SHADOW == 1 && MODE_TOO_OLD == 2 && MODE_UNIT == 3 && MODE_CONTROL == 4 &&
+                       MODE_MAX == 5,
+               "stored");
+_Static_assert(CONFIRMATION_ASKED == 1 && CONFIRMATION_NO == 2 && CONFIRMATION_YES == 3, "stored");
+_Static_assert(DELIVERY_PENDING == 0 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILED == 2 && DELIVERY_DROPPED == 3,
+               "stored");
+_Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LETTER_REPLAYED == 3 &&
+                       DEAD_LETTER_LEFT == 4,
+               "stored");
+_Static_assert(COVER_AWAY == 1, "stored");
+_Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
+_Static_assert(SILENCE_ENDING == 2 && SILENCE_OVER == 3, "stored");
+_Static_assert(EVENT_UNDO == 7 && EVENT_COMMIT == 11 && EVENT_REFER == 12 && EVENT_KEPT == 13, "stored");
+_Static_assert(MESSAGE_COMMITMENT == 16 && MESSAGE_COMMITMENT_SETTLED == 18, "stored");
+_Static_assert(MESSAGE_ALERT == 0 && MESSAGE_TOO_OLD == 11 && EPOCH_OF_LISTS == 1 && RECIPIENT_OWNER == 0, "stored");
+_Static_assert(AGEING_ASKED == 0 && AGEING_PERSON == 1 && AGEING_COMMENTS == 2 && AGEING_LETTER == 3, "stored");
+
+_Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIST_OF_THANKS == 4, "stored");
+
+/* One text a version; never changed once it was released. What a store lacks is applied in one transaction.
+ * They are in SQLite's words, which postgres_ddl.c translates; EITHER() is for what it cannot. */
+/* clang-format off */
+const char *const schema_migrations[] = {
+        /* version 1 */
+        "CREATE TABLE meta (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID, STRICT;"
+
+        "CREATE TABLE kafka_offset ("
+        " topic TEXT NOT NULL,"
+        " partition INTEGER NOT NULL,"
+        " next_offset INTEGER NOT NULL,"
+        " generation INTEGER NOT NULL," /* raised by every reset: fences whoever had the old one */
+        " anchor_offset INTEGER NOT NULL,"
+        " anchor_at INTEGER,"
+        " anchor_hash INTEGER NOT NULL,"
+        " PRIMARY KEY (topic, partition)) WITHOUT ROWID, STRICT;"
+
+        /* sources and topics */
+        "CREATE TABLE name ("
+        " number INTEGER PRIMARY KEY,"
+        " text TEXT NOT NULL UNIQUE) STRICT;"
+
+        "CREATE TABLE response ("
+        " number INTEGER PRIMARY KEY,"
+        " case_number INTEGER NOT NULL,"
+        " source INTEGER NOT NULL," /* name.number */
+        " response_id TEXT NOT NULL,"
+        " topic INTEGER NOT NULL," /* name.number */
+        " partition INTEGER NOT NULL,"
+        " record_offset INTEGER NOT NULL,"
+        " record_at INTEGER,"
+        " submitted_at INTEGER,"
+        " recorded_at INTEGER,"
+        " submitted_note INTEGER NOT NULL,"
+        " fields TEXT,"
+        " trail TEXT,"
+        " traceparent TEXT) STRICT;"
+        "CREATE UNIQUE INDEX response_id ON response (response_id, source);"
+        "CREATE UNIQUE INDEX response_place ON response (record_offset, partition, topic);"
+        "CREATE INDEX response_case ON response (case_number);"
+
+        "CREATE TABLE cases ("
+        " number INTEGER PRIMARY KEY,"
+        " id BLOB NOT NULL,"
+        " source INTEGER NOT NULL," /* name.number; 0: none */
+        " customer TEXT,"
+        " territory TEXT,"
+        " rule TEXT,"
+        " policy INTEGER," /* policy.number */
+        " opened_at INTEGER,"
+        " state INTEGER NOT NULL,"
+        " mode INTEGER NOT NULL,"
+        " severity INTEGER NOT NULL,"
+        " epoch INTEGER NOT NULL,"
+        " sequence INTEGER NOT NULL," /* of the last event: compared and swapped by every change */
+        " owner TEXT,"
+        " owner_is_group INTEGER NOT NULL,"
+        " submitted_at INTEGER,"
+        " window_ends_at INTEGER,"
+        " told_at INTEGER,"
+        " paused_until INTEGER,"
+        " attempts INTEGER NOT NULL,"
+        " last_attempt_at INTEGER,"
+        " last_attempt_result TEXT,"
+        " last_attempt_channel TEXT,"
+        " level INTEGER NOT NULL,"
+        " responses INTEGER NOT NULL,"
+        " first_contact_at INTEGER,"
+        " contacted_at INTEGER,"
+        " closed_at INTEGER,"
+        " outcome TEXT,"
+        " cause TEXT,"
+        " is_held INTEGER NOT NULL,"
+        " due_at INTEGER,"
+        " steps TEXT) STRICT;" /* JSON: what the ladder still owes */
+        "CREATE UNIQUE INDEX case_id ON cases (id);"
+        /* closed ones too: they open again */
+        "CREATE INDEX case_customer ON cases (customer, source) WHERE customer IS NOT NULL;"
+        "CREATE INDEX case_due ON cases (due_at) WHERE due_at IS NOT NULL;"
+        "CREATE INDEX case_not_closed ON cases (state, mode, window_ends_at) WHERE state < 3;"
+
+        "CREATE TABLE case_event ("
+        " case_number INTEGER NOT NULL,"
+        " sequence INTEGER NOT NULL,"
+        " kind INTEGER NOT NULL,"
+        " at INTEGER NOT NULL,"
+        " act_key TEXT,"
+        " detail TEXT NOT NULL," /* the whole event as JSON: replayed, it gives the case */
+        " PRIMARY KEY (case_number, sequence)) WITHOUT ROWID, STRICT;"
+        "CREATE UNIQUE INDEX case_event_act ON case_event (case_number, act_key) WHERE act_key IS NOT NULL;"
+
+        "CREATE TABLE delivery ("
+        " number INTEGER PRIMARY KEY,"
+        " case_number INTEGER NOT NULL," /* 0: not about a case */
+        " epoch INTEGER NOT NULL,"
+        " rung INTEGER NOT NULL," /* below 0: minus the sequence of the event that it tells of */
+        " occurrence INTEGER NOT NULL,"
+        " sequence INTEGER NOT NULL,"
+        " recipient TEXT NOT NULL,"
+        " channel TEXT NOT NULL,"
+        " why INTEGER NOT NULL,"
+        " message INTEGER NOT NULL,"
+        " state INTEGER NOT NULL,"
+        " due_at INTEGER,"
+        " next_at INTEGER,"
+        " first_tried_at INTEGER,"
+        " ended_at INTEGER,"
+        " attempts INTEGER NOT NULL,"
+        " code INTEGER NOT NULL,"
+        " detail TEXT,"
+        " late INTEGER NOT NULL,"
+        " fell_over INTEGER NOT NULL,"
+        " note TEXT) STRICT;"
+        /* the key of promise S4, and the way to the deliveries of a case */
+        "CREATE UNIQUE INDEX delivery_key ON delivery (case_number, epoch, rung, occurrence, recipient, channel);"
+        "CREATE INDEX delivery_due ON delivery (next_at) WHERE state = 0;"
+        "CREATE INDEX delivery_failed ON delivery (state) WHERE state = 2;"
+
+        "CREATE TABLE channel_state ("
+        " channel TEXT NOT NULL,"
+        " recipient TEXT NOT NULL,"
+        " disabled_at INTEGER,"
+        " reason TEXT,"
+        " PRIMARY KEY (channel, recipient)) WITHOUT ROWID, STRICT;"
+
+        "CREATE TABLE policy ("
+        " number INTEGER PRIMARY KEY,"
+        " name TEXT NOT NULL,"
+        " version INTEGER NOT NULL,"
+        " kept_at INTEGER,"
+        " text TEXT NOT NULL) STRICT;"
+        "CREATE UNIQUE INDEX policy_version ON policy (name, version);"
+
+        "CREATE TABLE dead_letter ("
+        " number INTEGER PRIMARY KEY,"
+        " topic TEXT NOT NULL,"
+        " partition INTEGER NOT NULL,"
+        " record_offset INTEGER NOT NULL,"
+        " record_at INTEGER,"
+        " reason TEXT NOT NULL,"
+        " key BLOB,"
+        " value BLOB,"
+        " headers TEXT,"
+        " recorded_at INTEGER,"
+        " state INTEGER NOT NULL,"
+        " bytes INTEGER NOT NULL) STRICT;" /* of key, value and headers, as long as they are kept */
+        "CREATE UNIQUE INDEX dead_letter_place ON dead_letter (topic, partition, record_offset);"
+        "CREATE INDEX dead_letter_state ON dead_letter (state);"
+        "CREATE INDEX dead_letter_bytes ON dead_letter (state) WHERE state = 2 AND bytes > 0;"
+
+        "CREATE TABLE figure ("
+        " one INTEGER PRIMARY KEY CHECK (one = 1),"
+        " cases_open INTEGER NOT NULL,"
+        " cases_contacted INTEGER NOT NULL,"
+        " cases_closed INTEGER NOT NULL,"
+        " deliveries_pending INTEGER NOT NULL,"
+        " deliveries_failed INTEGER NOT NULL,"
+        " dead_letters INTEGER NOT NULL,"
+        " dead_letter_bytes INTEGER NOT NULL,"
+        " overdue INTEGER NOT NULL,"
+        " overdue_at INTEGER) STRICT;"
+        "INSERT INTO figure VALUES (1, 0, 0, 0, 0, 0, 0, 0, 0, NULL);",
+
+        /* version 2 */
+        /* by channel: what waits for one that is slow or broken is not walked through for the others */
+        "DROP INDEX delivery_due;"
+        "CREATE INDEX delivery_due ON delivery (channel, next_at) WHERE state = 0;"
+
+        "CREATE TABLE kafka_gap ("
+        " number INTEGER PRIMARY KEY,"
+        " topic TEXT NOT NULL,"
+        " partition INTEGER NOT NULL,"
+        " from_offset INTEGER NOT NULL,"
+        " to_offset INTEGER NOT NULL,"
+        " why INTEGER NOT NULL,"
+        " found_at INTEGER) STRICT;"
+
+        "CREATE TABLE kafka_attempt (" /* records that the process died of */
+        " topic TEXT NOT NULL,"
+        " partition INTEGER NOT NULL,"
+        " record_offset INTEGER NOT NULL,"
+        " deaths INTEGER NOT NULL,"
+        " PRIMARY KEY (topic, partition, record_offset)) WITHOUT ROWID, STRICT;"
+
+        /* which log of that name: a topic that was made anew has other records at the same offsets */
+        "ALTER TABLE kafka_offset ADD COLUMN log INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE response ADD COLUMN log INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE dead_letter ADD COLUMN log INTEGER NOT NULL DEFAULT 0;"
+        "DROP INDEX response_place;"
+        "CREATE UNIQUE INDEX response_place ON response (record_offset, partition, topic, log);"
+        "DROP INDEX dead_letter_place;"
+        "CREATE UNIQUE INDEX dead_letter_place ON dead_letter (topic, partition, record_offset, log);"
+
+        /* in the order in which they lose their bytes, within a state */
+        "DROP INDEX dead_letter_bytes;"
+        "CREATE INDEX dead_letter_bytes ON dead_letter (state) WHERE bytes > 0;",
+
+        /* version 3 */
+        /* what kills the process, as long as nobody has decided what becomes of it */
+        "CREATE INDEX dead_letter_poison ON dead_letter (recorded_at) WHERE reason = 'poison' AND state < 3;"
+
+        /* answers without a customer: counted, and nothing of them kept */
+        "CREATE TABLE anonymous ("
+        " source INTEGER NOT NULL,"
+        " territory TEXT NOT NULL," /* '': none of those in territories.csv */
+        " answers INTEGER NOT NULL,"
+        " first_at INTEGER,"
+        " last_at INTEGER,"
+        " PRIMARY KEY (source, territory)) WITHOUT ROWID, STRICT;"
+        "INSERT INTO anonymous SELECT source, '', count(*), min(recorded_at), max(recorded_at) FROM response "
+        "WHERE case_number = 0 GROUP BY source;"
+        "DELETE FROM response WHERE case_number = 0;"
+
+        /* an act's key is known in every case; what is there already may have used one twice */
+        "DROP INDEX case_event_act;"
+        "CREATE INDEX case_event_act ON case_event (act_key) WHERE act_key IS NOT NULL;"
+
+        /* attempts that count towards `unreachable`; until now all of them did */
+        "ALTER TABLE cases ADD COLUMN attempts_apart INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN apart_until INTEGER;"
+        "UPDATE cases SET attempts_apart = attempts WHERE attempts > 0;"
+
+        "ALTER TABLE cases ADD COLUMN news_at INTEGER;" /* when the owner was last told that answers have joined */
+
+        /* the lists of answers that came too late to alert: a reader's last one */
+        "CREATE INDEX delivery_list ON delivery (recipient, number) WHERE message = 11;"
+        /* such a list begins with the case that was its only one until now */
+        "UPDATE delivery SET note = CAST(case_number AS TEXT), occurrence = number, rung = -1, epoch = 0, "
+        "case_number = 0 WHERE message = 11;"
+        /* what nobody is told of by a ladder is overdue, too */
+        "UPDATE figure SET overdue = (SELECT count(*) FROM cases WHERE state < 3 AND state = 1 AND mode IN (0, 2) "
+        "AND window_ends_at < overdue_at);",
+
+        /* version 4 */
+        "ALTER TABLE delivery ADD COLUMN language TEXT;" /* its reader's when it was decided; null: the company's */
+
+        /* two indexes less for each message: those that failed stand behind those that are due, and lists are found by
+         * their key, in an epoch of their own */
+        "UPDATE delivery SET epoch = 1 WHERE message = 11;"
+        "DROP INDEX delivery_list;"
+        "DROP INDEX delivery_due;"
+        "DROP INDEX delivery_failed;"
+        "CREATE INDEX delivery_due ON delivery (state, channel, next_at) WHERE state = 0 OR state = 2;"
+
+        /* what a message is about, if that is not one case: its own case_number is 0 then */
+        "CREATE TABLE delivery_case ("
+        " case_number INTEGER NOT NULL,"
+        " delivery INTEGER NOT NULL,"
+        " PRIMARY KEY (case_number, delivery)) WITHOUT ROWID, STRICT;"
+        "CREATE INDEX delivery_case_delivery ON delivery_case (delivery);"
+
+        /* of whom a channel has no address any more; how it does as such has a table of its own now */
+        "ALTER TABLE channel_state RENAME TO address_lost;"
+        IN_PGSQL("ALTER INDEX channel_state_pkey RENAME TO address_lost_pkey;")
+        "CREATE TABLE channel_state ("
+        " name TEXT PRIMARY KEY," /* of a channel, or of the host that several lead to */
+        " failing_since INTEGER,"
+        " told_at INTEGER,"  /* to operators */
+        " again_at INTEGER," /* it is not tried before */
+        " detail TEXT) WITHOUT ROWID, STRICT;"
+        "INSERT INTO channel_state (name, failing_since, told_at, detail) "
+        "SELECT channel, disabled_at, disabled_at, reason FROM address_lost WHERE recipient = '';"
+        "DELETE FROM address_lost WHERE recipient = '';",
+
+        /* version 5 */
+        "ALTER TABLE cases ADD COLUMN follow_ups TEXT; ALTER TABLE cases ADD COLUMN ladder_at INTEGER;",
+
+        /* version 6 */
+        "ALTER TABLE delivery ADD COLUMN receipt TEXT; ALTER TABLE delivery ADD COLUMN changes TEXT;",
+
+        /* version 7 */
+        /* events that kafka.events does not have yet, in the order in which they were committed */
+        "CREATE TABLE kafka_event ("
+        " number INTEGER PRIMARY KEY,"
+        " case_number INTEGER NOT NULL,"
+        " sequence INTEGER NOT NULL,"
+        " type TEXT NOT NULL) STRICT;", /* as other systems know it: "case.opened" */
+
+        /* version 8 */
+        /* everybody looks for their own */
+        "CREATE INDEX case_owner ON cases (owner, state, window_ends_at) WHERE state < 3 AND mode = 0;",
+
+        /* version 9 */
+        /* who is to be thanked, for some weeks. A row may be deleted at any time: its message is then not sent */
+        "CREATE TABLE promoter ("
+        " number INTEGER PRIMARY KEY," /* of the delivery that asks for the thanks */
+        " source INTEGER NOT NULL,"    /* name.number */
+        " customer TEXT NOT NULL,"
+        " response_id TEXT NOT NULL,"
+        " topic INTEGER NOT NULL," /* name.number */
+        " partition INTEGER NOT NULL,"
+        " record_offset INTEGER NOT NULL,"
+        " submitted_at INTEGER NOT NULL,"
+        " thanked_at INTEGER,"
+        " fields TEXT) STRICT;"
+        "CREATE UNIQUE INDEX promoter_customer ON promoter (customer);"
+        "CREATE INDEX promoter_age ON promoter (submitted_at);",
+
+        /* version 10 */
+        /* answers that grow; one that waits for more of itself has the case_number 0 */
+        "ALTER TABLE response ADD COLUMN settles_at INTEGER;"
+        "ALTER TABLE response ADD COLUMN changed_at INTEGER;"
+        "ALTER TABLE response ADD COLUMN changes INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE response ADD COLUMN is_withdrawn INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX response_settles ON response (settles_at) WHERE settles_at IS NOT NULL;",
+
+        /* version 11 */
+        "CREATE TABLE silence ("
+        " number INTEGER PRIMARY KEY,"
+        " state INTEGER NOT NULL,"
+        " rule TEXT,"
+        " source TEXT,"
+        " territory TEXT,"
+        " customer TEXT,"
+        " unit TEXT,"
+        " severity INTEGER NOT NULL,"
+        " author TEXT NOT NULL,"
+        " reason TEXT,"
+        " began_at INTEGER NOT NULL,"
+        " remind_at INTEGER NOT NULL,"
+        " ends_at INTEGER NOT NULL,"
+        " changed_by TEXT) STRICT;"
+        "CREATE INDEX silence_in_force ON silence (number) WHERE state < 3;"
+        "ALTER TABLE cases ADD COLUMN silence INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN silenced_until INTEGER;"
+        "CREATE INDEX case_silence ON cases (silence) WHERE silence > 0;",
+
+        /* version 12 */
+        "CREATE TABLE drill ("
+        " number INTEGER PRIMARY KEY,"
+        " began_at INTEGER NOT NULL,"
+        " read_at INTEGER,"
+        " told_at INTEGER,"
+        " ends_at INTEGER NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " fault TEXT,"
+        " is_over INTEGER NOT NULL) STRICT;"
+        "CREATE INDEX drill_case ON drill (case_number);" /* for who counts cases in an index */
+        "ALTER TABLE cases ADD COLUMN is_drill INTEGER NOT NULL DEFAULT 0;",
+
+        /* version 13 */
+        "ALTER TABLE cases ADD COLUMN account INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX case_account ON cases (account) WHERE account <> 0;",
+
+        /* version 14 */
+        /* what people have told, and what feeds said when they were last read */
+        "CREATE TABLE absence ("
+        " person TEXT NOT NULL,"
+        " from_at INTEGER NOT NULL,"
+        " until_at INTEGER NOT NULL,"
+        " delegate TEXT,"
+        " origin TEXT) STRICT;"
+        "ALTER TABLE cases ADD COLUMN cover INTEGER NOT NULL DEFAULT 0; ALTER TABLE cases ADD COLUMN cover_of TEXT;"
+        "ALTER TABLE delivery ADD COLUMN instead_of TEXT;",
+
+        /* version 15 */
+        "ALTER TABLE cases ADD COLUMN forgotten_at INTEGER;"
+        "CREATE TABLE forgotten (mark TEXT PRIMARY KEY, at INTEGER NOT NULL) WITHOUT ROWID, STRICT;"
+        /* filled by the rounds of retention, not when an answer comes: without any it stays empty */
+        "CREATE TABLE ageing ("
+        " number INTEGER NOT NULL," /* of a case or a dead letter */
+        " kind INTEGER NOT NULL,"
+        " source TEXT NOT NULL,"
+        " since INTEGER,"
+        " PRIMARY KEY (number, kind)) WITHOUT ROWID, STRICT;"
+        "CREATE INDEX ageing_oldest ON ageing (kind, source, since" IN_PGSQL(" NULLS FIRST") ");"
+        "CREATE TABLE forgetting ("
+        " one INTEGER PRIMARY KEY CHECK (one = 1),"
+        " last_case INTEGER NOT NULL,"
+        " last_letter INTEGER NOT NULL,"
+        " round_at INTEGER,"
+        " asked_at INTEGER) STRICT;"
+        "INSERT INTO forgetting VALUES (1, 0, 0, NULL, NULL);",
+
+        /* version 16 */
+        /* a message on a list keeps its row */
+        "DROP TABLE delivery_case;"
+        "ALTER TABLE delivery ADD COLUMN hold INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE delivery ADD COLUMN list INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE delivery ADD COLUMN rank INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX delivery_entry ON delivery (list, state) WHERE list > 0;"
+        "CREATE INDEX delivery_rank ON delivery (list, rank) WHERE list > 0;"
+
+        "CREATE TABLE gate ("
+        " recipient TEXT NOT NULL,"
+        " channel TEXT NOT NULL,"
+        " kind INTEGER NOT NULL,"
+        " passed_at INTEGER,"
+        " list INTEGER NOT NULL,"
+        " PRIMARY KEY (recipient, channel, kind)) WITHOUT ROWID, STRICT;"
+
+        "CREATE TABLE passed (recipient TEXT NOT NULL, at INTEGER NOT NULL) STRICT;"
+        "CREATE INDEX passed_recipient ON passed (recipient, at);"
+
+        "CREATE TABLE sweep ("
+        " list INTEGER NOT NULL,"
+        " state INTEGER NOT NULL,"
+        " after_entry INTEGER NOT NULL,"
+        " PRIMARY KEY (list, state)) WITHOUT ROWID, STRICT;"
+
+        /* a list of what was too old named its first case, and reached to where the reader's next one began */
+        "INSERT OR IGNORE INTO delivery (case_number, epoch, rung, occurrence, sequence, recipient, channel, why, "
+        "message, state, due_at, attempts, code, late, fell_over, hold, list) "
+        "SELECT c.number, c.epoch, -1, 0, c.sequence, l.recipient, min(l.channel), l.why, 11, 0, c.opened_at, 0, 0, "
+        "0, 0, 4, l.occurrence FROM delivery l JOIN cases c ON c.number >= CAST(l.note AS INTEGER) "
+        "WHERE l.message = 11 AND l.state = 0 AND c.state = 1 AND c.mode = 2 AND NOT EXISTS (SELECT 1 FROM delivery n "
+        "WHERE n.case_number = 0 AND n.epoch = 1 AND n.rung = -1 AND n.occurrence > l.occurrence "
+        "AND n.recipient = l.recipient AND CAST(n.note AS INTEGER) <= c.number) GROUP BY l.occurrence, c.number;"
+        "UPDATE figure SET deliveries_pending = deliveries_pending + (SELECT count(*) FROM delivery WHERE list > 0);"
+        "UPDATE delivery SET message = 25, note = 'too-old' WHERE case_number = 0 AND message = 11;",
+
+        /* version 17 */
+        "CREATE TABLE tally ("
+        " kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " day INTEGER NOT NULL," /* since 1970 */
+        " answers INTEGER NOT NULL,"
+        " unhappy INTEGER NOT NULL,"
+        " messages INTEGER NOT NULL,"
+        " acts INTEGER NOT NULL,"
+        " PRIMARY KEY (kind, name, day)) WITHOUT ROWID, STRICT;"
+        "CREATE TABLE signal ("
+        " kind INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " day INTEGER NOT NULL,"
+        " words TEXT NOT NULL,"
+        " is_told INTEGER NOT NULL DEFAULT 0,"
+        " PRIMARY KEY (kind, name)) WITHOUT ROWID, STRICT;"
+        "ALTER TABLE cases ADD COLUMN unit TEXT;",
+
+        /* version 18 */
+        /* for figures; in the row of the case, which is written anyway and can be read without a join */
+        "ALTER TABLE cases ADD COLUMN first_mode INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN is_woken INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN asked_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN promised_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN rep TEXT;"
+        "ALTER TABLE cases ADD COLUMN rep_unit TEXT;"
+        "ALTER TABLE cases ADD COLUMN department TEXT;"
+        "ALTER TABLE cases ADD COLUMN value REAL;"
+        "ALTER TABLE cases ADD COLUMN score REAL;"
+        "ALTER TABLE cases ADD COLUMN amount REAL;"
+        "ALTER TABLE cases ADD COLUMN our_delay INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN is_told INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN worked REAL;"
+        "ALTER TABLE cases ADD COLUMN second_score REAL;"
+        "ALTER TABLE cases ADD COLUMN second_at INTEGER;"
+        "UPDATE cases SET first_mode = mode, asked_at = submitted_at, promised_at = window_ends_at, is_woken = epoch > "
+        "1, "
+        "amount = (SELECT detail ->> 'amount' FROM case_event WHERE case_number = number AND kind = 6 AND at = "
+        "closed_at);"
+        "UPDATE cases SET asked_at = detail ->> 'submitted', promised_at = detail ->> 'window_ends', is_woken = 0 "
+        "FROM case_event e WHERE epoch > 1 AND case_number = number AND e.sequence = 1 "
+        "AND coalesce(detail ->> 'mode', 0) = mode;"
+        "CREATE INDEX case_woken ON cases (asked_at) WHERE is_woken = 1;",
+
+        /* version 19 */
+        "CREATE TABLE digest ("
+        " number INTEGER PRIMARY KEY,"
+        " reader TEXT NOT NULL,"
+        " kind INTEGER NOT NULL,"
+        " end_day INTEGER NOT NULL,"
+        " is_asked_for INTEGER NOT NULL,"
+        " due_at INTEGER NOT NULL,"
+        " rating INTEGER NOT NULL) STRICT;"
+        "CREATE UNIQUE INDEX digest_key ON digest (reader, kind, end_day) WHERE is_asked_for = 0;"
+        "CREATE INDEX digest_reader ON digest (reader, number);",
+
+        /* version 20 */
+        /* in the order in which it is added up; empty without a pilot */
+        "CREATE TABLE followed ("
+        " unit TEXT NOT NULL,"
+        " day INTEGER NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " mode INTEGER NOT NULL,"
+        " source INTEGER NOT NULL,"
+        " asked_at INTEGER NOT NULL,"
+        " promised_at INTEGER NOT NULL,"
+        " ends_at INTEGER,"
+        " value REAL,"
+        " reached_at INTEGER,"
+        " second_score REAL,"
+        " second_at INTEGER,"
+        " kept REAL,"
+        " minutes INTEGER NOT NULL,"
+        " untimed INTEGER NOT NULL,"
+        " PRIMARY KEY (unit, day, case_number)) WITHOUT ROWID, STRICT;"
+        "CREATE INDEX followed_case ON followed (case_number);",
+
+        /* version 21 */
+        "CREATE TABLE shift ("
+        " unit TEXT NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " cause TEXT,"
+        " first_day INTEGER NOT NULL,"
+        " last_day INTEGER NOT NULL,"
+        " PRIMARY KEY (unit, case_number)) WITHOUT ROWID, STRICT;",
+
+        /* version 22 */
+        "ALTER TABLE cases ADD COLUMN sampled_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN confirmation INTEGER;",
+
+        /* version 23 */
+        /* empty unless the store is shared, and of no use in a copy */
+        "CREATE TABLE instance ("
+        " id INTEGER PRIMARY KEY,"
+        " seat INTEGER NOT NULL,"
+        " name TEXT NOT NULL,"
+        " version TEXT NOT NULL,"
+        " config TEXT,"
+        " state TEXT,"
+        " started_at INTEGER NOT NULL,"
+        " seen_at INTEGER NOT NULL,"
+        " expires_at INTEGER NOT NULL,"
+        " heard INTEGER NOT NULL) STRICT;"
+        "CREATE TABLE lease ("
+        " name TEXT PRIMARY KEY,"
+        " instance INTEGER NOT NULL) WITHOUT ROWID, STRICT;"
+        "CREATE TABLE news ("
+        " sequence INTEGER PRIMARY KEY,"
+        " instance INTEGER NOT NULL,"
+        " items TEXT NOT NULL) STRICT;",
+
+        /* version 24 */
+        /* as in SQLite, the index alone says between which numbers a period lies; for WHERE see index_with_number() */
+        IN_PGSQL("DROP INDEX case_id; CREATE UNIQUE INDEX case_id ON cases (id) INCLUDE (number) WHERE id IS NOT NULL;"),
+
+        /* version 25 */
+        IN_PGSQL("DROP FUNCTION IF EXISTS cases_stamp CASCADE; DROP TABLE IF EXISTS case_stamp;")
+        /* when a held case is looked at again */
+        "ALTER TABLE cases ADD COLUMN recheck_at INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX case_recheck ON cases (recheck_at) WHERE is_held = 1;",
+};
+/* clang-format on */
+
+const int schema_version = (int)COUNT_OF(schema_migrations);

@@ -1,0 +1,643 @@
+/* Every column of the tables that hold whole rows, once: what binds and reads a row, the names in the
+ * statements, the view for analysts with its documentation, a case's copy and what an undo brings back follow from these
+ * lines. A new column is one of them, with a member in the row's struct and an ALTER TABLE in migrations.c.
+ * Each text says whether it is OURS or PERSONAL (db/row.h).
+ * The order is that of the view. The first column is the row's number, where it has one. */
+#include "core/absence.h"
+#include "core/digest.h"
+#include "core/silence.h"
+#include "store/channels.h"
+#include "store/counts.h"
+#include "store/dead_letters.h"
+#include "store/drills.h"
+#include "store/events.h"
+#include "store/grouping.h"
+#include "store/instances.h"
+#include "store/offsets.h"
+#include "store/pilots.h"
+#include "store/promoters.h"
+#include "store/reporting.h"
+#include "store/responses.h"
+#include "store/retention.h"
+#include "store/schema.h"
+#include "store/tallies.h"
+
+/* clang-format off */
+
+/* How a number becomes its word; the word comes from the program, so that both always agree. */
+#define WORDS(function, Type)                        \
+        static const char *function##_of(int number) \
+        {                                            \
+                return function((Type)number);       \
+        }
+WORDS(case_state_text, CaseState)
+WORDS(case_mode_text, CaseMode)
+WORDS(severity_text, Severity)
+WORDS(event_kind_text, EventKind)
+WORDS(recipient_kind_text, RecipientKind)
+WORDS(message_text, Message)
+WORDS(delivery_state_text, DeliveryState)
+WORDS(dead_letter_state_text, DeadLetterState)
+WORDS(gap_why_text, GapWhy)
+WORDS(digest_kind_text, DigestKind)
+WORDS(rating_text, Rating)
+WORDS(tally_kind_text, TallyKind)
+WORDS(silence_state_text, SilenceState)
+WORDS(hold_text, Hold)
+
+/* The core has sentences for these. */
+static const char *submitted_note_of(int number)
+{
+        static const char *const words[SUBMITTED_NOTE_MAX] = {
+                [SUBMITTED_GIVEN] = "given",           [SUBMITTED_MISSING] = "missing",
+                [SUBMITTED_UNREADABLE] = "unreadable", [SUBMITTED_IN_FUTURE] = "in-future",
+                [SUBMITTED_UNDATED] = "undated",
+        };
+        return words[number];
+}
+
+/* What the view works out. */
+#define VIEW(column, expression) .name = column, .sql = expression
+#define VIEW_TIME(column, expression) VIEW(column, expression), .is_time = true
+/* Set once, when the row is added. */
+#define FIXED .is_fixed = true
+/* In case_not_closed; most changes of a case leave all of them as they are. */
+#define SELDOM .is_seldom = true
+#define MEASURED(column, member) AS(column, Case, measure.member), .back = column
+#define WORD(function, count) .word_of = function##_of, .end = count
+#define MEANS .meaning
+
+#define UUID_PART(from, length) "substr(lower(hex(id)), " #from ", " #length ")"
+#define UUID_OF_PARTS                                                                         \
+        UUID_PART(1, 8)                                                                       \
+        " || '-' || " UUID_PART(9, 4) " || '-' || " UUID_PART(13, 4) " || '-' || " UUID_PART( \
+                17, 4) " || '-' || " UUID_PART(21, 12)
+#define UUID EITHER(UUID_OF_PARTS, "encode(id, 'hex')::uuid::text")
+#define DATE(day) \
+        EITHER("date(" day " * 86400, 'unixepoch')", "to_char((date '1970-01-01' + " day "::int)::timestamp, 'YYYY-MM-DD')")
+
+/* The case itself learns of it when a further rung falls due. */
+#define TOLD_AT                                                                                            \
+        "coalesce(told_at, (SELECT min(ended_at) FROM delivery WHERE delivery.case_number = cases.number " \
+        "AND delivery.epoch = cases.epoch AND message = 0 AND why = 0 AND state = 1))"
+
+static const Column CASES[] = {
+        { KEPT(COLUMN_NUMBER, "number", Case, number), FIXED, MEANS = "the short number that people use" },
+        { OF(Case, id), OURS, FIXED, .sql = UUID,
+          MEANS = "UUID; the same answer always opens the case with the same id, also after a restored backup" },
+        { OF(Case, state), SELDOM, WORD(case_state_text, CASE_STATE_MAX), .least = CASE_OPEN, .back = "state",
+          MEANS = "open: nobody has reached the customer; contacted: reached; closed: with an outcome" },
+        { OF(Case, mode), SELDOM, WORD(case_mode_text, MODE_MAX), .back = "mode",
+          MEANS = "live; shadow: kept and measured, nobody is told; control: likewise, to compare a pilot with; "
+                  "too-old: the answer was too old to alert; "
+                  "unit: about no customer, but a unit whose share of unhappy answers has shifted" },
+        { OF(Case, severity), WORD(severity_text, SEVERITY_MAX), .back = "severity",
+          MEANS = "low, normal, high, critical: the highest of its answers" },
+        { CODED(name_codec, "source", Case, source), FIXED,
+          MEANS = "where its answers come from, a name of the configuration" },
+        { OF(Case, customer), PERSONAL, FIXED, MEANS = "id of the customer; null: anonymous, or forgotten" },
+        { OF(Case, territory), OURS, FIXED, MEANS = "territory of the first answer" },
+        { OF(Case, unit), OURS, FIXED, MEANS = "in the mode unit: which" },
+        { OF(Case, rule), OURS, FIXED, MEANS = "the rule that flagged the first answer" },
+        { CODED(policy_codec, "policy", Case, policy_name), FIXED,
+          .sql = "(SELECT name FROM policy WHERE policy.number = cases.policy)",
+          MEANS = "the policy that the case follows" },
+        { VIEW("policy_version", "(SELECT version FROM policy WHERE policy.number = cases.policy)"),
+          MEANS = "its version: a case keeps the one it was opened under" },
+        { OF(Case, owner), OURS, SELDOM, MEANS = "id of the person or group it belongs to" },
+        { OF(Case, owner_is_group), MEANS = "1: a group, until one of its members claims the case" },
+        { OF(Case, submitted_at), .back = "submitted",
+          MEANS = "when the customer answered; of a case that opened again: the latest time" },
+        { OF(Case, opened_at), FIXED, MEANS = "when the case was first opened" },
+        { OF(Case, window_ends_at), SELDOM, .back = "window_ends",
+          MEANS = "until when the customer was to be reached" },
+        { OF(Case, told_at), .sql = TOLD_AT, MEANS = "when the owner's alert was accepted by their channel" },
+        { OF(Case, contacted_at), .back = "contacted",
+          MEANS = "when the customer was reached, since the case was last opened" },
+        { OF(Case, closed_at), .back = "closed", MEANS = "when it was closed" },
+        { OF(Case, first_contact_at), .back = "first_contact",
+          MEANS = "when the customer was reached for the first time in this case" },
+        { VIEW("seconds_to_contact", "(contacted_at - submitted_at) / 1000000"),
+          MEANS = "from the answer to the contact, nights and weekends included" },
+        { VIEW("is_in_time", TYPED("contacted_at <= window_ends_at", "int")),
+          MEANS = "1: reached within the window; null: not reached yet" },
+        { OF(Case, attempts), .back = "attempts",
+          MEANS = "attempts that did not reach the customer, since the case was last opened" },
+        { OF(Case, last_attempt_at), .back = "last_attempt", MEANS = "the last of them" },
+        { OF(Case, last_attempt_channel), OURS, .back = "last_channel", MEANS = "how: phone, visit, email, chat" },
+        { OF(Case, last_attempt_result), OURS, .back = "last_result",
+          MEANS = "what came of it: no-answer, voicemail, bounced, ..." },
+        { OF(Case, attempts_apart), .back = "apart",
+          MEANS = "attempts that count towards unreachable: they are apart as the policy's pause says" },
+        { OF(Case, apart_until), .back = "apart_until", MEANS = "from when another attempt counts" },
+        { OF(Case, paused_until), .back = "paused_until", MEANS = "until when an attempt holds the ladder back" },
+        { OF(Case, level), .back = "level",
+          MEANS = "rungs that told somebody other than the owner, since the case was last opened" },
+        { OF(Case, responses), .back = "responses", MEANS = "how many unhappy answers it holds" },
+        { OF(Case, epoch),
+          MEANS = "how often its ladder was started: 1, more after it was opened or handed over again" },
+        { OF(Case, sequence), .shown = "events", MEANS = "number of its last event" },
+        { OF(Case, outcome), OURS, .back = "outcome",
+          MEANS = "of a closed case: recovered, partly, lost, declined, wrong-person, already-handled, duplicate, "
+                  "not-a-complaint, unreachable; withdrawn: the customer has changed the answer; "
+                  "reached-before: in another case, within the quarantine; "
+                  "forgotten: it was not closed when its customer was erased" },
+        { OF(Case, cause), PERSONAL, .back = "cause", MEANS = "root cause, as it was given at the close" },
+        { OF(Case, due_at), .shown = "next_step_at",
+          MEANS = "when the ladder looks at it next; null: it waits for nothing" },
+        { OF(Case, is_held), MEANS = "1: a step is due and waits for the fate of the owner's alert" },
+        { OF(Case, silence), SELDOM, .sql = "nullif(silence, 0)",
+          MEANS = "the silence that holds its ladder back now" },
+        { OF(Case, silenced_until), MEANS = "until when a silence holds it back, or has held it" },
+        { OF(Case, forgotten_at), FIXED, MEANS = "when it was erased who the customer is" },
+        { CODED(steps_codec, "steps", Case, steps), OURS },
+        { CODED(follow_ups_codec, "follow_ups", Case, follow_ups), PERSONAL },
+        { AS("cover", Case, cover.why), .end = COVER_WHY_MAX },
+        { AS("cover_of", Case, cover.of), OURS, .shown = "taken_over_from",
+          MEANS = "who was away, has left, was over their budget or stood in, so that it came to its owner" },
+        { OF(Case, ladder_at) },
+        { OF(Case, is_drill), FIXED },
+        { OF(Case, account), PERSONAL, FIXED },
+        { OF(Case, news_at), .back = "news_at" },
+        { MEASURED("first_mode", mode), SELDOM, .end = MODE_MAX },
+        { MEASURED("is_woken", is_woken), SELDOM },
+        { MEASURED("asked_at", asked_at), SELDOM },
+        { MEASURED("promised_at", promised_at), SELDOM },
+        { MEASURED("rep", rep), OURS },
+        { MEASURED("rep_unit", unit), OURS },
+        { MEASURED("department", department), OURS, SELDOM },
+        { MEASURED("value", value), SELDOM },
+        { MEASURED("score", score), SELDOM },
+        { MEASURED("amount", amount) },
+        { MEASURED("our_delay", our_delay) },
+        { MEASURED("is_told", is_told) },
+        { MEASURED("worked", worked) },
+};
+
+/* store/reporting.c reads the same columns. */
+static const Column FACT[] = {
+        { VIEW("number", "number"), MEANS = "of the case" },
+        { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_case, at asked_at" },
+        { VIEW_TIME("asked_at", "asked_at"),
+          MEANS = "the first answer; of a case that became live before any contact, when it did" },
+        { VIEW_TIME("promised_at", "promised_at"), MEANS = "the end of that answer's window" },
+        { VIEW_TIME("reached_at", "first_contact_at"), MEANS = "the first contact" },
+        { VIEW_TIME("closed_at", "closed_at"), MEANS = "null: it is not closed" },
+        { VIEW("rep", "coalesce(rep, owner)"),
+          MEANS = "who had it at the first contact or at the end of the window, whichever came first" },
+        { VIEW("unit", "rep_unit"), MEANS = "theirs, when they got it" },
+        { VIEW("department", "department"), MEANS = "the field of that answer" },
+        { VIEW("territory", "territory"), MEANS = "as in v_case" },
+        { VIEW("rule", "rule"), MEANS = "likewise" },
+        { VIEW("source", "(SELECT text FROM name WHERE name.number = source)"), MEANS = "likewise" },
+        { VIEW("outcome", "outcome"), MEANS = "likewise" },
+        { VIEW("cause", "cause"), MEANS = "likewise" },
+        { VIEW("worth", "coalesce(amount, value)"), MEANS = "the amount of the close, else the field reports.value" },
+        { VIEW("our_delay_seconds", "our_delay / 1000000"),
+          MEANS = "the owner's working time from asked_at until they were told, as known at the case's last event" },
+        { VIEW("worked_seconds", "worked"), MEANS = "the owner's working time from asked_at to reached_at" },
+        { VIEW("score", "score"), MEANS = "of that answer, on a scale of 0 to 10" },
+        { VIEW("second_score", "second_score"),
+          MEANS = "likewise, of the customer's next answer after the contact; without one, after the window" },
+        { VIEW_TIME("second_at", "second_at"), MEANS = "when that was given" },
+        { VIEW_TIME("sampled_at", "sampled_at"), MEANS = "when the survey tool was told to ask about the contact" },
+        { VIEW("confirmed", "CASE confirmation WHEN 2 THEN 0 WHEN 3 THEN 1 END"),
+          MEANS = "1: the customer says that they were reached; 0: that they were not" },
+};
+
+static const Column RESPONSE[] = {
+        { KEPT(COLUMN_NUMBER, "number", ResponseRow, row), MEANS = "counts the answers that were flagged; one that changes gets a new one" },
+        { OF(ResponseRow, case_number), .sql = "nullif(case_number, 0)",
+          MEANS = "the case it opened or joined; null: it waits for more of itself" },
+        { CODED(name_codec, "source", ResponseRow, source),
+          MEANS = "where it comes from, a name of the configuration" },
+        { AS("response_id", ResponseRow, id), PERSONAL,
+          MEANS = "its id there; TOPIC/PARTITION/OFFSET where answers have none, and /LOG if that is not 0" },
+        { CODED(name_codec, "topic", ResponseRow, place.topic), MEANS = "its place in Kafka: topic," },
+        { AS("partition", ResponseRow, place.partition), MEANS = "partition" },
+        { AS("record_offset", ResponseRow, place.offset), .shown = "offset", MEANS = "and offset" },
+        { AS("log", ResponseRow, place.log), MEANS = "the log that it stands in, as in v_offset" },
+        { AS("record_at", ResponseRow, place.record_time), MEANS = "the record's own time" },
+        { OF(ResponseRow, submitted_at), MEANS = "when the customer answered" },
+        { OF(ResponseRow, submitted_note), WORD(submitted_note, SUBMITTED_NOTE_MAX),
+          MEANS = "given; else the record's time is used, because it was missing, unreadable, or in-future: later than "
+                  "the record; undated: the record has none either, when it arrived is used" },
+        { OF(ResponseRow, recorded_at), MEANS = "when it was stored here; what is lost until then is our delay" },
+        { OF(ResponseRow, fields), PERSONAL, MEANS = "the fields that were read from it, as a JSON object" },
+        { OF(ResponseRow, trail), PERSONAL, MEANS = "which rules and routes were tried and what decided, as JSON" },
+        { OF(ResponseRow, traceparent), PERSONAL, MEANS = "W3C trace context of the record, if it had one" },
+        { OF(ResponseRow, settles_at), MEANS = "until when it waits for more of itself; null: it is in a case" },
+        { OF(ResponseRow, changes), MEANS = "how often it came again, changed; its place is that of the last time" },
+        { OF(ResponseRow, is_withdrawn), MEANS = "1: it was changed into one that asks for no call" },
+        { OF(ResponseRow, changed_at) },
+};
+
+/* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
+#define JSON(column, key) VIEW(column, MEMBER("detail", key))
+#define INTEGER_IN(json, key) TYPED(MEMBER(json, key), "bigint")
+#define JSON_INTEGER(key) VIEW(key, INTEGER_IN("detail", key))
+static const Column CASE_EVENT[] = {
+        { OF(EventRow, case_number), FIXED, MEANS = "whose event it is" },
+        { OF(EventRow, sequence), FIXED, MEANS = "1, 2, ... within its case" },
+        { AS("kind", EventRow, event.kind), .shown = "event", WORD(event_kind_text, EVENT_KIND_MAX),
+          MEANS = "flagged: an unhappy answer; changed: it says something else now; "
+                  "due: the ladder, or a follow-up; anything else: what a person did" },
+        { AS("at", EventRow, event.at), .shown = "recorded_at",
+          MEANS = "when it was recorded: what the ladder goes by" },
+        { VIEW_TIME("happened_at", "coalesce(" INTEGER_IN("detail", "happened") ", at)"),
+          MEANS = "when it happened, as the person says" },
+        { JSON("by_whom", "by"), MEANS = "id of the person; or survey, quarantine, clock, roster, administrator" },
+        { JSON("door", "door"), MEANS = "of an act: how it was told: closedloopctl" },
+        { JSON("caller", "caller"),
+          MEANS = "who told it there, as the door knows them: a user of this machine, or uid N" },
+        { AS("act_key", EventRow, event.key), PERSONAL,
+          MEANS = "the sender's key of an act: the same key twice is one act" },
+        { VIEW_TIME("due_at", INTEGER_IN("detail", "due")),
+          MEANS = "of plan, appointment, commit and refer: when it is to be" },
+        { JSON("keeper", "keeper"), MEANS = "of commit and refer: who has to do it" },
+        { JSON_INTEGER("keeps"), MEANS = "of kept: the sequence of what was promised" },
+        { JSON_INTEGER("reached_in"), MEANS = "the case whose contact has spared the customer a second call" },
+        { JSON_INTEGER("undoes"), MEANS = "of undo: the sequence of the act that was taken back" },
+        { JSON("response_id", "response"), MEANS = "of flagged and changed: the answer" },
+        { JSON("owner", "owner"), MEANS = "whom the case belongs to from then on, if it changed" },
+        { JSON("channel", "channel"), MEANS = "of attempt and contact: phone, visit, email, chat" },
+        { JSON("result", "result"), MEANS = "of attempt and contact: no-answer, voicemail, spoke, ..." },
+        { JSON_INTEGER("minutes"), MEANS = "of attempt and contact: how much work it was, if that was said" },
+        { JSON("note", "note"), MEANS = "what the person wrote" },
+        { JSON("outcome", "outcome"), MEANS = "of close" },
+        { JSON("cause", "cause"), MEANS = "of close: root cause" },
+        { VIEW("amount", TYPED(MEMBER("detail", "amount"), "float8")),
+          MEANS = "of close: money at stake or saved, in the company's currency" },
+        { JSON("reference", "reference"), MEANS = "of close: ticket, order, credit note" },
+        { JSON("credit", "credit"), MEANS = "of close: departments and people whose work helped" },
+        { VIEW("may_quote", "coalesce(" TYPED(MEMBER("detail", "may_quote"), "boolean::int") ", 0)"),
+          MEANS = "of close: 1: the customer may be quoted" },
+        { CODED(event_codec, "detail", EventRow, event), PERSONAL,
+          MEANS = "the whole event as JSON; a case's events replayed give the case" },
+};
+
+/* Undone acts do not count: commit and refer are 11 and 12, kept is 13, undo 7. */
+#define NOT_UNDONE(event)                                                                          \
+        " AND NOT EXISTS (SELECT 1 FROM case_event u WHERE u.case_number = " event ".case_number " \
+        "AND u.kind = 7 AND " INTEGER_IN("u.detail", "undoes") " = " event ".sequence)"
+#define KEPT_AT                                                                                          \
+        "(SELECT max(k.at) FROM case_event k WHERE k.case_number = p.case_number AND k.kind = 13 AND "   \
+        INTEGER_IN("k.detail", "keeps") " = p.sequence" NOT_UNDONE("k") ")"
+static const Column COMMITMENT[] = {
+        { VIEW("case_number", "case_number"), MEANS = "of which case" },
+        { VIEW("sequence", "sequence"), MEANS = "the event with which it was promised" },
+        { JSON("what", "note"), MEANS = "what was promised to the customer" },
+        { JSON("by_whom", "by"), MEANS = "who told it" },
+        { JSON("keeper", "keeper"), MEANS = "who has to do it: a person or a group" },
+        { VIEW_TIME("promised_at", "at"), MEANS = "when it was told" },
+        { VIEW_TIME("due_at", INTEGER_IN("detail", "due")), MEANS = "by when" },
+        { VIEW_TIME("kept_at", KEPT_AT), MEANS = "when somebody said that it is done; null: not yet" },
+};
+
+static const Column DELIVERY[] = {
+        { KEPT(COLUMN_NUMBER, "number", Delivery, row), FIXED, MEANS = "as shown by closedloopctl deliveries" },
+        { OF(Delivery, case_number), FIXED, .sql = "nullif(case_number, 0)", MEANS = "null: not about a case" },
+        { OF(Delivery, epoch), FIXED, MEANS = "the start of the ladder that it belongs to" },
+        { OF(Delivery, rung), FIXED, .sql = "CASE WHEN rung >= 0 THEN rung END",
+          MEANS = "rung of the policy's ladder, from 0; null: told of an event" },
+        { OF(Delivery, occurrence), FIXED, MEANS = "0, then 1, 2, ... of a rung that repeats" },
+        { OF(Delivery, sequence), FIXED, .shown = "event", MEANS = "the case event that decided it" },
+        { OF(Delivery, recipient), OURS, FIXED, MEANS = "id of the person, or channel:NAME" },
+        { OF(Delivery, channel), OURS, FIXED, MEANS = "name of the channel" },
+        { OF(Delivery, why), FIXED, WORD(recipient_kind_text, RECIPIENT_KIND_MAX),
+          MEANS = "what the recipient is to the case" },
+        { OF(Delivery, message), FIXED, WORD(message_text, MESSAGE_MAX),
+          MEANS = "which message: alert, reminder, ..." },
+        { OF(Delivery, state), WORD(delivery_state_text, DELIVERY_STATE_MAX),
+          MEANS = "pending; accepted by the channel; failed for good or given up; dropped: the customer was reached "
+                  "before, or another channel was faster" },
+        { OF(Delivery, due_at), FIXED, MEANS = "when it should go" },
+        { OF(Delivery, next_at), MEANS = "pending: when it is tried next" },
+        { OF(Delivery, first_tried_at), MEANS = "when it was tried for the first time" },
+        { OF(Delivery, ended_at), MEANS = "when it was accepted, failed or dropped" },
+        { OF(Delivery, attempts), MEANS = "how often it was tried" },
+        { AS("code", Delivery, fate.code), MEANS = "the last answer: HTTP status, SMTP code; 0: none" },
+        { OF(Delivery, detail), PERSONAL, MEANS = "the last answer in words" },
+        { OF(Delivery, late), FIXED, .shown = "late_seconds", .sql = "late / 1000000",
+          MEANS = "how late its rung was decided" },
+        { OF(Delivery, fell_over), MEANS = "1: it took too long or failed, so the next channel was asked as well" },
+        { OF(Delivery, note), PERSONAL, FIXED,
+          MEANS = "rungs that it stands for as well, as JSON; the text of a message to operators; a list's kind" },
+        { OF(Delivery, hold), .shown = "held", WORD(hold_text, HOLD_MAX),
+          MEANS = "why it has waited for others: no, storm, rate-limit, morning" },
+        { OF(Delivery, list), .sql = "nullif(list, 0)",
+          MEANS = "the number of the list that goes in its place, and whose fate it shares; null: it goes by itself" },
+        { VIEW("delay_seconds", "CASE WHEN state = 1 THEN (ended_at - due_at) / 1000000 END"),
+          MEANS = "from when it should go until it was accepted" },
+        { OF(Delivery, rank) },
+        { OF(Delivery, language), OURS, FIXED },
+        { OF(Delivery, receipt), OURS },
+        { OF(Delivery, changes), OURS, FIXED },
+        { OF(Delivery, instead_of), OURS, FIXED, MEANS = "who was to get it, and was away" },
+};
+
+static const Column DEAD_LETTER[] = {
+        { KEPT(COLUMN_NUMBER, "number", DeadLetterRow, row), MEANS = "as shown by closedloopctl dead-letters" },
+        { AS("topic", DeadLetterRow, place.topic), OURS, MEANS = "the record's place: topic," },
+        { AS("partition", DeadLetterRow, place.partition), MEANS = "partition" },
+        { AS("record_offset", DeadLetterRow, place.offset), .shown = "offset", MEANS = "and offset" },
+        { AS("log", DeadLetterRow, place.log), MEANS = "the log that it stands in, as in v_offset" },
+        { AS("record_at", DeadLetterRow, place.record_time), MEANS = "the record's own time" },
+        { OF(DeadLetterRow, reason), PERSONAL, MEANS = "why it was set aside" },
+        { KEPT(COLUMN_BYTES, "key", DeadLetterRow, key), PERSONAL, MEANS = "its key, the original bytes" },
+        { KEPT(COLUMN_BYTES, "value", DeadLetterRow, value), PERSONAL, MEANS = "its value, the original bytes" },
+        { OF(DeadLetterRow, headers), PERSONAL, MEANS = "its headers: JSON array of name and base64 value" },
+        { OF(DeadLetterRow, bytes), MEANS = "of key, value and headers; 0 once they were taken away to make room" },
+        { OF(DeadLetterRow, recorded_at), MEANS = "when it was set aside" },
+        { OF(DeadLetterRow, state), WORD(dead_letter_state_text, DEAD_LETTER_STATE_MAX),
+          MEANS = "kept: only here; pending: to be written to the dead-letter topic; published: it is there; "
+                  "replayed: it could be read after all; left: somebody has decided that it stays as it is" },
+};
+
+static const Column KAFKA_OFFSET[] = {
+        { OF(OffsetRow, topic), OURS, MEANS = "topic" },
+        { OF(OffsetRow, partition), MEANS = "partition" },
+        { OF(OffsetRow, next_offset), MEANS = "the next record to read: all before it are decided" },
+        { OF(OffsetRow, generation), MEANS = "raised when an operator resets the offset" },
+        { OF(OffsetRow, anchor_offset), .sql = "nullif(anchor_offset, -1)",
+          MEANS = "the last record that was read; null: none yet" },
+        { AS("anchor_at", OffsetRow, anchor_time), MEANS = "its time" },
+        { OF(OffsetRow, anchor_hash), .sql = EITHER("printf('%016x', anchor_hash)", "lpad(to_hex(anchor_hash), 16, '0')"),
+          MEANS = "its hash: tells at the start whether the topic is still the same" },
+        { OF(OffsetRow, log),
+          MEANS = "which log of that name it is: 0, and one more each time that the topic was made anew" },
+};
+
+static const Column ANONYMOUS[] = {
+        { CODED(name_codec, "source", AnonymousRow, source),
+          MEANS = "where they come from, a name of the configuration" },
+        { OF(AnonymousRow, territory), OURS, .sql = "nullif(territory, '')",
+          MEANS = "as it stands in territories.csv; null: none of those there" },
+        { OF(AnonymousRow, answers), MEANS = "how many were unhappy" },
+        { OF(AnonymousRow, first_at), MEANS = "when the first of them was counted" },
+        { OF(AnonymousRow, last_at), MEANS = "and the last" },
+};
+
+static const Column KAFKA_GAP[] = {
+        { OF(GapRow, topic), OURS, MEANS = "topic" },
+        { OF(GapRow, partition), MEANS = "partition" },
+        { AS("from_offset", GapRow, from), MEANS = "the first record that was never read" },
+        { AS("to_offset", GapRow, to), MEANS = "the record behind the last of them" },
+        { OF(GapRow, why), WORD(gap_why_text, GAP_WHY_MAX),
+          MEANS = "expired: Kafka had deleted them before they were read; skipped: an operator went on behind them" },
+        { OF(GapRow, found_at), MEANS = "when it was found, or skipped" },
+};
+
+static const Column GATE[] = {
+        { OF(GateRow, recipient), OURS }, { OF(GateRow, channel), OURS }, { OF(GateRow, kind), .end = LIST_KIND_MAX },
+        { OF(GateRow, passed_at) },       { OF(GateRow, list) },
+};
+
+static const Column PASSED[] = { { OF(GateRow, recipient), OURS }, { AS("at", GateRow, passed_at) } };
+
+static const Column SWEEP[] = { { OF(SweepRow, list) }, { OF(SweepRow, state) }, { AS("after_entry", SweepRow, after) } };
+
+static const Column PROMOTER[] = {
+        { AS("number", PromoterRow, answer.row) },
+        { CODED(name_codec, "source", PromoterRow, answer.source) },
+        { OF(PromoterRow, customer), PERSONAL },
+        { AS("response_id", PromoterRow, answer.id), PERSONAL },
+        { CODED(name_codec, "topic", PromoterRow, answer.place.topic) },
+        { AS("partition", PromoterRow, answer.place.partition) },
+        { AS("record_offset", PromoterRow, answer.place.offset) },
+        { AS("submitted_at", PromoterRow, answer.submitted_at) },
+        { OF(PromoterRow, thanked_at) },
+        { AS("fields", PromoterRow, answer.fields), PERSONAL },
+};
+
+static const Column POLICY[] = {
+        { OF(Policy, name), OURS },
+        { OF(Policy, version) },
+        { OF(Policy, text), OURS },
+};
+
+static const Column SILENCE[] = {
+        { KEPT(COLUMN_NUMBER, "number", Silence, number), FIXED, MEANS = "as shown by closedloopctl silences" },
+        { OF(Silence, state), WORD(silence_state_text, SILENCE_STATE_MAX),
+          MEANS = "runs; ends-soon: its author was reminded; ending: its cases are being looked at; over" },
+        { OF(Silence, rule), OURS, FIXED, MEANS = "it is for cases of this rule; null: of any" },
+        { OF(Silence, source), OURS, FIXED, MEANS = "likewise" },
+        { OF(Silence, territory), OURS, FIXED, MEANS = "likewise; it may end in *" },
+        { OF(Silence, customer), PERSONAL, FIXED, MEANS = "likewise" },
+        { OF(Silence, unit), OURS, FIXED, MEANS = "likewise, of the owner" },
+        { OF(Silence, severity), FIXED, .end = SEVERITY_MAX },
+        { OF(Silence, author), OURS, FIXED, MEANS = "id of who began it" },
+        { OF(Silence, reason), PERSONAL, FIXED, MEANS = "why" },
+        { OF(Silence, began_at), FIXED, MEANS = "when" },
+        { OF(Silence, remind_at) },
+        { AS("ends_at", Silence, until), MEANS = "when it ends, or has ended" },
+        { OF(Silence, changed_by), OURS, MEANS = "id of who has last extended it, or has ended it early" },
+};
+
+static const Column DIGEST[] = {
+        { KEPT(COLUMN_NUMBER, "number", Digest, row), MEANS = "counts them" },
+        { OF(Digest, reader), OURS, MEANS = "the id of whose it is" },
+        { OF(Digest, kind), WORD(digest_kind_text, DIGEST_KIND_MAX), MEANS = "week, month, first" },
+        { AS("end_day", Digest, end), .sql = DATE("end_day"), MEANS = "the day after its last one" },
+        { OF(Digest, is_asked_for), MEANS = "1: by `closedloopctl digest send`" },
+        { OF(Digest, due_at), MEANS = "when it was to go" },
+        { OF(Digest, rating), WORD(rating_text, RATING_MAX), MEANS = "useful, not-useful; else opened, by a read receipt; or none" },
+};
+
+static const Column DRILL[] = {
+        { KEPT(COLUMN_NUMBER, "number", DrillRow, row), FIXED },
+        { OF(DrillRow, began_at), FIXED },
+        { OF(DrillRow, read_at) },
+        { OF(DrillRow, told_at) },
+        { AS("ends_at", DrillRow, until) },
+        { OF(DrillRow, case_number) },
+        { OF(DrillRow, fault), OURS },
+        { OF(DrillRow, is_over) },
+};
+
+static const Column FOLLOWED[] = {
+        { OF(Followed, unit), OURS, MEANS = "of whom the routes named for their unhappy answer; empty: none" },
+        { OF(Followed, day), .sql = DATE("day"), MEANS = "of that answer, in time_zone" },
+        { OF(Followed, case_number), MEANS = "which it opened or joined" },
+        { OF(Followed, mode), WORD(case_mode_text, MODE_MAX), MEANS = "of that answer, as in v_case" },
+        { CODED(name_codec, "source", Followed, source), MEANS = "where it came from" },
+        { OF(Followed, asked_at), MEANS = "when it was given" },
+        { OF(Followed, promised_at), MEANS = "the end of its window" },
+        { OF(Followed, ends_at), MEANS = "until when they are followed; null: they were forgotten before that" },
+        { OF(Followed, value), MEANS = "its field reports.value" },
+        { OF(Followed, reached_at), MEANS = "the first contact since, in any case of theirs" },
+        { OF(Followed, second_score), MEANS = "of their first answer to that source after the window, from 0 to 10" },
+        { OF(Followed, second_at), MEANS = "when that was given" },
+        { OF(Followed, kept), MEANS = "0: a record says that they have left; 1: none does; null: there was no pilot.left" },
+        { OF(Followed, minutes), MEANS = "of the contacts and attempts since" },
+        { OF(Followed, untimed), MEANS = "how many of these did not say their minutes" },
+};
+
+static const Column TALLY[] = {
+        { OF(Tally, kind), WORD(tally_kind_text, TALLY_KIND_MAX), MEANS = "source, territory, account, rule, unit, owner, cause" },
+        { OF(Tally, name), OURS, MEANS = "which; a territory as territories.csv has it, a key account as the company is called" },
+        { OF(Tally, day), .sql = DATE("day"), MEANS = "in time_zone; of an answer, when it came into Kafka" },
+        { OF(Tally, answers), MEANS = "how many; of a rule those that it matched, of a unit those that could be judged" },
+        { OF(Tally, unhappy), MEANS = "how many of them asked for a call; of a unit's cause, the live cases closed with it" },
+        { OF(Tally, messages), MEANS = "of an owner: alerts and reminders for them" },
+        { OF(Tally, acts), MEANS = "of an owner: what they did with their cases" },
+};
+
+static const Column SHIFT[] = {
+        { OF(Shift, case_number) }, { OF(Shift, unit), OURS }, { OF(Shift, cause), OURS },
+        { OF(Shift, first_day) },   { OF(Shift, last_day) },
+};
+
+static const Column SIGNAL[] = {
+        { OF(SignalRow, kind), .end = TALLY_KIND_MAX },
+        { OF(SignalRow, name), OURS },
+        { OF(SignalRow, day) },
+        { OF(SignalRow, words), OURS },
+};
+
+static const Column CHANNEL_STATE[] = {
+        { OF(ChannelRow, name), OURS },     { OF(ChannelRow, failing_since) }, { OF(ChannelRow, told_at) },
+        { OF(ChannelRow, again_at) }, { OF(ChannelRow, detail), OURS },
+};
+
+static const Column INSTANCE[] = {
+        { OF(InstanceRow, id) },            { OF(InstanceRow, seat) },         { OF(InstanceRow, name), OURS },
+        { OF(InstanceRow, version), OURS }, { OF(InstanceRow, config), OURS }, { OF(InstanceRow, state), OURS },
+        { OF(InstanceRow, started_at) },    { OF(InstanceRow, seen_at) },      { OF(InstanceRow, expires_at) },
+        { OF(InstanceRow, heard) },
+};
+
+static const Column LEASE[] = { { OF(LeaseRow, name), OURS }, { OF(LeaseRow, instance) } };
+
+static const Column NEWS[] = { { OF(NewsRow, sequence) }, { OF(NewsRow, instance) }, { OF(NewsRow, items), OURS } };
+
+static const Column FIGURE[] = {
+        { AS("cases_open", StoreCounts, cases[CASE_OPEN]) },
+        { AS("cases_contacted", StoreCounts, cases[CASE_CONTACTED]) },
+        { AS("cases_closed", StoreCounts, cases[CASE_CLOSED]) },
+        { OF(StoreCounts, deliveries_pending) },
+        { OF(StoreCounts, deliveries_failed) },
+        { OF(StoreCounts, dead_letters) },
+        { OF(StoreCounts, dead_letter_bytes) },
+        { OF(StoreCounts, overdue) },
+        { OF(StoreCounts, overdue_at) },
+};
+
+static const Column KAFKA_ATTEMPT[] = {
+        { OF(Place, topic), OURS },
+        { OF(Place, partition) },
+        { AS("record_offset", Place, offset) },
+};
+
+static const Column KAFKA_EVENT[] = {
+        { KEPT(COLUMN_NUMBER, "number", EventOut, row) },
+        { OF(EventOut, case_number) },
+        { OF(EventOut, sequence) },
+        { OF(EventOut, type), OURS },
+};
+
+static const Column ADDRESS_LOST[] = {
+        { OF(LostAddress, channel), OURS },
+        { OF(LostAddress, recipient), OURS },
+        { .name = "reason", OURS },
+};
+
+static const Column AGEING[] = {
+        { OF(AgeingRow, number) },
+        { OF(AgeingRow, kind), .end = AGEING_KIND_MAX },
+        { OF(AgeingRow, source), OURS },
+        { OF(AgeingRow, since) },
+};
+
+static const Column FORGETTING[] = {
+        { OF(ForgettingRow, last_case) },
+        { OF(ForgettingRow, last_letter) },
+        { OF(ForgettingRow, round_at) },
+        { OF(ForgettingRow, asked_at) },
+};
+
+/* No struct has their rows. */
+static const Column FORGOTTEN[] = { { .name = "mark", OURS } };
+static const Column META[] = { { .name = "key", OURS }, { .name = "value", OURS } };
+static const Column NAME[] = { { .name = "text", OURS } };
+
+/* ---- parts of rows ---------------------------------------------------------------------------------------------- */
+
+static const Column NUMBER[] = { { .name = "number", .kind = COLUMN_INTEGER } };
+static const Column TEXT_ALONE[] = { { .name = "text", .kind = COLUMN_TEXT } };
+
+static const Column ABSENCE[] = {
+        { OF(Absence, person), OURS },   { AS("from_at", Absence, from) }, { AS("until_at", Absence, until) },
+        { OF(Absence, delegate), OURS }, { OF(Absence, origin), OURS },
+};
+
+/* For a list of many: without key, value and headers. */
+static const Column DEAD_LETTER_LINE[] = {
+        { AS("number", DeadLetterRow, row) },
+        { AS("topic", DeadLetterRow, place.topic) },
+        { AS("partition", DeadLetterRow, place.partition) },
+        { AS("record_offset", DeadLetterRow, place.offset) },
+        { OF(DeadLetterRow, reason) },
+        { AS(TYPED("coalesce(length(value), 0)", "bigint"), DeadLetterRow, value_bytes) },
+        { OF(DeadLetterRow, bytes) },
+        { OF(DeadLetterRow, recorded_at) },
+        { OF(DeadLetterRow, state) },
+};
+
+#define OF_NO_DRILL "case_number NOT IN (SELECT case_number FROM drill WHERE case_number > 0)"
+#define TABLE(columns, table, Type, row) .name = table, row, sizeof(Type), columns, COUNT_OF(columns)
+/* In the order in which the documentation has the views. */
+const Table store_tables[] = {
+        { TABLE(CASES, "cases", Case, "case"), "v_case",
+          "one row a case: a dissatisfied customer until somebody has reached them", .where = "is_drill = 0" },
+        { TABLE(FACT, "cases f", Fact, "case"), "v_fact", "one row a case, as the figures of reports count it",
+          .where = IS_FACT },
+        { TABLE(RESPONSE, "response", ResponseRow, "response"), "v_response",
+          "one row an answer that asked for a call", .where = OF_NO_DRILL },
+        { TABLE(CASE_EVENT, "case_event", EventRow, "event of case"), "v_case_event",
+          "one row for each thing that happened to a case", .where = OF_NO_DRILL },
+        { TABLE(COMMITMENT, "case_event p", EventRow, "commitment"),
+          "v_commitment", "one row for each promise to a customer that was not taken back",
+          .where = "p.kind IN (11, 12) AND " OF_NO_DRILL NOT_UNDONE("p") },
+        { TABLE(DELIVERY, "delivery", Delivery, "delivery"), "v_delivery",
+          "one row a message to one recipient on one channel", .where = OF_NO_DRILL },
+        { TABLE(DEAD_LETTER, "dead_letter", DeadLetterRow, "dead letter"), "v_dead_letter",
+          "one row a record that was set aside", .is_large = true },
+        { TABLE(KAFKA_OFFSET, "kafka_offset", OffsetRow, "offset"), "v_offset",
+          "one row a partition: how far it is read" },
+        { TABLE(ANONYMOUS, "anonymous", AnonymousRow, "count"), "v_anonymous",
+          "unhappy answers without a customer, which are only counted" },
+        { TABLE(SILENCE, "silence", Silence, "silence"), "v_silence", "one row a silence" },
+        { TABLE(TALLY, "tally", Tally, "count"), "v_day", "one row a day for each thing that signals watch" },
+        { TABLE(FOLLOWED, "followed", Followed, "followed customer"), "v_followed",
+          "one row for each time that a pilot follows an unhappy customer" },
+        { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
+          "one row for each run of records that were never read" },
+        { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row a digest; what it said is not kept" },
+        { TABLE(GATE, "gate", GateRow, "gate") },
+        { TABLE(PASSED, "passed", GateRow, "message") },
+        { TABLE(SWEEP, "sweep", SweepRow, "sweep") },
+        { TABLE(PROMOTER, "promoter", PromoterRow, "promoter") },
+        { TABLE(POLICY, "policy", Policy, "policy") },
+        { TABLE(DRILL, "drill", DrillRow, "drill") },
+        { TABLE(ABSENCE, "absence", Absence, "absence") },
+        { TABLE(SHIFT, "shift", Shift, "shift") },
+        { TABLE(SIGNAL, "signal", SignalRow, "signal") },
+        { TABLE(CHANNEL_STATE, "channel_state", ChannelRow, "channel") },
+        { TABLE(INSTANCE, "instance", InstanceRow, "instance") },
+        { TABLE(LEASE, "lease", LeaseRow, "lease") },
+        { TABLE(NEWS, "news", NewsRow, "news") },
+        { TABLE(FIGURE, "figure", StoreCounts, "row of figures") },
+        { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },
+        { TABLE(KAFKA_EVENT, "kafka_event", EventOut, "event") },
+        { TABLE(ADDRESS_LOST, "address_lost", LostAddress, "address") },
+        { TABLE(AGEING, "ageing", AgeingRow, "row to be erased") },
+        { TABLE(FORGETTING, "forgetting", ForgettingRow, "state of retention") },
+        { TABLE(FORGOTTEN, "forgotten", Text, "mark") },
+        { TABLE(META, "meta", Text, "value") },
+        { TABLE(NAME, "name", Text, "name") },
+        { TABLE(NUMBER, "number", int64_t, "number") },
+        { TABLE(TEXT_ALONE, "text", Text, "text") },
+        { TABLE(DEAD_LETTER_LINE, "dead_letter_line", DeadLetterRow, "dead letter") },
+        { 0 },
+};

@@ -1,0 +1,40 @@
+/* sqlite.h - the SQLite driver, for the parts of the store that migrate, copy or check the file.
+ * Errors:  as in db.h, unless a function returns SQLite's result code. */
+#pragma once
+
+#include <sqlite3.h>
+
+#include "db/statement.h"
+
+typedef struct Sqlite {
+        sqlite3 *handle;
+        sqlite3 *copied; /* a reader's second connection, which holds the snapshot of a backup */
+        sqlite3_stmt *statements[STATEMENTS_MAX];
+        int uncompiled; /* the error, if the last statement could not be compiled */
+        int log_copied; /* WAL frames at the last checkpoint ... */
+        int log_frames; /* ... and since */
+        struct Blanking *blanking;
+} Sqlite;
+
+extern const Driver sqlite_driver;
+
+/* connection.c */
+void sqlite_library_configure(void);                     /* before the first connection of the process */
+int sqlite_connect(Db *db, const char *path) MUST_CHECK; /* returns SQLite's result code */
+int sqlite_open_reader(const Db *db, Db *reader) MUST_CHECK;
+/* The first column of the first row; absent: none. Returns SQLite's result code. */
+int sql_ask(sqlite3 *handle, const char *sql, Arena *arena, Text *ret);
+
+/* driver.c */
+const char *sqlite_path(const Db *db); /* "" in memory */
+int sqlite_failed(Db *db, int code);   /* converts a result code to an errno, and keeps SQLite's message */
+int sqlite_prepare(Db *db) MUST_CHECK; /* once the schema is up to date */
+int sqlite_compile(Db *db, const Statement *statement) MUST_CHECK;
+Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks);
+int log_to_file(Db *db) MUST_CHECK;       /* checkpoints now */
+int sqlite_checkpoint(Db *db) MUST_CHECK; /* when idle: if it is worth it */
+int sqlite_log_limit(Db *db) MUST_CHECK;  /* after a commit: if the WAL has reached its limit */
+
+/* wipe.c */
+int blanking_start(Db *db) MUST_CHECK; /* returns SQLite's result code */
+int sqlite_wipe(Db *db) MUST_CHECK;    /* removes erased data from the WAL */

@@ -1,0 +1,26 @@
+/* due.h - the queries by which the scheduler finds work, and an independent check that none is stranded.
+ * Errors and conventions: store/connection.h. All reads also work outside a transaction. */
+#pragma once
+
+#include "store/connection.h"
+
+/* Held cases whose recheck time has come, or lies beyond the horizon because the clock was set back. */
+int store_cases_to_recheck(Store *store, WallTime now, WallTime horizon, size_t limit, Arena *arena,
+                           int64_t **ret_numbers) MUST_CHECK;
+int store_case_recheck_set(Store *store, int64_t number, WallTime at) MUST_CHECK;
+int store_case_is_held(Store *store, int64_t number, bool *ret) MUST_CHECK; /* false if there is no such case */
+
+typedef struct ChannelDue {
+        Text channel;
+        WallTime next_at;
+} ChannelDue;
+
+/* The earliest next attempt of each channel that has one. */
+int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows) MUST_CHECK;
+
+typedef struct Inconsistencies {
+        int64_t cases_without_step, steps_overdue, deliveries_without_attempt;
+} Inconsistencies;
+
+/* catch_all: the owner of last resort, whose cases may have run out of steps. */
+int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all, Inconsistencies *ret) MUST_CHECK;

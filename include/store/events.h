@@ -1,0 +1,44 @@
+/* events.h - the event log of each case, and the queue of events to publish to Kafka.
+ * Errors and conventions: store/connection.h. */
+#pragma once
+
+#include "core/case.h"
+#include "store/connection.h"
+
+/* The stored form of an event. Its JSON is complete: reading it back gives the same event (S5). */
+void case_event_write(const CaseEvent *event, JsonWriter *w);
+bool case_event_read(Arena *arena, const JsonValue *object, EventKind kind, CaseEvent *ret);
+
+typedef struct EventRow {
+        int64_t case_number;
+        int32_t sequence;
+        CaseEvent event;
+} EventRow;
+/* Has the case been with them? */
+bool events_name_owner(const EventRow *events, int count, Text id);
+
+int store_event_add(Store *store, const EventRow *row) MUST_CHECK;
+/* What this key stands for; that of the case, if several have it. -ENOENT */
+int store_event_of_key(Store *store, Text key, int64_t case_number, Arena *arena, EventRow *ret) MUST_CHECK;
+/* The newest first. */
+int store_events(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+/* Of these, what people did. */
+int store_acts(Store *store, int64_t case_number, Page page, Arena *arena, EventRow **ret_rows) MUST_CHECK;
+
+/* An event that kafka.events does not have yet. */
+typedef struct EventOut {
+        int64_t row; /* counts them in the order in which they were committed */
+        int64_t case_number;
+        int32_t sequence;
+        Text type; /* as other systems know it: "case.opened" */
+} EventOut;
+/* Hands out row->row: never the same one twice, as long as the store is open. */
+int store_event_out_add(Store *store, EventOut *row) MUST_CHECK;
+/* The next `limit` behind `after`, those of a case together and in their order. */
+int store_events_out(Store *store, int64_t after, size_t limit, Arena *arena, EventOut **ret_rows) MUST_CHECK;
+/* They are there now, up to this row. */
+int store_events_out_trim(Store *store, int64_t up_to) MUST_CHECK;
+
+/* An event, and the case as it stood after it. Of a case with more than a hundred events: as it stands now. */
+int store_case_then(Store *store, int64_t number, int32_t sequence, Arena *arena, CaseEvent *ret_event,
+                    Case *ret) MUST_CHECK;

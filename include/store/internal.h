@@ -1,0 +1,92 @@
+/* internal.h - private to daemon/store and its tests: the state of a store, and the SQL that several entities share.
+ * Numbers of states and kinds in SQL are those of the enums; schema/migrations.c pins them. */
+#pragma once
+
+#include "core/delivery.h"
+#include "db/prefetch.h"
+#include "store/counts.h"
+
+/* Texts that repeat stand in a table of their own; rows hold their numbers. Known ones are kept in memory. */
+typedef struct Numbered {
+        int64_t number; /* from 1 */
+        Text text;
+        int32_t version; /* of a policy */
+} Numbered;
+
+typedef struct NumberedList {
+        Numbered *items; /* the one used last is the first */
+        size_t count, capacity;
+        bool is_read;
+        bool may_lack; /* what others have added since */
+} NumberedList;
+
+struct Store {
+        Db *db;
+        StoreCounts figures; /* including the changes of this transaction */
+        StoreCounts stored;  /* as of the last commit */
+        WallTime probed_at;  /* if shared: the next transaction counts what is overdue by then */
+        Arena *numbered_memory;
+        NumberedList policies, names;
+        int64_t case_next; /* 0: not known */
+};
+
+/* writer: of whom it is a reader; NULL: it writes itself. */
+Store *store_new(const Driver *driver, const Store *writer);
+
+extern const Table store_tables[]; /* cases first; the last one has no name */
+extern const Codec name_codec;     /* a Text that is stored as its number in the table `name` */
+extern const Codec policy_codec, steps_codec, follow_ups_codec, event_codec;
+
+/* ---- SQL ---- */
+
+/* For "LIMIT ?" of a list that somebody looks at, and for "LIMIT ? OFFSET ?". */
+#define LIMIT_OF(limit) ((limit) > 0 ? MIN_OF((size_t)(limit), (size_t)STORE_LIST_MAX) : (size_t)STORE_LIST_MAX)
+#define V_LIMIT(limit) V_INTEGER(LIMIT_OF(limit))
+#define V_PAGE(page) V_INTEGER((page).limit > 0 ? (int64_t)(page).limit : -1), V_INTEGER((page).skip)
+
+#define NEWEST_FIRST " ORDER BY " NOT_BY("number") " DESC"
+#define THEIRS(mark) "customer = " mark IN_PGSQL(" AND " INDEXED("customer") " = " INDEXED(mark))
+#define THEIR_NEWEST(customer, source)                                  \
+        " FROM cases WHERE " THEIRS(customer)                           \
+                EITHER(" AND source = " source " ORDER BY number DESC", \
+                       " AND source BETWEEN " source " AND " source " ORDER BY source DESC, number DESC")
+#define THEIR_NUMBERS(customer, source, limit) AMONG("SELECT number" THEIR_NEWEST(customer, source) " LIMIT " limit)
+#define IS_FACT "is_drill = 0 AND first_mode <> 3"
+/* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
+#define PENDING_CHANNELS                                                                                        \
+        "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \
+        "(SELECT min(channel) FROM delivery WHERE state = 0 AND channel > text) FROM pending WHERE text IS NOT NULL) "
+
+extern Statement SQL_CASE_ADD, SQL_CASE_LAST, SQL_CASE_NEXT, SQL_DEAD_LETTER_TRIM, SQL_DELIVERY_LAST,
+        SQL_DELIVERY_STATE, SQL_ENTRIES_OF_CASE, SQL_FIGURES_LOAD, SQL_META_GET, SQL_TABLES;
+
+/* ---- numbered.c ---- */
+
+/* 0 stands for an absent name, and back. -ENOENT: unknown. */
+
+int number_of_name(Store *store, Text name, int64_t *ret) MUST_CHECK;
+int number_for_name(Store *store, Text name, int64_t *ret) MUST_CHECK; /* adds it */
+int policy_add(Store *store, const Policy *policy, WallTime now) MUST_CHECK;
+
+void numbered_forget(Store *store);
+void numbered_doubt(Store *store); /* others have written */
+
+/* ---- counts.c ---- */
+
+int figures_load(Store *store) MUST_CHECK;
+int figures_save(Store *store) MUST_CHECK;
+int figures_move(Store *store, WallTime now) MUST_CHECK; /* to what is overdue now */
+void figures_count_case(StoreCounts *f, int64_t by, const Case *c);
+void figures_count_delivery(StoreCounts *f, int64_t by, DeliveryState state);
+
+/* ---- retention.c ---- */
+
+/* Rows about a customer that belong to no case. A table with a PERSONAL column has a line in retention.c, from which
+ * export, forget and retention follow; tests/unit/test_schema.c sees to it. */
+typedef struct Beside {
+        const char *what;
+        const Statement *find, *forget; /* ?1: the customer; no forget: only their case says whose they are */
+        const Statement *age;          /* ?1: a source, ?2: what is from before then is too old, ?3: at most so many */
+        Erasure erasure;          /* which period that is; none: they never grow old */
+} Beside;
+extern const Beside store_besides[]; /* the last one has no `what` */

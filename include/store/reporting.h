@@ -1,0 +1,56 @@
+/* reporting.h - cases as reports count them.
+ * Errors and conventions: store/connection.h. */
+#pragma once
+
+#include "core/case.h"
+#include "store/connection.h"
+
+/* "Did we get in touch?" Stored. */
+typedef enum Confirmation {
+        CONFIRMATION_NONE,
+        CONFIRMATION_ASKED,
+        CONFIRMATION_NO,
+        CONFIRMATION_YES,
+} Confirmation;
+
+/* The case's customer is asked now; what they have said before no longer counts. */
+int store_contact_sample(Store *store, int64_t number, WallTime now) MUST_CHECK;
+/* For the case about which they were asked last by then, unless it has its answer. */
+int store_contact_confirm(Store *store, Text customer, WallTime said_at, bool was_reached) MUST_CHECK;
+int store_confirmation(Store *store, int64_t number) MUST_CHECK; /* gives that of the case */
+
+/* A case as figures count it: a row of v_fact, which says what each is. No drills, no cases of units. */
+typedef struct Fact {
+        int64_t number;
+        CaseMode mode;
+        WallTime asked_at, promised_at, reached_at, closed_at, second_at;
+        WallTime waits_until; /* the end of its present window; unset: it waits for no call */
+        Text owner, rep, unit, department, territory, rule, source, cause;
+        Outcome outcome; /* OUTCOME_MAX: it is not closed */
+        Span our_delay;
+        Real worth, worked, score, second_score;
+        Confirmation confirmation;
+} Fact;
+
+typedef struct SecondScore {
+        Real score;
+        WallTime at;
+} SecondScore;
+/* For the customer's newest cases that were asked since then, where it is the earliest after the contact or, without one,
+ * after the window. It stands in their rows, but is no part of a Case. */
+int store_second_score(Store *store, Text source, Text customer, WallTime since, const SecondScore *second) MUST_CHECK;
+int store_second_score_of(Store *store, int64_t case_number, SecondScore *ret) MUST_CHECK;
+
+/* Its texts last until it returns. Below 0: the walk ends with that. */
+typedef int (*FactVisit)(const Fact *fact, void *userdata);
+/* Those that were asked in this time, half-open; unset: no bound. In no order. */
+int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
+
+/* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
+ * those with `may_quote`. */
+typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
+int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata) MUST_CHECK;
+/* Those of any time about which somebody is still to be asked: see FollowUp. */
+int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
+/* Those from any other time that wait for a call. */
+int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
