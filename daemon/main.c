@@ -249,10 +249,10 @@ static int turn_open(Config *config, Arena *arena, Turn **ret, Text *message)
         CLEANUP(store_freep) Store *store = NULL;
         CLEANUP(turn_freep) Turn *turn = NULL;
         const PostgresAccess *shared = &config->postgresql;
+        const StoreLogin login = { shared->conninfo.data, shared->password.value.data, shared->password.path.data };
         *message = TEXT("could not open the store");
-        int r = shared->conninfo.data
-                        ? store_open_shared(shared->conninfo.data, shared->password.value.data, arena, &store, message)
-                        : store_open(config->sqlite_path.data, arena, &store, message);
+        int r = shared->conninfo.data ? store_open_postgres(&login, arena, &store, message)
+                                      : store_open(config->sqlite_path.data, arena, &store, message);
         if (r >= 0)
                 r = turn_new(store, arena, &turn, message);
         if (r < 0)

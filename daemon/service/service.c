@@ -237,7 +237,6 @@ static void probe_done(void *userdata)
         if (s->watchdog_us > 0)
                 (void)sd_notify(0, "WATCHDOG=1");
         service_overview_ask(s);
-        maintenance_pack(&s->maintenance);
 }
 
 static bool is_settled(const Service *s)

@@ -168,10 +168,11 @@
           "the store can be written to again", \
           "The database has recovered and processing has resumed.", \
           "No action is needed.") \
-        X(REPORTS_SLOW, WARNING, "fc912fa0df8a4ab0aac10f734a7b335d", \
-          "long reports take longer than they need", \
-          "Reports read from a temporary file, about 100 bytes for each case, which could not be written, or was given up because the store's disk (with PostgreSQL: its own) has less than 256 MiB free. They are still right.", \
-          "Make room beside the store and in /var/tmp, or name another folder in SQLITE_TMPDIR. It is tried again after a day, or a restart.") \
+        X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", \
+          "database backed up before a schema upgrade", \
+          "The previous release cannot open the upgraded SQLite file, but it can restore this copy. " \
+          "Erasure and retention do not reach the copy.", \
+          "Delete the copy once the upgrade has proved itself.") \
         X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
           "the store was checked after the start", \
           "The background integrity check found no corruption.", \

@@ -213,6 +213,7 @@ typedef struct ReportPlan {
                 FieldId reached;
                 int64_t percent; /* of the first contacts */
         } confirm;
+        const struct Taxonomy *taxonomy; /* topics and labels: config/taxonomy.h */
 } ReportPlan;
 
 /* The files with people, as a CRM exports them. */
