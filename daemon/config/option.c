@@ -268,6 +268,7 @@ static const struct {
         [OPTION_DELAY_OR_WINDOW] = { "duration (also working, or \"window\")", check_delay, DELAY_FORM, SETTING_TEXT },
         [OPTION_PERIOD] = { "days, months, years, or \"for ever\"", check_period, "a text such as \"13 months\"",
                             SETTING_TEXT },
+        [OPTION_VALUE] = { "number, text, true or false" },
         [OPTION_BYTES] = { "size", check_bytes },
         [OPTION_SECRET] = { "secret", check_secret },
         [OPTION_TEXT_OR_SECRET] = { "text or secret", check_secret, .or_text = true },

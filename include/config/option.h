@@ -27,6 +27,7 @@ typedef enum OptionKind {
         OPTION_SECRET, /* { credential = "..." }, { file = "..." } or { env = "..." } */
         OPTION_TEXT_OR_SECRET,
         OPTION_TEXT_OR_GROUP, /* a field: its path, or a group with more */
+        OPTION_VALUE,         /* of a field; its loader checks the type */
         OPTION_KIND_MAX,
 } OptionKind;
 
