@@ -105,6 +105,8 @@ static void kafka_read(Loader *l)
         config->dead_letters = topic_read(l, kafka, "dead_letters");
         config->unready_after = setting_span(kafka, "unready_after");
         config->stuck_after = setting_span(kafka, "stuck_after");
+        config->blocked_after = setting_span(kafka, "blocked_after");
+        config->commits_offsets = setting_flag(kafka, "commit_offsets");
         config->events = topic_read(l, kafka, "events");
         acts_read(l, kafka);
 }

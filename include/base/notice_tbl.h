@@ -294,6 +294,32 @@
           "An unrelated consumer, such as a test installation, uses the same kafka.group and holds these " \
           "partitions. Their responses wait in Kafka.", \
           "Move that consumer to another group. kafka-consumer-groups --describe --members shows its host.") \
+        X(KAFKA_NOT_STARTED, ERR, "74d0c79b5bbd48a693667ddc75f95e23", \
+          "a partition is not being read", \
+          "The broker has not answered the offset lookup that comes before the first fetch.", \
+          "Check the connection to the partition leader at its advertised address. The daemon keeps trying and " \
+          "skips nothing.") \
+        X(KAFKA_TRANSACTION, WARNING, "bc17824abf564a3cb4238bd9f6de90c9", \
+          "an open Kafka transaction holds responses back", \
+          "A producer has neither committed nor aborted a transaction. All later records of the partition wait, " \
+          "also those of other producers.", \
+          "Find the producer with kafka-transactions.sh describe-producers or find-hanging. If long transactions " \
+          "are normal here, raise kafka.blocked_after.") \
+        X(SCHEMA_REGISTRY, ERR, "45f3573411ff493c9d87417495a4922c", \
+          "the Schema Registry is unavailable", \
+          "A record needs a schema that is not cached. Its partition waits, and nothing is lost.", \
+          "Check the URL, login and CA in kafka.schema_registry, and proxy.no_proxy. The daemon keeps trying.") \
+        X(MOSTLY_UNREADABLE, WARNING, "144ad887924b483189178552435861eb", \
+          "most records become dead letters", \
+          "They cannot be decoded or have no id, so dissatisfied customers among them cause no alert.", \
+          "List the reasons with closedloopctl dead-letters. Fix the source or the producer, then run closedloopctl" \
+          " replay.") \
+        X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
+          "a response id recurs with another customer", \
+          "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
+          "and number their responses separately.", \
+          "Make the id composite: list the paths of the survey and the response in fields.id.at, and set " \
+          "fields.id.join. Reload, then run closedloopctl replay --source NAME --since TIME.") \
         X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
           "the consumer group cannot be joined", \
           "The group rejects this instance or has no coordinator. The instance consumes nothing meanwhile.", \

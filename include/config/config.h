@@ -106,6 +106,12 @@ typedef struct KafkaConfig {
         Span stuck_after;   /* how long a partition may stand still though records wait in it; 0: for ever */
         Span lease;         /* store.lease, within which the group has to replace a member; 0: there is no group */
         Text member;        /* its name there, with a NUL; absent: it is another member after each start */
+        Span blocked_after; /* how long an open transaction may hold records back */
+        bool commits_offsets;
+        const struct OAuthClient *oauth; /* NULL: no OAUTHBEARER */
+        const Text *oauth_extensions;    /* "name=value" */
+        size_t oauth_extension_count;
+        const struct RegistryConfig *registry; /* NULL: none */
 } KafkaConfig;
 
 /* The store that several instances share. Each text ends with a NUL. */

@@ -118,9 +118,10 @@
           "set the offset of a partition. Responses read twice are deduplicated by id") \
         X(CLUSTER_ACCEPT, task, desk_cluster_accept, 0, 0, "cluster accept", \
           "accept a replaced Kafka cluster") \
-        X(MAP_TEST, task, desk_map_test, 1, 2, "map test [-c DIR] SOURCE FILE", \
+        X(MAP_TEST, task, desk_map_test, 1, 2, "map test [-c DIR] SOURCE FILE [--header NAME=HEX]", \
           "test the field mapping and rules on sample records. FILE may be - for standard input; a single record is" \
-          " shown field by field; -c uses the configuration in DIR, without the daemon") \
+          " shown field by field; -c uses the configuration in DIR, without the daemon; --header gives the record" \
+          " header that holds the schema id") \
         X(NOTIFY_TEST, task, desk_notify_test, 2, 2, "notify test CHANNEL PERSON", \
           "send a notification marked [TEST]") \
         X(DRILL, work, desk_drill, 0, 0, "drill", \
