@@ -4,9 +4,10 @@ BENCH_PROGRAMS := $(addprefix $(B)/bench/,bare_consumer bare_post feed sink)
 $(BENCH_PROGRAMS): %: %.o
 	$(LINK)
 
-bench: ## measure beside bare programs, in one run; PAGE=1 puts the tables into docs/figures.md and sizing.md
+bench: ## measure beside bare programs; PAGE=1 updates docs/performance.md, AGAINST=PROGRAM adds an earlier release, ONLY=PART,...
 	@tests/deps check
-	@$(MAKE) --no-print-directory $(PROGRAMS) $(BENCH_PROGRAMS)
-	@bench/run $(if $(PAGE),--page)
+	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS)
+	@$(MAKE) --no-print-directory B=build/lto LTO=-flto=auto build/lto/closedloopd build/lto/closedloopctl
+	@CLOSEDLOOPD=build/lto/closedloopd bench/run $(if $(PAGE),--page) $(AGAINST:%=--against %) $(ONLY:%=--only %)
 
 .PHONY: bench
