@@ -186,6 +186,13 @@ class Kafka:
         return [json.loads(line) for line in done.stdout.decode("utf-8", "replace").split("\n") if line]
 
 
+def running_kafka() -> Kafka:
+    assert RUNNING_KAFKA, "set KAFKA_DIR to the folder of tests/system/kafka start"
+    kafka = Kafka(Path(RUNNING_KAFKA))
+    kafka.bootstrap = (kafka.folder / "bootstrap").read_text(encoding="ascii").strip()
+    return kafka
+
+
 # --- the configuration
 
 Settings = dict[str, Any]

@@ -1,0 +1,112 @@
+"""The configuration, database, links and JSON of each release keep working. upgrade.py describes the fixtures."""
+
+import json
+import shutil
+import sqlite3
+import time
+from contextlib import closing
+from urllib.parse import urlsplit
+
+from patience import eventually
+from postgres import Postgres
+from test_clock import Faults
+from test_page import Phone
+from upgrade import ACTIONS, CASES, FIXTURES, Installation
+
+STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
+
+
+def shape(value, path=""):
+    """Every path with its JSON type. The elements of a list share one path."""
+    found = {path: "number" if type(value) in (int, float) else type(value).__name__}
+    children = value.items() if isinstance(value, dict) else [("[]", item) for item in value] if isinstance(value, list) else []
+    for key, child in children:
+        found |= shape(child, f"{path}/{key}")
+    return found
+
+
+def assert_only_grown(old, new, what):
+    now = shape(new)
+    broken = [path for path, kind in shape(old).items()
+              if path not in now or (kind != now[path] and "NoneType" not in (kind, now[path]))]
+    assert not broken, f"{what}: {broken}"
+
+
+def restored(env, release, database):
+    """The daemon runs on the release's data, at a time when the reminders of the open cases are due."""
+    before = json.loads((FIXTURES / release / f"{database}.json").read_text())
+    dump = (FIXTURES / release / f"{database}.sql").read_text()
+    server = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt")) if database == "postgresql" else None
+    clock = Faults(server or env)       # links expire, so the clocks are set back to the day of the recording
+    clock.clock(before["at"] + 200 - time.time())
+    clock.set(is_synchronised=1)
+    site = Installation(env, release, "127.0.0.1:1", server)
+    if server:
+        for path in clock.environment.values():
+            shutil.chown(path, server.folder.owner())
+        server.how["env"] |= clock.environment
+        server.start()
+        (server.folder / "dump.sql").write_text(dump)
+        server.sql(r"\i dump.sql", user="closedloop")
+    else:
+        site.daemon.store.touch(0o600)
+        with closing(sqlite3.connect(site.daemon.store)) as store:
+            store.executescript(dump)
+        site.daemon.environment |= clock.environment
+    site.daemon.start(is_ready=False)
+    eventually(lambda: site.daemon.get("/healthz")[0] == 200 or site.daemon.process.poll(), "the daemon has started")
+    assert site.daemon.process.poll() is None, site.daemon.log_tail()
+    return site, before
+
+
+def reminders(site):
+    if site.query("status")["clock"]["in_doubt"]:
+        site.query("clock trust")
+    return {note["data"]["case"]["number"]: note for note in site.notifications() if note["type"] == "case.reminded"}
+
+
+def upgraded(env, release, database="sqlite"):
+    site, before = restored(env, release, database)
+    eventually(lambda: {5, 6} <= set(reminders(site)), "open cases continue with their next step")
+    assert not {1, 2} & set(reminders(site))
+    assert not [note for note in site.notifications() if note["type"] == "case.opened"], "no alert is repeated"
+    assert_only_grown(before["notifications"][0], reminders(site)[5], "webhook body")
+
+    before["output"]["status"]["kafka"]["partitions"] = []      # the release's Kafka cluster is gone
+    for command, old in before["output"].items():
+        assert_only_grown(old, site.query(command), command)
+    for number in range(1, CASES + 1):
+        old, new = before["output"][f"case {number}"], site.query(f"case {number}")
+        assert [old["case"].get(key) for key in STABLE] == [new["case"].get(key) for key in STABLE]
+        history = [[(event["at"], event["kind"], event["by"]) for event in case["events"]] for case in (old, new)]
+        assert history[0] == history[1][:len(history[0])]
+
+    events = site.query("case 1")["events"]
+    site.daemon.ctl(*ACTIONS[0])
+    site.query("contact 1 --by ana --key crm-1")
+    assert site.query("case 1")["events"] == events, "a stored key is recognised, also with fewer fields"
+    site.query("contact 6 --by ana")
+    assert site.query("case 6")["case"]["state"] == "contacted"
+    return site, before
+
+
+def test_from_3f9903bd(env):
+    site, _ = upgraded(env, "3f9903bd")
+    text = json.dumps(reminders(site)[5], ensure_ascii=False)
+    assert "Bitte anrufen" in text, "a German reader gets the custom template"
+    assert "Kommentar: „Nobody called back.“" in text, text
+    assert "people.csv" in env.logs(), "the rounded phone number is a warning"
+
+
+def test_from_97fe6ed4(env):
+    site, before = upgraded(env, "97fe6ed4")
+    assert "Kommentar: “Nobody called back.”" in json.dumps(reminders(site)[5], ensure_ascii=False)
+    link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
+    phone = Phone(f"http://{site.web}{urlsplit(link).path}")
+    assert "Zoë Müller" in phone.ask().text
+    assert phone.send(result="spoke").status == 200
+    assert site.query("case 5")["case"]["state"] == "contacted"
+
+
+def test_from_97fe6ed4_on_postgresql(env):
+    upgraded(env, "97fe6ed4", "postgresql")
