@@ -66,19 +66,28 @@ static void translations_read(Loader *l, Text folder, Text tag, size_t language)
                 template_read(l, inner, list.names[i], language);
 }
 
-/* A text of one's own is said in the languages that somebody has written it in. */
-static void translations_check(Loader *l, Text folder)
+/* A custom template also serves the languages that have no translation of it. An unchanged copy of the built-in text is not
+ * custom, so the built-in translations apply. */
+static void translations_fill(Loader *l, Text folder)
 {
         for (size_t language = 1; language < LANGUAGE_MAX; language++) {
                 const char *tag = language_tag(language_of(language));
                 bool is_read = false;
                 for (size_t i = 0; i < l->config->roster.person_count; i++)
                         is_read |= language_find(l->config->roster.persons[i].language) == language_of(language);
-                for (Message m = 0; m < MESSAGE_MAX && is_read; m++)
-                        if (l->config->templates[0][m][0] && !l->config->templates[language][m][0])
-                                report_warning(l->report, folder, 0,
-                                               "there is no %s/%s.mustache: who reads \"%s\" gets the built-in text",
-                                               tag, message_text(m), tag);
+                for (Message m = 0; m < MESSAGE_MAX; m++) {
+                        const Mustache *custom = l->config->templates[0][m][0],
+                                       **translated = &l->config->templates[language][m][0];
+                        if (!custom || *translated ||
+                            text_equal(mustache_source(custom), wording_default(m, false, NULL)))
+                                continue;
+                        *translated = custom;
+                        if (is_read)
+                                report_warning(
+                                        l->report, folder, 0,
+                                        "there is no %s/%s.mustache: readers of \"%s\" get the untranslated template",
+                                        tag, message_text(m), tag);
+                }
         }
 }
 
@@ -112,5 +121,5 @@ void load_templates(Loader *l)
                 else if (!text_is(list.names[i], "README"))
                         template_read(l, setting->text, list.names[i], 0);
         }
-        translations_check(l, setting->text);
+        translations_fill(l, setting->text);
 }

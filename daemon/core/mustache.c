@@ -28,7 +28,7 @@ typedef struct Op {
 struct Mustache {
         const Op *ops;
         size_t count;
-        size_t source_bytes;
+        Text source;
 };
 
 typedef struct Open { /* a section that is not ended yet */
@@ -192,7 +192,7 @@ int mustache_compile(Arena *arena, Text source, const char *const *names, size_t
                 return -EINVAL;
         }
         Mustache *template = arena_new_of(arena, Mustache);
-        *template = (Mustache){ c.ops, c.count, c.source.len };
+        *template = (Mustache){ c.ops, c.count, c.source };
         *ret = template;
         return 0;
 }
@@ -228,7 +228,7 @@ size_t mustache_origin(const Mustache *template, const Text *values, size_t offs
         for (size_t at = 0; (op = op_next(template, values, &at, &part)); offset -= part.len)
                 if (offset < part.len)
                         return op->offset + (op->kind == OP_LITERAL ? offset : 0);
-        return template->source_bytes;
+        return template->source.len;
 }
 
 MustacheUse mustache_use(const Mustache *template, size_t name)
@@ -238,4 +238,35 @@ MustacheUse mustache_use(const Mustache *template, size_t name)
                 if (template->ops[i].kind != OP_LITERAL && template->ops[i].name == name)
                         use = MAX_OF(use, template->ops[i].kind == OP_SECTION ? MUSTACHE_ASKED : MUSTACHE_INSERTED);
         return use;
+}
+
+Text mustache_source(const Mustache *template)
+{
+        return template->source;
+}
+
+/* Whether the nearest output before (step -1) or after (step 1) the operation is a quotation mark on the same line. */
+static bool has_quote_beside(const Mustache *template, size_t at, int step)
+{
+        static const char *const MARKS[] = { "\"",      "'",       "\u201c",       "\u201d",      "\u201e",
+                                             "\u2018",  "\u2019",  "\u201a",       "\u00ab",      "\u00bb",
+                                             "\u00ab ", " \u00bb", "\u00ab\u00a0", "\u00a0\u00bb" };
+        do
+                at += (size_t)step;
+        while (at < template->count && template->ops[at].kind == OP_SECTION);
+        if (at >= template->count || template->ops[at].kind != OP_LITERAL)
+                return false;
+        for (size_t i = 0; i < COUNT_OF(MARKS); i++)
+                if ((step < 0 ? text_ends : text_starts)(template->ops[at].literal, text_from(MARKS[i])))
+                        return true;
+        return false;
+}
+
+bool mustache_quotes(const Mustache *template, size_t name)
+{
+        for (size_t i = 0; i < template->count; i++)
+                if (template->ops[i].kind == OP_VALUE && template->ops[i].name == name &&
+                    !(has_quote_beside(template, i, -1) && has_quote_beside(template, i, 1)))
+                        return false;
+        return mustache_use(template, name) != MUSTACHE_UNUSED;
 }

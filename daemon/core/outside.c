@@ -51,6 +51,12 @@ Text outside_words(Arena *arena, Text text, size_t characters)
         return b.len > 0 ? quoted(arena, buffer_text(&b)) : TEXT_NONE;
 }
 
+Text outside_words_bare(Text words)
+{
+        const size_t mark = strlen("\u201c");
+        return words.len > 0 ? (Text){ words.data + mark, words.len - 2 * mark } : words;
+}
+
 /* --- names --- */
 
 /* What may follow a name in one of our sentences, or sounds as if a case were over. A test tries all our titles. */

@@ -1,6 +1,7 @@
 #include "core/wording.h"
 
 #include "core/grapheme.h"
+#include "core/outside.h"
 #include "core/wording_names.h"
 
 enum {
@@ -124,6 +125,8 @@ static Wording drill_marks(WordingPage *page, const Facts *facts)
 static Wording page_make(WordingPage page, const Facts *facts)
 {
         const Wording marks = drill_marks(&page, facts);
+        if (mustache_quotes(page.template, WORDING_COMMENT))
+                page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
         Text title =
                 page_fit(&shortened, true, TITLE_CHARACTERS - marks.title.len, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));

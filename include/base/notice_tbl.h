@@ -223,7 +223,8 @@
         X(KAFKA_NO_TOPIC, WARNING, "1a50bc5280b14e91ac367bf2d887e576", \
           "a Kafka topic does not exist", \
           "A source or kafka.acts names a topic that the cluster does not have.", \
-          "Correct the name or create the topic. A new topic is consumed according to source.start, and kafka.acts " \
+          "Correct the name in sources.d or create the topic. " \
+          "A new topic is consumed according to source.start, and kafka.acts " \
           "from the beginning.") \
         X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", \
           "Kafka offset out of range", \

@@ -29,3 +29,8 @@ typedef enum MustacheUse {
         MUSTACHE_ASKED,    /* a section says what holds without it */
 } MustacheUse;
 MustacheUse mustache_use(const Mustache *template, size_t name);
+
+/* Whether the template puts its own quotation marks around every insertion of the value. */
+bool mustache_quotes(const Mustache *template, size_t name);
+
+Text mustache_source(const Mustache *template);

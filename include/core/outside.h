@@ -17,3 +17,6 @@ Text outside_phone(Arena *arena, Text text);
 
 /* In quotation marks; those inside become single ones, so that the text ends where it seems to end. */
 Text outside_words(Arena *arena, Text text, size_t characters);
+
+/* A result of outside_words() without its outer quotation marks. */
+Text outside_words_bare(Text words);
