@@ -17,7 +17,7 @@
         X(SCORE, "score", "\"2 of 10\"")                                                                \
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
         X(ANSWER, "answer", "score and touchpoint: \"2 of 10, after installation\"")                    \
-        X(COMMENT, "comment", "the customer's own words in quotation marks, at most 140 characters")    \
+        X(COMMENT, "comment", "the customer's own words, at most 140 characters; quoted unless the template quotes them")    \
         X(SEVERITY, "severity", "\"low\", \"normal\", \"high\" or \"critical\"")                        \
         X(RULE, "rule", "the rule that decided")                                                        \
         X(SINCE, "since", "when the customer answered")                                                 \
