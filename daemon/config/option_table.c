@@ -407,6 +407,11 @@ const Option OPTIONS[] = {
           .sentence = "whether the notification waits for the recipient's business hours" },
         { "policy.ladder.repeat", OPTION_DELAY, .min = 1, .max = 366 * 86400,
           .sentence = "interval at which the step repeats until the customer is reached" },
+        { "policy.ladder.reassign", OPTION_FLAG, .fallback = "false",
+          .sentence =
+                  "make the step's single recipient the new owner; the message is sent only if that is impossible" },
+        { "policy.requires_cause", OPTION_FLAG, .fallback = "false",
+          .sentence = "require a root cause for closing as recovered, partly or lost" },
         { "policy.joins", OPTION_CHOICE, "customer|nothing", .fallback = "\"customer\"",
           .sentence = "whether a further dissatisfied response is added to the customer's open case" },
         { "policy.reopens", OPTION_SPAN, .min = 0, .max = 3660 * 86400.0, .fallback = "\"14 days\"",
