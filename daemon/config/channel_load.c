@@ -4,6 +4,8 @@
 
 #include "config/file.h"
 #include "config/loader.h"
+#include "config/outbound.h"
+#include "core/sink.h"
 
 /* ---- where to, and as whom -------------------------------------------------------------------------------------- */
 
@@ -57,7 +59,14 @@ static void login_read(Loader *l, Setting *group, Channel *channel)
         const Setting *user = setting_child(group, "user");
         channel->user = setting_text(group, "user");
         (void)secret_read(l, group, "password", &channel->password);
-        if (user && !has_password)
+        bool has_oauth = setting_child(group, "oauth") != NULL;
+        if (has_oauth && (has_password || setting_child(group, "token") || (user && !channel_is_smtp(channel))))
+                setting_error(l, setting_child(group, "oauth"),
+                              "oauth cannot be combined with password or token, and takes a user only for SMTP");
+        if (has_oauth && channel->tls != MAIL_TLS_REQUIRED)
+                setting_warning(l, setting_child(group, "tls"),
+                                "the OAuth token may be sent without encryption unless tls is \"required\"");
+        if (user && !has_password && !has_oauth)
                 setting_error(l, user, "user needs a password");
         if (has_password && !user)
                 setting_error(l, setting_child(group, "password"), "password needs a user");
@@ -74,7 +83,7 @@ static void token_read(Loader *l, Setting *group, Channel *channel)
         };
         const Setting *token = setting_get(group, "token");
         if (token && secret_read(l, group, "token", &channel->token) &&
-            (channel->token.value.len > TOKEN_BYTES_MAX || !text_is_word(channel->token.value, "-_.~+/=")))
+            (channel->token.value.len > TOKEN_BYTES_MAX || !text_is_word(channel->token.value, "-_.~+/=!")))
                 setting_error(l, token, "token has characters that no token has, or more than %d", TOKEN_BYTES_MAX);
 }
 
@@ -154,7 +163,8 @@ static void headers_read(Loader *l, const Setting *group, Channel *channel)
                 Text value = secret.kind == SECRET_NONE ? s->text : secret.value;
                 if (header_is_ours(s->name))
                         setting_error(l, s, "header %s is set by closedloopd itself", quoted(l, s->name));
-                else if (text_is_in_any_case(s->name, "authorization") && (channel->user.data || channel->is_bearer))
+                else if (text_is_in_any_case(s->name, "authorization") &&
+                         (channel->user.data || channel->is_bearer || channel->oauth))
                         setting_error(l, s, "header %s is made of user and password, or of token", quoted(l, s->name));
                 else if (!text_is_word(value, " !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"))
                         setting_error(l, s, "header %s has characters that no header has", quoted(l, s->name));
@@ -199,11 +209,9 @@ MailTls mail_tls_read(const Setting *group)
                                                : MAIL_TLS_REQUIRED;
 }
 
-static void email_read(Loader *l, Setting *group, Channel *channel)
+static void smtp_read(Loader *l, const Setting *group, Channel *channel)
 {
-        const Setting *smtp = setting_get(group, "smtp"), *from = setting_get(group, "from");
-        channel->tls = mail_tls_read(group);
-        channel->needs_email = true;
+        const Setting *smtp = setting_get(group, "smtp");
         const char *fault = smtp ? url_fault(smtp->text, "smtp|smtps", false, l->scratch) : NULL;
         if (fault)
                 setting_error(l, smtp, "smtp %s", fault);
@@ -213,12 +221,69 @@ static void email_read(Loader *l, Setting *group, Channel *channel)
                  (text_ends(smtp->text, TEXT(":587")) || text_ends(smtp->text, TEXT(":25"))))
                 setting_warning(l, smtp, "this port begins without TLS, and turns to it; write smtp:// with it");
         channel->url = setting_text(group, "smtp");
+        channel->ehlo = setting_text(group, "ehlo");
+        channel->envelope_from = setting_text(group, "envelope_from");
+        if (!text_is_word(channel->ehlo, ".-"))
+                setting_error(l, setting_child(group, "ehlo"), "ehlo must be a host name, such as loop.example.com");
+        if (channel->envelope_from.data && !sink_mail_address_is_valid(channel->envelope_from))
+                setting_error(l, setting_child(group, "envelope_from"),
+                              "envelope_from must be a bare address, such as loop@example.com");
+}
+
+/* The mailbox in the URL is the default sender. */
+static void graph_read(Loader *l, const Setting *group, Channel *channel)
+{
+        const Setting *graph = setting_get(group, "graph");
+        Text url = graph->text;
+        url.len -= text_ends(url, TEXT("/"));
+        channel->url = arena_text(l->arena, url);
+        const char *fault = url_fault(url, channel->allows_plain_http ? "https|http" : "https", true, l->scratch);
+        const char *users = strstr(channel->url.data, "/users/");
+        Text mailbox = text_from(users ? users + strlen("/users/") : NULL);
+        if (fault)
+                setting_error(l, graph, "graph %s", fault);
+        else if (users ? strpbrk(mailbox.data, "/?") != NULL : !text_ends(url, TEXT("/me")))
+                setting_error(
+                        l, graph,
+                        "graph must end with the mailbox: https://graph.microsoft.com/v1.0/users/loop@example.com");
+        if (!setting_child(group, "oauth"))
+                setting_error(l, graph, "graph needs oauth, the name of an OAuth client");
+        if (sink_mail_address_is_valid(mailbox))
+                channel->from_address = mailbox;
+}
+
+static void email_read(Loader *l, Setting *group, Channel *channel)
+{
+        enum {
+                EXCHANGE_CONNECTIONS_MAX = 3 /* per mailbox; Graph allows a fourth request, which the inbox needs */
+        };
+        const Setting *from = setting_get(group, "from");
+        Setting *in_flight = setting_child(group, "in_flight");
+        channel->tls = mail_tls_read(group);
+        channel->needs_email = true;
+        channel->is_graph = setting_get(group, "graph") != NULL;
+        if (!setting_child(group, "smtp") == !setting_child(group, "graph"))
+                setting_error(l, group, "an e-mail channel needs either smtp (smtp://host:587) or graph");
+        if (channel->is_graph)
+                graph_read(l, group, channel);
+        else
+                smtp_read(l, group, channel);
         if (from && !mailbox_parse(from->text, &channel->from_name, &channel->from_address))
                 setting_error(l, from, "from %s is no sender; write \"Name <name@example.com>\"",
                               quoted(l, from->text));
         channel->from_name = arena_text(l->arena, channel->from_name);
         channel->from_address = arena_text(l->arena, channel->from_address);
         login_read(l, group, channel);
+        if (channel->oauth && !channel->is_graph) { /* the mailbox is both the login and the sender */
+                if (!channel->user.data)
+                        channel->user = channel->from_address;
+                else if (!from && sink_mail_address_is_valid(channel->user))
+                        channel->from_address = channel->user;
+        }
+        if (!channel->from_address.data && !setting_child(group, "from"))
+                setting_error(l, group, "key \"from\" is missing (the sender: Name <address>, or an address)");
+        if (in_flight->is_default && (channel->user.data || channel->is_graph))
+                in_flight->integer = channel->in_flight = EXCHANGE_CONNECTIONS_MAX;
 }
 
 /* What is easily written, is taken by the receiver, and is then not a message: better told now than at night. */
@@ -242,6 +307,7 @@ static void app_read(Loader *l, Setting *group, Channel *channel)
         channel->to = setting_text(group, "room");
         channel->needs_email = !channel->to.data;
         (void)secret_read(l, group, "signing_secret", &channel->signing_secret);
+        (void)secret_read(l, group, "app_token", &channel->app_token);
         if (!setting_child(group, "token"))
                 setting_error(l, group, "token is missing: the bot token of the Slack app, xoxb-...");
         if (channel->is_shared && !channel->to.data)
@@ -257,6 +323,8 @@ static bool buttons_read(const Loader *l, const Setting *group, const Channel *c
                 return false;
         if (channel->type == CHANNEL_TELEGRAM) /* groups are below 0 */
                 return is_wanted && channel->to.data && strspn(channel->to.data, "0123456789") == channel->to.len;
+        if (setting_child(group, "app_token")) /* Socket Mode needs no page */
+                return !channel->to.data;
         if (channel->type == CHANNEL_SLACK_APP)
                 is_wanted = !channel->to.data && channel->signing_secret.value.len > 0;
         return is_wanted && l->config->web.url.data;
@@ -276,6 +344,10 @@ static void chat_read(Loader *l, Setting *group, Channel *channel)
                               quoted(l, to->text));
         if (channel->type == CHANNEL_SLACK_APP)
                 app_read(l, group, channel);
+        channel->is_direct = setting_flag(group, "direct");
+        if (channel->is_direct && channel->is_shared)
+                setting_error(l, group,
+                              "direct and shared exclude each other; use one channel for people and one for the room");
         if (channel->type == CHANNEL_PAGERDUTY && !setting_child(group, "token"))
                 setting_error(l, group, "token is missing: the integration key of a PagerDuty service");
         token_read(l, group, channel);
@@ -310,13 +382,13 @@ static void channel_read(Loader *l, Setting *group, Channel *channel)
                 .timeout = setting_span(group, "timeout"),
                 .patience = setting_span(group, "patience"),
                 .give_up = setting_span(group, "give_up"),
-                .proxy = setting_text(group, "proxy"),
+                .rate_messages = (int)setting_integer(setting_get(group, "rate_limit"), "messages"),
+                .rate_window = setting_span(setting_get(group, "rate_limit"), "per"),
+                .proxy = loader_proxy(l, group),
+                .oauth = loader_oauth(l, group),
                 .ca_file = ca_file.data ? loader_path(l, ca_file) : TEXT_NONE,
         };
         (void)channel_type_parse(setting_text(group, "type"), &channel->type);
-        const char *fault = channel->proxy.data ? url_fault(channel->proxy, "http|https", false, l->scratch) : NULL;
-        if (fault)
-                setting_error(l, setting_child(group, "proxy"), "proxy %s", fault);
         if (channel->type == CHANNEL_WEBHOOK)
                 webhook_read(l, group, channel);
         else if (channel->type == CHANNEL_EMAIL)

@@ -60,7 +60,40 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                 setting_warning(l, where, "%s can be read by everybody on this machine", what);
         if (path)
                 secret->path = arena_text(l->arena, text_from(path));
+        secret->path = arena_text(l->arena, text_from(path));
         return path != NULL;
+}
+
+static bool is_for_intake(const Loader *l, const Setting *where)
+{
+        static const char *const GROUPS[] = { "kafka", "oauth", "proxy" };
+        while (where && where->parent != l->tree->main)
+                where = where->parent;
+        return where && text_is_one_of(where->name, GROUPS);
+}
+
+/* A trial also works for a user who may not read secrets. It takes those for Kafka and the registry if it can. */
+static bool trial_read(const Loader *l, const Setting *where, Secret *secret)
+{
+        CLEANUP(report_freep) Report *discarded = report_new();
+        Loader quiet = *l;
+        quiet.report = discarded;
+        return is_for_intake(l, where) && value_read(&quiet, where, "", secret);
+}
+
+bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *ret)
+{
+        const Setting *written = setting_get(group, name);
+        if (!written)
+                return false;
+        Setting where = *written, file = { .name = TEXT("file"), .text = written->text };
+        Secret secret = { 0 };
+        if (where.type == SETTING_TEXT)
+                where.first = &file;
+        if (!(l->purpose.is_trial ? trial_read(l, &where, &secret) : value_read(l, &where, name, &secret)))
+                return false;
+        *ret = arena_text(l->arena, secret.value);
+        return true;
 }
 
 bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
@@ -70,7 +103,8 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
         if (where && where->type == SETTING_GROUP) {
                 const char *key = arena_text(l->scratch, setting_key(l, where)).data;
                 bool is_needed = !l->purpose.is_trial || (l->purpose.reads_kafka && ret == &l->config->kafka.password);
-                if (!is_needed || !value_read(l, where, key, &secret))
+                if (!(is_needed ? value_read(l, where, key, &secret)
+                                : trial_read(l, where, &secret) && text_trim(secret.value).len > 0))
                         return false;
                 if (text_ends(secret.value, TEXT("\n")))
                         secret.value.len--;

@@ -14,7 +14,7 @@ static void words_keep(char to[static FATE_DETAIL_BYTES], Text words)
         (void)snprintf(to, FATE_DETAIL_BYTES, TEXT_F, TEXT_ARG(kept));
 }
 
-static Text secret_hide(Text secret, Text text, Arena *arena)
+Text secret_hide(Text secret, Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         const char *at;
@@ -33,8 +33,9 @@ Text secrets_hide(const Channel *channel, Text text, Arena *arena)
 {
         text = secret_hide(channel->secret.value, text, arena);
         text = secret_hide(channel->token.value, text, arena);
+        text = secret_hide(channel->app_token.value, text, arena);
         text = secret_hide(channel->password.value, text, arena);
-        return channel->type == CHANNEL_EMAIL ? text : secret_hide(channel->url, text, arena);
+        return channel_is_smtp(channel) ? text : secret_hide(channel->url, text, arena);
 }
 
 /* What another system wrote, fit for one line of a log. */
@@ -113,7 +114,7 @@ static Text timeout_words(const Reply *a, const Channel *channel, Arena *arena)
 
 static Text url_words(const Channel *channel, Arena *arena)
 {
-        if (channel->type == CHANNEL_EMAIL || !text_starts(channel->url, TEXT("http:")))
+        if (channel_is_smtp(channel) || !text_starts(channel->url, TEXT("http:")))
                 return arena_textf(arena, "the URL of channel \"" TEXT_F "\" cannot be used", TEXT_ARG(channel->name));
         return arena_textf(arena,
                            "only https is allowed; set plain_http = true in channel \"" TEXT_F "\" if http is meant",
@@ -162,8 +163,8 @@ static Text fault_words(const Reply *a, const Channel *channel, Arena *arena)
         case FAULT_CONNECT:
                 return connect_words(reason, arena);
         case FAULT_PROXY:
-                return arena_textf(arena, "the proxy of channel \"" TEXT_F "\" answers HTTP " TEXT_F,
-                                   TEXT_ARG(channel->name), TEXT_ARG(reason));
+        case FAULT_TOKEN:
+                return text_has_control(a->reason) ? reason : a->reason; /* our own sentence */
         case FAULT_TLS:
                 return arena_textf(arena, "TLS failed: " TEXT_F, TEXT_ARG(reason));
         case FAULT_NO_TLS:
@@ -176,7 +177,7 @@ static Text fault_words(const Reply *a, const Channel *channel, Arena *arena)
                 return arena_textf(arena, "the connection was lost before there was an answer%s",
                                    a->was_sent ? ": it may have arrived" : "");
         case FAULT_GARBAGE:
-                return channel->type == CHANNEL_EMAIL ? TEXT("the answer is not SMTP") : TEXT("the answer is not HTTP");
+                return channel_is_smtp(channel) ? TEXT("the answer is not SMTP") : TEXT("the answer is not HTTP");
         case FAULT_OTHER:
                 return arena_textf(arena, "could not send: " TEXT_F, TEXT_ARG(reason));
         case FAULT_NONE:
@@ -362,7 +363,7 @@ void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Are
                 (void)retry_after_parse(answer->retry_after, now, &ret->retry_after);
         ret->is_unknown = answer->was_repeated || (answer->fault != FAULT_NONE && answer->was_sent);
         ret->is_of_target = true;
-        if (channel->type == CHANNEL_EMAIL && mail_can_wait(answer))
+        if (channel_is_smtp(channel) && mail_can_wait(answer))
                 ret->retry_after = MAIL_PAUSE;
         const Receiver *receiver = receiver_of(channel->type);
         Text detail;
@@ -370,7 +371,7 @@ void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Are
                 bool is_ours = answer->fault == FAULT_URL || answer->fault == FAULT_PRIVATE;
                 ret->kind = is_ours ? FATE_PERMANENT : FATE_TEMPORARY;
                 detail = fault_words(answer, channel, arena);
-        } else if (channel->type == CHANNEL_EMAIL) {
+        } else if (channel_is_smtp(channel)) {
                 detail = mail_judge(answer, channel, arena, ret);
         } else if (receiver) {
                 detail = receiver_judge(answer, receiver, channel, arena, ret);

@@ -7,7 +7,6 @@
 #include "core/sink.h"
 #include "deliver/answer.h"
 #include "deliver/email.h"
-#include "deliver/http.h"
 #include "deliver/receiver.h"
 #include "deliver/signature.h"
 #include "deliver/webhook.h"
@@ -54,27 +53,9 @@ static void put_signature(Notifier *n, const Delivery *d, WallTime now, Text bod
                            signer_sign(n->signer, secret, text_from(id), timestamp, body, headers->arena));
 }
 
-/* RFC 7617 */
-static Text basic_login(const Channel *channel, Arena *arena)
+static void request_make(Notifier *n, const Delivery *d, WallTime now, Exchange *x)
 {
-        Buffer b = buffer_in(arena);
-        buffer_put_literal(&b, "Basic ");
-        base64_put(&b,
-                   arena_textf(arena, TEXT_F ":" TEXT_F, TEXT_ARG(channel->user), TEXT_ARG(channel->password.value)));
-        return buffer_text(&b);
-}
-
-static void put_login(const Channel *channel, Buffer *headers)
-{
-        if (channel->is_bearer)
-                put_header(headers, "authorization",
-                           arena_textf(headers->arena, "Bearer " TEXT_F, TEXT_ARG(channel->token.value)));
-        else if (channel->user.len > 0)
-                put_header(headers, "authorization", basic_login(channel, headers->arena));
-}
-
-static Text request_make(Notifier *n, const Delivery *d, WallTime now, Arena *arena)
-{
+        Arena *arena = x->arena;
         const Channel *channel = d->about->channel;
         bool is_webhook = channel->type == CHANNEL_WEBHOOK;
         Text body = is_webhook ? webhook_body(d, now, arena) : receiver_body(d, now, arena);
@@ -86,11 +67,31 @@ static Text request_make(Notifier *n, const Delivery *d, WallTime now, Arena *ar
                 put_header(&headers, "traceparent", trace);
         if (is_webhook)
                 put_signature(n, d, now, body, &headers);
-        put_login(channel, &headers);
         buffer_put(&headers, channel->headers);
-        return http_request(channel->method.data ? channel->method : TEXT("POST"),
-                            is_webhook ? webhook_url(d, arena) : receiver_url(d, arena), channel->proxy.len > 0,
-                            buffer_text(&headers), body, arena);
+        x->method = channel->method.data ? channel->method : TEXT("POST");
+        x->url = is_webhook ? webhook_url(d, arena) : receiver_url(d, arena);
+        x->headers = buffer_text(&headers);
+        x->body = body;
+}
+
+/* Bounces go to the envelope sender; the reply address tells which message bounced. */
+static void smtp_mail_make(const Delivery *d, WallTime now, Exchange *x)
+{
+        const Channel *channel = d->about->channel;
+        x->from = d->about->reply_to.data ? d->about->reply_to : channel->from_address;
+        if (channel->envelope_from.data)
+                x->from = channel->envelope_from;
+        x->to = d->about->reader->email;
+        x->body = email_message(d, now, x->arena);
+}
+
+static void graph_mail_make(const Delivery *d, WallTime now, Exchange *x)
+{
+        Buffer body = buffer_in(x->arena);
+        base64_put(&body, email_message(d, now, x->arena));
+        x->url = arena_join(x->arena, d->about->channel->url, TEXT("/sendMail"));
+        x->headers = TEXT("content-type: text/plain\r\n");
+        x->body = buffer_text(&body);
 }
 
 /* --- who they are at the receiver --- */
@@ -149,16 +150,11 @@ static void address_learn(Notifier *n, Delivery *d, Text body)
                           arena_text(n->memory, d->about->reader->email), arena_text(n->memory, d->address) };
 }
 
-static Text question_make(const Delivery *d, Arena *arena)
+static void question_make(const Delivery *d, Exchange *x)
 {
-        const Channel *channel = d->about->channel;
-        Buffer headers = buffer_in(arena), body = buffer_in(arena);
-        put_header(&headers, "content-type", TEXT("application/x-www-form-urlencoded"));
-        put_login(channel, &headers);
-        buffer_put_literal(&body, "email=");
-        buffer_put(&body, sink_url(arena, d->about->reader->email));
-        return http_request(TEXT("POST"), receiver_method(channel, "users.lookupByEmail", arena),
-                            channel->proxy.len > 0, buffer_text(&headers), buffer_text(&body), arena);
+        x->url = receiver_method(d->about->channel, "users.lookupByEmail", x->arena);
+        x->headers = TEXT("content-type: application/x-www-form-urlencoded\r\n");
+        x->body = arena_join(x->arena, TEXT("email="), sink_url(x->arena, d->about->reader->email));
 }
 
 /* --- sending --- */
@@ -167,16 +163,14 @@ static void exchange_start(Notifier *n, Delivery *d, WallTime now)
 {
         Exchange *x = transport_open(n->transport, d->about->channel);
         x->is_question = needs_address(n, d);
-        if (x->is_question) {
-                x->say = question_make(d, x->arena);
-        } else if (d->about->channel->type == CHANNEL_EMAIL) {
-                /* Where it goes if it comes back. */
-                x->from = d->about->reply_to.data ? d->about->reply_to : d->about->channel->from_address;
-                x->to = d->about->reader->email;
-                x->say = email_message(d, now, x->arena);
-        } else {
-                x->say = request_make(n, d, now, x->arena);
-        }
+        if (x->is_question)
+                question_make(d, x);
+        else if (d->about->channel->is_graph)
+                graph_mail_make(d, now, x);
+        else if (d->about->channel->type == CHANNEL_EMAIL)
+                smtp_mail_make(d, now, x);
+        else
+                request_make(n, d, now, x);
         x->userdata = d;
         x->now = now;
         transport_start(x);

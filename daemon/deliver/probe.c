@@ -28,10 +28,12 @@ bool channel_probe(const Channel *channel, Span patience, Arena *arena, Text *re
         Probe probe = { .channel = channel, .arena = arena, .words = TEXT("could not start connecting") };
         sd_event *event = NULL;
         Transport *transport = NULL;
-        way.user = TEXT_NONE;
         way.timeout = patience;
         if (sd_event_new(&event) >= 0 && transport_new(event, on_answer, &probe, &transport) >= 0) {
-                transport_start(transport_open(transport, &way));
+                Exchange *x = transport_open(transport, &way);
+                x->url = way.target;
+                x->only_connects = true;
+                transport_start(x);
                 while (!probe.is_over && sd_event_run(event, UINT64_MAX) >= 0)
                         ;
         }

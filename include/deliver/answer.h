@@ -21,6 +21,7 @@ void answer_refuse(const char *detail, const Channel *channel, Fate *ret);
 /* "***" in place of the channel's password, token and URL, for what people are shown: a request of ours, or an answer
  * that repeats a part of it. */
 Text secrets_hide(const Channel *channel, Text text, Arena *arena);
+Text secret_hide(Text secret, Text text, Arena *arena); /* the same for any one secret */
 
 /* "120", or one of the three date forms of HTTP; 0 to RETRY_AFTER_MAX. False: neither. */
 bool retry_after_parse(Text text, WallTime now, Span *ret);

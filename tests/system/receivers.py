@@ -3,7 +3,7 @@
 they get and can be told to misbehave.
 
   receivers.py --record FILE [--http PORT] [--https PORT] [--smtp PORT] [--control PORT] [--smtp-tls [offered|required]]
-               [--smtp-user NAME --smtp-password WORD] [--until-stdin-closes]
+               [--smtp-user NAME --smtp-password WORD] [--smtp-oauth INTROSPECTION_URL] [--until-stdin-closes]
 
 Ports on 127.0.0.1; 0, or leaving --control out, chooses a free one. Once they all listen, one line of JSON on standard
 output says the ports chosen, and the certificate (self-signed, for localhost) when there is TLS.
@@ -11,7 +11,7 @@ output says the ports chosen, and the certificate (self-signed, for localhost) w
 FILE gets one JSON document a line, each written before its answer is sent:
   {"kind": "http", "seq", "at_us", "listener", "connection", "method", "path", "query", "headers": {lower case: value},
    "body" or "body_base64", "answer": 200 or null, "did": "answered"|"dropped"|"hung"|"garbage"}
-  {"kind": "mail", "seq", "at_us", "connection", "tls", "user", "from", "to": [...], "options", "text", "raw_base64",
+  {"kind": "mail", "seq", "at_us", "connection", "tls", "ehlo", "user", "from", "to": [...], "options", "text", "raw_base64",
    "answer": "250 OK" or null}                              a message that came whole
   {"kind": "smtp", "seq", "at_us", "connection", "command", "argument", "answer"}   a command that a script answered
 
@@ -48,6 +48,8 @@ from email.message import EmailMessage
 from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Iterator, Optional
+from urllib.parse import urlencode
+from urllib.request import ProxyHandler, build_opener
 
 HOST = "127.0.0.1"
 HEAD_BYTES_MAX = 64 * 1024
@@ -293,13 +295,21 @@ def mail_factory(server: Receiver, tls: Optional[ssl.SSLContext], options: argpa
         """Ends the session without a word."""
 
     class Handler:
+        async def auth_XOAUTH2(self, smtp: Any, arguments: list[str]) -> AuthResult:
+            given = base64.b64decode(arguments[1]) if len(arguments) > 1 else await smtp.challenge_auth("")
+            token = given.decode().removeprefix(f"user={options.smtp_user}\1auth=Bearer ").removesuffix("\1\1")
+            with build_opener(ProxyHandler({})).open(options.smtp_oauth, urlencode({"token": token}).encode()) as response:
+                if json.load(response).get("email") != options.smtp_user:
+                    return AuthResult(success=False, handled=False, message="535 5.7.3 Authentication unsuccessful")
+            return AuthResult(success=True, auth_data=LoginPassword(options.smtp_user.encode(), b""))
+
         async def handle_DATA(self, smtp: Any, session: Any, envelope: Any) -> Any:
             step = server.smtp_script.next("END", envelope.content.decode("latin-1"))
             if step.get("drop") == "before":
                 await smtp.drop()
             answer = None if "drop" in step or step.get("hang") else step.get("reply", "250 OK")
             server.recorder.write(
-                "mail", connection=smtp.number, tls=session.ssl is not None,
+                "mail", connection=smtp.number, tls=session.ssl is not None, ehlo=session.host_name,
                 user=session.login_data.decode() if session.login_data else None,
                 **{"from": envelope.mail_from}, to=envelope.rcpt_tos, options=envelope.mail_options,
                 text=envelope.content.decode("utf-8", "replace"),
@@ -317,6 +327,7 @@ def mail_factory(server: Receiver, tls: Optional[ssl.SSLContext], options: argpa
 
     class Session(SMTP):
         is_closing = False
+        line_length_limit = 12288 if options.smtp_oauth else SMTP.line_length_limit     # RFC 4954
         transport: Any
 
         def connection_made(self, transport: Any) -> None:
@@ -387,6 +398,7 @@ def mail_factory(server: Receiver, tls: Optional[ssl.SSLContext], options: argpa
                        require_starttls=options.smtp_tls == "required", auth_require_tls=tls is not None,
                        auth_required=options.smtp_user is not None and tls is not None,
                        authenticator=login if options.smtp_user is not None else None,
+                       auth_exclude_mechanism=["PLAIN", "LOGIN"] if options.smtp_oauth else ["XOAUTH2"],
                        loop=asyncio.get_running_loop())
     return session
 
@@ -512,6 +524,7 @@ def main() -> None:
     parser.add_argument("--smtp-tls", nargs="?", const="offered", choices=("offered", "required"))
     parser.add_argument("--smtp-user")
     parser.add_argument("--smtp-password", default="")
+    parser.add_argument("--smtp-oauth", metavar="URL", help="offer only XOAUTH2, and check tokens there")
     parser.add_argument("--until-stdin-closes", action="store_true", help="end when whoever started this is gone")
     try:
         asyncio.run(serve(parser.parse_args()))

@@ -547,7 +547,7 @@ def test_a_proxy_that_is_configured_is_used_and_what_it_refuses_is_said(env: Env
         {"name": "not-by-proxy", "type": "webhook", "url": "https://crm.test/hook",
          "proxy": f"http://127.0.0.1:{closed.port}"})}})
     crew.daemon.ctl("notify", "test", "by-proxy", "ana")
-    assert "by-proxy\\\" answers HTTP 407" in refusal(crew, "not-by-proxy")
+    assert f"proxy http://127.0.0.1:{closed.port} refused the login (HTTP 407)" in refusal(crew, "not-by-proxy")
     assert asked == ["http://crm.test/hook", "CONNECT crm.test:443 HTTP/1.1"], asked
     crew.stop()
     env.fault("Deliveries: the channel's proxy refuses", within=60, over="mend the proxy, or the channel's setting",

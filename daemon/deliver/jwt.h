@@ -1,0 +1,10 @@
+/* jwt.h - signs the assertion of the JWT bearer grant, and reads a token's expiry.
+ * Source:  RFC 7515, 7519 and 7523. */
+#pragma once
+
+#include "config/outbound.h"
+
+/* Signed with RS256. Absent if the client's key is not an unencrypted RSA key. */
+Text jwt_assertion(const OAuthClient *client, WallTime now, Arena *arena);
+/* The "exp" claim, unverified. WALL_NONE if the token is not a JWT or has none. */
+WallTime jwt_expiry(Text token, Arena *arena);

@@ -1,0 +1,21 @@
+/* transfer.h - one HTTP request on a libcurl handle. The caller drives the handle and frees it.
+ * Limits:  128 lines and 64 KiB of response headers. A complete header counts even if the body is cut off, because
+ *          resending an accepted message is worse than missing the rest of the response. */
+#pragma once
+
+#include "deliver/fetch.h"
+#include "easy.h"
+
+/* Starts zeroed; may be prepared again to reuse the handle. */
+typedef struct Transfer {
+        Easy easy;
+        Buffer body;
+        size_t body_bytes_max, request_bytes;
+        size_t header_lines, header_bytes;
+        int requests; /* started on an established connection */
+        int status;   /* set when the final response header is complete */
+} Transfer;
+
+/* The request's body and the arena must outlive the transfer. */
+void transfer_prepare(Transfer *t, const HttpRequest *request, Arena *arena);
+Reply transfer_reply(Transfer *t, CURLcode code);

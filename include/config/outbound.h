@@ -1,0 +1,53 @@
+/* outbound.h - settings for outbound connections: HTTP proxies and OAuth clients.
+ * Owns:    nothing; all values live in their Config. Every text is absent or NUL-terminated. */
+#pragma once
+
+#include "config/config.h"
+
+struct Proxy {
+        Text url;
+        Text user;
+        Secret password;
+        Text ca_file;         /* trusted for the proxy, and for servers whose TLS it inspects */
+        const Text *no_proxy; /* domains, addresses, networks or "*" */
+        size_t no_proxy_count;
+        bool carries_mail; /* SMTP and IMAP are tunnelled through it, too */
+};
+
+/* The proxy to use for this URL (http, https, smtp, imap, ...), or NULL to connect directly. Accepts NULL. */
+const Proxy *proxy_for(const Proxy *proxy, Text url);
+
+typedef enum OAuthGrant {
+        OAUTH_CLIENT_CREDENTIALS,
+        OAUTH_REFRESH_TOKEN,
+        OAUTH_JWT_BEARER,
+        OAUTH_TOKEN_FILE,
+        OAUTH_GRANT_MAX,
+} OAuthGrant;
+
+struct OAuthClient {
+        const Config *config; /* that holds it */
+        Text name;
+        OAuthGrant grant;
+        Text token_url, client_id, scope, audience;
+        Secret client_secret, refresh_token;
+        Text client_auth;                          /* "auto", "basic" or "post" */
+        Text issuer, subject, private_key, key_id; /* JWT bearer; the key is PEM and secret */
+        Text token_file;
+        Text ca_file;
+        bool allows_private_network, allows_plain_http;
+};
+
+const OAuthClient *config_oauth(const Config *config, Text name);
+
+struct Loader;
+struct Setting;
+
+/* Reads the top-level "proxy" and "oauth" settings. Runs before everything that refers to them. */
+void load_outbound(struct Loader *l);
+/* The client that the group's "oauth" key names. NULL without that key, or after reporting an unknown name. */
+const OAuthClient *loader_oauth(struct Loader *l, const struct Setting *group);
+/* The group's "proxy" key (a URL, a group or "none"); without it, the top-level proxy. */
+const Proxy *loader_proxy(struct Loader *l, const struct Setting *group);
+/* Checks and defaults that depend on who uses each channel. Runs after the roster is loaded. */
+void load_channel_usage(struct Loader *l);
