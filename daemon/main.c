@@ -17,6 +17,7 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "core/sink.h"
+#include "deliver/oauth.h"
 #include "intake/intake.h"
 #include "rehearsal/stories.h"
 #include "service/service.h"
@@ -368,6 +369,7 @@ int main(int argc, char **argv)
                 return EX_OSERR;
         code = run(a.config, config);
         notice_flush(true);
+        oauth_shutdown();
         curl_global_cleanup();
         return fail_slowly(code);
 }

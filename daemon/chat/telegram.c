@@ -8,7 +8,6 @@
 #include "core/retry.h"
 #include "core/sink.h"
 #include "deliver/answer.h"
-#include "deliver/http.h"
 #include "deliver/receiver.h"
 #include "deliver/transport.h"
 #include "desk/message_reply.h"
@@ -92,9 +91,9 @@ static void bot_post(Bot *bot, const char *method, Buffer *body, Span timeout, b
         Channel way = *bot->channel;
         way.timeout = timeout;
         Exchange *x = transport_open(bot->door->transport, &way);
-        Text url = receiver_method(&way, method, x->arena);
-        x->say = http_request(TEXT("POST"), url, way.proxy.len > 0, TEXT("content-type: application/json\r\n"),
-                              buffer_text(body), x->arena);
+        x->url = receiver_method(&way, method, x->arena);
+        x->headers = TEXT("content-type: application/json\r\n");
+        x->body = arena_text(x->arena, buffer_text(body));
         x->is_question = is_question;
         x->userdata = bot;
         bot->is_busy = true;

@@ -1,5 +1,6 @@
 /* load.c - files in, one configuration out: all that is read, in the order in which one needs the other. */
 #include "config/loader.h"
+#include "config/outbound.h"
 
 #include <errno.h>
 #include <search.h>
@@ -249,6 +250,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         if (!purpose.own && is_forbidden(&l, path))
                 return config;
         tree_read(&l);
+        load_outbound(&l);
         load_main(&l);
         load_inbox(&l);
         load_sources(&l);
@@ -265,6 +267,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         load_drill(&l);
         load_templates(&l);
         check_people(&l);
+        load_channel_usage(&l);
         edition_end(&l);
         return config;
 }

@@ -11,6 +11,7 @@
 #include "base/descriptors.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "deliver/oauth.h"
 #include "desk/told.h"
 #include "parts.h"
 #include "turn/accord.h"
@@ -96,6 +97,7 @@ static void config_use(Service *s, const Config *config)
         feed_reconfigure(s->feed, config);
         (void)config_unref(s->config);
         s->config = config_ref(config);
+        oauth_configure(config);
         s->reloaded_at = clock_wall();
         mail_door_configure(s->mail);
         telegram_door_configure(s->telegram);

@@ -36,6 +36,7 @@ typedef struct Secret {
 } Secret;
 
 typedef struct OAuthClient OAuthClient;
+typedef struct Proxy Proxy;
 
 typedef enum ChannelType {
         CHANNEL_WEBHOOK,
@@ -82,7 +83,14 @@ typedef struct Channel {
         Secret password;
         MailTls tls;
         Text ca_file;   /* absent: the system's */
-        Text proxy;     /* absent: none */
+        const Proxy *proxy;       /* NULL: none */
+        const OAuthClient *oauth; /* NULL: none */
+        bool is_graph;            /* email: url is a mailbox in Microsoft Graph */
+        Text ehlo, envelope_from; /* SMTP; absent: the host name, the reply address */
+        bool is_direct;           /* mattermost: each message names its recipient */
+        int rate_messages;        /* at most so many per rate_window; 0: unlimited */
+        Span rate_window;
+        size_t person_count; /* people who list this channel */
         bool has_buttons; /* a chat with one person, who can answer there: see chat/telegram.h and web/buttons.h */
         bool is_shared; /* a room: never a comment, a name, a reminder or an escalation */
         bool allows_private_network;
@@ -93,6 +101,11 @@ typedef struct Channel {
         Span patience; /* how long a temporary failure may last before the person's next channel is tried */
         Span give_up;  /* how long it is retried at all */
 } Channel;
+
+static inline bool channel_is_smtp(const Channel *channel)
+{
+        return channel->type == CHANNEL_EMAIL && !channel->is_graph;
+}
 
 typedef struct KafkaConfig {
         Text brokers;
@@ -245,6 +258,9 @@ typedef struct Config {
         WallTime loaded_at;
         Span reaches_back; /* holidays and absences are known for so much more of the past than the service needs */
         const Zone *zone; /* of people, groups and sources that name none */
+        const Proxy *proxy; /* default for outbound connections; NULL: none */
+        const OAuthClient *oauth_clients;
+        size_t oauth_client_count;
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;

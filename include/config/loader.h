@@ -96,6 +96,8 @@ void setting_report(const Loader *l, bool is_warning, const Setting *setting, co
 
 /* Reads the secret of that name in the group; SECRET_NONE if it is not given. False after reporting. */
 bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret);
+/* The same for a key of several lines, which may also be given by its path. False if absent, or after reporting. */
+bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *ret);
 
 /* Gives hours their closures and their mark; holidays and closed as in a Unit. NULL, or what is wrong, the first time. */
 const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holidays, Text closed);
