@@ -1,4 +1,4 @@
-/* act.c - what a person did becomes an event of the case, or is answered with the reason why not. */
+/* action.c - what a person did becomes an event of the case, or is answered with the reason why not. */
 #include <errno.h>
 
 #include "cases/events.h"
@@ -6,17 +6,17 @@
 #include "cases/owners.h"
 #include "core/fold.h"
 #include "core/outside.h"
-#include "jobs/jobs.h"
+#include "outbox/state.h"
 
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
-static bool by_is_known(const Work *w, Text by)
+static bool by_is_known(const Txn *tx, Text by)
 {
-        return text_is(by, "administrator") || roster_person(&w->config->roster, by, w->now) != NULL;
+        return text_is(by, "administrator") || roster_person(&tx->config->roster, by, tx->now) != NULL;
 }
 
-static CaseEvent act_event(const Work *w, const Subject *s, const Act *act)
+static CaseEvent act_event(const Txn *tx, const Subject *s, const Act *act)
 {
-        CaseEvent event = { .kind = act->kind, .engine = CASE_ENGINE, .at = w->now, .by = act->by };
+        CaseEvent event = { .kind = act->kind, .engine = CASE_ENGINE, .at = tx->now, .by = act->by };
         if (act->kind == EVENT_CONTACT && !policy_counts_as_reached(s->policy, act->result))
                 event.kind = EVENT_ATTEMPT; /* anything that the policy does not count is an attempt */
         event.happened_at = act->at;
@@ -36,36 +36,36 @@ static CaseEvent act_event(const Work *w, const Subject *s, const Act *act)
         event.may_quote = act->may_quote;
         event.due_at = act->due;
         event.undoes = (int32_t)MIN_OF(act->event, (int64_t)INT32_MAX);
-        event.holds = work_holds(w);
+        event.holds = txn_clock_in_doubt(tx);
         return event;
 }
 
 /* By the clock of who acts, as --at reads it. */
-static Text time_words(const Work *w, const Act *act, WallTime t)
+static Text time_words(const Txn *tx, const Act *act, WallTime t)
 {
-        const Person *by = roster_person(&w->config->roster, act->by, w->now);
+        const Person *by = roster_person(&tx->config->roster, act->by, tx->now);
         Civil c = zone_local(by ? by->zone : &ZONE_UTC, t);
-        return arena_textf(w->arena, "%04d-%02d-%02d %02d:%02d%s", c.year, c.month, c.day, c.hour, c.minute,
+        return arena_textf(tx->arena, "%04d-%02d-%02d %02d:%02d%s", c.year, c.month, c.day, c.hour, c.minute,
                            by ? "" : "Z");
 }
 
 /* People write the name or the address of whom they mean. */
-static int refuse_unknown(const Work *w, Act *act, Text given, const char *reason)
+static int refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
 {
-        const Roster *roster = &w->config->roster;
+        const Roster *roster = &tx->config->roster;
         for (size_t i = 0; i < roster->person_count; i++) {
                 const Person *p = &roster->persons[i];
-                if (text_fold_equal(w->arena, p->id, given) || text_fold_equal(w->arena, p->name, given) ||
-                    text_fold_equal(w->arena, p->email, given))
-                        return act_refuse(w->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason, TEXT_ARG(p->name),
-                                          TEXT_ARG(p->id));
+                if (text_fold_equal(tx->arena, p->id, given) || text_fold_equal(tx->arena, p->name, given) ||
+                    text_fold_equal(tx->arena, p->email, given))
+                        return act_refuse(tx->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason,
+                                          TEXT_ARG(p->name), TEXT_ARG(p->id));
         }
-        return act_refuse(w->batch, act, "%s", reason);
+        return act_refuse(tx->batch, act, "%s", reason);
 }
 
-int act_refuse_stranger(const Work *w, Act *act, Text given)
+int act_refuse_stranger(const Txn *tx, Act *act, Text given)
 {
-        return refuse_unknown(w, act, given, "there is no such person or group");
+        return refuse_unknown(tx, act, given, "there is no such person or group");
 }
 
 enum {
@@ -73,23 +73,23 @@ enum {
 };
 
 /* A member of the owning group who tries or reaches the customer has taken the case. */
-static bool act_takes(Work *w, Subject *s, const Act *act, CaseEvent *event)
+static bool act_takes(Txn *tx, Subject *s, const Act *act, CaseEvent *event)
 {
         if (s->c.state != CASE_OPEN || !s->c.owner_is_group || !group_has(s->scene.owner.group, act->by))
                 return false;
-        if (event->kind == EVENT_ATTEMPT && absence_at(w->turn->absences, act->by, w->now))
+        if (event->kind == EVENT_ATTEMPT && absence_at(session_absences(tx->session), act->by, tx->now))
                 return false; /* they will not try again */
-        Party owner = roster_party(&w->config->roster, act->by, w->now);
+        Party owner = roster_party(&tx->config->roster, act->by, tx->now);
         event_owner(event, owner);
         s->scene.owner = owner;
         return true;
 }
 
 /* The owner, or the members of the group, but for the one who has acted; and the rooms. */
-static StepList news(Work *w, const Subject *s, const Act *act, Message message)
+static StepList news(Txn *tx, const Subject *s, const Act *act, Message message)
 {
-        StepList tells = steps_without(ladder_tell_owner(&s->scene, message, w->arena), act->by);
-        steps_append(&tells, ladder_tell_channels(&s->scene, message, w->arena), w->arena);
+        StepList tells = steps_without(ladder_tell_owner(&s->scene, message, tx->arena), act->by);
+        steps_append(&tells, ladder_tell_channels(&s->scene, message, tx->arena), tx->arena);
         return tells;
 }
 
@@ -98,40 +98,40 @@ static bool asks(Message message)
         return message == MESSAGE_HELP_NEEDED || message == MESSAGE_WINDOW_MISSED || message == MESSAGE_REOPENED;
 }
 
-static void asked_add(Work *w, Subject *s, StepList told)
+static void asked_add(Txn *tx, Subject *s, StepList told)
 {
         for (size_t i = 0; i < s->asked.count; i++)
                 if (told.count > 0 && text_equal(s->asked.items[i].recipient, told.items[0].recipient))
                         return;
-        steps_append(&s->asked, told, w->arena);
+        steps_append(&s->asked, told, tx->arena);
 }
 
 /* A pager goes on paging until the incident is over; it is told itself, whoever of its readers has acted. Also those of
  * former owners: it is one incident a case. */
-static bool rings(const Work *w, const Delivery *row)
+static bool rings(const Txn *tx, const Delivery *row)
 {
-        const Channel *channel = config_channel(w->config, row->channel);
+        const Channel *channel = config_channel(tx->config, row->channel);
         bool is_end = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED;
         return channel && channel->type == CHANNEL_PAGERDUTY && !channel->is_shared && !is_end;
 }
 
 /* message: what they hear now. */
-static void asked_look(Work *w, Subject *s, const Delivery *row, Message message)
+static void asked_look(Txn *tx, Subject *s, const Delivery *row, Message message)
 {
-        bool has_heard =
-                row->state == DELIVERY_ACCEPTED || (row->state == DELIVERY_PENDING && work_is_out(w, row->row));
-        if (has_heard && rings(w, row))
-                asked_add(w, s,
-                          ladder_tell(&s->scene, arena_textf(w->arena, "channel:" TEXT_F, TEXT_ARG(row->channel)),
-                                      RECIPIENT_CHANNEL, message, w->arena));
+        bool has_heard = row->state == DELIVERY_ACCEPTED ||
+                         (row->state == DELIVERY_PENDING && outbox_is_in_flight(tx, row->row));
+        if (has_heard && rings(tx, row))
+                asked_add(tx, s,
+                          ladder_tell(&s->scene, arena_textf(tx->arena, "channel:" TEXT_F, TEXT_ARG(row->channel)),
+                                      RECIPIENT_CHANNEL, message, tx->arena));
         if (message != MESSAGE_CLAIMED && has_heard && asks(row->message) && row->why != RECIPIENT_OWNER &&
             row->why != RECIPIENT_CHANNEL && row->epoch == s->c.epoch)
-                asked_add(w, s, ladder_tell(&s->scene, row->recipient, row->why, message, w->arena));
+                asked_add(tx, s, ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena));
 }
 
 /* Who was asked to help, or heard that the promise was missed, since the ladder was started, and the pagers: they need
  * not ask any more whether somebody has called. */
-static int asked_find(Work *w, Subject *s, const CaseEvent *event)
+static int asked_find(Txn *tx, Subject *s, const CaseEvent *event)
 {
         Message message = event->kind == EVENT_CONTACT ? MESSAGE_CONTACTED
                           : event->kind == EVENT_CLOSE ? MESSAGE_CLOSED
@@ -139,21 +139,21 @@ static int asked_find(Work *w, Subject *s, const CaseEvent *event)
         if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || s->c.state != CASE_OPEN ||
             s->c.mode != MODE_LIVE)
                 return 0;
-        if (s->c.epoch == 1 && s->c.level == 0 && !w->config->has_pager) /* most cases: only the owner was asked */
+        if (s->c.epoch == 1 && s->c.level == 0 && !tx->config->has_pager) /* most cases: only the owner was asked */
                 return 0;
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = s->c.number, .limit = ASKED_ROWS_MAX };
-        int count = store_deliveries(w->store, &filter, w->arena, &rows);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                asked_look(w, s, &rows[i], message);
+                asked_look(tx, s, &rows[i], message);
         return MIN_OF(count, 0);
 }
 
-static int resolve_attempt(Work *w, Subject *s, Act *act, CaseEvent *event)
+static int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        StepList tells = news(w, s, act, MESSAGE_CLAIMED);
-        steps_append(&tells, s->asked, w->arena);
-        bool takes = act_takes(w, s, act, event);
+        StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
+        steps_append(&tells, s->asked, tx->arena);
+        bool takes = act_takes(tx, s, act, event);
         LadderScene from = s->scene;
         from.now = case_event_done_at(event);
         event->apart_until = ladder_pause_end(&from);
@@ -161,13 +161,13 @@ static int resolve_attempt(Work *w, Subject *s, Act *act, CaseEvent *event)
                 return 0;
         Case waiting = s->c;
         if (takes && s->c.mode == MODE_LIVE) /* as if the steps had waited for them all along */
-                waiting.steps = ladder_retarget(&s->scene, &s->c, false, w->arena);
+                waiting.steps = ladder_retarget(&s->scene, &s->c, false, tx->arena);
         if (s->c.attempts < s->policy->attempts_max) {
-                from.now = work_now_at_least(w);
+                from.now = txn_trusted_now(tx);
                 event->paused_until = ladder_pause_end(&from);
-                event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, w->arena));
+                event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, tx->arena));
         } else {
-                if (w->now.us < s->c.paused_until.us) /* the last pause is not over yet */
+                if (tx->now.us < s->c.paused_until.us) /* the last pause is not over yet */
                         event->paused_until = s->c.paused_until;
                 if (takes)
                         event_steps(event, waiting.steps);
@@ -177,141 +177,141 @@ static int resolve_attempt(Work *w, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-static int resolve_contact(Work *w, Subject *s, Act *act, CaseEvent *event)
+static int resolve_contact(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        StepList tells = news(w, s, act, MESSAGE_CONTACTED);
-        steps_append(&tells, steps_without(s->asked, act->by), w->arena);
-        (void)act_takes(w, s, act, event);
+        StepList tells = news(tx, s, act, MESSAGE_CONTACTED);
+        steps_append(&tells, steps_without(s->asked, act->by), tx->arena);
+        (void)act_takes(tx, s, act, event);
         if (s->c.state != CASE_OPEN)
                 return 0;
         WallTime again = WALL_NEVER; /* the first answer that this contact cannot have been about */
         WallTime after = wall_later(event->happened_at, wall_add(s->c.submitted_at, (Span){ 1 }));
-        int r = wall_is_set(event->happened_at) ? store_response_after(w->store, s->c.number, after, &again) : 0;
+        int r = wall_is_set(event->happened_at) ? store_response_after(tx->store, s->c.number, after, &again) : 0;
         if (r >= 0 && again.us != WALL_NEVER.us)
-                work_event_start(w, s, s->c.mode, again, event);
+                event_start_escalation(tx, s, s->c.mode, again, event);
         else if (s->c.mode == MODE_LIVE)
                 event->tells = tells;
         if (!event->has_steps && !case_mode_tells_nobody(s->c.mode))
-                follow_up_outcome(&s->scene, &s->c, w->arena, event);
+                follow_up_outcome(&s->scene, &s->c, tx->arena, event);
         return r;
 }
 
-static int resolve_claim(Work *w, Subject *s, Act *act, CaseEvent *event)
+static int resolve_claim(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        Party owner = roster_party(&w->config->roster, act->by, w->now);
+        Party owner = roster_party(&tx->config->roster, act->by, tx->now);
         if (!owner.person)
-                return act_refuse(w->batch, act, "only a person can claim a case");
-        if (absence_at(w->turn->absences, act->by, w->now))
-                return act_refuse(w->batch, act, PHRASE("you are away; say first that you are back"));
+                return act_refuse(tx->batch, act, "only a person can claim a case");
+        if (absence_at(session_absences(tx->session), act->by, tx->now))
+                return act_refuse(tx->batch, act, PHRASE("you are away; say first that you are back"));
         if (!s->c.owner_is_group || s->c.state != CASE_OPEN)
                 return 0; /* the table knows what to say */
-        StepList tells = news(w, s, act, MESSAGE_CLAIMED);
-        steps_append(&tells, s->asked, w->arena);
+        StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
+        steps_append(&tells, s->asked, tx->arena);
         event_owner(event, owner);
-        subject_scene(w, s, owner);
+        subject_scene(tx, s, owner);
         if (s->c.mode == MODE_LIVE) {
-                event_steps(event, ladder_retarget(&s->scene, &s->c, false, w->arena));
+                event_steps(event, ladder_retarget(&s->scene, &s->c, false, tx->arena));
                 event->tells = tells;
         }
         return 0;
 }
 
 /* "Not mine" is for who has it; it ends with whoever has the catch-all. */
-static int not_mine(Work *w, Subject *s, Act *act, Party *ret)
+static int not_mine(Txn *tx, Subject *s, Act *act, Party *ret)
 {
         bool is_theirs = text_equal(act->by, s->c.owner) || text_is(act->by, "administrator") ||
                          group_has(s->scene.owner.group, act->by);
         if (!is_theirs)
-                return act_refuse(w->batch, act, "it is not theirs: it is with " TEXT_F, TEXT_ARG(s->c.owner));
-        int r = work_next_owner(w, s, ret);
+                return act_refuse(tx->batch, act, "it is not theirs: it is with " TEXT_F, TEXT_ARG(s->c.owner));
+        int r = owner_next(tx, s, ret);
         if (r >= 0 && text_equal(party_id(*ret), s->c.owner))
-                return act_refuse(w->batch, act,
+                return act_refuse(tx->batch, act,
                                   "nobody else is named for it by the routes; assign gives it to somebody");
         return r;
 }
 
-static int resolve_assign(Work *w, Subject *s, Act *act, CaseEvent *event)
+static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        Party owner = roster_party(&w->config->roster, act->to, w->now);
-        int r = act->to.data ? 0 : not_mine(w, s, act, &owner);
+        Party owner = roster_party(&tx->config->roster, act->to, tx->now);
+        int r = act->to.data ? 0 : not_mine(tx, s, act, &owner);
         if (r < 0 || act->reason)
                 return r;
         if (!party_is_somebody(owner))
-                return act_refuse_stranger(w, act, act->to);
-        const Staff staff = work_staff(w);
+                return act_refuse_stranger(tx, act, act->to);
+        const Staff staff = txn_staff(tx);
         if (act->to.data && staff_is_away(&staff, owner))
-                return act_refuse(w->batch, act, PHRASE("they are away; choose somebody else"));
+                return act_refuse(tx->batch, act, PHRASE("they are away; choose somebody else"));
         if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
-            (r = work_share(w, &owner, event)) < 0)
+            (r = owner_choose_member(tx, &owner, event)) < 0)
                 return r;
         s->note = party_name(owner);
-        StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, w->arena), act->by);
+        StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), act->by);
         event_owner(event, owner);
-        subject_scene(w, s, owner);
+        subject_scene(tx, s, owner);
         if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
-                event_steps(event, ladder_retarget(&s->scene, &s->c, true, w->arena));
+                event_steps(event, ladder_retarget(&s->scene, &s->c, true, tx->arena));
                 event->tells = steps_without(tells, party_id(owner));
         } else if (s->c.mode == MODE_UNIT) {
                 s->note = act->note;
-                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, w->arena), act->by);
+                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, tx->arena), act->by);
         }
         return 0;
 }
 
-static bool cause_is_known(const Work *w, Text cause)
+static bool cause_is_known(const Txn *tx, Text cause)
 {
-        return w->config->cause_count == 0 || !cause.data ||
-               text_is_among(cause, w->config->causes, w->config->cause_count);
+        return tx->config->cause_count == 0 || !cause.data ||
+               text_is_among(cause, tx->config->causes, tx->config->cause_count);
 }
 
-static int resolve_close(Work *w, Subject *s, Act *act, CaseEvent *event)
+static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         event->attempts_needed = s->policy->unreachable_after;
-        if (!cause_is_known(w, act->cause))
-                return act_refuse(w->batch, act, "this root cause is not in the configuration (outcomes.causes)");
+        if (!cause_is_known(tx, act->cause))
+                return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (s->c.mode != MODE_LIVE)
                 return 0;
-        StepList tells = ladder_tell_channels(&s->scene, MESSAGE_CLOSED, w->arena);
+        StepList tells = ladder_tell_channels(&s->scene, MESSAGE_CLOSED, tx->arena);
         if (s->c.state == CASE_OPEN && !s->c.is_drill) /* who was asked to call need not call any more */
-                steps_append(&tells, steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLOSED, w->arena), act->by),
-                             w->arena);
-        steps_append(&tells, steps_without(s->asked, act->by), w->arena);
+                steps_append(&tells, steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLOSED, tx->arena), act->by),
+                             tx->arena);
+        steps_append(&tells, steps_without(s->asked, act->by), tx->arena);
         event->tells = tells;
         return 0;
 }
 
-int work_close(Work *w, Subject *s, CaseEvent *event, Message why)
+int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why)
 {
         Act nobodys = { .by = event->by };
         CaseOutcome outcome;
         event->kind = EVENT_CLOSE;
         event->engine = CASE_ENGINE;
-        event->at = w->now;
+        event->at = tx->now;
         subject_say(s, NULL, TEXT_NONE, TEXT_NONE);
-        int r = asked_find(w, s, event);
+        int r = asked_find(tx, s, event);
         if (r >= 0)
-                r = resolve_close(w, s, &nobodys, event);
+                r = resolve_close(tx, s, &nobodys, event);
         if (s->c.mode == MODE_LIVE && s->c.steps.count == 0) /* it never had a ladder: no room knows of it */
-                event->tells = ladder_tell_owner(&s->scene, why, w->arena);
+                event->tells = ladder_tell_owner(&s->scene, why, tx->arena);
         for (size_t i = 0; i < event->tells.count; i++)
                 if (event->tells.items[i].why == RECIPIENT_OWNER)
                         event->tells.items[i].message = why;
-        return r < 0 ? r : work_decide(w, s, event, &outcome);
+        return r < 0 ? r : case_apply(tx, s, event, &outcome);
 }
 
-int work_tell_over(Work *w, Subject *s, CaseEvent *event)
+int case_notify_end(Txn *tx, Subject *s, CaseEvent *event)
 {
         Act act = { .by = event->by };
         CaseEvent close = { .kind = EVENT_CLOSE };
-        int r = asked_find(w, s, &close);
+        int r = asked_find(tx, s, &close);
         if (r >= 0 && s->c.state == CASE_OPEN)
-                r = resolve_close(w, s, &act, &close);
+                r = resolve_close(tx, s, &act, &close);
         event->tells = close.tells;
         return r;
 }
 
 /* Fill the event from the circumstances, or refuse the act for a reason that the table cannot know. */
-static int (*const resolvers[EVENT_KIND_MAX])(Work *, Subject *, Act *, CaseEvent *) = {
+static int (*const resolvers[EVENT_KIND_MAX])(Txn *, Subject *, Act *, CaseEvent *) = {
         [EVENT_ATTEMPT] = resolve_attempt,
         [EVENT_CONTACT] = resolve_contact,
         [EVENT_CLAIM] = resolve_claim,
@@ -328,34 +328,35 @@ static int (*const resolvers[EVENT_KIND_MAX])(Work *, Subject *, Act *, CaseEven
 };
 
 /* The table refuses what comes too late: who was faster? */
-static int settled_say(Work *w, const Case *c, Act *act)
+static int settled_say(Txn *tx, const Case *c, Act *act)
 {
         const CaseEvent *e;
-        int r = work_settled_by(w, c, &e);
+        int r = case_settled_by(tx, c, &e);
         if (r < 0 || !e || case_event_is_nobodys(e))
                 return r;
-        return act_refuse(w->batch, act, "%s: " TEXT_F " %s " TEXT_F " ago", act->reason, TEXT_ARG(work_name(w, e->by)),
+        return act_refuse(tx->batch, act, "%s: " TEXT_F " %s " TEXT_F " ago", act->reason,
+                          TEXT_ARG(txn_actor_name(tx, e->by)),
                           c->state == CASE_CLOSED ? "closed it" : "recorded a contact",
-                          TEXT_ARG(span_text(w->arena, wall_since(w->now, e->at))));
+                          TEXT_ARG(span_text(tx->arena, wall_since(tx->now, e->at))));
 }
 
-static int act_decide(Work *w, Subject *s, CaseEvent event, Act *act)
+static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
 {
-        s->note = act->kind == EVENT_CLOSE ? text_from(outcome_text(act->outcome)) : work_name(w, act->by);
-        int r = asked_find(w, s, &event);
+        s->note = act->kind == EVENT_CLOSE ? text_from(outcome_text(act->outcome)) : txn_actor_name(tx, act->by);
+        int r = asked_find(tx, s, &event);
         if (r >= 0 && resolvers[event.kind])
-                r = resolvers[event.kind](w, s, act, &event);
+                r = resolvers[event.kind](tx, s, act, &event);
         if (r >= 0 && !act->reason)
-                r = work_win_tell(w, s, &event);
+                r = win_announce(tx, s, &event);
         if (r < 0 || act->reason)
                 return r;
         CaseOutcome outcome;
         Case before = s->c;
-        r = work_decide(w, s, &event, &outcome);
+        r = case_apply(tx, s, &event, &outcome);
         act->is_done = r >= 0 && !outcome.refusal;
         act->reason = outcome.refusal;
         if (r >= 0 && act->reason && !act->record)
-                r = settled_say(w, &s->c, act);
+                r = settled_say(tx, &s->c, act);
         act->is_first_contact = !wall_is_set(before.first_contact_at) && wall_is_set(s->c.first_contact_at);
         if (act->is_first_contact)
                 act->contact_took = wall_since(s->c.first_contact_at, s->c.measure.asked_at);
@@ -388,40 +389,40 @@ static bool is_same_act(const CaseEvent *a, const CaseEvent *b, Text to)
 }
 
 /* Who sends an act again, because its answer was lost, gives it the same key: it is done once. */
-static int key_look(Work *w, const CaseEvent *event, Act *act)
+static int key_look(Txn *tx, const CaseEvent *event, Act *act)
 {
         EventRow known;
         if (!act->key.data)
                 return 0;
-        int r = store_event_of_key(w->store, act->key, act->case_number, w->arena, &known);
+        int r = store_event_of_key(tx->store, act->key, act->case_number, tx->arena, &known);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         if (known.case_number == act->case_number && is_same_act(event, &known.event, act->to)) {
                 act->is_done = act->is_repeated = true;
                 return 0;
         }
-        return act_refuse(w->batch, act,
+        return act_refuse(tx->batch, act,
                           "this key stands for another act: %s of case %lld by " TEXT_F ", told at " TEXT_F
                           ". Each act has a key of its own",
                           event_kind_text(known.event.kind), (long long)known.case_number, TEXT_ARG(known.event.by),
-                          TEXT_ARG(time_words(w, act, known.event.at)));
+                          TEXT_ARG(time_words(tx, act, known.event.at)));
 }
 
 /* What has not happened yet is a plan, and nobody has called about an answer that was not given yet. Clocks of people's
  * machines differ a little. What was told some time ago, and is read only now, was done by then. */
-static int time_look(const Work *w, const Subject *s, Act *act, CaseEvent *event)
+static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event)
 {
         const Span little = span_times(SPAN_MINUTE, 5);
         bool is_said = wall_is_set(act->at);
         WallTime asked_at = s->c.submitted_at, at = is_said ? act->at : wall_add(act->told_at, little);
         if (!is_said && !wall_is_set(act->told_at))
                 return 0;
-        if (is_said && at.us > wall_add(w->now, little).us)
-                return act_refuse(w->batch, act, PHRASE("this time is still to come"));
+        if (is_said && at.us > wall_add(tx->now, little).us)
+                return act_refuse(tx->batch, act, PHRASE("this time is still to come"));
         if (at.us < asked_at.us)
-                return act_refuse(w->batch, act,
+                return act_refuse(tx->batch, act,
                                   "%s before the answer that the case is about, or before it was opened again: " TEXT_F,
-                                  is_said ? "this time is" : "it was told", TEXT_ARG(time_words(w, act, asked_at)));
+                                  is_said ? "this time is" : "it was told", TEXT_ARG(time_words(tx, act, asked_at)));
         if (!is_said && (act->kind == EVENT_CONTACT || act->kind == EVENT_ATTEMPT))
                 event->happened_at = wall_later(act->told_at, asked_at);
         return 0;
@@ -433,36 +434,36 @@ static bool is_about_a_call(EventKind kind)
                kind == EVENT_ESCALATE;
 }
 
-static int act_perform(Work *w, Subject *s, Act *act)
+static int act_perform(Txn *tx, Subject *s, Act *act)
 {
-        CaseEvent event = act_event(w, s, act);
+        CaseEvent event = act_event(tx, s, act);
         if (case_is_forgotten(&s->c))
-                return act_refuse(w->batch, act, PHRASE("the customer's data was erased"));
-        int r = key_look(w, &event, act);
+                return act_refuse(tx->batch, act, PHRASE("the customer's data was erased"));
+        int r = key_look(tx, &event, act);
         if (r < 0 || act->is_done || act->reason)
                 return r;
         act->is_outdated = act->expected != 0 && act->expected != s->c.sequence;
         if (act->is_outdated)
-                return act_refuse(w->batch, act, "the case has changed since");
-        if (!by_is_known(w, act->by))
-                return refuse_unknown(w, act, act->by, "nobody in people.csv has this id");
+                return act_refuse(tx->batch, act, "the case has changed since");
+        if (!by_is_known(tx, act->by))
+                return refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
-                return act_refuse(w->batch, act, PHRASE("the case is closed"));
+                return act_refuse(tx->batch, act, PHRASE("the case is closed"));
         if (s->c.mode == MODE_UNIT && is_about_a_call(act->kind))
-                return act_refuse(w->batch, act,
+                return act_refuse(tx->batch, act,
                                   "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
                                   "close it as already-handled or not-a-complaint");
-        r = time_look(w, s, act, &event);
-        return r < 0 || act->reason ? r : act_decide(w, s, event, act);
+        r = time_look(tx, s, act, &event);
+        return r < 0 || act->reason ? r : act_decide(tx, s, event, act);
 }
 
 /* Whom it is about, for whoever has mistyped a number. */
-static Text customer_words(const Work *w, const Subject *s)
+static Text customer_words(const Txn *tx, const Subject *s)
 {
         enum {
                 NAME_CHARACTERS = 40
         };
-        Arena *arena = w->batch->arena;
+        Arena *arena = tx->batch->arena;
         if (s->c.unit.data)
                 return arena_join(arena, TEXT("unit "), s->c.unit);
         Text name =
@@ -488,11 +489,11 @@ void act_clear(Act *act)
         act->stands = 0;
 }
 
-int work_act(Work *w, Act *act)
+int case_on_action(Txn *tx, Act *act)
 {
         Subject s;
         act_clear(act);
-        int r = subject_load(w, act->case_number, !w->batch->is_played, &s);
+        int r = subject_load(tx, act->case_number, !tx->batch->is_played, &s);
         if (r == -ENOENT) {
                 act->reason = "there is no such case";
                 return 0;
@@ -500,13 +501,13 @@ int work_act(Work *w, Act *act)
         if (r < 0)
                 return r;
         act->reached_before = case_reached_at(&s.c);
-        r = act_perform(w, &s, act);
+        r = act_perform(tx, &s, act);
         if (r >= 0)
-                act->after = case_copy(w->batch->arena, &s.c);
-        if (r >= 0 && !w->batch->is_played) {
-                act->customer = customer_words(w, &s);
+                act->after = case_copy(tx->batch->arena, &s.c);
+        if (r >= 0 && !tx->batch->is_played) {
+                act->customer = customer_words(tx, &s);
                 CaseOutlook outlook;
-                r = work_forecast(w, &s, WALL_NEVER, 1, w->arena, &outlook);
+                r = case_forecast(tx, &s, WALL_NEVER, 1, tx->arena, &outlook);
                 if (r >= 0 && outlook.said.count > 0)
                         act->next_at = outlook.said.items[0].due_at;
         }

@@ -12,21 +12,21 @@ void event_owner(CaseEvent *event, Party owner)
         event->owner_is_group = owner.group != NULL;
 }
 
-static void choice_add(const Work *w, CaseEvent *event, Text more)
+static void choice_add(const Txn *tx, CaseEvent *event, Text more)
 {
-        event->choice = event->choice.data ? arena_join(w->arena, event->choice, TEXT("; "), more) : more;
+        event->choice = event->choice.data ? arena_join(tx->arena, event->choice, TEXT("; "), more) : more;
 }
 
-Party work_cover(Work *w, Party owner, CaseEvent *event)
+Party owner_cover(Txn *tx, Party owner, CaseEvent *event)
 {
         event_owner(event, owner);
-        if (w->turn->absences.count == 0)
+        if (session_absences(tx->session).count == 0)
                 return owner;
-        const Staff staff = work_staff(w);
+        const Staff staff = txn_staff(tx);
         if (staff_is_free(&staff, owner))
                 return owner;
-        StandIn found = staff_stand_in(&staff, owner, TEXT_NONE, w->arena);
-        choice_add(w, event, found.trail);
+        StandIn found = staff_stand_in(&staff, owner, TEXT_NONE, tx->arena);
+        choice_add(tx, event, found.trail);
         if (!party_is_somebody(found.party))
                 return owner;
         event->cover = (Cover){ COVER_AWAY, party_id(owner) };
@@ -34,33 +34,34 @@ Party work_cover(Work *w, Party owner, CaseEvent *event)
         return found.party;
 }
 
-const Person *work_person_for(Work *w, Text id)
+const Person *person_or_stand_in(Txn *tx, Text id)
 {
-        const Person *p = roster_person(&w->config->roster, id, w->now);
-        const Party other = p ? work_cover(w, (Party){ p }, &(CaseEvent){ 0 }) : (Party){ 0 };
+        const Person *p = roster_person(&tx->config->roster, id, tx->now);
+        const Party other = p ? owner_cover(tx, (Party){ p }, &(CaseEvent){ 0 }) : (Party){ 0 };
         return other.person ? other.person : p;
 }
 
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
 /* In their order, from behind who had the last one. Who is at work goes before who is not. */
-static int member_find(Work *w, const Group *group, Text last, const Person **ret, int64_t *ret_load)
+static int member_find(Txn *tx, const Group *group, Text last, const Person **ret, int64_t *ret_load)
 {
-        const Staff staff = work_staff(w);
+        const Staff staff = txn_staff(tx);
         int64_t best = INT64_MAX;
         size_t first = group->member_count;
         while (first > 0 && !text_equal(group->members[first - 1], last))
                 first--;
         for (size_t i = 0; i < group->member_count; i++) {
                 const Person *p =
-                        roster_person(staff.roster, group->members[(first + i) % group->member_count], w->now);
+                        roster_person(staff.roster, group->members[(first + i) % group->member_count], tx->now);
                 int64_t load = 0;
                 if (!p || !staff_is_free(&staff, (Party){ p }))
                         continue;
-                int r = group->sharing == SHARING_LEAST_LOADED ? store_owner_load(w->store, p->id, LOAD_MAX, &load) : 0;
+                int r = group->sharing == SHARING_LEAST_LOADED ? store_owner_load(tx->store, p->id, LOAD_MAX, &load)
+                                                               : 0;
                 if (r < 0)
                         return r;
-                int64_t rank = load + (hours_is_open(&p->hours, p->zone, w->now) ? 0 : LOAD_MAX + 1);
+                int64_t rank = load + (hours_is_open(&p->hours, p->zone, tx->now) ? 0 : LOAD_MAX + 1);
                 if (rank < best) {
                         best = rank;
                         *ret = p;
@@ -70,80 +71,80 @@ static int member_find(Work *w, const Group *group, Text last, const Person **re
         return 0;
 }
 
-int work_share(Work *w, Party *owner, CaseEvent *event)
+int owner_choose_member(Txn *tx, Party *owner, CaseEvent *event)
 {
-        *owner = work_cover(w, *owner, event);
+        *owner = owner_cover(tx, *owner, event);
         const Group *group = owner->group;
         if (!group || group->sharing == SHARING_CLAIM)
                 return 0;
-        const char *key = arena_join(w->arena, TEXT("last of "), group->id).data;
+        const char *key = arena_join(tx->arena, TEXT("last of "), group->id).data;
         const Person *p = NULL;
         int64_t load = 0;
         Text last;
-        int r = store_meta_get(w->store, key, w->arena, &last);
+        int r = store_meta_get(tx->store, key, tx->arena, &last);
         if (r >= 0)
-                r = member_find(w, group, last, &p, &load);
+                r = member_find(tx, group, last, &p, &load);
         if (r < 0 || !p)
                 return r;
         Text how = group->sharing == SHARING_LEAST_LOADED
-                           ? arena_textf(w->arena, " is least loaded, with %lld open", (long long)load)
-                   : last.data ? arena_join(w->arena, TEXT(" is next after "), last, TEXT(", round robin"))
+                           ? arena_textf(tx->arena, " is least loaded, with %lld open", (long long)load)
+                   : last.data ? arena_join(tx->arena, TEXT(" is next after "), last, TEXT(", round robin"))
                                : TEXT(" is first, round robin");
-        choice_add(w, event,
-                   arena_join(w->arena, TEXT("of those in "), group->id,
-                              hours_is_open(&p->hours, p->zone, w->now) ? TEXT(" who are at work ")
-                                                                        : TEXT(" who are not away "),
+        choice_add(tx, event,
+                   arena_join(tx->arena, TEXT("of those in "), group->id,
+                              hours_is_open(&p->hours, p->zone, tx->now) ? TEXT(" who are at work ")
+                                                                         : TEXT(" who are not away "),
                               p->id, how));
         *owner = (Party){ p };
         event_owner(event, *owner);
-        return event->is_drill ? 0 : store_meta_set(w->store, key, p->id);
+        return event->is_drill ? 0 : store_meta_set(tx->store, key, p->id);
 }
 
 /* ---- the budget ------------------------------------------------------------------------------------------------- */
 
 /* 1: they had room for one more, and it is counted. Kept as "WEEK CASES"; a week begins on their own Monday. */
-static int budget_take(Work *w, const Person *p)
+static int budget_take(Txn *tx, const Person *p)
 {
-        const char *key = arena_join(w->arena, TEXT("budget of "), p->id).data;
-        Text kept, week = arena_textf(w->arena, "%lld ", (long long)(zone_day(p->zone, w->now) + 3) / 7);
+        const char *key = arena_join(tx->arena, TEXT("budget of "), p->id).data;
+        Text kept, week = arena_textf(tx->arena, "%lld ", (long long)(zone_day(p->zone, tx->now) + 3) / 7);
         int64_t cases = 0;
-        int r = store_meta_get(w->store, key, w->arena, &kept);
+        int r = store_meta_get(tx->store, key, tx->arena, &kept);
         if (r >= 0 && text_starts(kept, week))
                 (void)text_integer(text_from_offset(kept, week.len), &cases);
-        if (r < 0 || cases >= w->config->budget.cases)
+        if (r < 0 || cases >= tx->config->budget.cases)
                 return MIN_OF(r, 0);
-        r = store_meta_set(w->store, key, arena_textf(w->arena, "%s%lld", week.data, (long long)cases + 1));
+        r = store_meta_set(tx->store, key, arena_textf(tx->arena, "%s%lld", week.data, (long long)cases + 1));
         return r < 0 ? r : 1;
 }
 
-int work_budget(Work *w, Party *owner, CaseEvent *event, bool *ret_waits)
+int owner_apply_budget(Txn *tx, Party *owner, CaseEvent *event, bool *ret_waits)
 {
-        const Budget *budget = &w->config->budget;
+        const Budget *budget = &tx->config->budget;
         const Person *full = owner->person;
-        int r = budget->cases > 0 && full ? budget_take(w, full) : 1;
+        int r = budget->cases > 0 && full ? budget_take(tx, full) : 1;
         *ret_waits = false;
         if (r != 0)
                 return MIN_OF(r, 0);
-        const Staff staff = work_staff(w);
-        Text over = arena_textf(w->arena, TEXT_F " has had the budget of %lld this week: ", TEXT_ARG(full->id),
+        const Staff staff = txn_staff(tx);
+        Text over = arena_textf(tx->arena, TEXT_F " has had the budget of %lld this week: ", TEXT_ARG(full->id),
                                 (long long)budget->cases);
         for (size_t i = 0; i < budget->above_count && r == 0 && !*ret_waits; i++) {
                 Text way = budget->above[i];
                 Party next =
-                        roster_party(staff.roster, text_is(way, "delegate") ? full->delegate : full->manager, w->now);
+                        roster_party(staff.roster, text_is(way, "delegate") ? full->delegate : full->manager, tx->now);
                 if (text_is(way, "list"))
                         *ret_waits = event->severity != SEVERITY_CRITICAL;
                 else if (staff_is_free(&staff, next))
-                        r = next.group ? 1 : next.person->channel_count > 0 ? budget_take(w, next.person) : 0;
+                        r = next.group ? 1 : next.person->channel_count > 0 ? budget_take(tx, next.person) : 0;
                 if (r <= 0)
                         continue;
-                choice_add(w, event, arena_join(w->arena, over, party_id(next), TEXT(" takes it as "), way));
+                choice_add(tx, event, arena_join(tx->arena, over, party_id(next), TEXT(" takes it as "), way));
                 event->cover = (Cover){ COVER_BUDGET, full->id };
                 *owner = next;
-                return work_share(w, owner, event);
+                return owner_choose_member(tx, owner, event);
         }
-        choice_add(w, event,
-                   arena_join(w->arena, over,
+        choice_add(tx, event,
+                   arena_join(tx->arena, over,
                               *ret_waits ? TEXT("it waits for the morning's list") : TEXT("nobody else has room")));
         if (*ret_waits)
                 event->cover = (Cover){ COVER_BUDGET, full->id };

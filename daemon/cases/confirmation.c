@@ -1,8 +1,8 @@
 /* confirmation.c - a sample of first contacts is put to the customer: "did we get in touch?". Like a second score, what they
  * say stands beside the case and is no event of it: whoever works on the case does not see it. */
 #include "cases/events.h"
+#include "classify/judge.h"
 #include "deliver/cloud_event.h"
-#include "turn/judge.h"
 
 /* By the hash at the end of its id: no undo and no restored backup draws again. */
 static bool is_drawn(const Case *c, int64_t percent)
@@ -12,23 +12,23 @@ static bool is_drawn(const Case *c, int64_t percent)
 }
 
 /* Not where nobody is told: a control unit's customers are left as they are. */
-int work_sample(Work *w, const Case *before, const Case *c)
+int confirmation_sample(Txn *tx, const Case *before, const Case *c)
 {
-        if (!w->config->reports.confirm.source || wall_is_set(before->first_contact_at) ||
+        if (!tx->config->reports.confirm.source || wall_is_set(before->first_contact_at) ||
             !wall_is_set(c->first_contact_at) || !c->customer.data || case_mode_tells_nobody(c->mode) ||
-            !is_drawn(c, w->config->reports.confirm.percent))
+            !is_drawn(c, tx->config->reports.confirm.percent))
                 return 0;
-        int r = store_contact_sample(w->store, c->number, w->now);
+        int r = store_contact_sample(tx->store, c->number, tx->now);
         return r < 0 ? r
-                     : store_event_out_add(w->store,
+                     : store_event_out_add(tx->store,
                                            &(EventOut){ 0, c->number, c->sequence, TEXT(CLOUD_EVENT_SAMPLED) });
 }
 
-int work_confirm(Work *w, const Answer *answer)
+int confirmation_record(Txn *tx, const Answer *answer)
 {
         Response *r = answer->response;
-        const Truth said = answer_confirms(w->config, r);
+        const Truth said = answer_confirms(tx->config, r);
         if (said == TRUTH_UNKNOWN || answer->is_drill)
                 return 0;
-        return store_contact_confirm(w->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);
+        return store_contact_confirm(tx->store, response_text(r, FIELD_CUSTOMER), r->submitted, said == TRUTH_TRUE);
 }

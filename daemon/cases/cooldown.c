@@ -1,4 +1,4 @@
-/* quarantine.c - one customer, one call: a contact in one case ends the ladders of their others, unless those are more
+/* cooldown.c - one customer, one call: a contact in one case ends the ladders of their others, unless those are more
  * severe, and they go on when it is taken back. Their owners hear of both (promise S3). */
 #include <errno.h>
 
@@ -10,10 +10,10 @@ enum {
         EVENTS_MAX = 64 /* the newest of a case */
 };
 
-int work_spare(Work *w, Subject *s, int64_t reached_in)
+int cooldown_close(Txn *tx, Subject *s, int64_t reached_in)
 {
         CaseEvent close = { .by = TEXT("quarantine"), .outcome = OUTCOME_REACHED_BEFORE, .reached_in = reached_in };
-        return work_close(w, s, &close, MESSAGE_NO_SECOND_CALL);
+        return case_close(tx, s, &close, MESSAGE_NO_SECOND_CALL);
 }
 
 /* The customer expects somebody: unlike a plan, that pauses the ladder beyond its time. */
@@ -26,13 +26,13 @@ static bool has_appointment(const Case *c)
         return false;
 }
 
-static int case_spare(Work *w, Subject *s)
+static int case_spare(Txn *tx, Subject *s)
 {
         int64_t reached_in;
         if (s->c.state != CASE_OPEN || has_appointment(&s->c))
                 return 0;
-        int r = work_reached_in(w, s->c.customer, s->c.severity, &reached_in);
-        return r < 0 || reached_in == 0 ? r : work_spare(w, s, reached_in);
+        int r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
+        return r < 0 || reached_in == 0 ? r : cooldown_close(tx, s, reached_in);
 }
 
 /* The event by which it asks for no call, if nobody has decided anything else since. */
@@ -49,46 +49,46 @@ static const CaseEvent *sparing_find(const EventRow *newest, int count)
 }
 
 /* since: the contact that is taken back. */
-static int case_resume(Work *w, Subject *s, WallTime since)
+static int case_resume(Txn *tx, Subject *s, WallTime since)
 {
         EventRow *events;
         int64_t reached_in;
         if (s->c.state == CASE_OPEN)
                 return 0;
-        int count = store_events(w->store, s->c.number, (Page){ .limit = EVENTS_MAX }, w->arena, &events);
+        int count = store_events(tx->store, s->c.number, (Page){ .limit = EVENTS_MAX }, tx->arena, &events);
         const CaseEvent *spared = count > 0 ? sparing_find(events, count) : NULL;
         if (!spared || wall_before(spared->at, since))
                 return MIN_OF(count, 0);
         ResponseRow answer;
-        int r = store_response_of_case(w->store, s->c.number, w->arena, &answer);
+        int r = store_response_of_case(tx->store, s->c.number, tx->arena, &answer);
         if (r < 0 || answer.is_withdrawn)
                 return r == -ENOENT ? 0 : r;
-        r = work_reached_in(w, s->c.customer, s->c.severity, &reached_in);
+        r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
         if (r < 0 || reached_in != 0)
                 return r;
-        return work_go_on(w, s, TEXT("quarantine"), wall_later(s->c.submitted_at, spared->submitted_at));
+        return case_reopen(tx, s, TEXT("quarantine"), wall_later(s->c.submitted_at, spared->submitted_at));
 }
 
-int work_quarantine(Work *w, const Act *act)
+int cooldown_on_action(Txn *tx, const Act *act)
 {
         const Case *c = &act->after;
         bool is_reached = act->kind == EVENT_CONTACT && wall_before(act->reached_before, case_reached_at(c)) &&
-                          w->config->quarantine.us > 0;
+                          tx->config->quarantine.us > 0;
         bool is_taken_back = act->kind == EVENT_UNDO && wall_before(case_reached_at(c), act->reached_before);
         if (!c->customer.data || !(is_reached || is_taken_back))
                 return 0;
         Case *cases;
         int count =
-                store_cases(w->store, &(CaseFilter){ .customer = c->customer, .limit = CASES_MAX }, w->arena, &cases);
+                store_cases(tx->store, &(CaseFilter){ .customer = c->customer, .limit = CASES_MAX }, tx->arena, &cases);
         int r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 Subject s;
                 if (cases[i].number == c->number || cases[i].mode != MODE_LIVE)
                         continue;
-                r = subject_load(w, cases[i].number, true, &s);
+                r = subject_load(tx, cases[i].number, true, &s);
                 if (r < 0)
                         break;
-                r = is_reached ? case_spare(w, &s) : case_resume(w, &s, act->reached_before);
+                r = is_reached ? case_spare(tx, &s) : case_resume(tx, &s, act->reached_before);
                 subject_done(&s);
         }
         return r;

@@ -1,13 +1,12 @@
-/* forget.c - who has asked to be forgotten, and how what is theirs is known, also when it comes again. */
+/* erasure.c - who has asked to be forgotten, and how what is theirs is known, also when it comes again. */
 #include "cases/erasure.h"
 
 #include <errno.h>
 
 #include "base/base64.h"
 #include "cluster/cluster.h"
-#include "jobs/jobs.h"
-#include "jobs/retention.h"
 #include "store/id.h"
+#include "txn/scheduler.h"
 
 enum {
         LETTERS_AT_ONCE = 64,
@@ -20,9 +19,10 @@ static Text customer_mark(Text key, Text customer, Arena *arena)
         return id_mark(key, TEXT(""), customer, arena);
 }
 
-int turn_forgotten_at(Turn *turn, Text customer, Arena *arena, WallTime *ret)
+int erasure_requested_at(Session *session, Text customer, Arena *arena, WallTime *ret)
 {
-        return store_forgotten_at(turn->store, customer_mark(turn->reply_key, customer, arena), ret);
+        return store_forgotten_at(session_store(session), customer_mark(session_reply_key(session), customer, arena),
+                                  ret);
 }
 
 /* ---- whose a dead letter is ------------------------------------------------------------------------------------- */
@@ -66,38 +66,38 @@ static Text letter_bytes(const DeadLetterRow *row, Arena *arena)
 
 /* As far as it can be read: the case that an act is about, or of an answer only the customer; else zeros. What has killed
  * the process is not read again. */
-static int letter_read(const Work *w, const DeadLetterRow *row, Case *ret)
+static int letter_read(const Txn *tx, const DeadLetterRow *row, Case *ret)
 {
-        const Source *source = config_source_of(w->config, row->place.topic);
+        const Source *source = config_source_of(tx->config, row->place.topic);
         const JsonValue *root;
         int64_t number;
         *ret = (Case){ 0 };
         if (!source || row->value.len == 0 || text_is(row->reason, DEAD_LETTER_POISON) ||
-            json_read_in(w->arena, json_unframed(row->value), &root) != JSON_FAULT_NONE)
+            json_read_in(tx->arena, json_unframed(row->value), &root) != JSON_FAULT_NONE)
                 return 0;
-        if (source != w->config->acts) {
-                ret->customer = response_customer(source, &w->config->fields, root, w->arena);
+        if (source != tx->config->acts) {
+                ret->customer = response_customer(source, &tx->config->fields, root, tx->arena);
                 return 0;
         }
         const JsonValue *named = json_get(root, TEXT("case"));
         if (!json_integer(named, &number) && !text_integer(json_text(named), &number))
                 return 0;
-        int r = store_case_load(w->store, number, w->arena, ret);
+        int r = store_case_load(tx->store, number, tx->arena, ret);
         return r == -ENOENT ? 0 : r;
 }
 
-static int letter_look(const Work *w, DeadLetterRow row, Text customer, Arena *arena, FoundLetters *found)
+static int letter_look(const Txn *tx, DeadLetterRow row, Text customer, Arena *arena, FoundLetters *found)
 {
         Case about;
-        int r = letter_read(w, &row, &about);
+        int r = letter_read(tx, &row, &about);
         bool is_theirs = text_equal(about.customer, customer);
         Text value = json_unframed(row.value);
         bool is_text = value.len == 0 || !memchr(value.data, '\0', value.len);
         found->up_to = row.row;
-        if (r < 0 || (about.customer.data ? !is_theirs : !bytes_name(letter_bytes(&row, w->arena), is_text, customer)))
+        if (r < 0 || (about.customer.data ? !is_theirs : !bytes_name(letter_bytes(&row, tx->arena), is_text, customer)))
                 return r;
         if (!is_theirs)
-                dead_letter_erase(&row, w->arena);
+                dead_letter_erase(&row, tx->arena);
         Text *texts[] = { &row.place.topic, &row.reason, &row.key, &row.value, &row.headers };
         for (size_t i = 0; i < COUNT_OF(texts); i++)
                 *texts[i] = arena_text(arena, *texts[i]);
@@ -106,91 +106,87 @@ static int letter_look(const Work *w, DeadLetterRow row, Text customer, Arena *a
         return 0;
 }
 
-int turn_letters_find(Turn *turn, Text customer, Arena *arena, FoundLetters *letters)
+int erasure_find_letters(Session *session, Text customer, Arena *arena, FoundLetters *letters)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
-        const Work w = work_alone(turn, scratch, WALL_NONE);
+        const Txn tx = txn_new(session, scratch, WALL_NONE);
         int count, r;
         do {
                 DeadLetterRow *rows;
                 arena_reset(scratch);
-                r = count = store_dead_letters_whole(turn->store, letters->up_to, LETTERS_AT_ONCE, scratch, &rows);
+                r = count = store_dead_letters_whole(session_store(session), letters->up_to, LETTERS_AT_ONCE, scratch,
+                                                     &rows);
                 for (int i = 0; i < count && r >= 0; i++)
-                        r = letter_look(&w, rows[i], customer, arena, letters);
+                        r = letter_look(&tx, rows[i], customer, arena, letters);
         } while (count > 0 && r >= 0);
         return r;
 }
 
 /* ---- the wish --------------------------------------------------------------------------------------------------- */
 
-int turn_forget(Turn *turn, Text customer, WallTime now, Arena *arena, FoundLetters *letters)
+int erasure_request(Session *session, Text customer, WallTime now, Arena *arena, FoundLetters *letters)
 {
-        Forgetting *f = &turn->forgetting;
         must(customer.len > 0);
-        const Work w = work_alone(turn, arena, now);
-        now = work_now_at_least(&w); /* or what they say until a wrong clock's time would never be heard */
-        int r = turn_begin(turn);
-        ForgettingRow row = f->row;
+        Txn tx = txn_new(session, arena, now);
+        now = txn_trusted_now(&tx); /* or what they say until a wrong clock's time would never be heard */
+        int r = cluster_begin(&tx);
+        ForgettingRow row = session_erasures(session);
         row.asked_at = wall_later(row.asked_at, now);
-        news_stale(turn, STALE_CUSTOMER);
+        cluster_invalidate(tx.writer->cluster, STALE_CUSTOMER);
         if (r >= 0)
-                r = store_forgetting_save(turn->store, &row);
+                r = store_forgetting_save(session_store(session), &row);
         if (r >= 0)
-                r = turn_letters_find(turn, customer, arena, letters);
+                r = erasure_find_letters(session, customer, arena, letters);
         for (size_t i = 0; i < letters->count && r >= 0; i++)
-                r = store_dead_letter_erase(turn->store, letters->items[i].row.row);
+                r = store_dead_letter_erase(session_store(session), letters->items[i].row.row);
         if (r >= 0)
-                r = store_customer_forget(turn->store, customer, customer_mark(turn->reply_key, customer, arena), now);
-        r = turn_end(turn, r);
+                r = store_customer_forget(session_store(session), customer,
+                                          customer_mark(session_reply_key(session), customer, arena), now);
+        r = cluster_end(&tx, r);
         if (r < 0)
                 return r;
-        f->row = row;
-        f->is_asked = true;
-        turn->knows_silences = false;
+        (void)!session_reload(session, STALE_CUSTOMER); /* else the next transaction does */
+        scheduler_invalidate(tx.writer->scheduler, STALE_CUSTOMER);
         return 0;
-}
-
-ForgetState turn_forget_state(const Turn *turn)
-{
-        const Forgetting *f = &turn->forgetting;
-        return f->is_asked ? FORGET_IN_TABLES : f->is_in_files ? FORGET_IN_FILES : FORGET_DONE;
 }
 
 /* ---- what comes again ------------------------------------------------------------------------------------------- */
 
 /* 1: they have asked for it since. */
-static int is_forgotten(const Work *w, Text customer, WallTime since)
+static int is_forgotten(const Txn *tx, Text customer, WallTime since)
 {
         WallTime at;
-        if (customer.len == 0 || since.us > w->turn->forgetting.row.asked_at.us)
+        if (customer.len == 0 || since.us > session_erasures(tx->session).asked_at.us)
                 return 0;
-        int r = store_forgotten_at(w->store, customer_mark(w->turn->reply_key, customer, w->arena), &at);
+        int r = store_forgotten_at(tx->store, customer_mark(session_reply_key(tx->session), customer, tx->arena), &at);
         return r < 0 ? r : wall_is_set(at) && since.us <= at.us;
 }
 
-int work_answer_is_forgotten(const Work *w, Response *r)
+int response_is_erased(const Txn *tx, Response *r)
 {
         ResponseRow *rows;
-        if (!work_forgets(w))
+        if (!txn_has_erasures(tx))
                 return 0;
-        int found = is_forgotten(w, response_text(r, FIELD_CUSTOMER), wall_earlier(r->submitted, r->place.record_time));
+        int found =
+                is_forgotten(tx, response_text(r, FIELD_CUSTOMER), wall_earlier(r->submitted, r->place.record_time));
         if (found != 0)
                 return found;
-        return store_responses_of_id(w->store, id_mark(w->turn->reply_key, r->source->name, r->id, w->arena), w->arena,
-                                     &rows);
+        return store_responses_of_id(tx->store,
+                                     id_mark(session_reply_key(tx->session), r->source->name, r->id, tx->arena),
+                                     tx->arena, &rows);
 }
 
 /* Only marks are left to compare with: what stands between two quotes is tried, and each word. */
-static int bytes_are_forgotten(const Work *w, Text bytes, WallTime since)
+static int bytes_are_forgotten(const Txn *tx, Text bytes, WallTime since)
 {
         int r = 0, tried = 0;
         for (size_t i = 0, quoted = 0, word = 0; i <= bytes.len && r == 0 && tried < IDS_TRIED_MAX; i++) {
                 if (i < bytes.len && is_of_id(bytes.data[i]))
                         continue;
-                r = is_forgotten(w, (Text){ bytes.data + word, i - word }, since);
+                r = is_forgotten(tx, (Text){ bytes.data + word, i - word }, since);
                 tried += i > word;
                 if (r == 0 && (i == bytes.len || bytes.data[i] == '"')) {
-                        r = quoted < word ? is_forgotten(w, (Text){ bytes.data + quoted, i - quoted }, since) : 0;
+                        r = quoted < word ? is_forgotten(tx, (Text){ bytes.data + quoted, i - quoted }, since) : 0;
                         tried += quoted < word;
                         quoted = i + 1;
                 }
@@ -199,27 +195,27 @@ static int bytes_are_forgotten(const Work *w, Text bytes, WallTime since)
         return r;
 }
 
-int work_letter_is_forgotten(const Work *w, const DeadLetterRow *row)
+int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
 {
-        const Source *source = config_source_of(w->config, row->place.topic);
+        const Source *source = config_source_of(tx->config, row->place.topic);
         WallTime since = row->place.record_time;
-        bool is_from_before = since.us <= w->turn->forgetting.row.asked_at.us;
+        bool is_from_before = since.us <= session_erasures(tx->session).asked_at.us;
         Case about;
         if (source && source->is_confidential)
                 return 1;
-        if (!work_forgets(w) || (!is_from_before && source != w->config->acts))
+        if (!txn_has_erasures(tx) || (!is_from_before && source != tx->config->acts))
                 return 0;
-        int r = letter_read(w, row, &about);
+        int r = letter_read(tx, row, &about);
         if (r < 0 || about.number > 0)
                 return r < 0 ? r : case_is_forgotten(&about);
-        return about.customer.data ? is_forgotten(w, about.customer, since)
-                                   : bytes_are_forgotten(w, letter_bytes(row, w->arena), since);
+        return about.customer.data ? is_forgotten(tx, about.customer, since)
+                                   : bytes_are_forgotten(tx, letter_bytes(row, tx->arena), since);
 }
 
 /* A case without a source is about no customer. */
-int work_words_added(const Work *w, int64_t case_number, Text source, WallTime since)
+int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since)
 {
-        if (!source.data || case_number == 0 || case_number > w->turn->forgetting.row.last_case)
+        if (!source.data || case_number == 0 || case_number > session_erasures(tx->session).last_case)
                 return 0;
-        return store_ageing_add(w->store, &(AgeingRow){ case_number, AGEING_COMMENTS, source, since });
+        return store_ageing_add(tx->store, &(AgeingRow){ case_number, AGEING_COMMENTS, source, since });
 }

@@ -8,23 +8,23 @@
 #include "core/measure.h"
 
 /* 1: they were followed from then or before; 0: they were not. */
-static int followed_find(const Work *w, Text customer, WallTime at, Followed *ret)
+static int followed_find(const Txn *tx, Text customer, WallTime at, Followed *ret)
 {
-        int r = store_followed(w->store, customer, at, w->arena, ret);
+        int r = store_followed(tx->store, customer, at, tx->arena, ret);
         return r == -ENOENT ? 0 : r < 0 ? r : 1;
 }
 
-int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party routed)
+int cohort_add(Txn *tx, const Subject *s, const CaseEvent *flagged, Party routed)
 {
-        const Config *config = w->config;
+        const Config *config = tx->config;
         const WallTime at = flagged->submitted_at;
         Followed f;
         if (!config->pilot.is_on || !flagged->customer.data)
                 return 0;
-        int r = followed_find(w, flagged->customer, WALL_NEVER, &f);
+        int r = followed_find(tx, flagged->customer, WALL_NEVER, &f);
         if (r < 0 || (r > 0 && wall_before(at, f.ends_at)))
                 return MIN_OF(r, 0);
-        const Text unit = party_unit(&config->roster, routed, w->now);
+        const Text unit = party_unit(&config->roster, routed, tx->now);
         f = (Followed){ .unit = unit.data ? unit : TEXT(""),
                         .day = zone_day(config->zone, at),
                         .case_number = s->c.number,
@@ -35,18 +35,18 @@ int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party
                         .ends_at = wall_add(at, config->reports.second_score),
                         .value = measure_value(s->response, config->reports.value),
                         .kept = { 1, config->pilot.left != NULL } };
-        return store_followed_put(w->store, &f);
+        return store_followed_put(tx->store, &f);
 }
 
 /* The same record again changes nothing, nor does the order in which later ones come. */
-int work_follow_answer(Work *w, const Answer *answer)
+int cohort_on_response(Txn *tx, const Answer *answer)
 {
         Response *response = answer->response;
         const WallTime at = response->submitted;
         Followed f;
-        if (!w->config->pilot.is_on || answer->is_drill)
+        if (!tx->config->pilot.is_on || answer->is_drill)
                 return 0;
-        int r = followed_find(w, response_text(response, FIELD_CUSTOMER), at, &f);
+        int r = followed_find(tx, response_text(response, FIELD_CUSTOMER), at, &f);
         if (r <= 0 || !wall_before(at, f.ends_at))
                 return MIN_OF(r, 0);
         const Real score = measure_score(response);
@@ -59,7 +59,7 @@ int work_follow_answer(Work *w, const Answer *answer)
         }
         if (answer->has_left)
                 f.kept.number = 0;
-        return is_second || answer->has_left ? store_followed_put(w->store, &f) : 0;
+        return is_second || answer->has_left ? store_followed_put(tx->store, &f) : 0;
 }
 
 static bool is_call(const CaseEvent *event)
@@ -68,11 +68,11 @@ static bool is_call(const CaseEvent *event)
 }
 
 /* times: 1, or -1 for one that is taken back. */
-static int call_count(Work *w, const Case *c, const CaseEvent *call, int64_t times)
+static int call_count(Txn *tx, const Case *c, const CaseEvent *call, int64_t times)
 {
         const WallTime at = case_event_done_at(call);
         Followed f;
-        int r = is_call(call) ? followed_find(w, c->customer, at, &f) : 0;
+        int r = is_call(call) ? followed_find(tx, c->customer, at, &f) : 0;
         if (r <= 0)
                 return r;
         f.minutes += times * call->minutes;
@@ -81,18 +81,18 @@ static int call_count(Work *w, const Case *c, const CaseEvent *call, int64_t tim
                 f.reached_at = wall_is_set(f.reached_at) ? wall_earlier(f.reached_at, at) : at;
         if (call->kind == EVENT_CONTACT && times < 0 && f.reached_at.us == at.us)
                 f.reached_at = wall_before(case_reached_at(c), f.asked_at) ? WALL_NONE : case_reached_at(c);
-        return store_followed_put(w->store, &f);
+        return store_followed_put(tx->store, &f);
 }
 
-int work_follow_event(Work *w, const Case *next, const CaseEvent *event)
+int cohort_on_event(Txn *tx, const Case *next, const CaseEvent *event)
 {
         EventRow *undone;
         if (event->kind == EVENT_FORGET)
-                return store_followed_lose(w->store, next->number, w->now);
-        if (!w->config->pilot.is_on)
+                return store_followed_lose(tx->store, next->number, tx->now);
+        if (!tx->config->pilot.is_on)
                 return 0;
         if (event->kind != EVENT_UNDO)
-                return call_count(w, next, event, 1);
-        int r = store_events_after(w->store, next->number, event->undoes - 1, 1, w->arena, &undone);
-        return r <= 0 ? r : call_count(w, next, &undone->event, -1);
+                return call_count(tx, next, event, 1);
+        int r = store_events_after(tx->store, next->number, event->undoes - 1, 1, tx->arena, &undone);
+        return r <= 0 ? r : call_count(tx, next, &undone->event, -1);
 }

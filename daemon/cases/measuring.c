@@ -3,11 +3,11 @@
 #include "core/measure.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
-static Span working_time(const Work *w, Text owner, WallTime from, WallTime until)
+static Span working_time(const Txn *tx, Text owner, WallTime from, WallTime until)
 {
         if (wall_since(until, from).us < SPAN_SECOND.us)
                 return SPAN_ZERO;
-        const Party party = roster_party(&w->config->roster, owner, w->now);
+        const Party party = roster_party(&tx->config->roster, owner, tx->now);
         const Span span = party_is_somebody(party) ? hours_between(party_hours(party), party_zone(party), from, until)
                                                    : wall_since(until, from);
         return span_times(SPAN_SECOND, span.us / SPAN_SECOND.us);
@@ -22,52 +22,52 @@ static void answer_measure(const Config *config, Response *r, Measure *m)
 }
 
 /* Not when the alert is accepted, which would write each case a second time, but with whatever happens next. */
-static int delay_measure(Work *w, const Case *c, CaseEvent *event)
+static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
 {
         AlertState alert = event->alert;
         WallTime told_at = event->told_at, until = case_event_done_at(event);
-        int r = event->kind == EVENT_DUE ? 0 : work_alert(w, c, &alert, &told_at);
+        int r = event->kind == EVENT_DUE ? 0 : case_alert_state(tx, c, &alert, &told_at);
         if (r < 0)
                 return r;
         if (alert == ALERT_ACCEPTED)
                 until = wall_earlier(until, told_at);
         event->measure.is_told =
                 alert == ALERT_ACCEPTED || event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT;
-        event->measure.our_delay = working_time(w, c->owner, c->measure.asked_at, until);
+        event->measure.our_delay = working_time(tx, c->owner, c->measure.asked_at, until);
         return 0;
 }
 
-int work_measure(Work *w, const Subject *s, CaseEvent *event)
+int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
 {
-        const Roster *roster = &w->config->roster;
+        const Roster *roster = &tx->config->roster;
         const Case *c = &s->c;
         const Text owner = event->owner.data ? event->owner : c->owner;
         const bool begins = measure_begins(c, event);
         Measure *m = &event->measure;
         if (begins || !text_equal(owner, c->owner))
-                m->unit = party_unit(roster, roster_party(roster, owner, w->now), w->now);
+                m->unit = party_unit(roster, roster_party(roster, owner, tx->now), tx->now);
         if (begins && event->kind == EVENT_FLAGGED && s->response)
-                answer_measure(w->config, s->response, m);
+                answer_measure(tx->config, s->response, m);
         if (begins && (event->mode == MODE_LIVE || event->mode == MODE_TOO_OLD))
-                m->our_delay = working_time(w, owner, event->submitted_at, w->now);
+                m->our_delay = working_time(tx, owner, event->submitted_at, tx->now);
         if (begins || !wall_is_set(c->measure.asked_at))
                 return 0;
         if (event->kind == EVENT_CONTACT) {
-                Span worked = working_time(w, c->measure.rep.data ? c->measure.rep : owner, c->measure.asked_at,
+                Span worked = working_time(tx, c->measure.rep.data ? c->measure.rep : owner, c->measure.asked_at,
                                            case_event_done_at(event));
                 m->worked = (Real){ (double)worked.us / 1e6, true };
         }
         bool is_unknown = c->mode == MODE_LIVE && c->state == CASE_OPEN && !c->measure.is_told &&
                           !wall_is_set(c->first_contact_at);
-        return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(w, c, event) : 0;
+        return is_unknown && event->kind != EVENT_FLAGGED ? delay_measure(tx, c, event) : 0;
 }
 
-int work_second_score(Work *w, const Answer *answer)
+int second_score_record(Txn *tx, const Answer *answer)
 {
         Response *r = answer->response;
         const SecondScore second = { measure_score(r), r->submitted };
         if (!second.score.is_known || answer->is_repeated || answer->is_change || answer->is_drill)
                 return 0;
-        return store_second_score(w->store, r->source->name, response_text(r, FIELD_CUSTOMER),
-                                  wall_sub(r->submitted, w->config->reports.second_score), &second);
+        return store_second_score(tx->store, r->source->name, response_text(r, FIELD_CUSTOMER),
+                                  wall_sub(r->submitted, tx->config->reports.second_score), &second);
 }

@@ -9,22 +9,22 @@ static bool is_told_of(const Subject *s)
         return !case_mode_tells_nobody(s->c.mode);
 }
 
-static Party actor_or_owner(const Work *w, const Subject *s, const Act *act)
+static Party actor_or_owner(const Txn *tx, const Subject *s, const Act *act)
 {
-        Party actor = roster_party(&w->config->roster, act->by, w->now);
+        Party actor = roster_party(&tx->config->roster, act->by, tx->now);
         return party_is_somebody(actor) ? actor : s->scene.owner;
 }
 
 /* False: refused. */
-static bool due_is_ahead(const Work *w, Act *act, CaseEvent *event)
+static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
 {
         event->due_at = act->due;
         if (!wall_is_set(act->due))
-                return act_refuse(w->batch, act, "it takes a time: when it is to be") != 0;
-        if (act->due.us <= w->now.us)
-                return act_refuse(w->batch, act, PHRASE("this time has passed")) != 0;
-        if (act->due.us > wall_add(w->now, AHEAD_MAX).us)
-                return act_refuse(w->batch, act, PHRASE("this time is more than a year ahead")) != 0;
+                return act_refuse(tx->batch, act, "it takes a time: when it is to be") != 0;
+        if (act->due.us <= tx->now.us)
+                return act_refuse(tx->batch, act, PHRASE("this time has passed")) != 0;
+        if (act->due.us > wall_add(tx->now, AHEAD_MAX).us)
+                return act_refuse(tx->batch, act, PHRASE("this time is more than a year ahead")) != 0;
         return true;
 }
 
@@ -39,67 +39,67 @@ static bool has_planned(const Case *c)
 }
 
 /* Whoever means to call at three need not be reminded before; once, and not beyond the promise. */
-int resolve_plan(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_plan(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        if (!due_is_ahead(w, act, event) || !is_told_of(s))
+        if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
         if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE && !has_planned(&s->c)) {
                 WallTime until = wall_earlier(act->due, s->c.window_ends_at);
-                event_steps(event, ladder_hold_reminders(&s->scene, &s->c, until, w->arena));
+                event_steps(event, ladder_hold_reminders(&s->scene, &s->c, until, tx->arena));
         }
-        follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(w, s, act)), act->due, w->arena, event);
+        follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(tx, s, act)), act->due, tx->arena, event);
         return 0;
 }
 
 /* The customer expects them then: the ladder goes on if nobody has said by then that they met. */
-int resolve_appointment(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        if (!due_is_ahead(w, act, event) || !is_told_of(s))
+        if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
         if (s->c.state == CASE_OPEN && !ladder_allows_appointment(&s->scene, act->due))
-                return act_refuse(w->batch, act, "the customer would wait too long: an appointment is within " TEXT_F,
-                                  TEXT_ARG(delay_text(w->arena, s->policy->appointment_within)));
+                return act_refuse(tx->batch, act, "the customer would wait too long: an appointment is within " TEXT_F,
+                                  TEXT_ARG(delay_text(tx->arena, s->policy->appointment_within)));
         if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE) {
                 LadderScene then = s->scene;
                 then.now = act->due;
                 event->paused_until = ladder_pause_end(&then);
-                event_steps(event, ladder_pause(&s->scene, &s->c, event->paused_until, w->arena));
+                event_steps(event, ladder_pause(&s->scene, &s->c, event->paused_until, tx->arena));
         }
-        follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(w, s, act)), act->due, w->arena, event);
+        follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(tx, s, act)), act->due, tx->arena, event);
         return 0;
 }
 
 /* ---- promises ---------------------------------------------------------------------------------------------------- */
 
-static int promise(Work *w, Subject *s, Act *act, Party keeper, CaseEvent *event)
+static int promise(Txn *tx, Subject *s, Act *act, Party keeper, CaseEvent *event)
 {
         bool is_new_to_them = !text_equal(party_id(keeper), act->by);
         if (text_trim(act->note).len == 0)
-                return act_refuse(w->batch, act, "it takes the words: what was promised");
+                return act_refuse(tx->batch, act, "it takes the words: what was promised");
         if (s->c.follow_ups.count >= FOLLOW_UPS_MAX)
-                return act_refuse(w->batch, act, "%d promises of this case are open already", (int)FOLLOW_UPS_MAX);
+                return act_refuse(tx->batch, act, "%d promises of this case are open already", (int)FOLLOW_UPS_MAX);
         event->keeper = party_id(keeper);
-        if (due_is_ahead(w, act, event) && is_told_of(s))
-                follow_up_commitment(&s->scene, &s->c, keeper, is_new_to_them, w->arena, event);
+        if (due_is_ahead(tx, act, event) && is_told_of(s))
+                follow_up_commitment(&s->scene, &s->c, keeper, is_new_to_them, tx->arena, event);
         return 0;
 }
 
-int resolve_commit(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_commit(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        return promise(w, s, act, actor_or_owner(w, s, act), event);
+        return promise(tx, s, act, actor_or_owner(tx, s, act), event);
 }
 
-int resolve_refer(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_refer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        Party keeper = roster_party(&w->config->roster, act->to, w->now);
-        return party_is_somebody(keeper) ? promise(w, s, act, keeper, event) : act_refuse_stranger(w, act, act->to);
+        Party keeper = roster_party(&tx->config->roster, act->to, tx->now);
+        return party_is_somebody(keeper) ? promise(tx, s, act, keeper, event) : act_refuse_stranger(tx, act, act->to);
 }
 
 /* The one that is meant; NULL: refused. */
-static const FollowUp *promise_choose(Work *w, const Case *c, Act *act)
+static const FollowUp *promise_choose(Txn *tx, const Case *c, Act *act)
 {
         const FollowUp *found = NULL;
-        Buffer open = buffer_in(w->batch->arena);
+        Buffer open = buffer_in(tx->batch->arena);
         int count = 0;
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
@@ -110,32 +110,32 @@ static const FollowUp *promise_choose(Work *w, const Case *c, Act *act)
                             TEXT_ARG(f->what));
         }
         if (count > 1)
-                act_refuse(w->batch, act, "several promises are open. Say which: " TEXT_F,
+                act_refuse(tx->batch, act, "several promises are open. Say which: " TEXT_F,
                            TEXT_ARG(buffer_text(&open)));
         else if (!found)
-                act_refuse(w->batch, act, PHRASE("no such promise is open"));
+                act_refuse(tx->batch, act, PHRASE("no such promise is open"));
         return count == 1 ? found : NULL;
 }
 
 /* The owner, and whoever had it to do, but for who says it. */
-static StepList tells_of_promise(Work *w, const Subject *s, const Act *act, const FollowUp *f)
+static StepList tells_of_promise(Txn *tx, const Subject *s, const Act *act, const FollowUp *f)
 {
-        StepList tells = ladder_tell_owner(&s->scene, MESSAGE_COMMITMENT_SETTLED, w->arena);
-        steps_append(&tells, ladder_tell(&s->scene, f->who, RECIPIENT_PERSON, MESSAGE_COMMITMENT_SETTLED, w->arena),
-                     w->arena);
+        StepList tells = ladder_tell_owner(&s->scene, MESSAGE_COMMITMENT_SETTLED, tx->arena);
+        steps_append(&tells, ladder_tell(&s->scene, f->who, RECIPIENT_PERSON, MESSAGE_COMMITMENT_SETTLED, tx->arena),
+                     tx->arena);
         for (size_t i = 0; i < tells.count; i++)
                 tells.items[i].occurrence = f->number;
         return steps_without(tells, act->by);
 }
 
-int resolve_kept(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_kept(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        const FollowUp *f = promise_choose(w, &s->c, act);
+        const FollowUp *f = promise_choose(tx, &s->c, act);
         if (!f)
                 return 0;
         event->keeps = f->number;
-        follow_up_end(f, w->arena, event);
-        event->tells = tells_of_promise(w, s, act, f);
+        follow_up_end(f, tx->arena, event);
+        event->tells = tells_of_promise(tx, s, act, f);
         subject_say(s, PHRASE("Done, says %who%: %what%"), act->by, f->what);
         return 0;
 }
@@ -143,34 +143,34 @@ int resolve_kept(Work *w, Subject *s, Act *act, CaseEvent *event)
 /* ---- help, and "not mine" ---------------------------------------------------------------------------------------- */
 
 /* Who asks is not whom they ask: a manager's plea goes to who is above them. */
-int resolve_escalate(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
-                return act_refuse(w->batch, act, "it takes a reason: what they can help with");
+                return act_refuse(tx->batch, act, "it takes a reason: what they can help with");
         if (case_mode_tells_nobody(s->c.mode))
-                return act_refuse(w->batch, act, "it is a shadow case: nobody is told of it");
-        event->tells = ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, w->arena);
+                return act_refuse(tx->batch, act, "it is a shadow case: nobody is told of it");
+        event->tells = ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, tx->arena);
         if (event->tells.count > 0 && text_equal(event->tells.items[0].recipient, act->by)) {
                 LadderScene theirs = s->scene;
-                theirs.owner = actor_or_owner(w, s, act);
-                event->tells = ladder_tell_above(&theirs, MESSAGE_HELP_NEEDED, w->arena);
+                theirs.owner = actor_or_owner(tx, s, act);
+                event->tells = ladder_tell_above(&theirs, MESSAGE_HELP_NEEDED, tx->arena);
         }
         if (event->tells.count == 0)
-                return act_refuse(w->batch, act, PHRASE("nobody is above them who could help"));
+                return act_refuse(tx->batch, act, PHRASE("nobody is above them who could help"));
         subject_say(s, PHRASE("%who% asks: %what%"), act->by, act->note);
         return 0;
 }
 
-int work_next_owner(Work *w, Subject *s, Party *ret)
+int owner_next(Txn *tx, Subject *s, Party *ret)
 {
         EventRow *events;
-        RouteTable rest = w->config->routes;
-        const Staff staff = work_staff(w);
-        int count = store_events(w->store, s->c.number, PAGE_ALL, w->arena, &events);
-        *ret = work_catch_all(w);
+        RouteTable rest = tx->config->routes;
+        const Staff staff = txn_staff(tx);
+        int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
+        *ret = txn_catch_all(tx);
         while (count >= 0 && s->response && rest.count > 0) {
                 Routed routed;
-                route_resolve(&rest, &w->config->roster, s->response, w->now, w->arena, &routed);
+                route_resolve(&rest, &tx->config->roster, s->response, tx->now, tx->arena, &routed);
                 if (!routed.is_catch_all && staff_is_free(&staff, routed.owner) &&
                     !events_name_owner(events, count, party_id(routed.owner))) {
                         *ret = routed.owner;

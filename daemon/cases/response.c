@@ -1,18 +1,18 @@
-/* answer.c - a flagged response becomes a case, joins one, or opens one again. */
+/* response.c - a flagged response becomes a case, joins one, or opens one again. */
 #include <errno.h>
 
+#include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
-#include "jobs/retention.h"
+#include "classify/judge.h"
 #include "store/id.h"
-#include "turn/judge.h"
 
-static bool is_joinable(const Work *w, const Case *c, const Policy *of_case)
+static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 {
         if (c->state != CASE_CLOSED)
                 return true;
-        return of_case && w->now.us < wall_add(c->closed_at, of_case->reopens).us;
+        return of_case && tx->now.us < wall_add(c->closed_at, of_case->reopens).us;
 }
 
 /* A case that was settled opens again only to alert. An answer that is too old for that would vanish in it, and gets a
@@ -25,25 +25,25 @@ static bool is_too_old_to_open_again(const Answer *answer, const Case *c)
 
 /* The customer's newest case and its policy. One that joins nothing was opened beside whatever there was: behind it an
  * older case may still be open. */
-static int case_of_customer(Work *w, Text source, Text customer, Case *ret, const Policy **ret_policy)
+static int case_of_customer(Txn *tx, Text source, Text customer, Case *ret, const Policy **ret_policy)
 {
-        int r = store_case_of_customer(w->store, source, customer, w->arena, ret);
+        int r = store_case_of_customer(tx->store, source, customer, tx->arena, ret);
         if (r < 0)
                 return r;
-        *ret_policy = work_policy(w, ret->policy_name, ret->policy_version);
+        *ret_policy = txn_policy(tx, ret->policy_name, ret->policy_version);
         if (ret->state == CASE_OPEN || !*ret_policy || (*ret_policy)->joins)
                 return 0;
         Case older;
-        r = store_case_not_closed_of_customer(w->store, source, customer, w->arena, &older);
+        r = store_case_not_closed_of_customer(tx->store, source, customer, tx->arena, &older);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         *ret = older;
-        *ret_policy = work_policy(w, older.policy_name, older.policy_version);
+        *ret_policy = txn_policy(tx, older.policy_name, older.policy_version);
         return 0;
 }
 
 /* The customer's case that this answer belongs to; else a new one. */
-static int case_find(Work *w, const Answer *answer, Subject *s)
+static int case_find(Txn *tx, const Answer *answer, Subject *s)
 {
         Response *r = answer->response;
         Text customer = response_text(r, FIELD_CUSTOMER);
@@ -53,10 +53,10 @@ static int case_find(Work *w, const Answer *answer, Subject *s)
                 return 0;
         Case found;
         const Policy *of_case;
-        int error = case_of_customer(w, r->source->name, customer, &found, &of_case);
+        int error = case_of_customer(tx, r->source->name, customer, &found, &of_case);
         if (error < 0)
                 return error == -ENOENT ? 0 : error;
-        if (!is_joinable(w, &found, of_case) || is_too_old_to_open_again(answer, &found))
+        if (!is_joinable(tx, &found, of_case) || is_too_old_to_open_again(answer, &found))
                 return 0;
         s->c = found;
         if (of_case)
@@ -79,9 +79,9 @@ static void trail_write(const Answer *answer, const Routed *routed, const Policy
         json_close(&w, '}');
 }
 
-ResponseRow work_response_row(Work *w, Response *r)
+ResponseRow response_to_row(Txn *tx, Response *r)
 {
-        Buffer fields = buffer_in(w->arena);
+        Buffer fields = buffer_in(tx->arena);
         JsonWriter writer = json_writer(&fields);
         response_write_fields(r, &writer);
         return (ResponseRow){
@@ -89,7 +89,7 @@ ResponseRow work_response_row(Work *w, Response *r)
                 .id = r->id,
                 .place = r->place,
                 .submitted_at = r->submitted,
-                .recorded_at = w->now,
+                .recorded_at = tx->now,
                 .submitted_note = (int32_t)r->submitted_note,
                 .fields = buffer_text(&fields),
                 .traceparent = r->traceparent,
@@ -97,15 +97,15 @@ ResponseRow work_response_row(Work *w, Response *r)
 }
 
 /* 1: it is stored now; 0: it is a repetition. */
-static int response_store(Work *w, const Answer *answer, const Routed *routed, Subject *s)
+static int response_store(Txn *tx, const Answer *answer, const Routed *routed, Subject *s)
 {
-        ResponseRow row = answer->waited ? *answer->waited : work_response_row(w, answer->response);
-        Buffer trail = buffer_in(w->arena);
-        if (!w->batch->is_played)
+        ResponseRow row = answer->waited ? *answer->waited : response_to_row(tx, answer->response);
+        Buffer trail = buffer_in(tx->arena);
+        if (!tx->batch->is_played)
                 trail_write(answer, routed, s->policy, &trail);
         row.case_number = s->c.number;
         row.trail = buffer_text(&trail);
-        return store_response_add(w->store, &row);
+        return store_response_add(tx->store, &row);
 }
 
 static CaseMode answer_mode(const Answer *answer, const Routed *routed)
@@ -116,22 +116,22 @@ static CaseMode answer_mode(const Answer *answer, const Routed *routed)
 }
 
 /* Who has the case keeps it when it opens again, as long as they are there. */
-static Party owner_choose(const Work *w, const Subject *s, const Routed *routed)
+static Party owner_choose(const Txn *tx, const Subject *s, const Routed *routed)
 {
-        Party before = s->c.state == CASE_NEW ? (Party){ 0 } : roster_party(&w->config->roster, s->c.owner, w->now);
+        Party before = s->c.state == CASE_NEW ? (Party){ 0 } : roster_party(&tx->config->roster, s->c.owner, tx->now);
         return party_is_somebody(before) ? before : routed->owner;
 }
 
-static CaseEvent flagged_event(Work *w, const Answer *answer, const Subject *s, CaseMode mode, Party owner)
+static CaseEvent flagged_event(Txn *tx, const Answer *answer, const Subject *s, CaseMode mode, Party owner)
 {
         Response *r = answer->response;
-        CaseEvent e = { .kind = EVENT_FLAGGED, .engine = CASE_ENGINE, .at = w->now, .by = TEXT("survey") };
+        CaseEvent e = { .kind = EVENT_FLAGGED, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("survey") };
         e.response_id = r->id;
         e.source = r->source->name;
         e.is_drill = answer->is_drill;
         e.customer = e.is_drill ? TEXT_NONE : response_text(r, FIELD_CUSTOMER); /* no real answer finds it */
         e.territory = response_text(r, FIELD_TERRITORY);
-        e.account = w->config->links_cases && !e.is_drill ? response_account(r, w->arena) : 0;
+        e.account = tx->config->links_cases && !e.is_drill ? response_account(r, tx->arena) : 0;
         e.rule = answer->rule->name;
         e.case_id = s->c.state == CASE_NEW ? id_of_case(r->submitted, r->source->name, r->id) : s->c.id;
         e.mode = mode;
@@ -142,45 +142,45 @@ static CaseEvent flagged_event(Work *w, const Answer *answer, const Subject *s, 
         e.window_ends_at = wall_add(r->submitted, s->policy->window);
         e.owner = party_id(owner);
         e.owner_is_group = owner.group != NULL;
-        e.holds = work_holds(w);
+        e.holds = txn_clock_in_doubt(tx);
         return e;
 }
 
 /* What was given before the contact is told once an hour at most, or not at all: after it nothing waits. */
-static StepList news_resolve(Work *w, const Subject *s, CaseMode mode, Severity severity)
+static StepList news_resolve(Txn *tx, const Subject *s, CaseMode mode, Severity severity)
 {
         if (s->c.mode != MODE_LIVE || case_mode_tells_nobody(mode) || s->c.state == CASE_CLOSED)
                 return (StepList){ 0 };
-        StepList news = ladder_tell_news(&s->scene, &s->c, severity, w->arena);
-        bool is_too_late = s->c.state != CASE_OPEN && news.count > 0 && news.items[0].due_at.us > w->now.us;
+        StepList news = ladder_tell_news(&s->scene, &s->c, severity, tx->arena);
+        bool is_too_late = s->c.state != CASE_OPEN && news.count > 0 && news.items[0].due_at.us > tx->now.us;
         return is_too_late || (s->c.state != CASE_OPEN && mode == MODE_TOO_OLD) ? (StepList){ 0 } : news;
 }
 
-static void event_resolve(Work *w, const Subject *s, CaseMode mode, CaseEvent *event)
+static void event_resolve(Txn *tx, const Subject *s, CaseMode mode, CaseEvent *event)
 {
         bool starts = case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event->submitted_at);
         event->has_steps = starts;
         if (starts && mode == MODE_LIVE)
-                event->steps = ladder_plan(&s->scene, w->arena);
+                event->steps = ladder_plan(&s->scene, tx->arena);
         if (!starts) {
-                event->tells = news_resolve(w, s, mode, event->severity);
+                event->tells = news_resolve(tx, s, mode, event->severity);
                 event->owner = TEXT_NONE;
         }
 }
 
 /* An alert is not late by the time for which it was meant to wait. */
-static void alerts_excuse(const Work *w, const Answer *answer, StepList steps)
+static void alerts_excuse(const Txn *tx, const Answer *answer, StepList steps)
 {
-        Span waited = wall_since(w->now, answer->waited->recorded_at);
+        Span waited = wall_since(tx->now, answer->waited->recorded_at);
         waited.us = MIN_OF(waited.us, answer->source->settle_at_most.us);
         for (size_t i = 0; i < steps.count; i++)
-                if (steps.items[i].message == MESSAGE_ALERT && wall_before(steps.items[i].due_at, w->now))
-                        steps.items[i].due_at = wall_earlier(wall_add(steps.items[i].due_at, waited), w->now);
+                if (steps.items[i].message == MESSAGE_ALERT && wall_before(steps.items[i].due_at, tx->now))
+                        steps.items[i].due_at = wall_earlier(wall_add(steps.items[i].due_at, waited), tx->now);
 }
 
 /* In quarantine no ladder starts. A case that is settled stays so, and its owner hears of the answer; a new one is
  * closed at once, which tells them, too. */
-static int quarantine_resolve(Work *w, const Subject *s, CaseEvent *event)
+static int quarantine_resolve(Txn *tx, const Subject *s, CaseEvent *event)
 {
         if (event->reached_in == 0)
                 return 0;
@@ -189,13 +189,13 @@ static int quarantine_resolve(Work *w, const Subject *s, CaseEvent *event)
                 return 0;
         event->has_steps = false;
         event->owner = TEXT_NONE;
-        int r = work_postscript(w, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
+        int r = case_postscript(tx, s, MESSAGE_NO_SECOND_CALL, false, &event->tells);
         for (size_t i = 0; i < event->tells.count; i++)
                 event->tells.items[i].occurrence = 1;
         return r;
 }
 
-static void answer_count(TurnFigures *figures, CaseState before, bool starts, const CaseOutcome *outcome,
+static void answer_count(BatchCounts *figures, CaseState before, bool starts, const CaseOutcome *outcome,
                          bool is_too_old)
 {
         if (before == CASE_NEW)
@@ -209,122 +209,122 @@ static void answer_count(TurnFigures *figures, CaseState before, bool starts, co
         must(outcome->is_recorded); /* a flagged response always changes its case */
 }
 
-static int answer_case(Work *w, Answer *answer, const Routed *routed, Subject *s)
+static int answer_case(Txn *tx, Answer *answer, const Routed *routed, Subject *s)
 {
         CaseState before = s->c.state;
         CaseMode mode = answer_mode(answer, routed);
-        Party owner = owner_choose(w, s, routed);
-        CaseEvent event = flagged_event(w, answer, s, mode, owner);
+        Party owner = owner_choose(tx, s, routed);
+        CaseEvent event = flagged_event(tx, answer, s, mode, owner);
         bool waits = false,
              alerts = mode == MODE_LIVE && case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at);
-        int r = alerts ? work_reached_in(w, event.customer, event.severity, &event.reached_in) : 0;
+        int r = alerts ? cooldown_find_contact(tx, event.customer, event.severity, &event.reached_in) : 0;
         alerts &= event.reached_in == 0;
         if (r >= 0 && alerts)
-                r = work_share(w, &owner, &event);
+                r = owner_choose_member(tx, &owner, &event);
         if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill)
-                r = work_budget(w, &owner, &event, &waits);
+                r = owner_apply_budget(tx, &owner, &event, &waits);
         if (r < 0)
                 return r;
-        subject_scene(w, s, owner);
+        subject_scene(tx, s, owner);
         s->scene.inform = routed->inform;
         s->scene.inform_count = routed->inform_count;
         if (case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at)) {
                 s->scene.submitted_at = event.submitted_at;
                 s->scene.window_ends_at = event.window_ends_at;
         }
-        event_resolve(w, s, mode, &event);
+        event_resolve(tx, s, mode, &event);
         if (waits)
                 ladder_delay_alert(&s->scene, event.steps,
-                                   zone_day_begins(party_zone(owner), zone_day(party_zone(owner), w->now) + 1));
+                                   zone_day_begins(party_zone(owner), zone_day(party_zone(owner), tx->now) + 1));
         if (answer->waited)
-                alerts_excuse(w, answer, event.steps);
+                alerts_excuse(tx, answer, event.steps);
         CaseOutcome outcome;
-        r = quarantine_resolve(w, s, &event);
+        r = quarantine_resolve(tx, s, &event);
         if (r >= 0)
-                r = work_decide(w, s, &event, &outcome);
+                r = case_apply(tx, s, &event, &outcome);
         if (r >= 0 && event.reached_in != 0 && event.has_steps)
-                r = work_spare(w, s, event.reached_in);
+                r = cooldown_close(tx, s, event.reached_in);
         if (r >= 0)
-                r = work_follow_begin(w, s, &event, routed->owner);
+                r = cohort_add(tx, s, &event, routed->owner);
         answer->opened = before == CASE_NEW;
         if (r >= 0 && !answer->is_drill)
-                answer_count(&w->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);
+                answer_count(&tx->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);
         return r;
 }
 
 /* Nobody can be called. Neither words nor name are kept, nor that it was read: once it is seen where the customer
  * stands in the message, the same answer is judged anew. */
-static int anonymous_count(Work *w, Answer *answer)
+static int anonymous_count(Txn *tx, Answer *answer)
 {
         const Territory *row =
-                roster_territory(&w->config->roster, response_text(answer->response, FIELD_TERRITORY), w->now);
+                roster_territory(&tx->config->roster, response_text(answer->response, FIELD_TERRITORY), tx->now);
         answer->is_anonymous = true;
         if (answer->is_again) /* counted when it was read */
                 return 0;
-        if (answer_is_complete(answer->response, w->arena) == TRUTH_FALSE) /* not once a page */
+        if (answer_is_complete(answer->response, tx->arena) == TRUTH_FALSE) /* not once a page */
                 return 0;
-        w->batch->figures.anonymous++;
-        return store_anonymous_add(w->store, answer->source->name, row ? row->pattern : TEXT_NONE, w->now);
+        tx->batch->figures.anonymous++;
+        return store_anonymous_add(tx->store, answer->source->name, row ? row->pattern : TEXT_NONE, tx->now);
 }
 
-int work_repeat(Work *w, Answer *answer)
+int response_skip_duplicate(Txn *tx, Answer *answer)
 {
         answer->is_repeated = true;
-        w->batch->figures.repeated++;
+        tx->batch->figures.repeated++;
         return 0;
 }
 
-int work_answer(Work *w, Answer *answer)
+int case_on_response(Txn *tx, Answer *answer)
 {
         Response *r = answer->response;
         Subject s = { .memory = answer->memory, .response = r };
         Routed routed;
         if (answer_is_anonymous(r))
-                return anonymous_count(w, answer);
-        int forgotten = work_answer_is_forgotten(w, r);
+                return anonymous_count(tx, answer);
+        int forgotten = response_is_erased(tx, r);
         if (forgotten != 0)
-                return forgotten < 0 ? forgotten : work_repeat(w, answer);
-        answer->is_too_old &= !work_holds(w); /* by a clock that may be wrong nobody is left unalerted */
-        route_resolve(&w->config->routes, &w->config->roster, r, w->now, w->arena, &routed);
-        int error = case_find(w, answer, &s);
+                return forgotten < 0 ? forgotten : response_skip_duplicate(tx, answer);
+        answer->is_too_old &= !txn_clock_in_doubt(tx); /* by a clock that may be wrong nobody is left unalerted */
+        route_resolve(&tx->config->routes, &tx->config->roster, r, tx->now, tx->arena, &routed);
+        int error = case_find(tx, answer, &s);
         if (error < 0)
                 return error;
         if (s.c.state == CASE_NEW)
-                error = store_case_next(w->store, &s.c.number);
-        int is_new = error < 0 ? error : response_store(w, answer, &routed, &s);
+                error = store_case_next(tx->store, &s.c.number);
+        int is_new = error < 0 ? error : response_store(tx, answer, &routed, &s);
         if (is_new > 0)
-                return answer_case(w, answer, &routed, &s);
-        return is_new < 0 ? is_new : work_repeat(w, answer);
+                return answer_case(tx, answer, &routed, &s);
+        return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
 }
 
-int work_letters_trim(Work *w)
+int dead_letters_trim(Txn *tx)
 {
         int64_t lost = 0;
-        int r = store_dead_letters_trim(w->store, w->config->dead_letter_bytes_max, !w->config->pauses_for_dead_letters,
-                                        &lost);
-        w->batch->figures.dead_dropped += lost;
+        int r = store_dead_letters_trim(tx->store, tx->config->dead_letter_bytes_max,
+                                        !tx->config->pauses_for_dead_letters, &lost);
+        tx->batch->figures.dead_dropped += lost;
         return r;
 }
 
-int work_dead(Work *w, DeadLetterRow *row)
+int dead_letter_record(Txn *tx, DeadLetterRow *row)
 {
         DeadLetterRow numbered = *row;
-        numbered.recorded_at = w->now;
-        int r = work_letter_is_forgotten(w, row);
+        numbered.recorded_at = tx->now;
+        int r = dead_letter_is_erased(tx, row);
         if (r > 0)
-                dead_letter_erase(&numbered, w->arena);
-        numbered.state = r == 0 && w->config->kafka.dead_letters.data ? DEAD_LETTER_PENDING : DEAD_LETTER_KEPT;
+                dead_letter_erase(&numbered, tx->arena);
+        numbered.state = r == 0 && tx->config->kafka.dead_letters.data ? DEAD_LETTER_PENDING : DEAD_LETTER_KEPT;
         if (r >= 0)
-                r = store_dead_letter_add(w->store, &numbered);
+                r = store_dead_letter_add(tx->store, &numbered);
         if (r <= 0)
                 return r;
-        w->batch->figures.dead++;
+        tx->batch->figures.dead++;
         if (numbered.state == DEAD_LETTER_PENDING) {
-                Batch *batch = w->batch;
+                Batch *batch = tx->batch;
                 if (!batch->letters)
                         batch->letters = arena_array(batch->arena, DeadLetterRow, batch->input_count);
                 batch->letters[batch->letter_count++] = numbered;
         }
-        w->has_letters = true;
+        tx->effects.has_dead_letters = true;
         return 0;
 }

@@ -1,6 +1,6 @@
 /* thanks.c - a promoter has no case, no window and no ladder: only a place on the weekly list of who would own their case. */
+#include "cases/erasure.h"
 #include "cases/inputs.h"
-#include "jobs/retention.h"
 #include "outbox/outbox.h"
 
 enum {
@@ -10,36 +10,36 @@ enum {
 };
 
 /* Nobody can claim it, so of a group it goes to one. NULL: nobody is there. */
-static const Person *thanker_choose(const Work *w, Party owner, int64_t number)
+static const Person *thanker_choose(const Txn *tx, Party owner, int64_t number)
 {
         const Person *person = owner.person;
         for (size_t i = 0; !person && i < owner.group->member_count; i++)
-                person = roster_person(&w->config->roster,
-                                       owner.group->members[((size_t)number + i) % owner.group->member_count], w->now);
+                person = roster_person(&tx->config->roster,
+                                       owner.group->members[((size_t)number + i) % owner.group->member_count], tx->now);
         return person;
 }
 
 /* 1: it is stored now; 0: this customer is there already. */
-static int promoter_store(Work *w, Response *r, int64_t number)
+static int promoter_store(Txn *tx, Response *r, int64_t number)
 {
-        PromoterRow row = { .answer = work_response_row(w, r), .customer = response_text(r, FIELD_CUSTOMER) };
+        PromoterRow row = { .answer = response_to_row(tx, r), .customer = response_text(r, FIELD_CUSTOMER) };
         row.answer.row = number;
-        return store_promoter_add(w->store, &row, wall_sub(w->now, span_times(SPAN_DAY, KEPT_DAYS)));
+        return store_promoter_add(tx->store, &row, wall_sub(tx->now, span_times(SPAN_DAY, KEPT_DAYS)));
 }
 
-int work_promoter(Work *w, Answer *answer)
+int promoter_record(Txn *tx, Answer *answer)
 {
         Subject s = { .memory = answer->memory, .response = answer->response };
         Routed routed;
         int64_t last;
-        if (wall_since(w->now, s.response->submitted).us > span_times(SPAN_DAY, FRESH_DAYS).us)
+        if (wall_since(tx->now, s.response->submitted).us > span_times(SPAN_DAY, FRESH_DAYS).us)
                 return 0;
-        int r = work_answer_is_forgotten(w, s.response);
+        int r = response_is_erased(tx, s.response);
         if (r != 0)
                 return MIN_OF(r, 0);
-        route_resolve(&w->config->routes, &w->config->roster, s.response, w->now, w->arena, &routed);
-        r = store_delivery_last(w->store, &last);
-        const Person *reader = r < 0 || routed.is_shadow ? NULL : thanker_choose(w, routed.owner, last);
+        route_resolve(&tx->config->routes, &tx->config->roster, s.response, tx->now, tx->arena, &routed);
+        r = store_delivery_last(tx->store, &last);
+        const Person *reader = r < 0 || routed.is_shadow ? NULL : thanker_choose(tx, routed.owner, last);
         if (!reader)
                 return r;
         const Delivery told = {
@@ -48,8 +48,8 @@ int work_promoter(Work *w, Answer *answer)
                 .recipient = reader->id,
                 .why = RECIPIENT_OWNER,
                 .message = MESSAGE_THANKS,
-                .due_at = w->now,
+                .due_at = tx->now,
         };
-        r = promoter_store(w, s.response, told.occurrence);
-        return r <= 0 ? r : work_tell(w, &s, NULL, &told);
+        r = promoter_store(tx, s.response, told.occurrence);
+        return r <= 0 ? r : outbox_enqueue(tx, &s, NULL, &told);
 }

@@ -9,6 +9,7 @@
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
+#include "outbox/state.h"
 
 enum {
         MESSAGES_LOOKED_AT = 512, /* the newest of the case */
@@ -54,34 +55,34 @@ static int32_t act_last(const Past *p, const Act *act, int32_t up_to)
 }
 
 /* Said twice, undo does not take back another act unasked: that one has to be named. */
-static int refuse_undone(const Work *w, const Past *p, Act *act, int32_t number)
+static int refuse_undone(const Txn *tx, const Past *p, Act *act, int32_t number)
 {
         int32_t i = act_last(p, act, number - 1);
         while (i > 0 && (past_event(p, i)->kind == EVENT_UNDO || undone_by(p, i) > 0))
                 i = act_last(p, act, i - 1);
         if (i == 0)
-                return act_refuse(w->batch, act, PHRASE("that was taken back already"));
-        return act_refuse(w->batch, act, "that was taken back already. --event %d takes back the %s before it", i,
+                return act_refuse(tx->batch, act, PHRASE("that was taken back already"));
+        return act_refuse(tx->batch, act, "that was taken back already. --event %d takes back the %s before it", i,
                           event_kind_text(past_event(p, i)->kind));
 }
 
 /* *ret 0: refused. */
-static int act_choose(const Work *w, const Past *p, Act *act, int32_t *ret)
+static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
 {
         bool is_administrator = text_is(act->by, "administrator");
         int64_t number = act->event > 0 ? act->event : act_last(p, act, p->count);
         *ret = 0;
         if (number == 0)
-                return act_refuse(w->batch, act, "there is nothing that " TEXT_F " has done with it",
+                return act_refuse(tx->batch, act, "there is nothing that " TEXT_F " has done with it",
                                   TEXT_ARG(act->by));
         if (number > p->count || !is_of_a_person(past_event(p, (int32_t)number)))
-                return act_refuse(w->batch, act, "event %lld is nothing that a person has done", (long long)number);
+                return act_refuse(tx->batch, act, "event %lld is nothing that a person has done", (long long)number);
         const CaseEvent *e = past_event(p, (int32_t)number);
         if (e->kind == EVENT_UNDO || undone_by(p, (int32_t)number) > 0)
-                return refuse_undone(w, p, act, (int32_t)number);
+                return refuse_undone(tx, p, act, (int32_t)number);
         WallTime until = wall_add(e->at, span_times(SPAN_MINUTE, UNDO_MINUTES));
-        if (!is_administrator && (!text_equal(e->by, act->by) || w->now.us >= until.us))
-                return act_refuse(w->batch, act,
+        if (!is_administrator && (!text_equal(e->by, act->by) || tx->now.us >= until.us))
+                return act_refuse(tx->batch, act,
                                   "the %s was told by " TEXT_F
                                   ", who can take it back for %d minutes; then an administrator can",
                                   event_kind_text(e->kind), TEXT_ARG(e->by), UNDO_MINUTES);
@@ -101,7 +102,7 @@ static bool is_left_out(const Past *p, int32_t sequence, int32_t undone)
 
 /* *ret_before: as it was when the act was told. What somebody did because of it, such as closing a case whose customer
  * had not been reached after all, falls with it. */
-static void case_without(const Work *w, const Past *p, int32_t undone, int64_t number, Case *ret_before, Case *ret)
+static void case_without(const Txn *tx, const Past *p, int32_t undone, int64_t number, Case *ret_before, Case *ret)
 {
         Case c = { 0 };
         c.number = number;
@@ -116,7 +117,7 @@ static void case_without(const Work *w, const Past *p, int32_t undone, int64_t n
                         e.tells = (StepList){ 0 }; /* its owner has heard of it, and it starts no ladder */
                 else if (i > undone && e.kind == EVENT_FLAGGED)
                         e.has_steps = case_starts_ladder(&c, EVENT_FLAGGED, e.mode, e.submitted_at);
-                case_step(&c, &e, w->arena, &outcome);
+                case_step(&c, &e, tx->arena, &outcome);
                 c = outcome.next;
         }
         *ret = c;
@@ -181,35 +182,35 @@ static bool ladder_has_moved(const Past *p, int32_t undone)
 }
 
 /* Who has the case then; somebody who has left meanwhile is followed at once. */
-static Party owner_then(Work *w, Subject *s, const Case *back, CaseEvent *event)
+static Party owner_then(Txn *tx, Subject *s, const Case *back, CaseEvent *event)
 {
-        return work_cover(w,
-                          work_owner_is_gone(w, back->owner) ? work_successor(w, s)
-                                                             : roster_party(&w->config->roster, back->owner, w->now),
-                          event);
+        return owner_cover(tx,
+                           owner_is_gone(tx, back->owner) ? owner_successor(tx, s)
+                                                          : roster_party(&tx->config->roster, back->owner, tx->now),
+                           event);
 }
 
-static int ladder_resume(Work *w, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
+static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, const Case *before, CaseEvent *event)
 {
         const Case *back = event->back;
         event->cover = back->cover;
-        Party owner = owner_then(w, s, back, event);
+        Party owner = owner_then(tx, s, back, event);
         AlertState alert;
         Text had = s->c.owner;
-        int r = work_alert(w, before, &alert, &event->told_at);
+        int r = case_alert_state(tx, before, &alert, &event->told_at);
         if (r < 0)
                 return r;
         if (back->mode != MODE_LIVE)
                 return 0;
         Case waiting = ladder_has_moved(p, event->undoes) ? s->c : *back;
         waiting.paused_until = back->paused_until;
-        steps_append(&waiting.steps, steps_stopped(m, waiting.epoch, past_event(p, event->undoes)->at, w->arena),
-                     w->arena);
-        subject_scene(w, s, owner);
+        steps_append(&waiting.steps, steps_stopped(m, waiting.epoch, past_event(p, event->undoes)->at, tx->arena),
+                     tx->arena);
+        subject_scene(tx, s, owner);
         s->scene.submitted_at = back->submitted_at;
         s->scene.window_ends_at = back->window_ends_at;
-        StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, w->arena)
-                                                 : ladder_plan(&s->scene, w->arena);
+        StepList steps = waiting.steps.count > 0 ? ladder_retarget(&s->scene, &waiting, true, tx->arena)
+                                                 : ladder_plan(&s->scene, tx->arena);
         bool knows =
                 alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
         if (knows)
@@ -230,9 +231,9 @@ static bool is_told(const StepList *list, Text recipient, WallTime by)
         return false;
 }
 
-static bool has_heard(Work *w, const Delivery *row, int32_t sequence)
+static bool has_heard(Txn *tx, const Delivery *row, int32_t sequence)
 {
-        bool is_out = row->state == DELIVERY_PENDING && work_is_out(w, row->row);
+        bool is_out = row->state == DELIVERY_PENDING && outbox_is_in_flight(tx, row->row);
         bool is_of_it = row->rung == -sequence || (is_of_commitment(row->message) && row->occurrence == sequence);
         return is_of_it && (row->state == DELIVERY_ACCEPTED || is_out);
 }
@@ -254,20 +255,20 @@ static Message message_of_undo(const CaseEvent *undone, const Case *back)
 
 /* The owner, and whoever has heard of the act, hear that it was not so; but not who takes it back, nor whom the ladder
  * tells something now anyway. */
-static StepList tells_of_undo(Work *w, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event,
+static StepList tells_of_undo(Txn *tx, const Subject *s, const Messages *m, const Act *act, const CaseEvent *event,
                               const CaseEvent *undone)
 {
         Message message = message_of_undo(undone, event->back);
         StepList tells = { 0 },
-                 all = is_beside_ladder(undone) ? tells : ladder_tell_owner(&s->scene, message, w->arena);
+                 all = is_beside_ladder(undone) ? tells : ladder_tell_owner(&s->scene, message, tx->arena);
         for (const Delivery *row = m->rows; row < m->rows + m->count; row++)
-                if (has_heard(w, row, event->undoes))
-                        steps_append(&all, ladder_tell(&s->scene, row->recipient, row->why, message, w->arena),
-                                     w->arena);
-        tells.items = arena_array(w->arena, Step, all.count + 1);
+                if (has_heard(tx, row, event->undoes))
+                        steps_append(&all, ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena),
+                                     tx->arena);
+        tells.items = arena_array(tx->arena, Step, all.count + 1);
         for (size_t i = 0; i < all.count; i++)
                 if (!text_equal(all.items[i].recipient, act->by) &&
-                    !is_told(&event->steps, all.items[i].recipient, w->now) &&
+                    !is_told(&event->steps, all.items[i].recipient, tx->now) &&
                     !is_told(&tells, all.items[i].recipient, WALL_NEVER))
                         tells.items[tells.count++] = all.items[i];
         return tells;
@@ -302,42 +303,42 @@ static void standing_find(const Past *p, const Case *back, int32_t undone, Arena
                 }
 }
 
-int resolve_undo(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (s->c.sequence > EVENTS_MAX)
-                return act_refuse(w->batch, act,
+                return act_refuse(tx->batch, act,
                                   "too much has happened with it to go through once more; reopen lets it go on");
-        Case before, *back = arena_new_of(w->arena, Case);
+        Case before, *back = arena_new_of(tx->arena, Case);
         EventRow *events;
         Delivery *messages;
         const DeliveryFilter filter = { .case_number = act->case_number, .limit = MESSAGES_LOOKED_AT };
-        int event_count = store_events(w->store, act->case_number, PAGE_ALL, w->arena, &events);
-        int message_count = event_count < 0 ? event_count : store_deliveries(w->store, &filter, w->arena, &messages);
+        int event_count = store_events(tx->store, act->case_number, PAGE_ALL, tx->arena, &events);
+        int message_count = event_count < 0 ? event_count : store_deliveries(tx->store, &filter, tx->arena, &messages);
         if (message_count < 0)
                 return message_count;
         must(event_count == s->c.sequence);
         const Past past = { events, event_count };
         const Messages m = { messages, (size_t)message_count };
-        int r = act_choose(w, &past, act, &event->undoes);
+        int r = act_choose(tx, &past, act, &event->undoes);
         if (r < 0 || act->reason)
                 return r;
-        case_without(w, &past, event->undoes, act->case_number, &before, back);
+        case_without(tx, &past, event->undoes, act->case_number, &before, back);
         const CaseEvent *undone = past_event(&past, event->undoes);
-        standing_find(&past, back, event->undoes, w->batch->arena, act);
+        standing_find(&past, back, event->undoes, tx->batch->arena, act);
         bool was_open = s->c.state == CASE_OPEN;
         LadderScene now = s->scene;
         event->back = back;
-        follow_ups_restore(s->c.follow_ups, back->follow_ups, w->arena, event);
+        follow_ups_restore(s->c.follow_ups, back->follow_ups, tx->arena, event);
         event->owner = back->owner;
         event->owner_is_group = back->owner_is_group;
         if (back->state == CASE_OPEN)
-                r = ladder_resume(w, s, &past, &m, &before, event);
+                r = ladder_resume(tx, s, &past, &m, &before, event);
         if (r < 0 || back->mode != MODE_LIVE)
                 return r;
         if (back->state == CASE_OPEN && (undone->kind == EVENT_CLAIM || undone->kind == EVENT_ASSIGN))
-                event->tells = steps_without(ladder_tell_owner(&now, MESSAGE_CLAIMED, w->arena), act->by);
+                event->tells = steps_without(ladder_tell_owner(&now, MESSAGE_CLAIMED, tx->arena), act->by);
         else if (is_beside_ladder(undone) || back->state == CASE_OPEN || was_open)
-                event->tells = tells_of_undo(w, s, &m, act, event, undone);
+                event->tells = tells_of_undo(tx, s, &m, act, event, undone);
         undo_say(s, act, undone, back);
         return 0;
 }
@@ -346,21 +347,21 @@ int resolve_undo(Work *w, Subject *s, Act *act, CaseEvent *event)
 
 /* Who was reached was promised a call and got it: a new promise begins now. Who was not still waits since their answer.
  * The owner is told by the event itself, which has the reason, in place of the ladder's alert. */
-int resolve_reopen(Work *w, Subject *s, Act *act, CaseEvent *event)
+int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (text_trim(act->note).len == 0)
-                return act_refuse(w->batch, act, "it takes a reason: what has happened since");
+                return act_refuse(tx->batch, act, "it takes a reason: what has happened since");
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
-        Party owner = owner_then(w, s, &s->c, event);
+        Party owner = owner_then(tx, s, &s->c, event);
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
-        subject_scene(w, s, owner);
-        work_event_start(w, s, event->mode, wall_is_set(s->c.contacted_at) ? w->now : s->c.submitted_at, event);
+        subject_scene(tx, s, owner);
+        event_start_escalation(tx, s, event->mode, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
         subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
         if (event->mode != MODE_LIVE)
                 return 0;
         owner_alert_leave_out(&event->steps);
-        event->tells = ladder_tell_owner(&s->scene, MESSAGE_REOPENED, w->arena);
+        event->tells = ladder_tell_owner(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
         return 0;
 }

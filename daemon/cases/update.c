@@ -1,4 +1,4 @@
-/* grow.c - the same answer comes several times: page by page, with its comment later, corrected.
+/* update.c - the same answer comes several times: page by page, with its comment later, corrected.
  *
  *     first unhappy record --> waits --complete, or settled--> in a case --`updates` is over--> only repeats
  *                              |   ^                           |   ^
@@ -8,16 +8,12 @@
  * offset like any other, and has no case. */
 #include <errno.h>
 
+#include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "classify/judge.h"
 #include "cluster/cluster.h"
-#include "jobs/retention.h"
-#include "turn/judge.h"
-
-enum {
-        SETTLED_AT_ONCE = 256, /* a turn */
-        IDS_AT_ONCE = 2048
-};
+#include "txn/scheduler.h"
 
 /* After an outage the rest of an answer may stand in Kafka: so long is left to read it. */
 #define CATCHING_UP SPAN_MINUTE
@@ -28,54 +24,55 @@ static const uint64_t FIELDS_TOLD = BIT(FIELD_NPS) | BIT(FIELD_CSAT) | BIT(FIELD
                                     BIT(FIELD_CONTACT_ME) | BIT(FIELD_PHONE) | BIT(FIELD_EMAIL);
 
 /* The next record about it may be read by any instance. */
-static void growing_note(const Work *w, const Source *source, Text id, WallTime from, Span lasts)
+static void growing_note(const Txn *tx, const Source *source, Text id, WallTime from, Span lasts)
 {
         if (!id.data || lasts.us == 0)
                 return;
         const uint32_t mark = growing_mark(source, id);
-        growing_mark_add(w->turn->growing, mark, wall_add(from, lasts));
-        news_say(w->turn, &(NewsItem){ NEWS_GROWING, { mark, wall_add(from, lasts).us / SPAN_DAY.us } });
+        growing_mark_add(tx->writer->growing, mark, wall_add(from, lasts));
+        cluster_publish(tx->writer->cluster,
+                        &(ClusterEvent){ CLUSTER_UPDATABLE, { mark, wall_add(from, lasts).us / SPAN_DAY.us } });
 }
 
 /* ---- while it waits --------------------------------------------------------------------------------------------- */
 
-static bool must_wait(const Work *w, Response *r)
+static bool must_wait(const Txn *tx, Response *r)
 {
-        return r->source->settle.us > 0 && answer_is_complete(r, w->arena) != TRUTH_TRUE;
+        return r->source->settle.us > 0 && answer_is_complete(r, tx->arena) != TRUTH_TRUE;
 }
 
 /* By our clock, not the record's: what is read late is read together with what follows it. */
-static void wait_on(Work *w, const Source *source, ResponseRow *row)
+static void wait_on(Txn *tx, const Source *source, ResponseRow *row)
 {
         WallTime until =
-                wall_earlier(wall_add(w->now, source->settle), wall_add(row->recorded_at, source->settle_at_most));
+                wall_earlier(wall_add(tx->now, source->settle), wall_add(row->recorded_at, source->settle_at_most));
         row->settles_at = wall_later(row->settles_at, until);
-        w->turn->settles_at = wall_earlier(w->turn->settles_at, row->settles_at);
+        scheduler_hint(tx->writer->scheduler, JOB_SETTLE, row->settles_at);
 }
 
 /* It becomes the newest. Under another mapping its new record may have been stored as another answer: then it keeps
  * the place that it had. */
-static int row_replace(Work *w, ResponseRow *row, Place had)
+static int row_replace(Txn *tx, ResponseRow *row, Place had)
 {
-        const Source *source = config_source(w->config, row->source);
+        const Source *source = config_source(tx->config, row->source);
         if (source)
-                growing_note(w, source, row->id, w->now, source_grows_for(source));
-        int r = store_response_remove(w->store, row->row);
+                growing_note(tx, source, row->id, tx->now, source_grows_for(source));
+        int r = store_response_remove(tx->store, row->row);
         row->row = 0;
         if (r >= 0)
-                r = store_response_add(w->store, row);
+                r = store_response_add(tx->store, row);
         if (r == 0) {
                 row->place = had;
-                r = store_response_add(w->store, row);
+                r = store_response_add(tx->store, row);
         }
         return MIN_OF(r, 0);
 }
 
 /* NULL: it asks for no call. One that did, and that today's rules cannot read, gets the mildest. */
-static const Rule *rule_find(Work *w, Response *r, const ResponseRow *row, Verdict *ret)
+static const Rule *rule_find(Txn *tx, Response *r, const ResponseRow *row, Verdict *ret)
 {
-        const RuleSet *rules = &w->config->rules;
-        rules_judge(rules, r, w->arena, ret);
+        const RuleSet *rules = &tx->config->rules;
+        rules_judge(rules, r, tx->arena, ret);
         if (ret->kind != VERDICT_UNJUDGEABLE || row->is_withdrawn)
                 return ret->kind == VERDICT_CALL ? ret->rule : NULL;
         for (const Rule *rule = rules->rules; rule < rules->rules + rules->count; rule++)
@@ -85,12 +82,12 @@ static const Rule *rule_find(Work *w, Response *r, const ResponseRow *row, Verdi
 }
 
 /* From here on it is an answer like any other; of one that has turned satisfied nothing stays. memory: of the row. */
-static int row_settle(Work *w, ResponseRow *row, Arena *memory)
+static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
 {
         Verdict verdict;
         Response *r = arena_new_of(memory, Response);
-        response_restore(w, row, memory, r);
-        if (!config_source(w->config, row->source)) { /* a reload has taken it away */
+        response_restore(tx, row, memory, r);
+        if (!config_source(tx->config, row->source)) { /* a reload has taken it away */
                 Source *gone = arena_new_of(memory, Source);
                 *gone = (Source){
                         .name = row->source, .zone = &ZONE_UTC, .max_age = SPAN_DAY, .anonymous = ANONYMOUS_CASE
@@ -98,90 +95,41 @@ static int row_settle(Work *w, ResponseRow *row, Arena *memory)
                 r->source = gone;
         }
         Answer answer = { .memory = memory, .response = r, .source = r->source, .waited = row };
-        answer.rule = rule_find(w, r, row, &verdict);
-        int error = store_response_remove(w->store, row->row);
+        answer.rule = rule_find(tx, r, row, &verdict);
+        int error = store_response_remove(tx->store, row->row);
         if (error < 0 || !answer.rule)
                 return error;
-        Buffer trail = buffer_in(w->arena);
+        Buffer trail = buffer_in(tx->arena);
         JsonWriter writer = json_writer(&trail);
-        rules_write_trail(&w->config->rules, &verdict, r, w->arena, &writer);
+        rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &writer);
         answer.rules_trail = buffer_text(&trail);
-        WallTime read_at = wall_later(row->recorded_at, wall_sub(w->now, r->source->settle_at_most));
+        WallTime read_at = wall_later(row->recorded_at, wall_sub(tx->now, r->source->settle_at_most));
         answer.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), read_at);
-        growing_note(w, r->source, r->id, row->recorded_at, source_grows_for(r->source));
+        growing_note(tx, r->source, r->id, row->recorded_at, source_grows_for(r->source));
         row->row = 0;
         row->settles_at = WALL_NONE;
         row->is_withdrawn = false;
-        error = work_answer(w, &answer);
+        error = case_on_response(tx, &answer);
         if (answer.opened) {
-                Settled *settled = arena_new_of(w->notes, Settled);
-                *settled = (Settled){ w->batch->figures.settled, answer.rule };
-                w->batch->figures.settled = settled;
+                Settled *settled = arena_new_of(tx->batch->arena, Settled);
+                *settled = (Settled){ tx->batch->figures.settled, answer.rule };
+                tx->batch->figures.settled = settled;
         }
         return error;
 }
 
-static int first_settle(Work *w)
+int response_settle_next(Txn *tx)
 {
         ResponseRow row;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
-        int r = store_response_waiting(w->store, memory, &row);
-        w->turn->settles_at = r < 0 ? WALL_NEVER : row.settles_at;
-        if (r < 0 || wall_before(w->now, row.settles_at))
-                return r == -ENOENT ? 0 : r;
-        if (wall_since(w->now, row.settles_at).us <= CATCHING_UP.us)
-                return row_settle(w, &row, memory);
-        row.settles_at = wall_add(w->now, CATCHING_UP);
-        return row_replace(w, &row, row.place);
-}
-
-/* Back from the newest. Numbers are in the order of the last change, which is up to `longest` after recorded_at; and
- * what is read late may have been written in time. */
-static int growing_load(Work *w)
-{
-        Turn *turn = w->turn;
-        ResponseKey *rows;
-        const Span awaited = turn->config->reports.second_score;
-        Span longest = awaited;
-        for (size_t i = 0; i < turn->config->source_count; i++)
-                longest.us = MAX_OF(longest.us, source_grows_for(&turn->config->sources[i]).us);
-        int count = longest.us > 0 ? store_response_ids(w->store, turn->growing_before, IDS_AT_ONCE, awaited.us > 0,
-                                                        w->arena, &rows)
-                                   : 0;
-        if (count < 0)
-                return count;
-        bool goes_on = false;
-        for (int i = 0; i < count; i++) {
-                const Source *source = config_source(turn->config, rows[i].source);
-                if (!wall_is_set(turn->growing_since))
-                        turn->growing_since = wall_sub(wall_earlier(rows[i].recorded_at, w->now),
-                                                       (Span){ 2 * longest.us + SPAN_DAY.us });
-                if (source && source_grows_for(source).us > 0)
-                        growing_add(turn->growing, source, rows[i].id, rows[i].recorded_at);
-                if (source && rows[i].customer.data)
-                        growing_add_until(turn->growing, source, rows[i].customer,
-                                          wall_add(rows[i].recorded_at, awaited));
-                goes_on |= count == IDS_AT_ONCE && wall_before(turn->growing_since, rows[i].recorded_at);
-        }
-        turn->growing_before = goes_on ? rows[count - 1].row : 0;
-        growing_set_whole(turn->growing, !goes_on);
-        return 0;
-}
-
-int work_settle(Work *w)
-{
-        Turn *turn = w->turn;
-        int r = turn->growing_before > 0 ? growing_load(w) : 0;
-        const MonoTime end = work_slice(w);
-        for (int i = 0; i < SETTLED_AT_ONCE && r >= 0 && !slice_is_over(end) && turn->settles_at.us <= w->now.us; i++) {
-                ArenaMark start = arena_mark(w->arena);
-                r = first_settle(w);
-                arena_rewind(w->arena, start);
-        }
-        if (turn->growing_before > 0)
-                turn->settles_at = WALL_NONE;
-        w->batch->has_more |= turn->settles_at.us <= w->now.us;
-        return r;
+        int r = store_response_waiting(tx->store, memory, &row);
+        if (r < 0 || wall_before(tx->now, row.settles_at))
+                return r == -ENOENT ? 0 : MIN_OF(r, 0);
+        const bool is_late = wall_since(tx->now, row.settles_at).us > CATCHING_UP.us;
+        if (is_late)
+                row.settles_at = wall_add(tx->now, CATCHING_UP);
+        r = is_late ? row_replace(tx, &row, row.place) : row_settle(tx, &row, memory);
+        return r < 0 ? r : 1;
 }
 
 /* ---- in a case -------------------------------------------------------------------------------------------------- */
@@ -202,13 +150,13 @@ static Severity severity_after(const Case *c, const Rule *rule)
         return c->state == CASE_OPEN && c->responses == 1 ? rule->severity : MAX_OF(rule->severity, c->severity);
 }
 
-static int case_follow(Work *w, Subject *s, const Growth *g)
+static int case_follow(Txn *tx, Subject *s, const Growth *g)
 {
         CaseOutcome outcome;
         CaseEvent event = {
                 .kind = EVENT_CHANGED,
                 .engine = CASE_ENGINE,
-                .at = w->now,
+                .at = tx->now,
                 .by = TEXT("survey"),
                 .response_id = g->row.id,
                 .source = g->row.source,
@@ -228,22 +176,23 @@ static int case_follow(Work *w, Subject *s, const Growth *g)
                             TEXT_NONE, TEXT_NONE);
         if (g->declines)
                 subject_say(s, PHRASE("They do not want to be called any more."), TEXT_NONE, TEXT_NONE);
-        int r = goes_on ? work_reached_in(w, s->c.customer, g->rule->severity, &event.reached_in) : 0;
+        int r = goes_on ? cooldown_find_contact(tx, s->c.customer, g->rule->severity, &event.reached_in) : 0;
         bool is_spared = event.reached_in != 0;
         if (r >= 0 && s->c.mode == MODE_LIVE && (is_told || is_spared))
-                r = work_postscript(w, s, is_spared ? MESSAGE_NO_SECOND_CALL : MESSAGE_CHANGED, is_worse, &event.tells);
+                r = case_postscript(tx, s, is_spared ? MESSAGE_NO_SECOND_CALL : MESSAGE_CHANGED, is_worse,
+                                    &event.tells);
         if (r >= 0)
-                r = work_decide(w, s, &event, &outcome);
+                r = case_apply(tx, s, &event, &outcome);
         if (r >= 0 && goes_on && !is_spared)
-                return work_go_on(w, s, event.by, w->now);
+                return case_reopen(tx, s, event.by, tx->now);
         CaseEvent close = { .by = event.by, .outcome = g->declines ? OUTCOME_DECLINED : OUTCOME_WITHDRAWN };
-        return r >= 0 && ends ? work_close(w, s, &close, MESSAGE_CHANGED) : r;
+        return r >= 0 && ends ? case_close(tx, s, &close, MESSAGE_CHANGED) : r;
 }
 
 /* ---- a record --------------------------------------------------------------------------------------------------- */
 
 /* Kafka repeats, operators replay, and tools send a page again after the next: none of that turns an answer back. */
-static bool is_older(const Work *w, const ResponseRow *row, Response *known, Response *r)
+static bool is_older(const Txn *tx, const ResponseRow *row, Response *known, Response *r)
 {
         const Place *had = &row->place, *has = &r->place;
         bool is_same_log =
@@ -252,89 +201,89 @@ static bool is_older(const Work *w, const ResponseRow *row, Response *known, Res
         return (is_same_log && has->offset <= had->offset) || wall_before(has->record_time, had->record_time) ||
                (r->submitted_note == SUBMITTED_GIVEN &&
                 wall_before(r->submitted, wall_later(given, row->changed_at))) ||
-               (answer_is_complete(known, w->arena) == TRUTH_TRUE && answer_is_complete(r, w->arena) == TRUTH_FALSE);
+               (answer_is_complete(known, tx->arena) == TRUTH_TRUE && answer_is_complete(r, tx->arena) == TRUTH_FALSE);
 }
 
-static bool may_change(const Work *w, const ResponseRow *row, Response *known, Response *r)
+static bool may_change(const Txn *tx, const ResponseRow *row, Response *known, Response *r)
 {
         Text was = response_text(known, FIELD_CUSTOMER), is = response_text(r, FIELD_CUSTOMER);
-        WallTime at = wall_earlier(r->place.record_time, w->now);
+        WallTime at = wall_earlier(r->place.record_time, tx->now);
         bool is_in_time = r->source->updates.us > 0 && at.us <= wall_add(row->recorded_at, r->source->updates).us;
         bool is_of_another = was.data && is.data && !text_equal(was, is);
-        return (row->case_number == 0 || is_in_time) && !is_of_another && !is_older(w, row, known, r);
+        return (row->case_number == 0 || is_in_time) && !is_of_another && !is_older(tx, row, known, r);
 }
 
-static int row_change(Work *w, Growth *g, Response *all, const Response *later)
+static int row_change(Txn *tx, Growth *g, Response *all, const Response *later)
 {
         Verdict verdict;
         Subject s;
         ResponseRow *row = &g->row;
         const Place had = row->place;
         const Value *wish = response_value(all, FIELD_CONTACT_ME);
-        g->rule = rule_find(w, all, row, &verdict);
+        g->rule = rule_find(tx, all, row, &verdict);
         g->has_turned = row->is_withdrawn != !g->rule;
         g->declines = !g->rule && (g->fields & BIT(FIELD_CONTACT_ME)) && wish->type == VALUE_FLAG && !wish->flag;
         row->is_withdrawn = !g->rule;
-        row->fields = work_response_row(w, all).fields;
+        row->fields = response_to_row(tx, all).fields;
         row->place = later->place;
         row->place.topic = later->source->topic;
         row->changes++;
         if (later->submitted_note == SUBMITTED_GIVEN)
                 row->changed_at = later->submitted;
         if (row->case_number == 0)
-                wait_on(w, all->source, row);
-        int r = row_replace(w, row, had);
+                wait_on(tx, all->source, row);
+        int r = row_replace(tx, row, had);
         if (r >= 0)
-                r = work_words_added(w, row->case_number, row->source, row->submitted_at);
+                r = retention_track(tx, row->case_number, row->source, row->submitted_at);
         if (r < 0)
                 return r;
         if (row->case_number == 0) /* a satisfied one waits on: its first page may come once more */
-                return g->rule && !must_wait(w, all) ? row_settle(w, row, all->arena) : 0;
-        r = subject_load(w, row->case_number, true, &s);
+                return g->rule && !must_wait(tx, all) ? row_settle(tx, row, all->arena) : 0;
+        r = subject_load(tx, row->case_number, true, &s);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        r = case_follow(w, &s, g);
+        r = case_follow(tx, &s, g);
         subject_done(&s);
         return r;
 }
 
-static int first_take(Work *w, Answer *answer)
+static int first_take(Txn *tx, Answer *answer)
 {
-        if (answer_is_anonymous(answer->response) || !must_wait(w, answer->response))
-                return work_answer(w, answer);
-        int forgotten = work_answer_is_forgotten(w, answer->response);
+        if (answer_is_anonymous(answer->response) || !must_wait(tx, answer->response))
+                return case_on_response(tx, answer);
+        int forgotten = response_is_erased(tx, answer->response);
         if (forgotten != 0)
-                return forgotten < 0 ? forgotten : work_repeat(w, answer);
-        ResponseRow row = work_response_row(w, answer->response);
-        wait_on(w, answer->source, &row);
-        int r = store_response_add(w->store, &row);
+                return forgotten < 0 ? forgotten : response_skip_duplicate(tx, answer);
+        ResponseRow row = response_to_row(tx, answer->response);
+        wait_on(tx, answer->source, &row);
+        int r = store_response_add(tx->store, &row);
         answer->waits = r > 0;
         answer->is_repeated = r == 0;
         return MIN_OF(r, 0);
 }
 
-int work_grow(Work *w, Answer *answer)
+int response_ingest(Txn *tx, Answer *answer)
 {
-        if (w->turn->instance && answer->rule) { /* as its own judge has done */
-                growing_note(w, answer->source, answer->response->id, w->now, source_grows_for(answer->source));
-                growing_note(w, answer->source, response_text(answer->response, FIELD_CUSTOMER), w->now,
-                             w->config->reports.second_score);
+        if (tx->writer->cluster && answer->rule) { /* as its own judge has done */
+                growing_note(tx, answer->source, answer->response->id, tx->now, source_grows_for(answer->source));
+                growing_note(tx, answer->source, response_text(answer->response, FIELD_CUSTOMER), tx->now,
+                             tx->config->reports.second_score);
         }
         if (source_grows_for(answer->source).us == 0)
-                return answer->rule ? work_answer(w, answer) : 0;
+                return answer->rule ? case_on_response(tx, answer) : 0;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         Growth g = { 0 };
         Response all;
-        int r = store_response_find(w->store, answer->source->name, answer->response->id, memory, &g.row);
+        int r = store_response_find(tx->store, answer->source->name, answer->response->id, memory, &g.row);
         if (r == -ENOENT)
-                return answer->rule ? first_take(w, answer) : 0;
+                return answer->rule ? first_take(tx, answer) : 0;
         if (r < 0)
                 return r;
-        response_restore(w, &g.row, memory, &all);
-        if (may_change(w, &g.row, &all, answer->response))
+        response_restore(tx, &g.row, memory, &all);
+        if (may_change(tx, &g.row, &all, answer->response))
                 g.fields = response_merge(&all, answer->response);
         answer->is_change = g.fields != 0;
         answer->is_repeated = !answer->is_change;
-        w->batch->figures.repeated += answer->is_repeated;
-        return answer->is_change ? row_change(w, &g, &all, answer->response) : 0;
+        tx->batch->figures.repeated += answer->is_repeated;
+        return answer->is_change ? row_change(tx, &g, &all, answer->response) : 0;
 }

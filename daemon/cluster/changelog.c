@@ -1,4 +1,4 @@
-/* news.c - a turn decides by much that it keeps in memory. Where others share the store, each transaction therefore begins
+/* changelog.c - a turn decides by much that it keeps in memory. Where others share the store, each transaction therefore begins
  * by reading what theirs have changed of that, and ends with one row that says what it has changed itself. Between its
  * turns an instance listens without a lock, and so knows whether there is anything for it to do.
  *
@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "engine/in_force.h"
 #include "instance.h"
 
 enum {
@@ -16,21 +15,21 @@ enum {
         QUEUE_LONG = 64 /* of another's messages: it gets places for them only with its own turns */
 };
 
-static const Span SLICE = { 100 * INT64_C(1000) }; /* of a turn, for one kind of work */
+static const Span SLOW_TRANSACTION = { 300 * INT64_C(1000) };
 
 /* ---- saying ----------------------------------------------------------------------------------------------------- */
 
-void news_stale(Turn *turn, Stale what)
+void cluster_invalidate(Cluster *me, Stale what)
 {
-        if (turn->instance)
-                turn->instance->says |= what;
+        if (me)
+                me->says |= what;
 }
 
-void news_say(Turn *turn, const NewsItem *item)
+void cluster_publish(Cluster *me, const ClusterEvent *item)
 {
-        if (!turn->instance)
+        if (!me)
                 return;
-        JsonWriter *json = &turn->instance->writer;
+        JsonWriter *json = &me->writer;
         size_t count = COUNT_OF(item->numbers);
         while (count > 0 && item->numbers[count - 1] == 0)
                 count--;
@@ -42,14 +41,14 @@ void news_say(Turn *turn, const NewsItem *item)
         json_close(json, ']');
 }
 
-void news_withdraw(Turn *turn, const Withdrawal *x)
+void cluster_withdraw(Cluster *me, const Withdrawal *x)
 {
         const MessageKey *d = &x->accepted;
-        if (instance_others_send(turn->instance))
-                news_say(turn,
-                         &(NewsItem){ NEWS_WITHDRAWN,
-                                      { x->case_number, x->up_to, x->is_all, d->row, d->epoch, d->rung, d->occurrence },
-                                      d->recipient });
+        if (cluster_others_send(me))
+                cluster_publish(me, &(ClusterEvent){ CLUSTER_WITHDRAWN,
+                                                     { x->case_number, x->up_to, x->is_all, d->row, d->epoch, d->rung,
+                                                       d->occurrence },
+                                                     d->recipient });
 }
 
 static uint64_t news_hash(const NewsRow *row)
@@ -57,117 +56,84 @@ static uint64_t news_hash(const NewsRow *row)
         return text_hash(row->items) + (uint64_t)row->instance + (uint64_t)row->sequence;
 }
 
-static int news_tell(Turn *turn, const Work *w)
+static int news_tell(Cluster *me, const Txn *tx)
 {
-        Instance *me = turn->instance;
         JsonWriter *json = &me->writer;
         json_close(json, ']');
-        json_members(json, J_INTEGER("at", me->heard_at.us), J_INTEGER("stale", me->says),
-                     J_INTEGER("due", turn->due_at.us), J_INTEGER("settles", turn->settles_at.us),
-                     J_BOOL("sweeps", turn->has_sweeps));
-        claims_tell(turn, w, json);
+        json_members(json, J_INTEGER("at", me->heard_at.us), J_INTEGER("stale", me->says));
+        claims_tell(me, tx, json);
         json_field_open(json, "ways", '[');
-        channels_tell(turn->channels, json);
+        channels_tell(me->channels, json);
         json_close(json, ']');
         json_close(json, '}');
         const NewsRow row = { me->heard + 1, me->row.id, buffer_text(&me->items) };
         me->told_hash = news_hash(&row);
-        return store_news_add(turn->store, &row);
+        return store_news_add(me->store, &row);
 }
 
 /* ---- hearing ---------------------------------------------------------------------------------------------------- */
 
-static void withdrawal_hear(Turn *turn, const NewsItem *item)
+static void withdrawal_hear(Cluster *me, const ClusterEvent *item)
 {
-        Instance *me = turn->instance;
         const int64_t *n = item->numbers;
         const MessageKey accepted = { n[3], (int32_t)n[4], (int32_t)n[5], (int32_t)n[6], item->text };
-        if (turn->out.count == 0)
+        if (me->claim_count == 0)
                 return;
         if (!me->for_loop)
-                me->for_loop = batch_new(turn->config);
+                me->for_loop = batch_new(session_config(me->session));
         batch_withdraw(me->for_loop, (Withdrawal){ n[0], n[1], accepted, n[2] != 0 });
 }
 
-static void item_hear(Turn *turn, const JsonValue *said)
+static void item_hear(Cluster *me, const JsonValue *said)
 {
-        NewsItem item = { (NewsKind)news_number(json_at(said, 0)), .text = json_text(json_at(said, 1)) };
+        ClusterEvent item = { (ClusterEventKind)news_number(json_at(said, 0)), .text = json_text(json_at(said, 1)) };
         for (size_t i = 0; i < COUNT_OF(item.numbers); i++)
                 item.numbers[i] = news_number(json_at(said, i + 2));
-        const int64_t first = item.numbers[0];
-        switch (item.kind) {
-        case NEWS_WITHDRAWN:
-                withdrawal_hear(turn, &item);
-                break;
-        case NEWS_HELD:
-                if (turn->out.count > 0)
-                        number_set_add(&turn->held, first);
-                break;
-        case NEWS_GROWING:
-                growing_mark_add(turn->growing, (uint32_t)first, (WallTime){ item.numbers[1] * SPAN_DAY.us });
-                break;
-        case NEWS_TROUBLED:
-                (void)troubled_set(turn, item.text, first != 0);
-                break;
-        case NEWS_DRILL:
-                turn->drill_written = first;
-                turn->drill_at = WALL_NONE;
-                break;
-        case NEWS_AGED:
-                turn->forgetting.trusts_clock = false;
-                if (wall_is_set(turn->forgetting.next_round_at) && !turn->forgetting.is_in_round)
-                        turn->forgetting.next_round_at.us = first;
-                break;
-        default: /* of a later version */
-                break;
-        }
+        if (item.kind == CLUSTER_WITHDRAWN)
+                withdrawal_hear(me, &item);
+        else
+                me->listener.apply(me->session, &item);
 }
 
-static void changes_hear(Turn *turn, const JsonValue *news)
+static void changes_hear(Cluster *me, const JsonValue *news)
 {
         const unsigned stale = (unsigned)news_number(json_get(news, TEXT("stale")));
-        turn->instance->stale |= stale;
-        turn->forgetting.trusts_clock |= (stale & STALE_DISTRUST) != 0;
-        turn->due_at = wall_earlier(turn->due_at, (WallTime){ news_number(json_get(news, TEXT("due"))) });
-        turn->settles_at = wall_earlier(turn->settles_at, (WallTime){ news_number(json_get(news, TEXT("settles"))) });
-        turn->has_sweeps = json_is_true(json_get(news, TEXT("sweeps")));
+        me->stale |= stale;
         for (JsonWalk walk = json_walk(json_get(news, TEXT("items"))); json_next(&walk);)
-                item_hear(turn, walk.value);
-        channels_hear(turn->channels, json_get(news, TEXT("ways")));
+                item_hear(me, walk.value);
+        channels_hear(me->channels, json_get(news, TEXT("ways")));
 }
 
 /* Its own are news to it where it has not heard that they were committed. */
-static void row_hear(Turn *turn, const NewsRow *row, Arena *memory)
+static void row_hear(Cluster *me, const NewsRow *row, Arena *memory)
 {
-        Instance *me = turn->instance;
         const JsonValue *news = NULL;
         me->has_gap |= json_read_in(memory, row->items, &news) != JSON_FAULT_NONE;
         me->heard = row->sequence;
         me->heard_hash = news_hash(row);
         me->heard_at.us = news_number(json_get(news, TEXT("at")));
         if (row->instance != me->row.id)
-                peer_note(turn, row->instance, news, memory);
+                peer_note(me, row->instance, news, memory);
         else
                 me->stale |= STALE_WORK;
         if (!me->has_gap)
-                changes_hear(turn, news);
+                changes_hear(me, news);
 }
 
-void news_foresee(Turn *turn)
+void cluster_prefetch(Txn *tx)
 {
         NewsRow *rows;
-        if (turn->instance)
-                (void)!store_news(turn->store, turn->instance->heard, NEWS_AT_ONCE, turn->scratch, &rows);
+        if (tx->writer->cluster)
+                (void)!store_news(tx->store, tx->writer->cluster->heard, NEWS_AT_ONCE, tx->arena, &rows);
 }
 
 /* The last one that it knows is read again. If that is gone, it was away for too long; if it is another one, the database
  * has gone back in time. 1: there is more. */
-static int page_hear(Turn *turn)
+static int page_hear(Cluster *me)
 {
-        Instance *me = turn->instance;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         NewsRow *rows;
-        int count = store_news(turn->store, me->heard, NEWS_AT_ONCE, memory, &rows);
+        int count = store_news(me->store, me->heard, NEWS_AT_ONCE, memory, &rows);
         if (count < 0)
                 return count;
         if (me->heard > 0 && (count == 0 || news_hash(rows) != me->heard_hash)) {
@@ -177,30 +143,28 @@ static int page_hear(Turn *turn)
         }
         me->has_gap |= me->heard == 0 && count > 0 && rows->sequence > 1;
         for (int i = me->heard > 0; i < count; i++)
-                row_hear(turn, &rows[i], memory);
+                row_hear(me, &rows[i], memory);
         return count == NEWS_AT_ONCE;
 }
 
-static int stale_read(Turn *turn)
+static int stale_read(Cluster *me)
 {
-        Instance *me = turn->instance;
-        int r = me->stale & STALE_MEMBERS ? members_load(turn) : 0;
-        if (r >= 0)
-                r = kept_read(turn, me->stale);
+        int r = me->stale & STALE_MEMBERS ? members_load(me) : 0;
+        if (r >= 0 && me->stale != 0)
+                r = me->listener.invalidate(me->session, me->stale);
         if (r < 0)
                 return r;
-        me->recalls |= turn->out.count > 0 && (me->stale & (STALE_LANES | STALE_CUSTOMER)) != 0;
+        me->recalls |= me->claim_count > 0 && (me->stale & (STALE_LANES | STALE_CUSTOMER)) != 0;
         me->stale = 0;
-        leases_follow(turn);
+        leases_follow(me);
         return 0;
 }
 
-static int news_hear(Turn *turn)
+int cluster_listen(Cluster *me)
 {
-        Instance *me = turn->instance;
         const int64_t before = me->heard;
         int r;
-        while ((r = page_hear(turn)) > 0)
+        while ((r = page_hear(me)) > 0)
                 continue;
         if (r < 0)
                 me->stale |= STALE_MEMBERS; /* what has been heard by now is followed next time */
@@ -208,22 +172,11 @@ static int news_hear(Turn *turn)
                 return r;
         me->stale |= me->has_gap ? STALE_ALL : 0;
         me->has_gap = false;
-        return stale_read(turn);
+        return stale_read(me);
 }
 
-int turn_listen(Turn *turn, WallTime now)
+void cluster_report(Cluster *me, Batch *batch)
 {
-        int r = turn->instance ? news_hear(turn) : 0;
-        if (r < 0 || !turn->instance)
-                return r;
-        growing_set_known(turn->growing, wall_add(now, SPAN_SECOND));
-        channels_pass_over(turn->channels, now);
-        return r;
-}
-
-void news_pass_on(Turn *turn, Batch *batch)
-{
-        Instance *me = turn->instance;
         batch->tenure = instance_tenure(me);
         if (!me || batch->error != 0)
                 return;
@@ -236,10 +189,12 @@ void news_pass_on(Turn *turn, Batch *batch)
 
 /* ---- transactions ----------------------------------------------------------------------------------------------- */
 
-int turn_begin(Turn *turn)
+int cluster_begin(Txn *tx)
 {
-        Instance *me = turn->instance;
-        int r = store_begin(turn->store);
+        Cluster *me = tx->writer->cluster;
+        int r = store_begin(tx->store);
+        if (r >= 0)
+                r = session_reload(tx->session, 0);
         if (r < 0 || !me)
                 return r;
         arena_reset(me->scratch);
@@ -247,73 +202,26 @@ int turn_begin(Turn *turn)
         me->writer = json_writer(&me->items);
         json_open(&me->writer, '{');
         json_field_open(&me->writer, "items", '[');
-        return news_hear(turn);
-}
-
-/* It may have waited long for the others. Its lease counts from here, too: by both clocks, and by its own no later. */
-static Span time_ask(Work *w)
-{
-        const Span step = clock_follow(store_turn(w->store).now, w->batch->boot);
-        w->began_at = w->batch->boot = clock_boot();
-        w->now = w->batch->now = clock_wall();
-        return step;
-}
-
-/* In virtual time the batch has the database's. */
-static Span time_compare(DatabaseClock *c, const Batch *batch)
-{
-        const WallTime before = c->at_boot;
-        c->at_boot.us = batch->now.us - batch->boot.us;
-        return wall_is_set(before) ? wall_since(c->at_boot, before) : SPAN_ZERO;
-}
-
-/* Each turn hears the database's time: see clock_turn.c. Pauses of channels may have been moved by another instance
- * already, so they are only ever made shorter. */
-static void time_hear(Work *w)
-{
-        DatabaseClock *c = &w->turn->database_clock;
-        const Span step = c->is_followed ? time_ask(w) : time_compare(c, w->batch);
-        if (llabs(step.us) <= SPAN_SECOND.us)
-                return;
-        c->unsaved.us += step.us;
-        w->turn->clock_saved_at = WALL_NONE;
-        if (step.us < 0)
-                channels_shift(w->turn->channels, w->now, step);
+        return cluster_listen(me);
 }
 
 /* No two follow the database's clock exactly alike, and a turn before the last would look like a clock that was set. */
-int work_begin(Work *w)
+int cluster_attend(Txn *tx)
 {
-        Instance *me = w->turn->instance;
-        int r = turn_begin(w->turn);
-        if (r < 0 || !me)
-                return r;
-        time_hear(w);
-        if (wall_since(me->heard_at, w->now).us < SPAN_SECOND.us)
-                w->now = wall_later(w->now, me->heard_at);
-        growing_set_known(w->turn->growing, wall_add(w->now, SPAN_SECOND));
-        r = work_attend(w);
-        me->heard_at = w->now;
-        return r < 0 ? r : stale_read(w->turn);
+        Cluster *me = tx->writer->cluster;
+        if (wall_since(me->heard_at, tx->now).us < SPAN_SECOND.us)
+                tx->now = wall_later(tx->now, me->heard_at);
+        int r = membership_renew(tx);
+        me->heard_at = tx->now;
+        return r < 0 ? r : stale_read(me);
 }
 
-MonoTime work_slice(const Work *w)
+static int news_commit(Cluster *me, const Txn *tx)
 {
-        return w->began_at.us != 0 ? mono_add(clock_boot(), SLICE) : w->began_at;
-}
-
-bool slice_is_over(MonoTime end)
-{
-        return end.us != 0 && mono_before(end, clock_boot());
-}
-
-static int news_commit(Turn *turn, const Work *w)
-{
-        Instance *me = turn->instance;
-        int r = me ? news_tell(turn, w) : 0;
+        int r = news_tell(me, tx);
         if (r >= 0)
-                r = store_commit(turn->store);
-        if (r >= 0 && me) {
+                r = store_commit(me->store);
+        if (r >= 0) {
                 me->heard++;
                 me->heard_hash = me->told_hash;
                 me->says = 0;
@@ -321,35 +229,40 @@ static int news_commit(Turn *turn, const Work *w)
         return r;
 }
 
-int work_commit(Work *w)
+int cluster_commit(Txn *tx)
 {
-        int r = news_commit(w->turn, w);
-        w->batch->holds_up = w->began_at.us != 0 && (mono_since(clock_boot(), w->began_at).us > 3 * SLICE.us ||
-                                                     w->turn->instance->elsewhere.count > QUEUE_LONG);
-        if (r >= 0 && w->turn->instance)
-                instance_committed(w);
+        Cluster *me = tx->writer->cluster;
+        if (!me)
+                return store_commit(tx->store);
+        int r = news_commit(me, tx);
+        tx->batch->holds_up =
+                tx->began_at.us != 0 &&
+                (mono_since(clock_boot(), tx->began_at).us > SLOW_TRANSACTION.us || me->elsewhere.count > QUEUE_LONG);
+        if (r >= 0)
+                instance_committed(tx);
         return r;
 }
 
 /* It may have been committed all the same: then the others believe that it has messages which never reached its loop. */
-void news_undo(Turn *turn)
+void cluster_rolled_back(Cluster *me)
 {
-        if (!turn->instance)
+        if (!me)
                 return;
-        turn->instance->stale |= STALE_WORK | STALE_MEMBERS | STALE_TOLD | STALE_ADDRESSES | STALE_FORGETTING;
-        turn->instance->says |= STALE_WORK;
+        me->stale |= STALE_WORK | STALE_MEMBERS | STALE_TOLD | STALE_ADDRESSES | STALE_FORGETTING;
+        me->says |= STALE_WORK;
 }
 
-int turn_end(Turn *turn, int r)
+int cluster_end(Txn *tx, int r)
 {
-        if (!turn->instance)
-                return store_end(turn->store, r);
+        Cluster *me = tx->writer->cluster;
+        if (!me)
+                return store_end(tx->store, r);
         if (r >= 0)
-                r = news_commit(turn, NULL);
+                r = news_commit(me, NULL);
         if (r >= 0)
                 return 0;
-        store_rollback(turn->store);
+        store_rollback(me->store);
         if (r != -ENOENT && r != -EINVAL && r != -EAGAIN) /* which are answers: nothing has changed */
-                news_undo(turn);
+                cluster_rolled_back(me);
         return r;
 }

@@ -1,7 +1,7 @@
-/* instance.h - what a Turn knows of the others that share its store. For instance.c, which says who is there and who may do
- * what, and news.c, which keeps their memories alike. */
+/* instance.h - the private state of a Cluster, shared by membership.c and changelog.c. */
 #pragma once
 
+#include "base/number_set.h"
 #include "cluster/cluster.h"
 
 /* Another instance, by the last news from it. */
@@ -22,7 +22,13 @@ typedef struct Unreachable {
         WallTime since;
 } Unreachable;
 
-struct Instance {
+struct Cluster {
+        Session *session;
+        Store *store;
+        Channels *channels;
+        ClusterListener listener;
+        Arena *memory;
+
         InstanceRow row; /* as it was saved last */
         Arena *row_memory;
         Span lease;
@@ -66,10 +72,11 @@ static inline int64_t news_number(const JsonValue *value)
         return number;
 }
 
-int members_load(Turn *turn) MUST_CHECK;
-void peer_note(Turn *turn, int64_t id, const JsonValue *news, Arena *memory);
-void leases_follow(Turn *turn); /* after either */
-int work_attend(Work *w) MUST_CHECK; /* joins, renews, takes over, leaves */
+int members_load(Cluster *me) MUST_CHECK;
+void peer_note(Cluster *me, int64_t id, const JsonValue *news, Arena *memory);
+void leases_follow(Cluster *me); /* after either */
+int membership_renew(Txn *tx) MUST_CHECK; /* joins, renews, takes over, leaves */
 /* What it has in hand once this is committed. w NULL: outside a turn. */
-void claims_tell(Turn *turn, const Work *w, JsonWriter *json);
-void instance_committed(Work *w);
+void claims_tell(Cluster *me, const Txn *tx, JsonWriter *json);
+Tenure instance_tenure(const Cluster *me);
+void instance_committed(Txn *tx);

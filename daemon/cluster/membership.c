@@ -1,4 +1,4 @@
-/* instance.c - one of several that share a store. They decide in turn, so a decision needs no lease; what leaves does.
+/* membership.c - one of several that share a store. They decide in turn, so a decision needs no lease; what leaves does.
  *
  *     starts --its first turn--> has a row --not renewed in time: another's turn removes it--> has none
  *                                    ^-------------------- its next turn ------------------------'
@@ -6,29 +6,31 @@
  * A duty is its own as long as the row is there. So is a host, from the turn that hands out a message for it to the one
  * that stores the last result: whoever decides an alert finds the host free, unless there is much to do. That lease
  * changes hands twice an alert, so it has no row: it stands in the news that the turn writes anyway. */
-#include "instance.h"
-
 #include <openssl/rand.h>
 #include <stdlib.h>
+
+#include "instance.h"
 
 enum {
         RENEWALS = 5,            /* in the time of a lease; in the last such part of one nothing is begun any more */
         UNREACHABLE_MINUTES = 10 /* for which it leaves a host to others */
 };
 
-void turn_join(Turn *turn, Text name, int64_t seat, Span lease)
+Cluster *cluster_new(Session *session, ClusterListener listener, Text name, int64_t seat, Span lease)
 {
-        Instance *me = turn->instance = calloc(1, sizeof(*me));
+        Cluster *me = calloc(1, sizeof(*me));
         uint64_t id;
         must(me != NULL && RAND_bytes((uint8_t *)&id, sizeof(id)) == 1);
-        me->row = (InstanceRow){ (int64_t)(id >> 12) + 1, seat, arena_text(turn->memory, name),
-                                 TEXT(CLOSEDLOOP_VERSION) };
+        *me = (Cluster){ session, session_store(session), session_channels(session), listener, arena_new(4096) };
+        me->row =
+                (InstanceRow){ (int64_t)(id >> 12) + 1, seat, arena_text(me->memory, name), TEXT(CLOSEDLOOP_VERSION) };
         me->lease = lease;
         me->has_gap = true;
         me->scratch = arena_new(16 * 1024);
+        return me;
 }
 
-Instance *instance_free(Instance *me)
+Cluster *cluster_free(Cluster *me)
 {
         if (!me)
                 return NULL;
@@ -40,13 +42,14 @@ Instance *instance_free(Instance *me)
         (void)arena_free(me->row_memory);
         (void)arena_free(me->member_memory);
         (void)arena_free(me->scratch);
+        (void)arena_free(me->memory);
         free(me);
         return NULL;
 }
 
 /* ---- who is there ----------------------------------------------------------------------------------------------- */
 
-static const InstanceRow *member_find(const Instance *me, int64_t id)
+static const InstanceRow *member_find(const Cluster *me, int64_t id)
 {
         for (size_t i = 0; i < me->member_count; i++)
                 if (me->members[i].id == id)
@@ -55,7 +58,7 @@ static const InstanceRow *member_find(const Instance *me, int64_t id)
 }
 
 /* Others may have sent what it has. */
-static void membership_lose(Instance *me)
+static void membership_lose(Cluster *me)
 {
         me->is_member = false;
         me->recalls = true;
@@ -64,14 +67,13 @@ static void membership_lose(Instance *me)
                 number_set_add(&me->late, me->claims[i].row);
 }
 
-int members_load(Turn *turn)
+int members_load(Cluster *me)
 {
-        Instance *me = turn->instance;
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         InstanceRow *members;
         LeaseRow *leases;
-        int count = store_instances(turn->store, arena, &members);
-        int lease_count = count < 0 ? count : store_leases(turn->store, arena, &leases);
+        int count = store_instances(me->store, arena, &members);
+        int lease_count = count < 0 ? count : store_leases(me->store, arena, &leases);
         if (lease_count < 0)
                 return lease_count;
         (void)arena_free(me->member_memory);
@@ -90,20 +92,19 @@ int members_load(Turn *turn)
         return 0;
 }
 
-void peer_note(Turn *turn, int64_t id, const JsonValue *news, Arena *memory)
+void peer_note(Cluster *me, int64_t id, const JsonValue *news, Arena *memory)
 {
-        Instance *me = turn->instance;
         size_t i = 0;
         while (i < me->peers_known && me->peers[i].id != id)
                 i++;
         if (i < me->peers_known)
                 (void)arena_free(me->peers[i].memory);
         else
-                me->peers = arena_grow(turn->memory, me->peers, me->peers_known++, &me->peer_capacity, sizeof(Peer));
+                me->peers = arena_grow(me->memory, me->peers, me->peers_known++, &me->peer_capacity, sizeof(Peer));
         me->peers[i] = (Peer){ id, arena_ref(memory), news };
 }
 
-static void peers_sort(Instance *me)
+static void peers_sort(Cluster *me)
 {
         me->peer_count = 0;
         for (size_t i = 0; i < me->peers_known; i++) {
@@ -115,33 +116,33 @@ static void peers_sort(Instance *me)
         }
 }
 
-bool work_is_behind(const Work *w)
+bool cluster_is_behind(const Txn *tx)
 {
-        const Instance *me = w->turn->instance;
+        const Cluster *me = tx->writer->cluster;
         for (size_t i = 0; me && i < me->peer_count; i++)
                 if (json_is_true(json_get(me->peers[i].news, TEXT("behind"))))
                         return true;
-        return w->batch->is_behind;
+        return tx->batch->is_behind;
 }
 
 /* ---- who sends what --------------------------------------------------------------------------------------------- */
 
-bool instance_is_out(const Instance *me, int64_t row)
+bool cluster_is_in_flight(const Cluster *me, int64_t row)
 {
         return me && number_set_has(&me->elsewhere, row);
 }
 
-bool instance_others_send(const Instance *me)
+bool cluster_others_send(const Cluster *me)
 {
         return me && me->elsewhere.count > 0;
 }
 
-bool instance_is_late(const Instance *me, int64_t row)
+bool cluster_is_late(const Cluster *me, int64_t row)
 {
         return me && number_set_has(&me->late, row);
 }
 
-static bool another_may_reach(const Instance *me, Text host)
+static bool another_may_reach(const Cluster *me, Text host)
 {
         for (size_t i = 0; i < me->peer_count; i++) {
                 bool may = !json_is_true(json_get(me->peers[i].news, TEXT("stopping")));
@@ -162,9 +163,8 @@ static void runs_read(const JsonValue *runs, NumberSet *set)
                         number_set_add(set, first + n);
 }
 
-void leases_follow(Turn *turn)
+void leases_follow(Cluster *me)
 {
-        Instance *me = turn->instance;
         peers_sort(me);
         size_t count = 0, most = me->claim_count + me->unreachable_count;
         for (size_t i = 0; i < me->peer_count; i++)
@@ -184,61 +184,60 @@ void leases_follow(Turn *turn)
                         leases[count++] = (HostLease){ json_text(walk.value) };
                 runs_read(json_get(me->peers[i].news, TEXT("out")), &me->elsewhere);
         }
-        channels_lease(turn->channels, leases, count);
+        channels_lease(me->channels, leases, count);
         arena_rewind(me->scratch, start);
 }
 
 /* It may be this machine's network: others are to try, until it has failed them, too. */
-static void reach_learn(Work *w, const Delivery *sent)
+static void reach_learn(Txn *tx, const Delivery *sent)
 {
-        Instance *me = w->turn->instance;
+        Cluster *me = tx->writer->cluster;
         if (!sent->fate.is_of_host && (me->unreachable_count == 0 || sent->fate.kind != FATE_ACCEPTED))
                 return;
-        const Text host = channels_host(w->turn->channels, sent->channel);
+        const Text host = channels_host(tx->channels, sent->channel);
         for (size_t i = 0; i < me->unreachable_count; i++)
                 if (text_equal(me->unreachable[i].host, host))
                         me->unreachable[i] = me->unreachable[--me->unreachable_count];
         if (!sent->fate.is_of_host)
                 return;
-        me->unreachable = arena_grow(w->turn->memory, me->unreachable, me->unreachable_count, &me->unreachable_capacity,
+        me->unreachable = arena_grow(me->memory, me->unreachable, me->unreachable_count, &me->unreachable_capacity,
                                      sizeof(Unreachable));
-        me->unreachable[me->unreachable_count++] = (Unreachable){ host, w->now };
+        me->unreachable[me->unreachable_count++] = (Unreachable){ host, tx->now };
 }
 
-static void reach_follow(Work *w)
+static void reach_follow(Txn *tx)
 {
-        Instance *me = w->turn->instance;
+        Cluster *me = tx->writer->cluster;
         for (size_t i = me->unreachable_count; i-- > 0;)
-                if (llabs(wall_since(w->now, me->unreachable[i].since).us) >= UNREACHABLE_MINUTES * SPAN_MINUTE.us)
+                if (llabs(wall_since(tx->now, me->unreachable[i].since).us) >= UNREACHABLE_MINUTES * SPAN_MINUTE.us)
                         me->unreachable[i] = me->unreachable[--me->unreachable_count];
-        for (size_t i = 0; i < w->batch->input_count; i++)
-                if (w->batch->inputs[i].kind == INPUT_RESULT)
-                        reach_learn(w, w->batch->inputs[i].sent);
+        for (size_t i = 0; i < tx->batch->input_count; i++)
+                if (tx->batch->inputs[i].kind == INPUT_RESULT)
+                        reach_learn(tx, tx->batch->inputs[i].sent);
 }
 
 /* As they are after this turn; gives how many. */
-static size_t claims_next(Turn *turn, const Work *w, Claim **ret)
+static size_t claims_next(Cluster *me, const Txn *tx, Claim **ret)
 {
-        const Instance *me = turn->instance;
         CLEANUP(number_set_done) NumberSet returned = { 0 };
-        Claim *claims = *ret = arena_array(me->scratch, Claim, me->claim_count + (w ? w->sent_count : 0));
+        Claim *claims = *ret = arena_array(me->scratch, Claim, me->claim_count + (tx ? tx->batch->delivery_count : 0));
         size_t count = 0;
-        for (size_t i = 0; w && i < w->returned_count; i++)
-                number_set_add(&returned, w->returned[i]);
+        for (size_t i = 0; tx && i < tx->batch->input_count; i++)
+                if (tx->batch->inputs[i].kind == INPUT_RESULT)
+                        number_set_add(&returned, tx->batch->inputs[i].sent->row);
         for (size_t i = 0; i < me->claim_count; i++)
                 if (!number_set_has(&returned, me->claims[i].row))
                         claims[count++] = me->claims[i];
-        for (const Delivery *d = w ? w->batch->deliveries : NULL; d; d = d->next)
-                claims[count++] = (Claim){ d->row, channels_host(turn->channels, d->channel) };
+        for (const Delivery *d = tx ? tx->batch->deliveries : NULL; d; d = d->next)
+                claims[count++] = (Claim){ d->row, channels_host(me->channels, d->channel) };
         return count;
 }
 
-void claims_tell(Turn *turn, const Work *w, JsonWriter *json)
+void claims_tell(Cluster *me, const Txn *tx, JsonWriter *json)
 {
-        const Instance *me = turn->instance;
         CLEANUP(number_set_done) NumberSet hosts = { 0 };
         Claim *claims;
-        const size_t count = claims_next(turn, w, &claims);
+        const size_t count = claims_next(me, tx, &claims);
         json_members(json, J_BOOL("behind", me->is_behind), J_BOOL("stopping", me->is_stopping));
         json_field_open(json, "hosts", '[');
         for (size_t i = 0; i < count; i++) {
@@ -268,14 +267,14 @@ void claims_tell(Turn *turn, const Work *w, JsonWriter *json)
 
 /* One that was seen in the future would last for as long as the clock was set back. The last turn has to agree that it is
  * the future: this one may have waited since it looked at the clock. */
-static WallTime row_ends_at(const Instance *me, const InstanceRow *row, WallTime now)
+static WallTime row_ends_at(const Cluster *me, const InstanceRow *row, WallTime now)
 {
         return wall_since(row->seen_at, wall_later(now, me->heard_at)).us > wall_since(row->expires_at, row->seen_at).us
                        ? now
                        : row->expires_at;
 }
 
-static WallTime dead_at(const Instance *me, const InstanceRow *row, WallTime now)
+static WallTime dead_at(const Cluster *me, const InstanceRow *row, WallTime now)
 {
         if (row->id == me->row.id)
                 return WALL_NEVER;
@@ -284,12 +283,12 @@ static WallTime dead_at(const Instance *me, const InstanceRow *row, WallTime now
 }
 
 /* Those that it has to take, or to give back. */
-static unsigned duties_changing(const Instance *me, const Presence *p)
+static unsigned duties_changing(const Cluster *me, const Presence *p)
 {
         return (me->duties & ~p->duties) | (p->is_stopping ? 0 : p->duties & ~me->duties_taken);
 }
 
-static WallTime renewal_at(const Instance *me, const Batch *batch)
+static WallTime renewal_at(const Cluster *me, const Batch *batch)
 {
         const Presence *p = &batch->presence;
         if (!me->is_member || p->is_leaving || duties_changing(me, p) != 0 ||
@@ -302,7 +301,7 @@ static WallTime renewal_at(const Instance *me, const Batch *batch)
         return at;
 }
 
-WallTime instance_wake_at(const Instance *me, const Batch *batch)
+WallTime cluster_wake_at(const Cluster *me, const Batch *batch)
 {
         if (!me || me->has_left)
                 return WALL_NEVER;
@@ -311,40 +310,40 @@ WallTime instance_wake_at(const Instance *me, const Batch *batch)
         return has_news ? batch->now : renewal_at(me, batch);
 }
 
-static int member_remove(Work *w, int64_t id)
+static int member_remove(Txn *tx, int64_t id)
 {
-        w->turn->instance->stale |= STALE_WORK;
-        w->turn->instance->says |= STALE_WORK;
-        return store_instance_remove(w->store, id);
+        tx->writer->cluster->stale |= STALE_WORK;
+        tx->writer->cluster->says |= STALE_WORK;
+        return store_instance_remove(tx->store, id);
 }
 
 /* Who is late itself takes nobody for dead yet: the database was away, or its clock was set, for the others, too. News
  * stays until all have heard it, and with it the last of each. */
-static int dead_remove(Work *w)
+static int dead_remove(Txn *tx)
 {
-        Instance *me = w->turn->instance;
-        const Span silent = { MAX_OF(llabs(wall_since(w->now, me->row.seen_at).us),
-                                     mono_since(w->batch->boot, me->renewed_at).us) };
+        Cluster *me = tx->writer->cluster;
+        const Span silent = { MAX_OF(llabs(wall_since(tx->now, me->row.seen_at).us),
+                                     mono_since(tx->batch->boot, me->renewed_at).us) };
         int64_t heard = me->heard;
         int r = 0;
         if (me->renewed_at.us != 0 && silent.us > me->lease.us / 2)
-                me->spares_until = wall_add(w->now, (Span){ me->lease.us / 2 });
+                me->spares_until = wall_add(tx->now, (Span){ me->lease.us / 2 });
         for (const InstanceRow *row = me->members; row < me->members + me->member_count && r >= 0; row++) {
-                if (wall_before(w->now, dead_at(me, row, w->now))) {
+                if (wall_before(tx->now, dead_at(me, row, tx->now))) {
                         heard = MIN_OF(heard, row->heard);
                         continue;
                 }
                 if (row->seat != me->row.seat)
-                        w->batch->figures.taken_over = arena_text(w->batch->arena, row->name);
-                r = member_remove(w, row->id);
+                        tx->batch->figures.taken_over = arena_text(tx->batch->arena, row->name);
+                r = member_remove(tx, row->id);
         }
-        return r < 0 ? r : store_news_trim(w->store, heard);
+        return r < 0 ? r : store_news_trim(tx->store, heard);
 }
 
-static int row_save(Work *w)
+static int row_save(Txn *tx)
 {
-        Instance *me = w->turn->instance;
-        const Presence *p = &w->batch->presence;
+        Cluster *me = tx->writer->cluster;
+        const Presence *p = &tx->batch->presence;
         if (p->config.data) {
                 (void)arena_free(me->row_memory);
                 me->row_memory = arena_new(1024);
@@ -352,66 +351,64 @@ static int row_save(Work *w)
                 me->row.state = arena_text(me->row_memory, p->state);
         }
         if (!wall_is_set(me->row.started_at))
-                me->row.started_at = w->now;
-        me->row.seen_at = w->now;
-        me->row.expires_at = wall_add(w->now, me->lease);
+                me->row.started_at = tx->now;
+        me->row.seen_at = tx->now;
+        me->row.expires_at = wall_add(tx->now, me->lease);
         me->row.heard = me->heard;
-        w->batch->figures.has_rejoined = !me->is_member && me->renewed_at.us != 0;
-        int r = store_instance_save(w->store, &me->row);
+        tx->batch->figures.has_rejoined = !me->is_member && me->renewed_at.us != 0;
+        int r = store_instance_save(tx->store, &me->row);
         for (Duty duty = 0; duty < DUTY_MAX && r >= 0; duty++) {
                 const LeaseRow lease = { text_from(duty_text(duty)), me->row.id };
                 if (duties_changing(me, p) & 1U << duty)
-                        r = me->duties & 1U << duty ? store_lease_remove(w->store, lease.name)
-                                                    : store_lease_add(w->store, &lease);
+                        r = me->duties & 1U << duty ? store_lease_remove(tx->store, lease.name)
+                                                    : store_lease_add(tx->store, &lease);
         }
         return r;
 }
 
 /* A turn that is taken anyway renews, once a second, and spares the one that would be taken for that alone. */
-int work_attend(Work *w)
+int membership_renew(Txn *tx)
 {
-        Instance *me = w->turn->instance;
-        const Batch *batch = w->batch;
-        reach_follow(w);
+        Cluster *me = tx->writer->cluster;
+        const Batch *batch = tx->batch;
+        reach_follow(tx);
         me->is_stopping = batch->presence.is_stopping;
         me->is_behind = batch->is_urgent ? me->is_behind : batch->is_behind;
-        me->renews = !wall_before(w->now, renewal_at(me, batch)) ||
+        me->renews = !wall_before(tx->now, renewal_at(me, batch)) ||
                      mono_since(batch->boot, me->renewed_at).us >= SPAN_SECOND.us;
         if (!me->renews)
                 return 0;
         me->stale |= STALE_MEMBERS;
         me->says |= STALE_MEMBERS;
         if (batch->presence.is_leaving)
-                return member_remove(w, me->row.id);
-        int r = dead_remove(w);
-        return r < 0 ? r : row_save(w);
+                return member_remove(tx, me->row.id);
+        int r = dead_remove(tx);
+        return r < 0 ? r : row_save(tx);
 }
 
-void instance_committed(Work *w)
+void instance_committed(Txn *tx)
 {
-        Turn *turn = w->turn;
-        Instance *me = turn->instance;
+        Cluster *me = tx->writer->cluster;
         Claim *claims;
-        const size_t count = claims_next(turn, w, &claims);
+        const size_t count = claims_next(me, tx, &claims);
         for (me->claim_count = 0; me->claim_count < count; me->claim_count++) {
-                me->claims = arena_grow(turn->memory, me->claims, me->claim_count, &me->claim_capacity, sizeof(Claim));
+                me->claims = arena_grow(me->memory, me->claims, me->claim_count, &me->claim_capacity, sizeof(Claim));
                 me->claims[me->claim_count] = claims[me->claim_count];
         }
-        for (size_t i = 0; i < w->returned_count; i++)
-                number_set_remove(&me->late, w->returned[i]);
-        if (count == 0 && turn->held.count > 0) /* it matters for what is out, and others may end the wait */
-                number_set_clear(&turn->held);
+        for (size_t i = 0; i < tx->batch->input_count; i++)
+                if (tx->batch->inputs[i].kind == INPUT_RESULT)
+                        number_set_remove(&me->late, tx->batch->inputs[i].sent->row);
         if (me->renews) {
-                me->renewed_at = w->batch->boot;
-                me->has_left = w->batch->presence.is_leaving;
+                me->renewed_at = tx->batch->boot;
+                me->has_left = tx->batch->presence.is_leaving;
                 me->is_member = !me->has_left;
         }
-        leases_follow(turn);
+        leases_follow(me);
         while (me->peers_known > me->peer_count)
                 (void)arena_free(me->peers[--me->peers_known].memory);
 }
 
-Tenure instance_tenure(const Instance *me)
+Tenure instance_tenure(const Cluster *me)
 {
         if (!me)
                 return (Tenure){ .until = { INT64_MAX } };

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "cases/owners.h"
 #include "engine/in_force.h"
 
 enum {
@@ -247,12 +246,10 @@ static Config config_before(const Config *next, const InForce *files, WallTime n
         return before;
 }
 
-int turn_change(Turn *turn, const Config *next, WallTime now, Arena *arena, Change *ret)
+int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret)
 {
-        Work w = work_alone(turn, turn->scratch, now);
-        w.config = next;
-        int r = change_find(turn->config, next, turn->store, NULL, now, arena, ret);
-        return r < 0 ? r : work_roster_plan(&w, turn->config, arena, ret);
+        int r = change_find(session_config(session), next, session_store(session), NULL, now, arena, ret);
+        return r < 0 ? r : roster_plan(session, next, now, arena, &ret->open_cases);
 }
 
 int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret)
@@ -329,21 +326,23 @@ static void config_rescue(Config *config, const Config *before, const Change *ch
                 policies_restore(config, store);
 }
 
-int turn_start(Turn *turn, Config *config, WallTime now, Arena *arena, Text *reterr_message)
+int engine_start(Engine *engine, Config *config, WallTime now, Arena *arena, Text *reterr_message)
 {
+        const Session *session = engine_session(engine);
         InForce files = { 0 };
         Change change;
-        (void)!in_force_read(in_force_place(turn->store, config), arena, &files); /* nothing: there is nobody to miss */
+        (void)!in_force_read(in_force_place(session_store(session), config), arena,
+                             &files); /* nothing: there is nobody to miss */
         Config before = config_before(config, &files, now, config->arena);
-        int r = change_at_start(&before, config, turn->store, now, arena, &change);
+        int r = change_at_start(&before, config, session_store(session), now, arena, &change);
         if (r < 0) {
-                *reterr_message = arena_textf(arena, "%s", store_error(turn->store));
+                *reterr_message = arena_textf(arena, "%s", store_error(session_store(session)));
                 return r;
         }
-        config_rescue(config, &before, &change, turn->store, now);
+        config_rescue(config, &before, &change, session_store(session), now);
         config->is_rescue_news =
-                config->rescued.data && in_force_note(in_force_place(turn->store, config), config->rescued);
-        return turn_adopt(turn, config, now, arena, reterr_message);
+                config->rescued.data && in_force_note(in_force_place(session_store(session), config), config->rescued);
+        return engine_reload(engine, config, now, arena, reterr_message);
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */
@@ -386,17 +385,17 @@ void change_put(const Change *change, Buffer *b)
                         line_put(b, KINDS[kind].name, &words);
         }
         Buffer words = buffer_in(b->arena);
-        const char *least = change->is_more ? "at least " : "";
+        const char *least = change->open_cases.is_more ? "at least " : "";
         if (change->cases > 0)
                 buffer_putf(&words, "%lld go to others: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
-        else if (change->handed > 0)
-                buffer_putf(&words, "%s%lld go to others", least, (long long)change->handed);
-        if (change->retimed > 0)
+        else if (change->open_cases.handed > 0)
+                buffer_putf(&words, "%s%lld go to others", least, (long long)change->open_cases.handed);
+        if (change->open_cases.retimed > 0)
                 buffer_putf(&words, "%s%s%lld get other due times", words.len > 0 ? "; " : "", least,
-                            (long long)change->retimed);
+                            (long long)change->open_cases.retimed);
         if (words.len > 0)
                 line_put(b, "open cases", &words);
-        buffer_put(b, change->lines);
+        buffer_put(b, change->open_cases.lines);
 }
 
 void change_write(const Change *change, JsonWriter *w)
@@ -407,7 +406,7 @@ void change_write(const Change *change, JsonWriter *w)
                 json_key(w, KINDS[kind].name);
                 json_object(w, J_INTEGER("before", c->before), J_INTEGER("gone", c->gone), J_INTEGER("new", c->fresh));
         }
-        json_members(w, J_INTEGER("cases", change->cases), J_INTEGER("retimed", change->retimed),
+        json_members(w, J_INTEGER("cases", change->cases), J_INTEGER("retimed", change->open_cases.retimed),
                      J_BOOL("needs_yes", change->is_large));
         json_close(w, '}');
 }

@@ -1,11 +1,12 @@
-/* clock_turn.c - what a turn does about a clock that was set: who is told, what is held, what may wait no longer. */
+/* clock_guard.c - what a turn does about a clock that was set: who is told, what is held, what may wait no longer. */
+#include "engine/clock_guard.h"
+
 #include <stdlib.h>
 
 #include "base/clock.h"
 #include "cluster/cluster.h"
-#include "engine/in_force.h"
-#include "jobs/jobs.h"
 #include "outbox/outbox.h"
+#include "txn/scheduler.h"
 
 /* The last time that was believed; since boot, at that moment; which boot. While in doubt also: since boot, when it
  * ends; what the clock showed; whether operators were spared. Earlier versions wrote the first, in doubt also when it
@@ -17,6 +18,23 @@ enum {
 };
 
 static const int64_t TIME_MAX_US = INT64_C(253402300800000000); /* year 10000 */
+
+typedef struct DatabaseClock {
+        bool is_followed; /* else, among instances, time is virtual ... */
+        WallTime at_boot; /* ... and was this by the last turn */
+        Span steps;       /* all together, as the store had them last */
+        Span unsaved;     /* seen here since */
+} DatabaseClock;
+
+struct ClockGuard {
+        Session *session;
+        Doubt doubt;
+        DatabaseClock database;
+        Span shift;      /* still to be applied to pending rows */
+        DoubtNews says;  /* still to be sent to operators */
+        bool is_trusted; /* by an operator */
+        WallTime saved_at;
+};
 
 static int64_t time_bounded(int64_t us)
 {
@@ -55,54 +73,63 @@ static Text past_text(const ClockPast *past, Arena *arena)
                            (long long)past->shown.us, past->is_quiet);
 }
 
-int turn_clock_load(Turn *turn)
+int clock_guard_new(Session *session, Arena *memory, ClockGuard **ret)
 {
+        ClockGuard *guard = *ret = arena_new_of(memory, ClockGuard);
+        guard->session = session;
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
         Text text = TEXT_NONE;
-        int r = store_meta_get(turn->store, META_KEY, arena, &text);
-        turn->doubt = doubt_new(past_read(r >= 0 ? text : TEXT_NONE));
+        int r = store_meta_get(session_store(guard->session), META_KEY, arena, &text);
+        guard->doubt = doubt_new(past_read(r >= 0 ? text : TEXT_NONE));
         return r;
 }
 
-static void turn_look_again(Turn *turn)
+const Doubt *clock_guard_doubt(const ClockGuard *guard)
 {
-        turn->digests = (DigestRound){ 0 };
-        turn->due_at = WALL_NONE;
-        turn->due_after = (CasePlace){ 0 };
-        turn_roster_ask(turn);
-        channels_look_again(turn->channels);
+        return &guard->doubt;
 }
 
-static void clock_look(Turn *turn, Batch *batch, ClockReading now)
+void clock_guard_invalidate(ClockGuard *guard)
 {
-        batch->clock_news = doubt_look(&turn->doubt, now, turn->config->clock);
-        if (turn->is_clock_trusted && turn->doubt.is_open)
-                batch->clock_news = doubt_trust(&turn->doubt);
-        turn->is_clock_trusted = false;
-        turn->clock_shift.us += turn->doubt.stepped.us;
-        bool is_old = batch->clock_news == DOUBT_BEGAN && turn->doubt.is_resumed; /* told before the restart */
+        guard->saved_at = WALL_NONE;
+}
+
+static void timers_reset(const ClockGuard *guard)
+{
+        scheduler_invalidate(session_writer(guard->session)->scheduler, STALE_TIME);
+        channels_look_again(session_channels(guard->session));
+}
+
+static void clock_look(ClockGuard *guard, Batch *batch, ClockReading now)
+{
+        batch->clock_news = doubt_look(&guard->doubt, now, session_config(guard->session)->clock);
+        if (guard->is_trusted && guard->doubt.is_open)
+                batch->clock_news = doubt_trust(&guard->doubt);
+        guard->is_trusted = false;
+        guard->shift.us += guard->doubt.stepped.us;
+        bool is_old = batch->clock_news == DOUBT_BEGAN && guard->doubt.is_resumed; /* told before the restart */
         bool is_turn = batch->clock_news == DOUBT_BEGAN || batch->clock_news == DOUBT_ENDED;
-        if (is_turn && !is_old && !turn->doubt.is_quiet)
-                turn->clock_says = batch->clock_news;
-        if (turn->doubt.stepped.us != 0 || batch->clock_news != DOUBT_SAME) {
-                turn_look_again(turn);
-                turn->clock_saved_at = WALL_NONE;
+        if (is_turn && !is_old && !guard->doubt.is_quiet)
+                guard->says = batch->clock_news;
+        if (guard->doubt.stepped.us != 0 || batch->clock_news != DOUBT_SAME) {
+                timers_reset(guard);
+                guard->saved_at = WALL_NONE;
         }
-        batch->clock = turn->doubt;
+        batch->clock = guard->doubt;
 }
 
-void turn_clock(Turn *turn, Batch *batch)
+void clock_guard_check(ClockGuard *guard, Batch *batch)
 {
         batch->clock_news = DOUBT_SAME;
         batch->cases_held = -1;
-        if (turn->instance) {
+        if (session_writer(guard->session)->cluster) {
                 batch->is_synchronised = false; /* that is this machine's */
-                batch->clock = turn->doubt;
+                batch->clock = guard->doubt;
         } else if (batch->boot.us != 0) {
-                clock_look(turn, batch,
+                clock_look(guard, batch,
                            (ClockReading){ batch->now, batch->boot, batch->boot_id, batch->is_synchronised });
-                if (turn->doubt.stepped.us != 0)
-                        channels_shift(turn->channels, batch->now, turn->doubt.stepped);
+                if (guard->doubt.stepped.us != 0)
+                        channels_shift(session_channels(guard->session), batch->now, guard->doubt.stepped);
         }
 }
 
@@ -111,16 +138,47 @@ void turn_clock(Turn *turn, Batch *batch)
  * sees a step against its own machine; the first to have a turn adds it, and the others find that done. Each look begins
  * from the store, as after a restart: so there is one doubt, told once, and ended from anywhere. */
 
-int turn_clock_follow(Turn *turn)
+int clock_guard_follow_database(ClockGuard *guard)
 {
         const MonoTime asked_at = clock_boot();
         StoreTurn seen;
-        int r = store_peek(turn->store, &seen);
+        int r = store_peek(session_store(guard->session), &seen);
         if (r < 0)
                 return r;
         (void)clock_follow(seen.now, asked_at);
-        turn->database_clock.is_followed = true;
+        guard->database.is_followed = true;
         return 0;
+}
+
+/* It may have waited long for the others. Its lease counts from here, too: by both clocks, and by its own no later. */
+static Span time_ask(Txn *tx)
+{
+        const Span step = clock_follow(store_turn(tx->store).now, tx->batch->boot);
+        tx->began_at = tx->batch->boot = clock_boot();
+        tx->now = tx->batch->now = clock_wall();
+        return step;
+}
+
+/* In virtual time the batch has the database's. */
+static Span time_compare(DatabaseClock *c, const Batch *batch)
+{
+        const WallTime before = c->at_boot;
+        c->at_boot.us = batch->now.us - batch->boot.us;
+        return wall_is_set(before) ? wall_since(c->at_boot, before) : SPAN_ZERO;
+}
+
+/* Each turn hears the database's time. Pauses of channels may have been moved by another instance
+ * already, so they are only ever made shorter. */
+void clock_guard_sync(ClockGuard *guard, Txn *tx)
+{
+        DatabaseClock *c = &guard->database;
+        const Span step = c->is_followed ? time_ask(tx) : time_compare(c, tx->batch);
+        if (llabs(step.us) <= SPAN_SECOND.us)
+                return;
+        c->unsaved.us += step.us;
+        guard->saved_at = WALL_NONE;
+        if (step.us < 0)
+                channels_shift(tx->channels, tx->now, step);
 }
 
 static Span steps_of(ClockReading reading)
@@ -128,70 +186,67 @@ static Span steps_of(ClockReading reading)
         return (Span){ reading.wall.us - reading.boot.us };
 }
 
-static int database_look(Work *w)
+static int database_look(Txn *tx, ClockGuard *guard)
 {
-        Turn *turn = w->turn;
-        const DatabaseClock *c = &turn->database_clock;
+        const DatabaseClock *c = &guard->database;
         Text text;
-        int r = store_meta_get(w->store, DATABASE_KEY, w->arena, &text);
+        int r = store_meta_get(tx->store, DATABASE_KEY, tx->arena, &text);
         if (r < 0)
                 return r;
         const ClockPast past = past_read(text);
-        const WallTime now = w->now;
-        const bool was_open = turn->doubt.is_open;
+        const WallTime now = tx->now;
+        const bool was_open = guard->doubt.is_open;
         Span steps = steps_of((ClockReading){ past.shown, past.boot });
         if (llabs(steps.us - c->steps.us) <= SPAN_SECOND.us)
                 steps.us += c->unsaved.us;
-        turn->doubt = doubt_new(past);
-        turn->clock_shift = SPAN_ZERO;
-        turn->clock_says = DOUBT_SAME;
-        clock_look(turn, w->batch, (ClockReading){ now, { MAX_OF(now.us - steps.us, past.boot.us) }, .boot_id = 1 });
-        if (turn->clock_says != DOUBT_SAME || turn->clock_shift.us != 0)
-                news_stale(turn, STALE_CLOCK);
-        if (was_open == turn->doubt.is_open) {
-                w->batch->clock_news = DOUBT_SAME;
-        } else if (w->batch->clock_news == DOUBT_SAME) {
-                w->batch->clock_news = DOUBT_ENDED;
-                w->batch->clock.end = DOUBT_ELSEWHERE;
+        guard->doubt = doubt_new(past);
+        guard->shift = SPAN_ZERO;
+        guard->says = DOUBT_SAME;
+        clock_look(guard, tx->batch, (ClockReading){ now, { MAX_OF(now.us - steps.us, past.boot.us) }, .boot_id = 1 });
+        if (guard->says != DOUBT_SAME || guard->shift.us != 0)
+                cluster_invalidate(tx->writer->cluster, STALE_CLOCK);
+        if (was_open == guard->doubt.is_open) {
+                tx->batch->clock_news = DOUBT_SAME;
+        } else if (tx->batch->clock_news == DOUBT_SAME) {
+                tx->batch->clock_news = DOUBT_ENDED;
+                tx->batch->clock.end = DOUBT_ELSEWHERE;
         }
-        if (c->unsaved.us != 0 || was_open != turn->doubt.is_open)
-                turn_look_again(turn);
-        turn->clock_saved_at = WALL_NONE;
+        if (c->unsaved.us != 0 || was_open != guard->doubt.is_open)
+                timers_reset(guard);
+        guard->saved_at = WALL_NONE;
         return 0;
 }
 
-void turn_clock_committed(Turn *turn)
+void clock_guard_committed(ClockGuard *guard)
 {
-        turn->clock_shift = turn->database_clock.unsaved = SPAN_ZERO;
-        turn->clock_says = DOUBT_SAME;
-        turn->database_clock.steps = steps_of(turn->doubt.last);
+        guard->shift = guard->database.unsaved = SPAN_ZERO;
+        guard->says = DOUBT_SAME;
+        guard->database.steps = steps_of(guard->doubt.last);
 }
 
 /* ---- either ----------------------------------------------------------------------------------------------------- */
 
-bool turn_clock_trust(Turn *turn)
+bool clock_guard_trust(ClockGuard *guard)
 {
-        turn->is_clock_trusted = turn->doubt.is_open;
-        turn->forgetting.trusts_clock = true;
-        news_stale(turn, STALE_DISTRUST);
-        return turn->doubt.is_open;
+        guard->is_trusted = guard->doubt.is_open;
+        return guard->doubt.is_open;
 }
 
-WallTime turn_clock_wake_at(const Turn *turn, const Batch *batch)
+WallTime clock_guard_wake_at(const ClockGuard *guard, const Batch *batch)
 {
-        if (batch->boot.us == 0 || !turn->doubt.is_open)
+        if (batch->boot.us == 0 || !guard->doubt.is_open)
                 return WALL_NEVER;
-        return wall_add(turn->doubt.last.wall, mono_since(turn->doubt.ends_at, turn->doubt.last.boot));
+        return wall_add(guard->doubt.last.wall, mono_since(guard->doubt.ends_at, guard->doubt.last.boot));
 }
 
-bool turn_clock_writes(const Turn *turn, const Batch *batch)
+bool clock_guard_writes(const ClockGuard *guard, const Batch *batch)
 {
         if (batch->boot.us == 0)
                 return false;
-        if (turn->is_clock_trusted || turn_clock_wake_at(turn, batch).us <= batch->now.us)
+        if (guard->is_trusted || clock_guard_wake_at(guard, batch).us <= batch->now.us)
                 return true;
-        return !wall_is_set(turn->clock_saved_at) || turn->clock_saved_at.us > batch->now.us ||
-               wall_since(batch->now, turn->clock_saved_at).us >= SPAN_MINUTE.us;
+        return !wall_is_set(guard->saved_at) || guard->saved_at.us > batch->now.us ||
+               wall_since(batch->now, guard->saved_at).us >= SPAN_MINUTE.us;
 }
 
 Text clock_words(const Doubt *doubt, Arena *arena)
@@ -210,46 +265,39 @@ Text clock_words(const Doubt *doubt, Arena *arena)
         return arena_textf(arena, "it was set %s by " TEXT_F, is_back ? "back" : "forward", TEXT_ARG(by));
 }
 
-static int clock_tell(Work *w)
+static int clock_tell(Txn *tx, ClockGuard *guard)
 {
-        const Doubt *doubt = &w->turn->doubt;
-        const bool is_shared = w->turn->instance != NULL;
+        const Doubt *doubt = &guard->doubt;
+        const bool is_shared = tx->writer->cluster != NULL;
         const char *whose = is_shared ? "the database" : "this machine";
-        if (w->turn->clock_says == DOUBT_ENDED)
-                return work_tell_operators(w, arena_textf(w->arena,
-                                                          "the clock of %s is believed again: %s. Reminders and "
-                                                          "escalations that were held go out now",
-                                                          whose, doubt_end_text(doubt->end)));
-        Text words = clock_words(doubt, w->arena), hold = span_text(w->arena, w->config->clock.hold);
-        return work_tell_operators(w, arena_textf(w->arena,
-                                                  "the clock of %s is in doubt: " TEXT_F
-                                                  ". Reminders and escalations are held until it is %s, at most " TEXT_F
-                                                  "; alerts are not. If the clock is right: closedloopctl clock trust",
-                                                  whose, TEXT_ARG(words), is_shared ? "put back" : "synchronised",
-                                                  TEXT_ARG(hold)));
+        if (guard->says == DOUBT_ENDED)
+                return outbox_notify_operators(tx, arena_textf(tx->arena,
+                                                               "the clock of %s is believed again: %s. Reminders and "
+                                                               "escalations that were held go out now",
+                                                               whose, doubt_end_text(doubt->end)));
+        Text words = clock_words(doubt, tx->arena), hold = span_text(tx->arena, tx->config->clock.hold);
+        return outbox_notify_operators(
+                tx, arena_textf(tx->arena,
+                                "the clock of %s is in doubt: " TEXT_F
+                                ". Reminders and escalations are held until it is %s, at most " TEXT_F
+                                "; alerts are not. If the clock is right: closedloopctl clock trust",
+                                whose, TEXT_ARG(words), is_shared ? "put back" : "synchronised", TEXT_ARG(hold)));
 }
 
-WallTime work_now_at_least(const Work *w)
+int clock_guard_save(ClockGuard *guard, Txn *tx)
 {
-        return work_holds(w) ? wall_earlier(w->now, doubt_past(&w->turn->doubt).believed) : w->now;
-}
-
-int work_clock(Work *w)
-{
-        Turn *turn = w->turn;
-        const bool is_shared = turn->instance != NULL;
-        int r = is_shared && turn_clock_writes(turn, w->batch) ? database_look(w) : 0;
-        if (r >= 0 && turn->clock_shift.us != 0)
-                r = store_deliveries_shift(w->store, turn->clock_shift);
-        if (r >= 0 && turn->clock_shift.us < 0) {
-                turn->settles_at = WALL_NONE;
-                r = store_responses_shift(w->store, turn->clock_shift);
+        const bool is_shared = tx->writer->cluster != NULL;
+        int r = is_shared && clock_guard_writes(guard, tx->batch) ? database_look(tx, guard) : 0;
+        if (r >= 0 && guard->shift.us != 0)
+                r = store_deliveries_shift(tx->store, guard->shift);
+        if (r >= 0 && guard->shift.us < 0) {
+                r = store_responses_shift(tx->store, guard->shift);
         }
-        if (r >= 0 && turn->clock_says != DOUBT_SAME)
-                r = clock_tell(w);
-        if (r < 0 || !turn_clock_writes(turn, w->batch))
+        if (r >= 0 && guard->says != DOUBT_SAME)
+                r = clock_tell(tx, guard);
+        if (r < 0 || !clock_guard_writes(guard, tx->batch))
                 return r;
-        turn->clock_saved_at = w->now;
-        ClockPast past = doubt_past(&turn->doubt);
-        return store_meta_set(w->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, w->arena));
+        guard->saved_at = tx->now;
+        ClockPast past = doubt_past(&guard->doubt);
+        return store_meta_set(tx->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, tx->arena));
 }

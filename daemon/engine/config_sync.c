@@ -7,7 +7,6 @@
 #include "cluster/cluster.h"
 #include "engine/change.h"
 #include "engine/in_force.h"
-#include "jobs/jobs.h"
 #include "outbox/outbox.h"
 
 /* In the store's meta. What is in force is "MARK NUMBER", and counts up; what an instance offers is "MARK NUMBER" as
@@ -16,39 +15,76 @@ static const char IN_FORCE[] = "configuration", FILES[] = "configuration files",
 
 static const Span TOLD_AFTER = { 15 * 60 * INT64_C(1000000) };
 
+struct ConfigSync {
+        Arena *memory;
+        Config *own; /* of this machine's files; NULL: the store is not shared */
+        Text name;
+        bool is_offered;
+        int64_t enacts; /* its first turn puts its files in force with this number, if that is still free; 0: not */
+        bool is_known;  /* that the session's configuration is in force */
+        WallTime differs_since, agreed_at, looked_at;
+};
+
 typedef struct Entry {
         Text mark; /* absent: there is none */
         int64_t number;
 } Entry;
 
-static int entry_get(Work *w, const char *key, Entry *ret)
+ConfigSync *config_sync_new(Arena *memory)
+{
+        ConfigSync *sync = arena_new_of(memory, ConfigSync);
+        sync->memory = memory;
+        return sync;
+}
+
+void config_sync_done(ConfigSync *sync)
+{
+        sync->own = config_unref(sync->own);
+}
+
+const Config *config_sync_own(const ConfigSync *sync)
+{
+        return sync->own;
+}
+
+void config_sync_invalidate(ConfigSync *sync)
+{
+        sync->is_known = false;
+}
+
+bool config_sync_is_stale(const ConfigSync *sync)
+{
+        return sync->own && !sync->is_known;
+}
+
+static int entry_get(Txn *tx, const char *key, Entry *ret)
 {
         Entry entry = { 0 };
         Text text = TEXT_NONE;
-        int r = store_meta_get(w->store, key, w->arena, &text);
+        int r = store_meta_get(tx->store, key, tx->arena, &text);
         *ret = r >= 0 && text_split(&text, ' ', &entry.mark) && text_integer(text, &entry.number) ? entry
                                                                                                   : (Entry){ 0 };
         return r;
 }
 
-static int entry_set(Work *w, const char *key, Text mark, int64_t number)
+static int entry_set(Txn *tx, const char *key, Text mark, int64_t number)
 {
-        return store_meta_set(w->store, key, arena_textf(w->arena, TEXT_F " %lld", TEXT_ARG(mark), (long long)number));
+        return store_meta_set(tx->store, key,
+                              arena_textf(tx->arena, TEXT_F " %lld", TEXT_ARG(mark), (long long)number));
 }
 
-static const char *offer_key(const Work *w, Text instance)
+static const char *offer_key(const Txn *tx, Text instance)
 {
-        return arena_textf(w->arena, "%s" TEXT_F, OFFER, TEXT_ARG(instance)).data;
+        return arena_textf(tx->arena, "%s" TEXT_F, OFFER, TEXT_ARG(instance)).data;
 }
 
-static void own_keep(Turn *turn, const Config *own, bool is_offered)
+static void own_keep(ConfigSync *sync, const Config *own, bool is_offered)
 {
-        Accord *a = &turn->accord;
-        if (a->own && !text_equal(a->own->edition.mark, own->edition.mark))
-                a->agreed_at = WALL_NONE;
-        (void)config_unref(a->own);
-        a->own = config_ref(own);
-        a->is_offered = is_offered;
+        if (sync->own && !text_equal(sync->own->edition.mark, own->edition.mark))
+                sync->agreed_at = WALL_NONE;
+        (void)config_unref(sync->own);
+        sync->own = config_ref(own);
+        sync->is_offered = is_offered;
 }
 
 /* ---- coming into force ------------------------------------------------------------------------------------------ */
@@ -60,20 +96,20 @@ typedef struct Poll {
         bool is_new;     /* somebody has offered it since the last change */
 } Poll;
 
-static int others_poll(Work *w, const Config *own, Entry in_force, Poll *ret)
+static int others_poll(Txn *tx, ConfigSync *sync, const Config *own, Entry in_force, Poll *ret)
 {
-        const Text name = w->turn->accord.name;
-        Buffer against = buffer_in(w->arena);
+        const Text name = sync->name;
+        Buffer against = buffer_in(tx->arena);
         InstanceRow *rows;
         Entry offer;
-        int r = entry_get(w, offer_key(w, name), &offer);
+        int r = entry_get(tx, offer_key(tx, name), &offer);
         Poll poll = { .is_alone = true, .is_new = offer.number == in_force.number };
-        const int count = r = r < 0 ? r : store_instances(w->store, w->arena, &rows);
+        const int count = r = r < 0 ? r : store_instances(tx->store, tx->arena, &rows);
         for (int i = 0; i < count && r >= 0; i++) {
                 if (text_equal(rows[i].name, name))
                         continue;
-                const bool is_silent = wall_before(rows[i].expires_at, store_turn(w->store).now);
-                r = entry_get(w, offer_key(w, rows[i].name), &offer);
+                const bool is_silent = wall_before(rows[i].expires_at, store_turn(tx->store).now);
+                r = entry_get(tx, offer_key(tx, rows[i].name), &offer);
                 poll.is_alone &= is_silent;
                 poll.has_silent |= is_silent;
                 poll.is_new |= offer.number == in_force.number;
@@ -85,37 +121,36 @@ static int others_poll(Work *w, const Config *own, Entry in_force, Poll *ret)
         return MIN_OF(r, 0);
 }
 
-static int edition_enact(Work *w, const Config *own, Entry before)
+static int edition_enact(Txn *tx, ConfigSync *sync, const Config *own, Entry before)
 {
-        int r = store_meta_set(w->store, FILES, own->edition.files);
-        w->turn->accord.is_known = false;
-        news_stale(w->turn, STALE_CONFIG);
-        return r < 0 ? r : entry_set(w, IN_FORCE, own->edition.mark, before.number + 1);
+        int r = store_meta_set(tx->store, FILES, own->edition.files);
+        sync->is_known = false;
+        cluster_invalidate(tx->writer->cluster, STALE_CONFIG);
+        return r < 0 ? r : entry_set(tx, IN_FORCE, own->edition.mark, before.number + 1);
 }
 
-static int offer_make(Work *w, const Config *own, Poll *ret)
+static int offer_make(Txn *tx, ConfigSync *sync, const Config *own, Poll *ret)
 {
         Entry in_force;
-        int r = entry_get(w, IN_FORCE, &in_force);
+        int r = entry_get(tx, IN_FORCE, &in_force);
         if (r >= 0)
-                r = entry_set(w, offer_key(w, w->turn->accord.name), own->edition.mark, in_force.number);
+                r = entry_set(tx, offer_key(tx, sync->name), own->edition.mark, in_force.number);
         if (r < 0 || text_equal(in_force.mark, own->edition.mark))
                 return r;
-        r = others_poll(w, own, in_force, ret);
-        return r < 0 || ret->against.data ? r : edition_enact(w, own, in_force);
+        r = others_poll(tx, sync, own, in_force, ret);
+        return r < 0 || ret->against.data ? r : edition_enact(tx, sync, own, in_force);
 }
 
-int turn_offer(Turn *turn, const Config *own, Arena *arena, Text *ret_awaited)
+int config_sync_offer(ConfigSync *sync, Txn *tx, const Config *own, Text *ret_awaited)
 {
-        Work w = work_alone(turn, arena, WALL_NONE);
         Poll poll = { 0 };
-        int r = turn_begin(turn);
+        int r = cluster_begin(tx);
         if (r >= 0)
-                r = offer_make(&w, own, &poll);
-        r = turn_end(turn, r);
+                r = offer_make(tx, sync, own, &poll);
+        r = cluster_end(tx, r);
         if (r < 0)
                 return r;
-        own_keep(turn, own, true);
+        own_keep(sync, own, true);
         *ret_awaited = poll.against;
         return 0;
 }
@@ -123,118 +158,103 @@ int turn_offer(Turn *turn, const Config *own, Arena *arena, Text *ret_awaited)
 /* ---- following -------------------------------------------------------------------------------------------------- */
 
 /* The files are read after the transaction: the others do not wait for that. */
-static int in_force_load(Work *w, const Config *own, Config **ret, Text *reterr_message)
+int config_sync_load(Txn *tx, const Config *own, Config **ret, Text *reterr_message)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Entry in_force = { 0 };
         Text files = TEXT_NONE;
-        int r = store_begin(w->store);
+        int r = store_begin(tx->store);
         if (r >= 0)
-                r = entry_get(w, IN_FORCE, &in_force);
+                r = entry_get(tx, IN_FORCE, &in_force);
         if (r >= 0 && !text_equal(in_force.mark, own->edition.mark))
-                r = store_meta_get(w->store, FILES, report->arena, &files);
-        r = store_end(w->store, r);
+                r = store_meta_get(tx->store, FILES, report->arena, &files);
+        r = store_end(tx->store, r);
         if (r >= 0 && !files.data)
                 *ret = config_ref(own);
         if (r < 0 || !files.data ||
-            config_load_edition(own, (Edition){ in_force.mark, files }, w->now, report, ret) >= 0)
+            config_load_edition(own, (Edition){ in_force.mark, files }, tx->now, report, ret) >= 0)
                 return r;
-        Buffer words = buffer_in(w->arena);
+        Buffer words = buffer_in(tx->arena);
         report_write(report, &words);
         *reterr_message = text_trim(buffer_text(&words));
         return -ENOKEY;
 }
 
-void turn_follow(Turn *turn, Batch *batch)
-{
-        Work w = work_alone(turn, batch->arena, batch->now);
-        CLEANUP(config_unrefp) Config *config = NULL;
-        batch->error_text = TEXT_NONE;
-        int r = in_force_load(&w, turn->accord.own, &config, &batch->error_text);
-        if (r >= 0 && !text_equal(config->edition.mark, turn->config->edition.mark))
-                r = turn_adopt(turn, config, batch->now, batch->arena, &batch->error_text);
-        batch->error = r < 0 ? r : -ESTALE;
-        batch->in_force = r < 0 ? NULL : turn->config;
-}
-
 /* Whoever was against it may have gone since. But after an outage of the database all seem to have, for a moment. */
-static int offer_pursue(Work *w)
+static int offer_pursue(Txn *tx, ConfigSync *sync)
 {
-        Accord *a = &w->turn->accord;
         Entry in_force;
         Poll poll = { 0 };
-        int r = entry_get(w, IN_FORCE, &in_force);
+        int r = entry_get(tx, IN_FORCE, &in_force);
         if (r >= 0)
-                r = others_poll(w, a->own, in_force, &poll);
+                r = others_poll(tx, sync, sync->own, in_force, &poll);
         if (r < 0 || poll.against.data || !poll.is_new)
-                a->agreed_at = WALL_NONE;
-        else if (!wall_is_set(a->agreed_at))
-                a->agreed_at = w->now;
-        else if (wall_since(w->now, a->agreed_at).us >= a->own->postgresql.lease.us)
-                r = edition_enact(w, a->own, in_force);
+                sync->agreed_at = WALL_NONE;
+        else if (!wall_is_set(sync->agreed_at))
+                sync->agreed_at = tx->now;
+        else if (wall_since(tx->now, sync->agreed_at).us >= sync->own->postgresql.lease.us)
+                r = edition_enact(tx, sync, sync->own, in_force);
         return r;
 }
 
 /* Once for these files beside that configuration, however often it is started. */
-static int difference_tell(Work *w)
+static int difference_tell(Txn *tx, ConfigSync *sync)
 {
-        const Accord *a = &w->turn->accord;
-        const char *key = arena_textf(w->arena, "told of %s", offer_key(w, a->name)).data;
-        Text both = arena_join(w->arena, a->own->edition.mark, w->config->edition.mark), told;
-        int r = store_meta_get(w->store, key, w->arena, &told);
+        const char *key = arena_textf(tx->arena, "told of %s", offer_key(tx, sync->name)).data;
+        Text both = arena_join(tx->arena, sync->own->edition.mark, tx->config->edition.mark), told;
+        int r = store_meta_get(tx->store, key, tx->arena, &told);
         if (r < 0 || text_equal(told, both))
                 return r;
-        r = work_tell_operators(
-                w,
+        r = outbox_notify_operators(
+                tx,
                 arena_textf(
-                        w->arena,
+                        tx->arena,
                         "the configuration on \"" TEXT_F
                         "\" is not the one in force. A change counts when every instance has it: "
                         "put the same files on all machines, then closedloopctl reload on each. Alerts go on meanwhile",
-                        TEXT_ARG(a->name)));
-        return r < 0 ? r : store_meta_set(w->store, key, both);
+                        TEXT_ARG(sync->name)));
+        return r < 0 ? r : store_meta_set(tx->store, key, both);
 }
 
-static int difference_look(Work *w)
+static int difference_look(Txn *tx, ConfigSync *sync)
 {
-        Accord *a = &w->turn->accord;
-        if (text_equal(a->own->edition.mark, w->config->edition.mark)) {
-                a->differs_since = a->agreed_at = WALL_NONE;
+        if (text_equal(sync->own->edition.mark, tx->config->edition.mark)) {
+                sync->differs_since = sync->agreed_at = WALL_NONE;
                 return 0;
         }
-        if (a->looked_at.us / SPAN_SECOND.us == w->now.us / SPAN_SECOND.us)
+        if (sync->looked_at.us / SPAN_SECOND.us == tx->now.us / SPAN_SECOND.us)
                 return 0;
-        a->looked_at = w->now;
-        if (!wall_is_set(a->differs_since))
-                a->differs_since = w->now;
-        int r = wall_since(w->now, a->differs_since).us >= TOLD_AFTER.us ? difference_tell(w) : 0;
-        return r < 0 || !a->is_offered ? r : offer_pursue(w);
+        sync->looked_at = tx->now;
+        if (!wall_is_set(sync->differs_since))
+                sync->differs_since = tx->now;
+        int r = wall_since(tx->now, sync->differs_since).us >= TOLD_AFTER.us ? difference_tell(tx, sync) : 0;
+        return r < 0 || !sync->is_offered ? r : offer_pursue(tx, sync);
 }
 
-int work_accord(Work *w)
+int config_sync_check(ConfigSync *sync, Txn *tx)
 {
-        Accord *a = &w->turn->accord;
-        if (!a->own)
+        if (!sync->own)
                 return 0;
-        Entry in_force = { w->turn->config->edition.mark };
-        int r = a->is_known ? 0 : entry_get(w, IN_FORCE, &in_force);
+        Entry in_force = { session_config(tx->session)->edition.mark };
+        int r = sync->is_known ? 0 : entry_get(tx, IN_FORCE, &in_force);
         if (r < 0)
                 return r;
-        if (!in_force.mark.data || a->enacts == in_force.number + 1)
-                return edition_enact(w, a->own, in_force);
-        a->enacts = 0;
-        a->is_known = text_equal(in_force.mark, w->turn->config->edition.mark);
-        return a->is_known && text_equal(in_force.mark, w->config->edition.mark) ? difference_look(w) : -EKEYEXPIRED;
+        if (!in_force.mark.data || sync->enacts == in_force.number + 1)
+                return edition_enact(tx, sync, sync->own, in_force);
+        sync->enacts = 0;
+        sync->is_known = text_equal(in_force.mark, session_config(tx->session)->edition.mark);
+        return sync->is_known && text_equal(in_force.mark, tx->config->edition.mark) ? difference_look(tx, sync)
+                                                                                     : -EKEYEXPIRED;
 }
 
 /* ---- the start -------------------------------------------------------------------------------------------------- */
 
 /* What a reload would refuse is not offered, unless somebody has said before the restart that it is meant. */
-static int own_check(Work *w, Config *own, const Config *in_force, Entry offer)
+static int own_check(Txn *tx, Config *own, const Config *in_force, Entry offer)
 {
         Change change;
         Text why;
-        int r = change_at_start(in_force ? in_force : own, own, w->store, w->now, w->arena, &change);
+        int r = change_at_start(in_force ? in_force : own, own, tx->store, tx->now, tx->arena, &change);
         if (r >= 0 && !own->rescued.data &&
             change_check(&change, text_equal(offer.mark, own->edition.mark), own->arena, &why) < 0)
                 own->rescued = text_trim(why);
@@ -243,62 +263,58 @@ static int own_check(Work *w, Config *own, const Config *in_force, Entry offer)
 
 /* 1: its own files are to be in force. loaded: what is; NULL: that cannot be loaded here. -EAGAIN: only if those that
  * are silent stay so. */
-static int start_offer(Work *w, Config *own, const Config *loaded, bool has_waited)
+static int start_offer(Txn *tx, ConfigSync *sync, Config *own, const Config *loaded, bool has_waited)
 {
-        const char *key = offer_key(w, w->turn->accord.name);
+        const char *key = offer_key(tx, sync->name);
         Entry in_force, offer = { 0 };
         Poll poll = { 0 };
-        int r = entry_get(w, IN_FORCE, &in_force);
+        int r = entry_get(tx, IN_FORCE, &in_force);
         if (r >= 0)
-                r = entry_get(w, key, &offer);
+                r = entry_get(tx, key, &offer);
         if (r >= 0)
-                r = own_check(w, own, loaded, offer);
+                r = own_check(tx, own, loaded, offer);
         const Text mark = own->rescued.data ? in_force.mark : own->edition.mark;
         if (r >= 0 && !text_equal(offer.mark, mark))
-                r = entry_set(w, key, mark, in_force.number);
+                r = entry_set(tx, key, mark, in_force.number);
         if (r >= 0)
-                r = others_poll(w, own, in_force, &poll);
+                r = others_poll(tx, sync, own, in_force, &poll);
         if (r < 0 || text_equal(in_force.mark, own->edition.mark))
                 return r;
         const bool is_agreed = !own->rescued.data && !poll.against.data && poll.is_new;
         const bool is_last_resort = !in_force.mark.data || (!loaded && poll.is_alone);
-        if (!(is_agreed || is_last_resort) || policies_changed(own, w->store, NULL, w->arena).data)
+        if (!(is_agreed || is_last_resort) || policies_changed(own, tx->store, NULL, tx->arena).data)
                 return 0;
         if (!is_agreed && in_force.mark.data && poll.has_silent && !has_waited)
                 return -EAGAIN;
-        w->turn->accord.enacts = in_force.number + 1;
+        sync->enacts = in_force.number + 1;
         return 1;
 }
 
-int turn_start_among(Turn *turn, Config *own, Arena *arena, Text *reterr_message)
+int config_sync_start(ConfigSync *sync, Txn *tx, Config *own, Config **ret, Text *reterr_message)
 {
-        int r = turn_clock_follow(turn);
-        Work w = work_alone(turn, arena, clock_wall());
         CLEANUP(config_unrefp) Config *loaded = NULL;
         Text why = TEXT_NONE;
-        turn->accord.name = arena_text(turn->memory, own->postgresql.instance);
-        if (r >= 0)
-                r = in_force_load(&w, own, &loaded, &why);
+        sync->name = arena_text(sync->memory, own->postgresql.instance);
+        int r = config_sync_load(tx, own, &loaded, &why);
         if (r >= 0 || r == -ENOKEY) {
-                r = store_begin(turn->store);
+                r = store_begin(tx->store);
                 if (r >= 0)
-                        r = start_offer(&w, own, loaded, false);
+                        r = start_offer(tx, sync, own, loaded, false);
         }
         if (r == -EAGAIN) {
-                store_rollback(turn->store);
+                store_rollback(tx->store);
                 (void)sleep((unsigned)(MIN_OF(own->postgresql.lease.us, SPAN_MINUTE.us / 2) / SPAN_SECOND.us));
-                r = store_begin(turn->store);
+                r = store_begin(tx->store);
                 if (r >= 0)
-                        r = start_offer(&w, own, loaded, true);
+                        r = start_offer(tx, sync, own, loaded, true);
         }
         const Config *config = r > 0 ? own : loaded;
-        r = store_end(turn->store, r);
+        r = store_end(tx->store, r);
         if (r < 0 || !config) {
-                *reterr_message = r < 0 ? arena_textf(arena, "%s", store_error(turn->store)) : why;
+                *reterr_message = r < 0 ? arena_textf(tx->arena, "%s", store_error(tx->store)) : why;
                 return r < 0 ? r : -ENOKEY;
         }
-        own_keep(turn, own, !own->rescued.data);
-        r = turn_adopt(turn, config, w.now, arena, reterr_message);
-        own->is_rescue_news = own->rescued.data && in_force_note(own->sqlite_path, own->rescued);
-        return r;
+        own_keep(sync, own, !own->rescued.data);
+        *ret = config_ref(config);
+        return 0;
 }

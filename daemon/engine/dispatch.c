@@ -1,69 +1,73 @@
-/* hand_out.c - what waited in the store goes to the loop, or to its end. */
+/* dispatch.c - what waited in the store goes to the loop, or to its end. */
 #include <errno.h>
 
 #include "cases/owners.h"
 #include "jobs/jobs.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "stages.h"
 
-static bool has_left(const Work *w, const Delivery *row)
+static bool has_left(const Txn *tx, const Delivery *row)
 {
-        return !text_starts(row->recipient, TEXT("channel:")) && !work_reader(w, row);
+        return !text_starts(row->recipient, TEXT("channel:")) && !txn_recipient(tx, row);
 }
 
-static int fetched_of_nobody(Work *w, Delivery *row, Subject *s)
+static int fetched_of_nobody(Txn *tx, Delivery *row, Subject *s)
 {
-        int r = work_drop(
-                w, row,
-                arena_textf(w->arena, "not sent: " TEXT_F " is not in people.csv any more", TEXT_ARG(row->recipient)));
+        int r = outbox_drop(
+                tx, row,
+                arena_textf(tx->arena, "not sent: " TEXT_F " is not in people.csv any more", TEXT_ARG(row->recipient)));
         if (r >= 0 && row->message == MESSAGE_LIST)
-                return work_sweep_ask(w, row, DELIVERY_PENDING);
+                return outbox_sweep_request(tx, row, DELIVERY_PENDING);
         if (r >= 0 && s && row->message == MESSAGE_TOO_OLD)
-                return work_tell_too_old(w, s, &s->c);
+                return outbox_enqueue_too_old(tx, s, &s->c);
         if (r >= 0 && s && is_postscript(row->message))
-                return work_postscript_hand_on(w, s, row);
+                return handover_postscript(tx, s, row);
         if (s && s->c.is_held) /* perhaps for this one */
-                work_wake(w, s->c.number);
+                txn_wake_case(tx, s->c.number);
         if (r < 0 || !s || row->rung < 0 || s->c.state != CASE_OPEN)
                 return r;
-        Text note = arena_textf(w->arena, TEXT_F " is not in people.csv any more: the " TEXT_F " goes to somebody else",
-                                TEXT_ARG(row->recipient), TEXT_ARG(text_from(message_text(row->message))));
-        return work_redirect(w, s, row, note);
+        Text note =
+                arena_textf(tx->arena, TEXT_F " is not in people.csv any more: the " TEXT_F " goes to somebody else",
+                            TEXT_ARG(row->recipient), TEXT_ARG(text_from(message_text(row->message))));
+        return handover_redirect(tx, s, row, note);
 }
 
 /* They may be back sooner. */
-static WallTime back_at(const Work *w, const Delivery *row)
+static WallTime back_at(const Txn *tx, const Delivery *row)
 {
-        return wall_earlier(absence_ends(w->turn->absences, row->recipient, w->now), wall_add(w->now, SPAN_DAY));
+        return wall_earlier(absence_ends(session_absences(tx->session), row->recipient, tx->now),
+                            wall_add(tx->now, SPAN_DAY));
 }
 
 /* Thanks wait for who is away. A mail that has come back since it was begun has shown that this one would, too,
  * and nobody would know of which cases. */
-static int fetched_of_list(Work *w, Delivery *row)
+static int fetched_of_list(Txn *tx, Delivery *row)
 {
-        if (list_kind(row, NULL) == LIST_OF_THANKS && absence_at(w->turn->absences, row->recipient, w->now))
-                return work_postpone(w, row, back_at(w, row));
-        if (!work_is_disabled(w, row->channel, row->recipient))
-                return work_list_hand_out(w, row);
+        if (list_kind(row, NULL) == LIST_OF_THANKS &&
+            absence_at(session_absences(tx->session), row->recipient, tx->now))
+                return outbox_postpone(tx, row, back_at(tx, row));
+        if (!session_address_is_disabled(tx->session, row->channel, row->recipient))
+                return outbox_list_dispatch(tx, row);
         row->detail = TEXT("not tried: this address is no more");
-        return work_fail(w, row, false, false);
+        return outbox_fail(tx, row, false, false);
 }
 
 /* Who may take it back. */
-static int last_act_find(Work *w, Subject *s)
+static int last_act_find(Txn *tx, Subject *s)
 {
         EventRow *act;
-        int count = store_acts(w->store, s->c.number, (Page){ .limit = 1 }, w->arena, &act);
+        int count = store_acts(tx->store, s->c.number, (Page){ .limit = 1 }, tx->arena, &act);
         if (count > 0 && act->event.kind != EVENT_UNDO)
                 s->last_act = act;
         return MIN_OF(count, 0);
 }
 
 /* 1: its reader is away, and it does not go to them now. */
-static int away_divert(Work *w, Delivery *row, Subject *s)
+static int away_divert(Txn *tx, Delivery *row, Subject *s)
 {
         StepList readers = { 0 };
-        Diversion way = ladder_divert(&s->scene, row, w->arena, &readers);
+        Diversion way = ladder_divert(&s->scene, row, tx->arena, &readers);
         int r = 0;
         if (way == DIVERT_NOT)
                 return 0;
@@ -76,65 +80,65 @@ static int away_divert(Work *w, Delivery *row, Subject *s)
                 other.instead_of = row->instead_of.data ? row->instead_of : row->recipient;
                 other.recipient = readers.items[i].recipient;
                 other.due_at = readers.items[i].due_at;
-                r = work_tell_apart(w, &other);
+                r = outbox_enqueue_plain(tx, &other);
         }
-        row->detail = arena_join(w->arena, row->recipient, TEXT(" is away"),
+        row->detail = arena_join(tx->arena, row->recipient, TEXT(" is away"),
                                  readers.count > 0 ? TEXT(": it goes to ") : TEXT(""),
                                  readers.count > 0 ? readers.items[0].recipient : TEXT(""));
-        row->next_at = back_at(w, row);
+        row->next_at = back_at(tx, row);
         if (way == DIVERT_WAIT)
-                channels_expect(w->turn->channels, row->channel, row->next_at);
+                channels_expect(tx->channels, row->channel, row->next_at);
         else
-                delivery_end(row, DELIVERY_DROPPED, w->now);
+                delivery_end(row, DELIVERY_DROPPED, tx->now);
         if (s->c.is_held)
-                work_wake(w, s->c.number);
+                txn_wake_case(tx, s->c.number);
         if (r >= 0)
-                r = store_delivery_save(w->store, row);
+                r = store_delivery_save(tx->store, row);
         return r < 0 ? r : 1;
 }
 
-static int fetched_of_subject(Work *w, Delivery *row, Subject *s)
+static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
 {
         const Case *c = subject_case(s);
-        WallTime there = work_reader_is_there_at(w, row, s->policy, w->now);
-        if (c && work_is_over(w, c, row))
-                return work_drop(w, row, row->detail);
-        if (has_left(w, row))
-                return fetched_of_nobody(w, row, s);
-        if (there.us > w->now.us)
-                return work_postpone(w, row, there);
+        WallTime there = recipient_available_at(tx, row, s->policy, tx->now);
+        if (c && outbox_is_obsolete(tx, c, row))
+                return outbox_drop(tx, row, row->detail);
+        if (has_left(tx, row))
+                return fetched_of_nobody(tx, row, s);
+        if (there.us > tx->now.us)
+                return outbox_postpone(tx, row, there);
         row->next_at = there;
-        int r = c ? away_divert(w, row, s) : 0;
+        int r = c ? away_divert(tx, row, s) : 0;
         if (r != 0)
                 return MIN_OF(r, 0);
-        r = work_gate(w, s, c, row);
+        r = outbox_rate_limit(tx, s, c, row);
         if (r < 0 || row->list > 0)
                 return r;
-        r = row->changes.data ? last_act_find(w, s) : work_thread(w, row, &s->thread);
+        r = row->changes.data ? last_act_find(tx, s) : outbox_find_thread(tx, row, &s->thread);
         if (r >= 0)
-                work_send(w, s, c, row);
+                outbox_send(tx, s, c, row);
         return r;
 }
 
-int work_hand_out(Work *w, Delivery *row)
+int dispatch_row(Txn *tx, Delivery *row)
 {
-        if (!config_channel(w->config, row->channel))
-                return work_lose_channel(w, row);
+        if (!config_channel(tx->config, row->channel))
+                return outbox_channel_removed(tx, row);
         row->was_kept = true;
-        if (row->case_number == 0 && has_left(w, row))
-                return fetched_of_nobody(w, row, NULL);
+        if (row->case_number == 0 && has_left(tx, row))
+                return fetched_of_nobody(tx, row, NULL);
         if (row->message == MESSAGE_LIST)
-                return fetched_of_list(w, row);
+                return fetched_of_list(tx, row);
         if (row->message == MESSAGE_DIGEST)
-                return work_digest_hand_out(w, row);
+                return digest_dispatch(tx, row);
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
         Subject s = { .memory = memory };
         if (row->case_number == 0 && row->message != MESSAGE_THANKS) {
-                work_send(w, &s, NULL, row);
+                outbox_send(tx, &s, NULL, row);
                 return 0;
         }
-        int r = subject_of_message(w, row, memory, &s);
+        int r = subject_of_message(tx, row, memory, &s);
         if (r < 0)
-                return r == -ENOENT ? work_drop(w, row, TEXT_NONE) : r;
-        return fetched_of_subject(w, row, &s);
+                return r == -ENOENT ? outbox_drop(tx, row, TEXT_NONE) : r;
+        return fetched_of_subject(tx, row, &s);
 }

@@ -1,6 +1,8 @@
 /* in_force.c - what cases go by, in a folder beside the store: the lists of people as they were accepted, and every
  * policy that was kept. The store is the daemon's alone while it runs; this is for the next start, for `closedloopd
  * -t`, and for whoever wants to see with diff what has changed. */
+#include "engine/in_force.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -9,7 +11,6 @@
 
 #include "config/file.h"
 #include "engine/change.h"
-#include "engine/in_force.h"
 
 enum {
         BYTES_MAX = 64 << 20

@@ -1,13 +1,7 @@
 /* absences.c - who is away: what the files say, what feeds have said, and what people tell. */
 #include "cluster/cluster.h"
-#include "engine/in_force.h"
-#include "txn/subject.h"
-
-Staff turn_staff(Turn *turn, WallTime now)
-{
-        Work w = work_alone(turn, NULL, now);
-        return work_staff(&w);
-}
+#include "jobs/commands.h"
+#include "txn/scheduler.h"
 
 static bool is_same(const Absence *a, const Absence *b)
 {
@@ -24,35 +18,36 @@ static bool is_replaced(const Absence *a, const Absence *which)
 }
 
 /* 1: something has changed. Who was ill when is nothing to keep for long. */
-static int absences_exchange(Turn *turn, const Absence *which, AbsenceList with, WallTime now)
+static int absences_exchange(Txn *tx, const Absence *which, AbsenceList with)
 {
         Absence *rows;
         AbsenceList all = { 0 };
         size_t replaced = 0, same = 0;
-        int count = store_absences(turn->store, turn->scratch, &rows);
+        int count = store_absences(tx->store, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (is_replaced(&rows[i], which))
                         same += replaced++ < with.count && is_same(&rows[i], &with.items[replaced - 1]);
-                else if (absence_counts(turn->config, &rows[i]) && wall_since(now, rows[i].until).us < 14 * SPAN_DAY.us)
-                        absences_add(&all, &rows[i], turn->scratch);
+                else if (absence_counts(tx->config, &rows[i]) &&
+                         wall_since(tx->now, rows[i].until).us < 14 * SPAN_DAY.us)
+                        absences_add(&all, &rows[i], tx->arena);
         if (count < 0 || (same == replaced && same == with.count))
                 return MIN_OF(count, 0);
         for (size_t i = 0; i < with.count; i++)
-                absences_add(&all, &with.items[i], turn->scratch);
-        int r = store_absences_save(turn->store, all);
+                absences_add(&all, &with.items[i], tx->arena);
+        int r = store_absences_save(tx->store, all);
         return r < 0 ? r : 1;
 }
 
-int turn_absences_replace(Turn *turn, const Absence *which, AbsenceList with, WallTime now)
+int absences_replace(Session *session, const Absence *which, AbsenceList with, WallTime now)
 {
-        arena_reset(turn->scratch);
-        int r = turn_begin(turn);
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
         if (r >= 0)
-                r = absences_exchange(turn, which, with, now);
+                r = absences_exchange(&tx, which, with);
         if (r > 0) {
-                turn_roster_ask(turn);
-                news_stale(turn, STALE_ABSENCES);
+                scheduler_invalidate(tx.writer->scheduler, STALE_ABSENCES);
+                cluster_invalidate(tx.writer->cluster, STALE_ABSENCES);
         }
-        r = turn_end(turn, r);
-        return r < 0 ? r : turn_absences_refresh(turn);
+        r = cluster_end(&tx, r);
+        return r < 0 ? r : session_reload(session, STALE_ABSENCES);
 }

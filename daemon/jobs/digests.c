@@ -3,18 +3,28 @@
 #include <errno.h>
 
 #include "cluster/cluster.h"
+#include "jobs/commands.h"
 #include "jobs/jobs.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/state.h"
+#include "txn/scheduler.h"
 
 enum {
         READERS_AT_ONCE = 32, /* a turn */
         WAIT_SECONDS = 5      /* for one of the places of those that are out */
 };
 
-static int digest_decide(Work *w, Digest *digest)
+/* Through the readers of digests, when a day begins for one of them. All zeros: one is due. */
+typedef struct DigestRound {
+        WallTime at, next_at;
+        size_t done;
+        int64_t in_flight[4]; /* the deliveries that were dispatched last */
+} DigestRound;
+
+static int digest_decide(Txn *tx, Digest *digest)
 {
-        int r = store_digest_add(w->store, digest);
+        int r = store_digest_add(tx->store, digest);
         if (r <= 0)
                 return r;
         Delivery row = {
@@ -26,58 +36,60 @@ static int digest_decide(Work *w, Digest *digest)
                 .due_at = digest->due_at,
                 .note = text_from(digest_kind_text(digest->kind)),
         };
-        return work_tell_apart(w, &row);
+        return outbox_enqueue_plain(tx, &row);
 }
 
 /* began: when the first case was opened. Of the time before there is nothing to say. */
-static int reader_look(Work *w, const DigestReader *plan, WallTime began)
+static int reader_look(Txn *tx, DigestRound *round, const DigestReader *plan, WallTime began)
 {
-        const Roster *roster = &w->turn->config->roster;
-        const Person *reader = roster_person(roster, plan->id, w->now);
-        DigestRound *round = &w->turn->digests;
+        const Roster *roster = &session_config(tx->session)->roster;
+        const Person *reader = roster_person(roster, plan->id, tx->now);
         if (!reader)
                 return 0;
-        const int64_t today = zone_day(reader->zone, w->now);
+        const int64_t today = zone_day(reader->zone, tx->now);
         int r = 0;
         round->next_at = wall_earlier(round->next_at, zone_day_begins(reader->zone, today + 1));
         for (DigestKind kind = 0; kind < DIGEST_KIND_MAX && r >= 0; kind++) {
                 Digest digest = { .reader = reader->id, .kind = kind, .end = digest_owed(roster, reader, kind, today) };
                 if (!plan->gets[kind] || !wall_before(began, zone_day_begins(reader->zone, digest.end)))
                         continue;
-                digest.due_at = wall_later(w->now, digest_morning(reader, today));
-                r = digest_decide(w, &digest);
+                digest.due_at = wall_later(tx->now, digest_morning(reader, today));
+                r = digest_decide(tx, &digest);
         }
         return r;
 }
 
-int work_digests(Work *w)
+static int digests_run(Txn *tx, void *state)
 {
-        const DigestPlan *plan = &w->turn->config->digest;
-        DigestRound *round = &w->turn->digests;
+        const DigestPlan *plan = &session_config(tx->session)->digest;
+        DigestRound *round = state;
         Case first;
         if (plan->reader_count == 0)
                 round->at = WALL_NEVER;
-        if (work_holds(w) || wall_before(w->now, round->at))
+        if (wall_before(tx->now, round->at))
                 return 0;
         if (round->done == 0)
-                round->next_at = wall_add(w->now, SPAN_DAY);
-        int r = store_case_load(w->store, 1, w->arena, &first);
+                round->next_at = wall_add(tx->now, SPAN_DAY);
+        int r = store_case_load(tx->store, 1, tx->arena, &first);
         const WallTime began = r < 0 ? WALL_NEVER : first.opened_at;
         if (r == -ENOENT)
                 r = 0;
         for (int i = 0; i < READERS_AT_ONCE && round->done < plan->reader_count && r >= 0; i++)
-                r = reader_look(w, &plan->readers[round->done++], began);
-        if (round->done == plan->reader_count)
-                *round = (DigestRound){ .at = round->next_at };
+                r = reader_look(tx, round, &plan->readers[round->done++], began);
+        if (round->done == plan->reader_count) {
+                round->at = round->next_at;
+                round->done = 0;
+        }
         return r;
 }
 
 /* Each waits for its figures with a place of its channel: hundreds of them on a Monday would leave none to alerts. */
-static bool place_take(const Work *w, int64_t row)
+static bool place_take(const Txn *tx, int64_t row)
 {
-        for (size_t i = 0; i < COUNT_OF(w->turn->digests_out); i++) {
-                int64_t *place = &w->turn->digests_out[i];
-                if (*place == 0 || !work_is_out(w, *place)) {
+        DigestRound *round = job_state(tx->session, JOB_DIGESTS);
+        for (size_t i = 0; i < COUNT_OF(round->in_flight); i++) {
+                int64_t *place = &round->in_flight[i];
+                if (*place == 0 || !outbox_is_in_flight(tx, *place)) {
                         *place = row;
                         return true;
                 }
@@ -85,34 +97,47 @@ static bool place_take(const Work *w, int64_t row)
         return false;
 }
 
-int work_digest_hand_out(Work *w, Delivery *row)
+int digest_dispatch(Txn *tx, Delivery *row)
 {
         Digest digest;
-        if (!digest_reader(&w->turn->config->digest, row->recipient) ||
-            config_channel(w->config, row->channel)->type != CHANNEL_EMAIL)
-                return work_drop(w, row, TEXT("not sent: they get no digest this way any more"));
-        int r = store_digest_load(w->store, row->occurrence, w->arena, &digest);
+        if (!digest_reader(&session_config(tx->session)->digest, row->recipient) ||
+            config_channel(tx->config, row->channel)->type != CHANNEL_EMAIL)
+                return outbox_drop(tx, row, TEXT("not sent: they get no digest this way any more"));
+        int r = store_digest_load(tx->store, row->occurrence, tx->arena, &digest);
         if (r < 0)
                 return r;
-        const Person *reader = work_reader(w, row);
-        const WallTime there = hours_next_open(&reader->hours, reader->zone, w->now);
-        if (!digest.is_asked_for && wall_before(w->now, there))
-                return work_postpone(w, row, there);
-        if (!place_take(w, row->row))
-                return work_postpone(w, row, wall_add(w->now, span_times(SPAN_SECOND, WAIT_SECONDS)));
+        const Person *reader = txn_recipient(tx, row);
+        const WallTime there = hours_next_open(&reader->hours, reader->zone, tx->now);
+        if (!digest.is_asked_for && wall_before(tx->now, there))
+                return outbox_postpone(tx, row, there);
+        if (!place_take(tx, row->row))
+                return outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_SECOND, WAIT_SECONDS)));
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
-        work_send(w, &(Subject){ .memory = memory }, NULL, row);
+        outbox_send(tx, &(Subject){ .memory = memory }, NULL, row);
         return 0;
 }
 
-int turn_digest_send(Turn *turn, Digest *digest, WallTime now)
+int digest_request(Session *session, Digest *digest, WallTime now)
 {
-        arena_reset(turn->scratch);
-        Work w = work_alone(turn, turn->scratch, now);
+        Txn tx = txn_new(session, session_scratch(session), now);
         digest->is_asked_for = true;
         digest->due_at = now;
-        int r = turn_begin(turn);
+        int r = cluster_begin(&tx);
         if (r >= 0)
-                r = digest_decide(&w, digest);
-        return turn_end(turn, r);
+                r = digest_decide(&tx, digest);
+        return cluster_end(&tx, r);
 }
+
+static int digests_next_due(Txn *tx UNUSED, void *state, WallTime *ret)
+{
+        *ret = ((const DigestRound *)state)->at;
+        return 0;
+}
+
+const JobType DIGESTS_JOB = {
+        .needs_clock = true,
+        .state_bytes = sizeof(DigestRound),
+        .resets_on = STALE_ROLLBACK | STALE_RELOAD | STALE_TIME,
+        .next_due = digests_next_due,
+        .run = digests_run,
+};

@@ -1,8 +1,8 @@
 /* shift.c - a unit's share of unhappy answers, or the cases of one cause there, went beyond the control limit: one case, which is
  * the unit's. Nobody is to be called in it, so it has neither window nor ladder; its leader looks for the common cause. */
+#include "shift.h"
 #include "cases/events.h"
 #include "cases/owners.h"
-#include "jobs/jobs.h"
 #include "report/shifts.h"
 #include "store/id.h"
 
@@ -25,14 +25,14 @@ static Text usual_manager(const Roster *roster, Text unit, WallTime now)
         return manager;
 }
 
-Party work_unit_leader(Work *w, Text unit)
+Party unit_leader(Txn *tx, Text unit)
 {
-        const Roster *roster = &w->config->roster;
-        Text id = config_unit(w->config, unit)->leader;
-        if (work_owner_is_gone(w, id))
-                id = usual_manager(roster, unit, w->now);
-        Party leader = work_owner_is_gone(w, id) ? work_catch_all(w) : roster_party(roster, id, w->now);
-        return work_cover(w, leader, &(CaseEvent){ 0 });
+        const Roster *roster = &tx->config->roster;
+        Text id = config_unit(tx->config, unit)->leader;
+        if (owner_is_gone(tx, id))
+                id = usual_manager(roster, unit, tx->now);
+        Party leader = owner_is_gone(tx, id) ? txn_catch_all(tx) : roster_party(roster, id, tx->now);
+        return owner_cover(tx, leader, &(CaseEvent){ 0 });
 }
 
 static Text percent(Arena *arena, double share)
@@ -58,130 +58,110 @@ static Text shift_words(Arena *arena, const Language *language, Text cause, cons
                            { "limit", percent(arena, chart_limit(chart->line, p->answers)) });
 }
 
-static int leader_give(Work *w, Subject *s, Party leader, CaseEvent *event)
+static int leader_give(Txn *tx, Subject *s, Party leader, CaseEvent *event)
 {
         CaseOutcome outcome;
-        subject_scene(w, s, leader);
+        subject_scene(tx, s, leader);
         event->engine = CASE_ENGINE;
-        event->at = w->now;
+        event->at = tx->now;
         event_owner(event, leader);
-        event->tells = ladder_tell_owner(&s->scene, MESSAGE_SHIFT, w->arena);
+        event->tells = ladder_tell_owner(&s->scene, MESSAGE_SHIFT, tx->arena);
         s->note = event->note;
-        return work_decide(w, s, event, &outcome);
+        return case_apply(tx, s, event, &outcome);
 }
 
-static int case_open(Work *w, Party leader, Text name, const Chart *chart, Shift *shift)
+static int case_open(Txn *tx, Party leader, Text name, const Chart *chart, Shift *shift)
 {
-        Subject s = { .memory = arena_new(4096), .policy = &w->config->policies[0] }; /* of which nothing applies */
+        Subject s = { .memory = arena_new(4096), .policy = &tx->config->policies[0] }; /* of which nothing applies */
         CaseEvent event = {
                 .kind = EVENT_FLAGGED,
                 .by = TEXT("survey"),
-                .case_id = id_of_case(w->now, TEXT("unit"), name),
+                .case_id = id_of_case(tx->now, TEXT("unit"), name),
                 .mode = MODE_UNIT,
                 .unit = shift->unit,
                 .rule = TEXT("control-limit"),
                 .severity = SEVERITY_NORMAL,
                 .policy_name = s.policy->name,
                 .policy_version = s.policy->version,
-                .submitted_at = w->now,
-                .note = shift_words(w->arena, leader.person ? language_find(leader.person->language) : NULL,
+                .submitted_at = tx->now,
+                .note = shift_words(tx->arena, leader.person ? language_find(leader.person->language) : NULL,
                                     shift->cause, chart),
         };
-        int r = store_case_next(w->store, &s.c.number);
+        int r = store_case_next(tx->store, &s.c.number);
         if (r >= 0)
-                r = leader_give(w, &s, leader, &event);
+                r = leader_give(tx, &s, leader, &event);
         subject_done(&s);
         shift->case_number = s.c.number;
-        return r < 0 ? r : store_shift_add(w->store, shift);
+        return r < 0 ? r : store_shift_add(tx->store, shift);
 }
 
 /* One bad week is one case, in however many of the unit's charts it shows, and causes show later. */
-static int case_find(Work *w, Shift *shift)
+static int case_find(Txn *tx, Shift *shift)
 {
         Shift *known;
-        int count = store_shifts(w->store, shift->unit, INT64_MAX, CHART_CAUSE_DAYS, w->arena, &known);
+        int count = store_shifts(tx->store, shift->unit, INT64_MAX, CHART_CAUSE_DAYS, tx->arena, &known);
         for (int i = 0; i < count && shift->cause.data; i++)
                 if (!known[i].cause.data && known[i].last_day >= shift->first_day - CHART_CAUSE_DAYS)
                         shift->case_number = known[i].case_number;
         return MIN_OF(count, 0);
 }
 
-static int shift_begin(Work *w, SignalRow signal, const ChartSeries *series, const Chart *chart)
+static int shift_begin(Txn *tx, SignalRow signal, const ChartSeries *series, const Chart *chart)
 {
-        const Party leader = work_unit_leader(w, series->unit);
+        const Party leader = unit_leader(tx, series->unit);
         Shift shift = { 0, series->unit, series->cause, chart->points[0].first_day, chart->points[0].last_day };
-        int r = case_find(w, &shift);
+        int r = case_find(tx, &shift);
         const Text with = shift.case_number > 0 ? TEXT("is about those days")
-                                                : arena_join(w->arena, TEXT("is with "), party_name(leader));
+                                                : arena_join(tx->arena, TEXT("is with "), party_name(leader));
         if (r >= 0 && shift.case_number == 0)
-                r = case_open(w, leader, signal.name, chart, &shift);
+                r = case_open(tx, leader, signal.name, chart, &shift);
         signal.words = arena_textf(
-                w->arena,
+                tx->arena,
                 TEXT_F " Rule: Laney %c', 3 sigma; a false alarm on fewer than 1 in %d days. Case %lld " TEXT_F ".",
-                TEXT_ARG(shift_words(w->arena, NULL, shift.cause, chart)), shift.cause.data ? 'u' : 'p',
+                TEXT_ARG(shift_words(tx->arena, NULL, shift.cause, chart)), shift.cause.data ? 'u' : 'p',
                 CHART_FALSE_ALARM_DAYS, (long long)shift.case_number, TEXT_ARG(with));
-        return r < 0 ? r : store_signal_add(w->store, &signal);
+        return r < 0 ? r : store_signal_add(tx->store, &signal);
 }
 
-int work_shift_look(Work *w, Round *round, TallyList history, const SignalRow *known)
+int shift_check(Txn *tx, int64_t first_day, int64_t last_day, TallyList history, const SignalRow *known)
 {
-        const SignalRow signal = { round->kind, history.items[0].name, round->day };
+        const SignalRow signal = { history.items[0].kind, history.items[0].name, last_day };
         ChartSeries series = { signal.name, .days = history };
         Chart chart;
-        bool is_cause = signal.kind == TALLY_CAUSE && series_of_name(w->turn->config, signal.name, &series);
-        int r = is_cause ? series_load(w->store, &series, w->arena) : 0;
+        bool is_cause = signal.kind == TALLY_CAUSE && series_of_name(session_config(tx->session), signal.name, &series);
+        int r = is_cause ? series_load(tx->store, &series, tx->arena) : 0;
         if (r < 0)
                 return r;
         if (known) {
-                series_chart(&series, w->turn->config, round->day, &chart);
+                series_chart(&series, session_config(tx->session), last_day, &chart);
                 bool is_over = chart_is_back(&chart) && chart.points[0].last_day > series_last_day(&series, known->day);
-                return is_over ? store_signal_remove(w->store, signal.kind, signal.name) : 0;
+                return is_over ? store_signal_remove(tx->store, signal.kind, signal.name) : 0;
         }
-        for (int64_t day = MAX_OF(round->first_day, round->day - DAYS_BACK_MAX) + 1; day <= round->day; day++) {
-                series_chart(&series, w->turn->config, day, &chart);
+        for (int64_t day = MAX_OF(first_day, last_day - DAYS_BACK_MAX) + 1; day <= last_day; day++) {
+                series_chart(&series, session_config(tx->session), day, &chart);
                 if (chart_is_above(&chart, 0) && chart.points[0].last_day == series_last_day(&series, day))
-                        return shift_begin(w, signal, &series, &chart);
+                        return shift_begin(tx, signal, &series, &chart);
         }
         return 0;
 }
 
-static int cause_count(Work *w, const Case *c, int64_t by)
-{
-        const Measure *m = &c->measure;
-        if (m->mode != MODE_LIVE || c->is_drill || !m->unit.data || !config_cause(w->config, c->cause).data)
-                return 0;
-        const int64_t day = zone_day(w->config->zone, m->asked_at);
-        const Tally both[] = { { TALLY_CAUSE, series_name(m->unit, c->cause, w->arena), day, .unhappy = by },
-                               { TALLY_CAUSE, series_name(m->unit, TEXT(""), w->arena), day, .unhappy = by } };
-        return work_tallies(w, (TallyList){ both, COUNT_OF(both) });
-}
-
-int work_cause_tally(Work *w, const Case *before, const Case *next)
-{
-        if (w->config->signals.reader_count == 0 || text_equal(before->cause, next->cause))
-                return 0;
-        int r = cause_count(w, before, -1);
-        return r < 0 ? r : cause_count(w, next, 1);
-}
-
-static int unit_case_hand_over(Work *w, int64_t number)
+static int unit_case_hand_over(Txn *tx, int64_t number)
 {
         Subject s;
-        int r = subject_load(w, number, false, &s);
+        int r = subject_load(tx, number, false, &s);
         if (r < 0)
                 return r;
-        r = leader_give(w, &s, work_unit_leader(w, s.c.unit),
-                        &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT("roster") });
+        r = leader_give(tx, &s, unit_leader(tx, s.c.unit), &(CaseEvent){ .kind = EVENT_ASSIGN, .by = TEXT("roster") });
         subject_done(&s);
         return r;
 }
 
-int work_unit_cases_hand_over(Work *w)
+int unit_cases_hand_over(Txn *tx)
 {
         Case *cases;
-        int count = store_cases_of_units(w->store, TEXT_NONE, 0, w->arena, &cases), r = MIN_OF(count, 0);
+        int count = store_cases_of_units(tx->store, TEXT_NONE, 0, tx->arena, &cases), r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++)
-                if (work_owner_is_gone(w, cases[i].owner))
-                        r = unit_case_hand_over(w, cases[i].number);
+                if (owner_is_gone(tx, cases[i].owner))
+                        r = unit_case_hand_over(tx, cases[i].number);
         return r;
 }

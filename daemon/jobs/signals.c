@@ -6,9 +6,10 @@
 #include "cluster/cluster.h"
 #include "core/outside.h"
 #include "core/rhythm.h"
-#include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "report/shifts.h"
+#include "shift.h"
+#include "txn/scheduler.h"
 
 #define LOOKED "signals_day" /* of the last whole round */
 
@@ -18,14 +19,18 @@ enum {
         BEHIND_HOURS_MAX = 6 /* a round waits until Kafka is read to its end, but a topic that is gone is news, too */
 };
 
-int work_tallies(Work *w, TallyList list)
-{
-        int r = 0;
-        for (size_t i = 0; i < list.count && r >= 0; i++)
-                if (list.items[i].name.data)
-                        r = store_tally_add(w->store, &list.items[i]);
-        return r;
-}
+/* Through all that is counted, once a day. All zeros: find out whether one is due. */
+typedef struct Round {
+        WallTime at;                      /* nothing is done before */
+        WallTime waits_since;             /* for Kafka to be read */
+        int64_t day;                      /* 0: none is under way */
+        int64_t first_day;                /* that no round has judged */
+        TallyKind kind;                   /* how far it is: the kind, */
+        size_t named;                     /* of what the configuration names, */
+        char after[TALLY_NAME_BYTES_MAX]; /* and of what was counted */
+        size_t after_len;
+        int64_t source_silent_day; /* the last on which a source was heard that is silent now */
+} Round;
 
 /* ---- what is watched -------------------------------------------------------------------------------------------- */
 
@@ -39,9 +44,9 @@ static bool named_get(const Config *config, TallyKind kind, size_t i, Text *ret)
         return ret->data != NULL;
 }
 
-static bool is_watched(const Work *w, TallyKind kind, Text name)
+static bool is_watched(const Txn *tx, TallyKind kind, Text name)
 {
-        const Config *config = w->turn->config;
+        const Config *config = session_config(tx->session);
         Text named;
         if (kind == TALLY_ACCOUNT)
                 return config->signals.key_accounts != NULL;
@@ -50,9 +55,9 @@ static bool is_watched(const Work *w, TallyKind kind, Text name)
         if (kind == TALLY_CAUSE)
                 return series_of_name(config, name, &(ChartSeries){ 0 });
         if (kind == TALLY_OWNER)
-                return roster_has(&config->roster, name, w->now);
+                return roster_has(&config->roster, name, tx->now);
         if (kind == TALLY_TERRITORY) {
-                const Territory *row = roster_territory(&config->roster, name, w->now);
+                const Territory *row = roster_territory(&config->roster, name, tx->now);
                 return row && text_equal(row->pattern, name) && !text_is(name, "*");
         }
         for (size_t i = 0; named_get(config, kind, i, &named); i++)
@@ -62,13 +67,13 @@ static bool is_watched(const Work *w, TallyKind kind, Text name)
 }
 
 /* A day without anything says since when. */
-static int watch_begin(Work *w, const Round *round, Text name)
+static int watch_begin(Txn *tx, const Round *round, Text name)
 {
         TallyList history;
-        int r = store_tallies(w->store, round->kind, name, 1, w->arena, &history);
-        if (r < 0 || history.count > 0 || !is_watched(w, round->kind, name))
+        int r = store_tallies(tx->store, round->kind, name, 1, tx->arena, &history);
+        if (r < 0 || history.count > 0 || !is_watched(tx, round->kind, name))
                 return r;
-        return store_tally_add(w->store, &(Tally){ round->kind, name, round->day });
+        return store_tally_add(tx->store, &(Tally){ round->kind, name, round->day });
 }
 
 /* ---- one thing -------------------------------------------------------------------------------------------------- */
@@ -102,18 +107,18 @@ static Text acts_words(Arena *arena, const Rhythm *r)
 }
 
 /* What was last heard before a source fell silent is no news of its own. */
-static int quiet_look(Work *w, Round *round, TallyList history, const SignalRow *known)
+static int quiet_look(Txn *tx, Round *round, TallyList history, const SignalRow *known)
 {
         const Tally *t = history.items;
         Rhythm r = (t->kind == TALLY_OWNER ? rhythm_of_acts : rhythm_of_answers)(history, round->day);
         if (r.quiet_days < r.limit)
-                return known ? store_signal_remove(w->store, t->kind, t->name) : 0;
+                return known ? store_signal_remove(tx->store, t->kind, t->name) : 0;
         if (t->kind == TALLY_SOURCE && r.heard_days > 0)
                 round->source_silent_day = MAX_OF(round->source_silent_day, r.last_day);
         if (t->kind != TALLY_SOURCE && t->kind != TALLY_OWNER && r.last_day <= round->source_silent_day)
                 return 0;
-        Text words = t->kind == TALLY_OWNER ? acts_words(w->arena, &r) : answers_words(w->arena, t->kind, &r);
-        return known ? 0 : store_signal_add(w->store, &(SignalRow){ t->kind, t->name, round->day, words });
+        Text words = t->kind == TALLY_OWNER ? acts_words(tx->arena, &r) : answers_words(tx->arena, t->kind, &r);
+        return known ? 0 : store_signal_add(tx->store, &(SignalRow){ t->kind, t->name, round->day, words });
 }
 
 static Text name_shown(Arena *arena, TallyKind kind, Text name)
@@ -122,10 +127,10 @@ static Text name_shown(Arena *arena, TallyKind kind, Text name)
 }
 
 /* Its counts do not say of which source they are: the shortest period counts, by the time that retention believes. */
-static bool account_is_too_old(const Work *w, int64_t last_day)
+static bool account_is_too_old(const Txn *tx, int64_t last_day)
 {
-        const Config *config = w->turn->config;
-        const WallTime now = w->turn->forgetting.row.round_at, last = zone_day_begins(config->zone, last_day);
+        const Config *config = session_config(tx->session);
+        const WallTime now = session_erasures(tx->session).round_at, last = zone_day_begins(config->zone, last_day);
         for (const Source *s = config->sources; s < config->sources + config->source_count && wall_is_set(now); s++)
                 if (s->place_of[FIELD_ACCOUNT] &&
                     wall_before(last, retention_start(&s->retention, ERASURE_PERSON, now)))
@@ -133,22 +138,23 @@ static bool account_is_too_old(const Work *w, int64_t last_day)
         return false;
 }
 
-static int thing_look(Work *w, Round *round, Text name)
+static int thing_look(Txn *tx, Round *round, Text name)
 {
         SignalRow row;
         TallyList history;
-        int r = store_signal_load(w->store, round->kind, name, w->arena, &row);
+        int r = store_signal_load(tx->store, round->kind, name, tx->arena, &row);
         const SignalRow *known = r < 0 ? NULL : &row;
         if (r >= 0 || r == -ENOENT)
-                r = store_tallies(w->store, round->kind, name, RHYTHM_DAYS, w->arena, &history);
+                r = store_tallies(tx->store, round->kind, name, RHYTHM_DAYS, tx->arena, &history);
         if (r < 0)
                 return r;
-        if (round->kind == TALLY_ACCOUNT && account_is_too_old(w, history.items[0].day))
-                return store_account_erase(w->store, name, name_shown(w->arena, TALLY_ACCOUNT, name));
-        if (!is_watched(w, round->kind, name))
-                return store_signal_remove(w->store, round->kind, name);
-        return (round->kind == TALLY_UNIT || round->kind == TALLY_CAUSE ? work_shift_look : quiet_look)(w, round,
-                                                                                                        history, known);
+        if (round->kind == TALLY_ACCOUNT && account_is_too_old(tx, history.items[0].day))
+                return store_account_erase(tx->store, name, name_shown(tx->arena, TALLY_ACCOUNT, name));
+        if (!is_watched(tx, round->kind, name))
+                return store_signal_remove(tx->store, round->kind, name);
+        if (round->kind == TALLY_UNIT || round->kind == TALLY_CAUSE)
+                return shift_check(tx, round->first_day, round->day, history, known);
+        return quiet_look(tx, round, history, known);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */
@@ -176,85 +182,99 @@ static Text news_words(Arena *arena, const SignalRow *rows, int count)
 }
 
 /* However many are new: one message. Who has got the case of the one shift has had theirs. */
-static int kind_tell(Work *w, TallyKind kind)
+static int kind_tell(Txn *tx, TallyKind kind)
 {
-        const Config *config = w->turn->config;
+        const Config *config = session_config(tx->session);
         SignalRow *rows;
-        int count = store_signals_take(w->store, kind, w->arena, &rows), r = MIN_OF(count, 0);
+        int count = store_signals_take(tx->store, kind, tx->arena, &rows), r = MIN_OF(count, 0);
         ChartSeries one = { count == 1 ? rows[0].name : TEXT_NONE };
         bool has_case =
                 count == 1 && (kind == TALLY_UNIT || (kind == TALLY_CAUSE && series_of_name(config, one.unit, &one)));
-        Party leader = has_case ? work_unit_leader(w, one.unit) : (Party){ 0 };
+        Party leader = has_case ? unit_leader(tx, one.unit) : (Party){ 0 };
         for (size_t i = 0; i < config->signals.reader_count && count > 0 && r >= 0; i++) {
-                const Person *reader = work_person_for(w, config->signals.readers[i]);
+                const Person *reader = person_or_stand_in(tx, config->signals.readers[i]);
                 for (size_t j = 0; j < i; j++)
-                        if (reader == work_person_for(w, config->signals.readers[j]))
+                        if (reader == person_or_stand_in(tx, config->signals.readers[j]))
                                 reader = NULL;
                 if (reader && reader != leader.person)
-                        r = work_tell_signal(w, reader, hours_next_open(&reader->hours, reader->zone, w->now),
-                                             news_words(w->arena, rows, count));
+                        r = outbox_notify_person(tx, reader, hours_next_open(&reader->hours, reader->zone, tx->now),
+                                                 news_words(tx->arena, rows, count));
         }
         return r;
 }
 
 /* ---- the round -------------------------------------------------------------------------------------------------- */
 
-static int round_step(Work *w, Round *round)
+static int round_step(Txn *tx, Round *round)
 {
         Text name;
-        if (named_get(w->turn->config, round->kind, round->named++, &name))
-                return watch_begin(w, round, name);
-        int r = store_tally_after(w->store, round->kind, (Text){ round->after, round->after_len }, w->arena, &name);
+        if (named_get(session_config(tx->session), round->kind, round->named++, &name))
+                return watch_begin(tx, round, name);
+        int r = store_tally_after(tx->store, round->kind, (Text){ round->after, round->after_len }, tx->arena, &name);
         if (r == -ENOENT) {
                 round->named = round->after_len = 0;
-                return kind_tell(w, round->kind++);
+                return kind_tell(tx, round->kind++);
         }
         if (r < 0)
                 return r;
         must(name.len <= sizeof(round->after));
         memcpy(round->after, name.data, name.len);
         round->after_len = name.len;
-        return thing_look(w, round, name);
+        return thing_look(tx, round, name);
 }
 
-static void round_rest(const Work *w, Round *round, int64_t day)
+static void round_rest(const Txn *tx, Round *round, int64_t day)
 {
-        *round = (Round){ .at = zone_day_begins(w->turn->config->zone, day + 1) };
+        *round = (Round){ .at = zone_day_begins(session_config(tx->session)->zone, day + 1) };
 }
 
 /* A day that is not read yet looks like one on which nothing came. */
-static int round_begin(Work *w, Round *round)
+static int round_begin(Txn *tx, Round *round)
 {
-        int64_t today = zone_day(w->turn->config->zone, w->now), looked = today - 1;
-        int r = work_number_get(w, LOOKED, &looked);
+        int64_t today = zone_day(session_config(tx->session)->zone, tx->now), looked = today - 1;
+        int r = txn_number_get(tx, LOOKED, &looked);
         if (!wall_is_set(round->waits_since))
-                round->waits_since = w->now;
-        Span waited = wall_since(w->now, round->waits_since);
+                round->waits_since = tx->now;
+        Span waited = wall_since(tx->now, round->waits_since);
         if (looked == today)
-                round_rest(w, round, today);
-        else if (work_is_behind(w) && waited.us < BEHIND_HOURS_MAX * SPAN_HOUR.us)
-                round->at = wall_add(w->now, waited.us < SPAN_MINUTE.us ? SPAN_SECOND : SPAN_MINUTE);
+                round_rest(tx, round, today);
+        else if (cluster_is_behind(tx) && waited.us < BEHIND_HOURS_MAX * SPAN_HOUR.us)
+                round->at = wall_add(tx->now, waited.us < SPAN_MINUTE.us ? SPAN_SECOND : SPAN_MINUTE);
         else
                 *round = (Round){ .day = today, .first_day = MIN_OF(looked, today - 1) };
         return r;
 }
 
-int work_signals(Work *w)
+static int signals_run(Txn *tx, void *state)
 {
-        Round *round = &w->turn->signals;
-        if (w->turn->config->signals.reader_count == 0)
+        Round *round = state;
+        if (session_config(tx->session)->signals.reader_count == 0)
                 round->at = WALL_NEVER;
-        if (work_holds(w) || wall_before(w->now, round->at))
+        if (wall_before(tx->now, round->at))
                 return 0;
-        int r = round->day == 0 ? round_begin(w, round) : 0;
+        int r = round->day == 0 ? round_begin(tx, round) : 0;
         for (int i = 0; i < THINGS_AT_ONCE && r >= 0 && round->day != 0 && round->kind < TALLY_KIND_MAX; i++) {
-                ArenaMark start = arena_mark(w->arena);
-                r = round_step(w, round);
-                arena_rewind(w->arena, start);
+                ArenaMark start = arena_mark(tx->arena);
+                r = round_step(tx, round);
+                arena_rewind(tx->arena, start);
         }
         if (r < 0 || round->kind < TALLY_KIND_MAX)
                 return r;
-        r = work_number_set(w, LOOKED, round->day);
-        round_rest(w, round, round->day);
-        return r < 0 ? r : work_unit_cases_hand_over(w);
+        r = txn_number_set(tx, LOOKED, round->day);
+        round_rest(tx, round, round->day);
+        return r < 0 ? r : unit_cases_hand_over(tx);
 }
+
+static int signals_next_due(Txn *tx UNUSED, void *state, WallTime *ret)
+{
+        *ret = ((const Round *)state)->at;
+        return 0;
+}
+
+const JobType SIGNALS_JOB = {
+        .needs_clock = true,
+        .state_bytes = sizeof(Round),
+        .resets_on = STALE_ROLLBACK | STALE_RELOAD,
+        .next_due = signals_next_due,
+        .run = signals_run,
+};

@@ -3,9 +3,9 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "cluster/cluster.h"
-#include "engine/in_force.h"
-#include "jobs/jobs.h"
+#include "jobs/commands.h"
 #include "outbox/outbox.h"
+#include "txn/scheduler.h"
 
 enum {
         CASES_AT_ONCE = 256, /* a turn */
@@ -17,31 +17,26 @@ static WallTime silence_next_at(const Silence *s)
         return s->state == SILENCE_RUNS ? s->remind_at : s->state == SILENCE_REMINDED ? s->until : WALL_NONE;
 }
 
-size_t turn_silence_count(const Turn *turn)
+static int silences_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
 {
-        return turn->silences.count;
-}
-
-WallTime silences_wake_at(const Turn *turn)
-{
-        WallTime next = turn->knows_silences ? WALL_NEVER : WALL_NONE;
-        for (size_t i = 0; i < turn->silences.count && !turn->doubt.is_open; i++)
-                next = wall_earlier(next, silence_next_at(&turn->silences.items[i]));
-        return next;
+        const SilenceList silences = session_silences(tx->session);
+        for (size_t i = 0; i < silences.count; i++)
+                *ret = wall_earlier(*ret, silence_next_at(&silences.items[i]));
+        return 0;
 }
 
 /* ---- as time passes --------------------------------------------------------------------------------------------- */
 
-static Text news_words(const Work *w, const Silence *s, const Zone *zone, WallTime read_at, int64_t held)
+static Text news_words(const Txn *tx, const Silence *s, const Zone *zone, WallTime read_at, int64_t held)
 {
-        Buffer b = buffer_in(w->arena);
+        Buffer b = buffer_in(tx->arena);
         bool has_ended = s->state == SILENCE_ENDING;
         buffer_putf(&b, "Silence %lld %s " TEXT_F "\nFor " TEXT_F ": " TEXT_F ". ", (long long)s->number,
                     has_ended ? "ended" : "ends",
-                    TEXT_ARG(wording_time(w->arena, &(Reader){ zone, NULL }, read_at, s->until, DAY_NAMED)),
-                    TEXT_ARG(silence_scope(s, w->arena)),
+                    TEXT_ARG(wording_time(tx->arena, &(Reader){ zone, NULL }, read_at, s->until, DAY_NAMED)),
+                    TEXT_ARG(silence_scope(s, tx->arena)),
                     TEXT_ARG(s->customer.data ? TEXT("see closedloopctl silences --all")
-                                              : wording_cut(w->arena, s->reason, REASON_CHARACTERS)));
+                                              : wording_cut(tx->arena, s->reason, REASON_CHARACTERS)));
         buffer_putf(&b, "It %s back ", has_ended ? "held" : "holds");
         buffer_put_count(&b, held, "open case");
         if (held > 0)
@@ -54,51 +49,52 @@ static Text news_words(const Work *w, const Silence *s, const Zone *zone, WallTi
 }
 
 /* The reminder has its time already. Of an author who has left, operators hear. */
-static int silence_move(Work *w, Silence *s, SilenceState state)
+static int silence_move(Txn *tx, Silence *s, SilenceState state)
 {
-        const Person *author = work_person_for(w, s->author);
+        const Person *author = person_or_stand_in(tx, s->author);
         int64_t held;
         s->state = state;
-        int r = store_silence_save(w->store, s);
+        int r = store_silence_save(tx->store, s);
         if (r >= 0)
-                r = store_count_silenced(w->store, s->number, &held);
+                r = store_count_silenced(tx->store, s->number, &held);
         if (r < 0)
                 return r;
         WallTime at = author && (state == SILENCE_ENDING || !text_equal(author->id, s->author))
-                              ? hours_next_open(&author->hours, author->zone, w->now)
-                              : w->now;
-        Text words = news_words(w, s, author ? author->zone : NULL, at, held);
-        return author ? work_tell_signal(w, author, at, words) : work_tell_operators(w, words);
+                              ? hours_next_open(&author->hours, author->zone, tx->now)
+                              : tx->now;
+        Text words = news_words(tx, s, author ? author->zone : NULL, at, held);
+        return author ? outbox_notify_person(tx, author, at, words) : outbox_notify_operators(tx, words);
 }
 
 /* One that was ended early has cases that are not due yet. *room: how many more this turn takes. */
-static int silence_release(Work *w, Silence *s, int *room)
+static int silence_release(Txn *tx, Silence *s, int *room)
 {
         int64_t *cases;
-        int count = store_cases_silenced(w->store, s->number, (size_t)*room, w->arena, &cases), r = MIN_OF(count, 0);
+        int count = store_cases_silenced(tx->store, s->number, (size_t)*room, tx->arena, &cases), r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++)
-                r = work_due(w, cases[i]);
+                r = case_on_timer(tx, cases[i]);
         *room -= count;
         if (r < 0 || *room == 0)
                 return r;
         s->state = SILENCE_OVER;
-        return store_silence_save(w->store, s);
+        return store_silence_save(tx->store, s);
 }
 
-int work_silences(Work *w)
+static int silences_run(Txn *tx, void *state)
 {
-        int r = 0, room = CASES_AT_ONCE;
-        if (wall_before(w->now, silences_wake_at(w->turn)))
+        WallTime due = WALL_NEVER;
+        int r = silences_next_due(tx, state, &due), room = CASES_AT_ONCE;
+        if (wall_before(tx->now, due))
                 return 0;
-        for (size_t i = 0; i < w->turn->silences.count && r >= 0; i++) {
-                Silence *s = &w->turn->silences.items[i];
-                if (s->state < SILENCE_ENDING && !wall_before(w->now, silence_next_at(s)))
-                        r = silence_move(w, s, wall_before(w->now, s->until) ? SILENCE_REMINDED : SILENCE_ENDING);
+        for (size_t i = 0; i < session_silences(tx->session).count && r >= 0; i++) {
+                Silence *s = &session_silences(tx->session).items[i];
+                if (s->state < SILENCE_ENDING && !wall_before(tx->now, silence_next_at(s)))
+                        r = silence_move(tx, s, wall_before(tx->now, s->until) ? SILENCE_REMINDED : SILENCE_ENDING);
                 if (r >= 0 && s->state == SILENCE_ENDING)
-                        r = silence_release(w, s, &room);
+                        r = silence_release(tx, s, &room);
         }
-        news_stale(w->turn, STALE_SILENCES);
-        return r < 0 ? r : silences_load(w->turn);
+        cluster_invalidate(tx->writer->cluster, STALE_SILENCES);
+        return r < 0 ? r : session_reload(tx->session, STALE_SILENCES);
 }
 
 /* ---- what people ask for ---------------------------------------------------------------------------------------- */
@@ -111,67 +107,67 @@ static const Rule *rule_find(const RuleSet *rules, Text name)
         return NULL;
 }
 
-static bool territory_is_known(const Work *w, Text territory)
+static bool territory_is_known(const Txn *tx, Text territory)
 {
-        const Roster *roster = &w->config->roster;
-        bool is_known = roster->territory_count == 0 || roster_territory(roster, territory, w->now);
+        const Roster *roster = &tx->config->roster;
+        bool is_known = roster->territory_count == 0 || roster_territory(roster, territory, tx->now);
         return is_known || text_ends(territory, TEXT("*"));
 }
 
 /* A slip of the pen would silence nothing, and its author would think that it does. */
-static const char *scope_refusal(const Work *w, const Silence *s)
+static const char *scope_refusal(const Txn *tx, const Silence *s)
 {
-        if (silence_scope(s, w->arena).len == 0)
+        if (silence_scope(s, tx->arena).len == 0)
                 return "say what it is for: a rule, a source, a territory, a customer or a unit";
-        if (s->rule.data && !rule_find(&w->config->rules, s->rule))
+        if (s->rule.data && !rule_find(&tx->config->rules, s->rule))
                 return "there is no rule of this name that asks for a call";
-        if (s->source.data && !config_source(w->config, s->source))
+        if (s->source.data && !config_source(tx->config, s->source))
                 return "there is no source of this name";
-        if (s->territory.data && !territory_is_known(w, s->territory))
+        if (s->territory.data && !territory_is_known(tx, s->territory))
                 return "this territory is not in territories.csv; if it is meant, put * behind it";
-        if (s->unit.data && !roster_has_unit(&w->config->roster, s->unit))
+        if (s->unit.data && !roster_has_unit(&tx->config->roster, s->unit))
                 return "nobody in people.csv has this unit";
         if (text_trim(s->reason).len == 0)
                 return "it takes a reason, for those who wonder why they hear nothing";
-        return w->turn->silences.count >= SILENCES_MAX ? "there are too many silences already" : NULL;
+        return session_silences(tx->session).count >= SILENCES_MAX ? "there are too many silences already" : NULL;
 }
 
 _Static_assert(SILENCE_DAYS_MAX == 90, "it is said below");
 
-static const char *end_refusal(const Work *w, WallTime until)
+static const char *end_refusal(const Txn *tx, WallTime until)
 {
         if (!wall_is_set(until))
                 return "there is no silence without an end";
-        if (!wall_before(w->now, until))
+        if (!wall_before(tx->now, until))
                 return "its end has passed already";
-        bool is_far = wall_since(until, w->now).us > SILENCE_DAYS_MAX * SPAN_DAY.us;
+        bool is_far = wall_since(until, tx->now).us > SILENCE_DAYS_MAX * SPAN_DAY.us;
         return is_far ? "a silence ends within 90 days; it can be extended, and for good there are rules" : NULL;
 }
 
-static void silence_arm(const Work *w, Silence *s, WallTime until)
+static void silence_arm(const Txn *tx, Silence *s, WallTime until)
 {
         s->state = SILENCE_RUNS;
         s->until = until;
-        s->remind_at = silence_remind_at(roster_person(&w->config->roster, s->author, w->now), w->now, until);
+        s->remind_at = silence_remind_at(roster_person(&tx->config->roster, s->author, tx->now), tx->now, until);
 }
 
-static int silence_begin(Work *w, Silence *s, const char **ret_refusal)
+static int silence_begin(Txn *tx, Silence *s, const char **ret_refusal)
 {
-        *ret_refusal = scope_refusal(w, s) ?: end_refusal(w, s->until);
+        *ret_refusal = scope_refusal(tx, s) ?: end_refusal(tx, s->until);
         if (*ret_refusal)
                 return 0;
-        const Rule *rule = rule_find(&w->config->rules, s->rule);
+        const Rule *rule = rule_find(&tx->config->rules, s->rule);
         s->severity = rule ? rule->severity : SEVERITY_LOW;
-        s->began_at = w->now;
-        silence_arm(w, s, s->until);
-        return store_silence_add(w->store, s);
+        s->began_at = tx->now;
+        silence_arm(tx, s, s->until);
+        return store_silence_add(tx->store, s);
 }
 
-static int silence_change(Work *w, Silence *s, const char **ret_refusal)
+static int silence_change(Txn *tx, Silence *s, const char **ret_refusal)
 {
         const Silence wish = *s;
         Silence *rows;
-        int count = store_silences(w->store, false, w->arena, &rows), i = 0;
+        int count = store_silences(tx->store, false, tx->arena, &rows), i = 0;
         while (i < count && (rows[i].number != wish.number || rows[i].state >= SILENCE_ENDING))
                 i++;
         if (i >= count) {
@@ -181,30 +177,39 @@ static int silence_change(Work *w, Silence *s, const char **ret_refusal)
         *s = rows[i];
         s->changed_by = wish.author;
         if (wish.state == SILENCE_ENDING) {
-                s->until = w->now;
-                return silence_move(w, s, SILENCE_ENDING);
+                s->until = tx->now;
+                return silence_move(tx, s, SILENCE_ENDING);
         }
-        *ret_refusal = end_refusal(w, wish.until)
+        *ret_refusal = end_refusal(tx, wish.until)
                                ?: wall_before(s->until, wish.until) ? NULL
                                                                     : "it lasts that long already";
         if (*ret_refusal)
                 return 0;
-        silence_arm(w, s, wish.until);
-        return store_silence_save(w->store, s);
+        silence_arm(tx, s, wish.until);
+        return store_silence_save(tx->store, s);
 }
 
-int turn_silence(Turn *turn, Silence *s, WallTime now, Arena *arena, const char **ret_refusal)
+int silence_request(Session *session, Silence *s, WallTime now, Arena *arena, const char **ret_refusal)
 {
-        Work w = work_alone(turn, arena, now);
-        if (!roster_person(&turn->config->roster, s->author, now)) {
+        Txn tx = txn_new(session, arena, now);
+        if (!roster_person(&session_config(session)->roster, s->author, now)) {
                 *ret_refusal = "it takes somebody of people.csv who answers for it";
                 return 0;
         }
         *ret_refusal = NULL;
-        int r = turn_begin(turn);
-        turn->knows_silences = false;
-        news_stale(turn, STALE_SILENCES);
+        int r = cluster_begin(&tx);
+        cluster_invalidate(tx.writer->cluster, STALE_SILENCES);
         if (r >= 0)
-                r = s->number == 0 ? silence_begin(&w, s, ret_refusal) : silence_change(&w, s, ret_refusal);
-        return turn_end(turn, r);
+                r = s->number == 0 ? silence_begin(&tx, s, ret_refusal) : silence_change(&tx, s, ret_refusal);
+        r = cluster_end(&tx, r);
+        (void)!session_reload(session, r < 0 ? 0 : STALE_SILENCES); /* else the next transaction does */
+        scheduler_hint(tx.writer->scheduler, JOB_SILENCES, now);
+        return r;
 }
+
+const JobType SILENCES_JOB = {
+        .needs_clock = true,
+        .resets_on = STALE_SILENCES | STALE_CUSTOMER,
+        .next_due = silences_next_due,
+        .run = silences_run,
+};

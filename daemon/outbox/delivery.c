@@ -4,28 +4,22 @@
 #include "cluster/cluster.h"
 #include "core/retry.h"
 #include "deliver/link.h"
-#include "engine/in_force.h"
+#include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "outbox/state.h"
+#include "store/due.h"
 #include "store/id.h"
+#include "txn/scheduler.h"
 
 /* What waits for a broken channel looks at its patience, and at its end, at least so often. */
 static const Span PUT_OFF = { INT64_C(1800) * 1000000 };
 
 /* ---- which channel ---------------------------------------------------------------------------------------------- */
 
-bool work_is_disabled(const Work *w, Text channel, Text recipient)
+static bool is_mail(const Txn *tx, Text channel)
 {
-        for (size_t i = 0; i < w->turn->disabled_count; i++)
-                if (text_equal(w->turn->disabled[i].channel, channel) &&
-                    text_equal(w->turn->disabled[i].recipient, recipient))
-                        return true;
-        return false;
-}
-
-static bool is_mail(const Work *w, Text channel)
-{
-        const Channel *found = config_channel(w->config, channel);
+        const Channel *found = config_channel(tx->config, channel);
         return found && found->type == CHANNEL_EMAIL;
 }
 
@@ -39,13 +33,13 @@ static size_t channel_index(const Person *reader, Text name)
 
 /* The reader's channels in their order, behind `after`; from the first if that is absent, or no longer one of theirs.
  * NULL: there is none left. A digest is a mail. */
-static const Channel *channel_next(const Work *w, const Person *reader, Message message, Text after)
+static const Channel *channel_next(const Txn *tx, const Person *reader, Message message, Text after)
 {
         size_t from = after.data ? channel_index(reader, after) + 1 : 0;
         for (size_t i = from > reader->channel_count ? 0 : from; i < reader->channel_count; i++) {
                 Text name = reader->channels[i];
-                const Channel *channel = config_channel(w->config, name);
-                if (channel && !channel->is_shared && !work_is_disabled(w, name, reader->id) &&
+                const Channel *channel = config_channel(tx->config, name);
+                if (channel && !channel->is_shared && !session_address_is_disabled(tx->session, name, reader->id) &&
                     (message != MESSAGE_DIGEST || channel->type == CHANNEL_EMAIL))
                         return channel;
         }
@@ -60,22 +54,22 @@ static bool recipient_channel(Text recipient, Text *ret_name)
         return true;
 }
 
-static const Channel *channel_first(const Work *w, const Delivery *row)
+static const Channel *channel_first(const Txn *tx, const Delivery *row)
 {
         Text name, recipient = row->recipient;
         if (recipient_channel(recipient, &name)) {
-                const Channel *channel = config_channel(w->config, name);
-                return channel && !work_is_disabled(w, name, recipient) ? channel : NULL;
+                const Channel *channel = config_channel(tx->config, name);
+                return channel && !session_address_is_disabled(tx->session, name, recipient) ? channel : NULL;
         }
-        const Person *reader = work_reader(w, row);
-        return reader ? channel_next(w, reader, row->message, TEXT_NONE) : NULL;
+        const Person *reader = txn_recipient(tx, row);
+        return reader ? channel_next(tx, reader, row->message, TEXT_NONE) : NULL;
 }
 
 /* ---- what leaves now ---------------------------------------------------------------------------------------------- */
 
-static Text manager_name(const Work *w, const LadderScene *scene)
+static Text manager_name(const Txn *tx, const LadderScene *scene)
 {
-        const Person *manager = roster_person(scene->roster, party_manager(scene->owner), w->now);
+        const Person *manager = roster_person(scene->roster, party_manager(scene->owner), tx->now);
         return manager ? manager->name : TEXT_NONE;
 }
 
@@ -86,7 +80,7 @@ static Text keeper_name(const Subject *s, const Case *c, const Delivery *row)
         return party_is_somebody(keeper) ? party_name(keeper) : TEXT_NONE;
 }
 
-static void about_add_case(const Work *w, const Subject *s, const Case *c, About *about)
+static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About *about)
 {
         Arena *arena = s->memory;
         Case *copy = arena_new_of(arena, Case);
@@ -98,7 +92,7 @@ static void about_add_case(const Work *w, const Subject *s, const Case *c, About
         about->linked = s->linked;
         about->credit = s->credit;
         about->owner_name = party_name(s->scene.owner);
-        about->manager_name = manager_name(w, &s->scene);
+        about->manager_name = manager_name(tx, &s->scene);
         about->told_at = c->told_at;
         if (c->state == CASE_OPEN)
                 about->next_at = ladder_pause_end(&s->scene);
@@ -117,44 +111,45 @@ static CaseId id_of_row(const Delivery *row, const About *about)
 }
 
 /* The case is found by it, and whose answer it is. */
-static Text reply_address(const Work *w, const Delivery *row, const About *about, Arena *memory)
+static Text reply_address(const Txn *tx, const Delivery *row, const About *about, Arena *memory)
 {
         bool has_buttons = about->channel->has_buttons;
-        if (!(has_buttons || w->config->inbox.address.data) || !about->reader || !about->c || w->batch->is_played)
+        if (!(has_buttons || tx->config->inbox.address.data) || !about->reader || !about->c || tx->batch->is_played)
                 return TEXT_NONE;
         const Link link = { .case_number = about->c->number, .sequence = row->sequence, .person = about->reader->id };
         if (has_buttons &&
             about->channel->type != CHANNEL_TELEGRAM) /* which has no room for it, and says who they are */
-                return arena_textf(memory, TEXT_F "@" TEXT_F, TEXT_ARG(link_button(w->turn->reply_key, &link, memory)),
+                return arena_textf(memory, TEXT_F "@" TEXT_F,
+                                   TEXT_ARG(link_button(session_reply_key(tx->session), &link, memory)),
                                    TEXT_ARG(link.person));
-        return has_buttons ? link_button(w->turn->reply_key, &link, memory)
-                           : link_address(w->turn->reply_key, w->config->inbox.address, &link, memory);
+        return has_buttons ? link_button(session_reply_key(tx->session), &link, memory)
+                           : link_address(session_reply_key(tx->session), tx->config->inbox.address, &link, memory);
 }
 
-Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Delivery *row)
+Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
         Arena *memory = s->memory;
         Delivery *d = arena_new_of(memory, Delivery);
         About *about = arena_new_of(memory, About);
         *about = (About){
-                .config = w->config,
-                .channel = config_channel(w->config, row->channel),
-                .reader = work_reader(w, row),
+                .config = tx->config,
+                .channel = config_channel(tx->config, row->channel),
+                .reader = txn_recipient(tx, row),
                 .response = s->response,
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
                 .count = s->list ? s->list->counts.pending
                          : row->message == MESSAGE_JOINED || row->message == MESSAGE_NO_SECOND_CALL ? row->occurrence
                                                                                                     : 0,
-                .delay = wall_since(w->now, s->list ? s->list->counts.since : row->due_at),
+                .delay = wall_since(tx->now, s->list ? s->list->counts.since : row->due_at),
         };
-        if (about->digest && about->reader && w->config->digest.asks_receipts)
-                about->reply_to = link_address(w->turn->reply_key, w->config->inbox.address,
+        if (about->digest && about->reader && tx->config->digest.asks_receipts)
+                about->reply_to = link_address(session_reply_key(tx->session), tx->config->inbox.address,
                                                &(Link){ 0, row->occurrence, about->reader->id }, memory);
         if (c) {
-                about_add_case(w, s, c, about);
+                about_add_case(tx, s, c, about);
                 about->keeper_name = keeper_name(s, c, row);
-                about->reply_to = reply_address(w, row, about, memory);
+                about->reply_to = reply_address(tx, row, about, memory);
                 about->thread = arena_text(memory, s->thread);
                 about->undoes =
                         s->last_act && text_equal(s->last_act->event.by, row->recipient) ? s->last_act->sequence : 0;
@@ -173,27 +168,24 @@ Delivery *work_dress(const Work *w, const Subject *s, const Case *c, const Deliv
         return d;
 }
 
-void work_send(Work *w, const Subject *s, const Case *c, const Delivery *row)
+void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row)
 {
-        Delivery *d = work_dress(w, s, c, row);
+        Delivery *d = outbox_prepare(tx, s, c, row);
         Arena *memory = arena_ref(s->memory);
-        (void)config_ref(w->config); /* both are given back by delivery_free() */
-        *w->deliveries_end = d;
-        w->deliveries_end = &d->next;
-        w->batch->delivery_count++;
-        w->batch->delivery_bytes += arena_weigh(memory);
+        (void)config_ref(tx->config); /* both are given back by delivery_free() */
+        tx->batch->delivery_count++;
+        tx->batch->delivery_bytes += arena_weigh(memory);
         d->bytes = arena_bytes(memory);
-        channels_hand_out(w->turn->channels, d->channel);
-        work_note(w, sent, d->row);
+        outbox_hand_over(tx, d);
 }
 
 /* ---- operators -------------------------------------------------------------------------------------------------- */
 
-static int tell_nowhere(Work *w, Delivery *row);
+static int tell_nowhere(Txn *tx, Delivery *row);
 
-int work_tell_apart(Work *w, Delivery *row)
+int outbox_enqueue_plain(Txn *tx, Delivery *row)
 {
-        const Channel *channel = channel_first(w, row);
+        const Channel *channel = channel_first(tx, row);
         if (row->rung == 0 && row->case_number == 0) {
                 row->rung = -1;
                 row->occurrence = OCCURRENCE_OWN;
@@ -201,17 +193,16 @@ int work_tell_apart(Work *w, Delivery *row)
         row->next_at = row->due_at;
         row->first_tried_at = row->ended_at = WALL_NONE;
         if (!channel)
-                return row->message == MESSAGE_OPERATOR ? 0 : tell_nowhere(w, row);
+                return row->message == MESSAGE_OPERATOR ? 0 : tell_nowhere(tx, row);
         row->channel = channel->name;
-        channels_expect(w->turn->channels, row->channel, row->next_at);
-        return MIN_OF(store_delivery_add(w->store, row), 0);
+        channels_expect(tx->channels, row->channel, row->next_at);
+        return MIN_OF(store_delivery_add(tx->store, row), 0);
 }
 
-int turn_send_link(Turn *turn, Text person, WallTime now)
+int outbox_send_link(Session *session, Text person, WallTime now)
 {
         const Span pause = { 10 * SPAN_MINUTE.us }; /* one in that time, however often somebody asks */
-        arena_reset(turn->scratch);
-        Work w = work_alone(turn, turn->scratch, now);
+        Txn tx = txn_new(session, session_scratch(session), now);
         Delivery row = {
                 .rung = -2,
                 .occurrence = (int32_t)(now.us / pause.us),
@@ -220,33 +211,33 @@ int turn_send_link(Turn *turn, Text person, WallTime now)
                 .message = MESSAGE_LINK,
                 .due_at = now,
         };
-        int r = turn_begin(turn);
+        int r = cluster_begin(&tx);
         if (r >= 0)
-                r = work_tell_apart(&w, &row);
-        return turn_end(turn, r);
+                r = outbox_enqueue_plain(&tx, &row);
+        return cluster_end(&tx, r);
 }
 
-static int operator_tell(Work *w, Text recipient, Text text)
+static int operator_tell(Txn *tx, Text recipient, Text text)
 {
         Delivery row = {
                 .recipient = recipient,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_OPERATOR,
-                .due_at = w->now,
+                .due_at = tx->now,
                 .note = text,
         };
-        return work_tell_apart(w, &row);
+        return outbox_enqueue_plain(tx, &row);
 }
 
-int work_tell_operators(Work *w, Text text)
+int outbox_notify_operators(Txn *tx, Text text)
 {
         int r = 0;
-        for (size_t i = 0; i < w->config->operator_count && r >= 0; i++)
-                r = operator_tell(w, w->config->operators[i], text);
+        for (size_t i = 0; i < tx->config->operator_count && r >= 0; i++)
+                r = operator_tell(tx, tx->config->operators[i], text);
         return r;
 }
 
-int work_tell_signal(Work *w, const Person *reader, WallTime at, Text text)
+int outbox_notify_person(Txn *tx, const Person *reader, WallTime at, Text text)
 {
         Delivery row = {
                 .recipient = reader->id,
@@ -255,99 +246,99 @@ int work_tell_signal(Work *w, const Person *reader, WallTime at, Text text)
                 .due_at = at,
                 .note = text,
         };
-        return work_tell_apart(w, &row);
+        return outbox_enqueue_plain(tx, &row);
 }
 
 /* False: it was known. */
-static bool recipient_note(Work *w, const Delivery *row, bool is_troubled)
+static bool recipient_note(Txn *tx, const Delivery *row, bool is_troubled)
 {
-        Text trouble = arena_textf(w->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
-        bool is_news = troubled_set(w->turn, trouble, is_troubled);
+        Text trouble = arena_textf(tx->arena, TEXT_F " " TEXT_F, TEXT_ARG(row->channel), TEXT_ARG(row->recipient));
+        bool is_news = outbox_set_unreachable(tx->writer->outbox, trouble, is_troubled);
         if (is_news)
-                news_say(w->turn, &(NewsItem){ NEWS_TROUBLED, { is_troubled }, trouble });
+                cluster_publish(tx->writer->cluster, &(ClusterEvent){ CLUSTER_UNREACHABLE, { is_troubled }, trouble });
         return is_news;
 }
 
 /* Somebody cannot be reached over a channel that works: once until they can. */
-static int recipient_trouble(Work *w, const Delivery *row, Text text)
+static int recipient_trouble(Txn *tx, const Delivery *row, Text text)
 {
-        return recipient_note(w, row, true) ? work_tell_operators(w, text) : 0;
+        return recipient_note(tx, row, true) ? outbox_notify_operators(tx, text) : 0;
 }
 
-static int channel_save(Work *w, Text channel, bool is_host)
+static int channel_save(Txn *tx, Text channel, bool is_host)
 {
-        const ChannelRow row = channels_row(w->turn->channels, channel, is_host, w->arena);
-        return store_channel_save(w->store, &row);
+        const ChannelRow row = channels_row(tx->channels, channel, is_host, tx->arena);
+        return store_channel_save(tx->store, &row);
 }
 
 /* A channel begins to fail: said once, whomever it was to reach and whatever the receiver answers each time, and again
  * when it is over. One that comes and goes is told of once an hour. */
-static int channel_trouble(Work *w, Text channel, Text text)
+static int channel_trouble(Txn *tx, Text channel, Text text)
 {
         Text name;
-        TroubleNews news = channels_trouble(w->turn->channels, channel, w->now, &name);
+        TroubleNews news = channels_trouble(tx->channels, channel, tx->now, &name);
         if (news == TROUBLE_KNOWN)
                 return 0;
         if (news == TROUBLE_OF_HOST)
-                text = arena_textf(w->arena, TEXT_F ". It is all of " TEXT_F ": its other channels wait, too",
+                text = arena_textf(tx->arena, TEXT_F ". It is all of " TEXT_F ": its other channels wait, too",
                                    TEXT_ARG(text), TEXT_ARG(host_text(name)));
-        int r = channel_save(w, channel, news == TROUBLE_OF_HOST);
-        return r < 0 ? r : work_tell_operators(w, text);
+        int r = channel_save(tx, channel, news == TROUBLE_OF_HOST);
+        return r < 0 ? r : outbox_notify_operators(tx, text);
 }
 
-static int trouble_over(Work *w, const Channel *channel, HealthNews works)
+static int trouble_over(Txn *tx, const Channel *channel, HealthNews works)
 {
         WallTime since = WALL_NEVER;
         Text name;
         int r = 0;
-        while (r >= 0 && (name = channels_relief(w->turn->channels, channel->name, works, &since)).data)
-                r = store_channel_forget(w->store, name);
+        while (r >= 0 && (name = channels_relief(tx->channels, channel->name, works, &since)).data)
+                r = store_channel_forget(tx->store, name);
         if (r < 0 || since.us == WALL_NEVER.us)
                 return r;
         Text who = works == HEALTH_HOST_WORKS
                            ? host_text(channel->target)
-                           : arena_textf(w->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name));
-        return work_tell_operators(w, arena_textf(w->arena, TEXT_F " works again, %lld minutes after you were told",
-                                                  TEXT_ARG(who),
-                                                  (long long)(wall_since(w->now, since).us / SPAN_MINUTE.us)));
+                           : arena_textf(tx->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name));
+        return outbox_notify_operators(
+                tx, arena_textf(tx->arena, TEXT_F " works again, %lld minutes after you were told", TEXT_ARG(who),
+                                (long long)(wall_since(tx->now, since).us / SPAN_MINUTE.us)));
 }
 
-static int trouble(Work *w, const Delivery *row, bool is_of_target, Text text)
+static int trouble(Txn *tx, const Delivery *row, bool is_of_target, Text text)
 {
-        return is_of_target ? channel_trouble(w, row->channel, text) : recipient_trouble(w, row, text);
+        return is_of_target ? channel_trouble(tx, row->channel, text) : recipient_trouble(tx, row, text);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */
 
 /* The ladder waits for what becomes of it. */
-static void ladder_wake(Work *w, const Delivery *row)
+static void ladder_wake(Txn *tx, const Delivery *row)
 {
         if (is_owner_alert(row->message, row->why) && row->case_number > 0)
-                work_wake(w, row->case_number);
+                txn_wake_case(tx, row->case_number);
 }
 
 /* So do the entries of a list. And what was too old has no ladder: it is on the next list if nobody has heard of it. */
-static int fate_pass_on(Work *w, Delivery *row)
+static int fate_pass_on(Txn *tx, Delivery *row)
 {
-        ladder_wake(w, row);
-        if (row->message == MESSAGE_TOO_OLD && row->state == DELIVERY_FAILED && !work_channel_after(w, row) &&
-            config_channel(w->config, row->channel))
-                return work_entry_release(w, row, HOLD_UNASKED);
-        return row->message == MESSAGE_LIST ? work_sweep_ask(w, row, DELIVERY_PENDING) : 0;
+        ladder_wake(tx, row);
+        if (row->message == MESSAGE_TOO_OLD && row->state == DELIVERY_FAILED && !outbox_next_channel(tx, row) &&
+            config_channel(tx->config, row->channel))
+                return outbox_entry_release(tx, row, HOLD_UNASKED);
+        return row->message == MESSAGE_LIST ? outbox_sweep_request(tx, row, DELIVERY_PENDING) : 0;
 }
 
 /* Nobody can be reached this way: kept as failed, so that the ladder goes on and an operator hears of it. */
-static int tell_nowhere(Work *w, Delivery *row)
+static int tell_nowhere(Txn *tx, Delivery *row)
 {
         row->channel = TEXT("");
-        delivery_end(row, DELIVERY_FAILED, w->now);
+        delivery_end(row, DELIVERY_FAILED, tx->now);
         row->detail = TEXT("no channel works for this recipient");
-        int r = store_delivery_add(w->store, row);
+        int r = store_delivery_add(tx->store, row);
         if (r <= 0)
                 return r;
-        ladder_wake(w, row);
-        return recipient_trouble(w, row,
-                                 arena_textf(w->arena, "\"" TEXT_F "\" cannot %s of theirs works",
+        ladder_wake(tx, row);
+        return recipient_trouble(tx, row,
+                                 arena_textf(tx->arena, "\"" TEXT_F "\" cannot %s of theirs works",
                                              TEXT_ARG(row->recipient),
                                              row->message == MESSAGE_DIGEST ? "get their digest: no mail channel"
                                                                             : "be told of a case: no channel"));
@@ -361,55 +352,57 @@ static bool is_of_a_crowd(const Delivery *row)
 
 /* An update that still waits for its channel when the next one is decided. There is one at most, on one channel or
  * several: the next one speaks of its answers, too. */
-static int news_gather(Work *w, Delivery *next)
+static int news_gather(Txn *tx, Delivery *next)
 {
         enum {
                 NEWEST = 64
         };
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = next->case_number, .limit = NEWEST };
-        int count = store_deliveries(w->store, &filter, w->arena, &rows), r = MIN_OF(count, 0);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows), r = MIN_OF(count, 0);
         int32_t missed = 0;
         for (int i = 0; i < count && r >= 0; i++) {
                 Delivery *row = &rows[i];
                 if (row->message != next->message || row->state != DELIVERY_PENDING ||
-                    !text_equal(row->recipient, next->recipient) || work_is_out(w, row->row))
+                    !text_equal(row->recipient, next->recipient) || outbox_is_in_flight(tx, row->row))
                         continue;
                 missed = row->occurrence;
-                delivery_end(row, DELIVERY_DROPPED, w->now);
-                r = store_delivery_save(w->store, row);
+                delivery_end(row, DELIVERY_DROPPED, tx->now);
+                r = store_delivery_save(tx->store, row);
         }
         next->occurrence += missed;
         return r;
 }
 
-static Text note_of(const Work *w, const Subject *s, Text recipient)
+static Text note_of(const Txn *tx, const Subject *s, Text recipient)
 {
-        const Person *reader = roster_person(&w->config->roster, recipient, w->now),
-                     *sayer = roster_person(&w->config->roster, s->sayer, w->now);
+        const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),
+                     *sayer = roster_person(&tx->config->roster, s->sayer, tx->now);
         const Language *language = reader ? language_find(reader->language) : NULL;
         if (!s->saying)
                 return s->note;
         Text who = sayer ? sayer->name : text_from(phrase(language, PHRASE("an administrator")));
-        return arena_capital(w->arena, phrase_with(w->arena, language, s->saying, { "who", who }, { "what", s->note }));
+        return arena_capital(tx->arena,
+                             phrase_with(tx->arena, language, s->saying, { "who", who }, { "what", s->note }));
 }
 
 /* A pager is for calls that are wanted: what asks for none goes to its reader's next channel, if they have one. */
-static const Channel *channel_for(const Work *w, const Case *c, const Delivery *row)
+static const Channel *channel_for(const Txn *tx, const Case *c, const Delivery *row)
 {
-        const Channel *first = channel_first(w, row);
+        const Channel *first = channel_first(tx, row);
         if (!first || first->type != CHANNEL_PAGERDUTY || !is_postscript(row->message) || c->state == CASE_OPEN)
                 return first;
-        const Channel *next = work_channel_after(w, &(Delivery){ .recipient = row->recipient, .channel = first->name });
+        const Channel *next =
+                outbox_next_channel(tx, &(Delivery){ .recipient = row->recipient, .channel = first->name });
         return next ? next : first;
 }
 
 /* A postscript is no step of a ladder, which a silence holds by itself: it waits for the end that is known now. */
-static WallTime silence_end(const Work *w, const Case *c)
+static WallTime silence_end(const Txn *tx, const Case *c)
 {
         Case open = *c;
         open.state = CASE_OPEN;
-        const Silence *silence = silence_find(w->turn->silences, &w->config->roster, &open, w->now);
+        const Silence *silence = silence_find(session_silences(tx->session), &tx->config->roster, &open, tx->now);
         return silence ? silence->until : WALL_NONE;
 }
 
@@ -422,43 +415,43 @@ static bool is_relief(const Case *before, const Case *c)
         return before->steps.count > 0 && c->state == CASE_CLOSED;
 }
 
-int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
+int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
 {
         Delivery row = *told;
         if (is_postscript(row.message) && !is_relief(&s->c, c))
-                row.due_at = wall_later(row.due_at, silence_end(w, c));
-        row.next_at = wall_later(row.due_at, w->now);
+                row.due_at = wall_later(row.due_at, silence_end(tx, c));
+        row.next_at = wall_later(row.due_at, tx->now);
         if (row.rung < 0)
-                row.note = note_of(w, s, row.recipient);
-        int r = row.message == MESSAGE_JOINED || is_postscript(row.message) ? news_gather(w, &row) : 0;
+                row.note = note_of(tx, s, row.recipient);
+        int r = row.message == MESSAGE_JOINED || is_postscript(row.message) ? news_gather(tx, &row) : 0;
         if (r < 0)
                 return r;
-        const Channel *channel = channel_for(w, c, &row);
+        const Channel *channel = channel_for(tx, c, &row);
         if (!channel)
-                return tell_nowhere(w, &row);
+                return tell_nowhere(tx, &row);
         row.channel = channel->name;
         if (is_of_a_crowd(&row))
-                row.next_at = channels_late_at(w->turn->channels, channel, w->now);
-        r = store_delivery_add(w->store, &row);
+                row.next_at = channels_late_at(tx->channels, channel, tx->now);
+        r = store_delivery_add(tx->store, &row);
         if (r <= 0)
                 return r; /* 0: promise S4, it was decided before */
-        bool is_away = absence_at(w->turn->absences, row.recipient, w->now);
-        r = row.due_at.us <= w->now.us && !is_away ? work_gate(w, s, c, &row) : 0;
+        bool is_away = absence_at(session_absences(tx->session), row.recipient, tx->now);
+        r = row.due_at.us <= tx->now.us && !is_away ? outbox_rate_limit(tx, s, c, &row) : 0;
         if (r < 0 || row.list > 0)
                 return r;
-        bool is_now = row.next_at.us <= w->now.us && !is_away && batch_room(w->batch) > 0 &&
-                      channels_has_room(w->turn->channels, row.channel, w->now);
+        bool is_now = row.next_at.us <= tx->now.us && !is_away && batch_room(tx->batch) > 0 &&
+                      channels_has_room(tx->channels, row.channel, tx->now);
         if (!is_now) {
-                channels_expect(w->turn->channels, row.channel, row.next_at);
+                channels_expect(tx->channels, row.channel, row.next_at);
                 return 0;
         }
-        r = w->batch->is_played ? 0 : subject_answer(w, s);
+        r = tx->batch->is_played ? 0 : subject_answer(tx, s);
         if (r >= 0)
-                r = subject_link(w, s, c);
+                r = subject_link(tx, s, c);
         if (r >= 0)
-                r = subject_credit(w, s, c, &row);
+                r = subject_credit(tx, s, c, &row);
         if (r >= 0)
-                work_send(w, s, c, &row);
+                outbox_send(tx, s, c, &row);
         return r;
 }
 
@@ -466,12 +459,12 @@ int work_tell(Work *w, Subject *s, const Case *c, const Delivery *told)
 
 /* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided, or what
  * is asked about was kept. It was with a transport then, or a crash has brought it back. */
-bool work_is_over(const Work *w, const Case *c, const Delivery *row)
+bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
 {
         if (case_is_forgotten(c) && row->sequence < c->sequence)
                 return true;
         if (row->message == MESSAGE_ANSWER || row->changes.data)
-                return row->changes.data && work_change_is_old(w, c, row);
+                return row->changes.data && outbox_edit_is_obsolete(tx, c, row);
         if (is_of_follow_up(row->message))
                 return row->message != MESSAGE_COMMITMENT_SETTLED && !follow_up_find(c->follow_ups, row->occurrence);
         if (is_postscript(row->message)) /* but for an alert since, which has said it */
@@ -480,7 +473,7 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
                         !text_equal(row->recipient, c->owner));
         if (row->message == MESSAGE_WIN_UNDONE)
                 return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED));
-        if (work_is_win(w, row) && !text_equal(row->note, c->outcome))
+        if (delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))
                 return true;
         bool is_plea = row->message == MESSAGE_HELP_NEEDED && row->rung < 0 && c->state == CASE_CONTACTED;
         bool is_news = row->message == MESSAGE_CONTACTED || row->message == MESSAGE_CLOSED || is_plea;
@@ -491,16 +484,16 @@ bool work_is_over(const Work *w, const Case *c, const Delivery *row)
                !text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner);
 }
 
-const Channel *work_channel_after(const Work *w, const Delivery *row)
+const Channel *outbox_next_channel(const Txn *tx, const Delivery *row)
 {
-        const Person *reader = work_reader(w, row);
-        return reader ? channel_next(w, reader, row->message, row->channel) : NULL;
+        const Person *reader = txn_recipient(tx, row);
+        return reader ? channel_next(tx, reader, row->message, row->channel) : NULL;
 }
 
 /* The same message on the person's next channel. */
-static int fall_over(Work *w, Delivery *row)
+static int fall_over(Txn *tx, Delivery *row)
 {
-        const Channel *next = work_channel_after(w, row);
+        const Channel *next = outbox_next_channel(tx, row);
         row->fell_over = true;
         if (!next)
                 return 0;
@@ -508,296 +501,296 @@ static int fall_over(Work *w, Delivery *row)
         other.row = 0;
         other.channel = next->name;
         other.state = DELIVERY_PENDING;
-        other.next_at = w->now;
+        other.next_at = tx->now;
         other.first_tried_at = other.ended_at = WALL_NONE;
         other.attempts = other.fate.code = 0;
         other.detail = TEXT_NONE;
         other.fell_over = false;
         if (other.hold == HOLD_NONE && other.message != MESSAGE_LIST) /* that channel has a gate of its own */
                 other.hold = HOLD_UNASKED;
-        channels_expect(w->turn->channels, other.channel, w->now);
-        return MIN_OF(store_delivery_add(w->store, &other), 0);
+        channels_expect(tx->channels, other.channel, tx->now);
+        return MIN_OF(store_delivery_add(tx->store, &other), 0);
 }
 
-int work_withdraw(Work *w, Withdrawal withdrawal)
+int outbox_cancel(Txn *tx, Withdrawal withdrawal)
 {
-        if (w->turn->out.count + w->sent_count == 0 && !instance_others_send(w->turn->instance))
+        if (outbox_is_idle(tx))
                 return 0;
-        int r = store_delivery_last(w->store, &withdrawal.up_to);
-        batch_withdraw(w->batch, withdrawal);
-        news_withdraw(w->turn, &withdrawal);
+        int r = store_delivery_last(tx->store, &withdrawal.up_to);
+        batch_withdraw(tx->batch, withdrawal);
+        cluster_withdraw(tx->writer->cluster, &withdrawal);
         return r;
 }
 
 /* Also a change that cannot be made: its message was deleted, or is too old. Nobody misses it. */
-static int result_withdrawn(Work *w, Delivery *row)
+static int result_withdrawn(Txn *tx, Delivery *row)
 {
         if (row->state != DELIVERY_PENDING)
                 return 0;
-        delivery_end(row, DELIVERY_DROPPED, w->now);
-        return store_delivery_save(w->store, row);
+        delivery_end(row, DELIVERY_DROPPED, tx->now);
+        return store_delivery_save(tx->store, row);
 }
 
-static int result_accepted(Work *w, Delivery *row, const Delivery *sent)
+static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
 {
-        delivery_end(row, DELIVERY_ACCEPTED, w->now);
-        if (w->turn->troubled_count > 0)
-                (void)recipient_note(w, row, false);
-        int r = store_delivery_save(w->store, row);
+        delivery_end(row, DELIVERY_ACCEPTED, tx->now);
+        if (outbox_has_unreachable(tx->writer->outbox))
+                (void)recipient_note(tx, row, false);
+        int r = store_delivery_save(tx->store, row);
         if (r >= 0)
-                r = work_catch_up(w, sent, row);
-        const bool is_late = instance_is_late(w->turn->instance, row->row);
+                r = outbox_edit_late(tx, sent, row);
+        const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
         if (r >= 0 && (sent->was_kept || is_late) && sent->about->reader && sent->about->reader->channel_count > 1) {
                 const MessageKey key = { sent->row, sent->epoch, sent->rung, sent->occurrence, sent->recipient };
-                r = store_delivery_drop_others(w->store, row, w->now);
+                r = store_delivery_drop_others(tx->store, row, tx->now);
                 if (r >= 0)
-                        r = work_withdraw(w, (Withdrawal){ .case_number = row->case_number, .accepted = key });
+                        r = outbox_cancel(tx, (Withdrawal){ .case_number = row->case_number, .accepted = key });
         }
-        const Case *c = sent->about->c;
-        bool may_be_held = number_set_has(&w->turn->held, row->case_number) || (c && c->is_held) || is_late;
-        if (r >= 0 && (may_be_held || row->message == MESSAGE_LIST))
-                r = fate_pass_on(w, row);
+        bool is_held = false;
+        if (sent->about->c && sent->about->c->is_drill)
+                scheduler_hint(tx->writer->scheduler, JOB_DRILL, tx->now);
+        if (r >= 0 && is_owner_alert(row->message, row->why))
+                r = store_case_is_held(tx->store, row->case_number, &is_held);
+        if (r >= 0 && (is_held || row->message == MESSAGE_LIST))
+                r = fate_pass_on(tx, row);
         return r;
 }
 
 /* For what is kept beside the case, and is not erased with it: a mail server's own words may quote the message. */
-static Text trouble_words(const Work *w, const Delivery *row)
+static Text trouble_words(const Txn *tx, const Delivery *row)
 {
         if (row->fate.detail[0])
                 return text_from(row->fate.detail);
         bool is_of_login = row->fate.code / 10 == 53; /* it has not seen the message then */
-        bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(w, row->channel);
-        return is_quoted ? arena_textf(w->arena, "SMTP %d", row->fate.code) : row->detail;
+        bool is_quoted = row->fate.code >= 400 && !is_of_login && is_mail(tx, row->channel);
+        return is_quoted ? arena_textf(tx->arena, "SMTP %d", row->fate.code) : row->detail;
 }
 
-int work_fail(Work *w, Delivery *row, bool is_of_target, bool has_ended)
+int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
 {
         if (row->changes.data)
-                return result_withdrawn(w, row);
-        delivery_end(row, DELIVERY_FAILED, w->now);
-        Text words = trouble_words(w, row);
-        int r = row->fell_over || has_ended ? 0 : fall_over(w, row);
+                return result_withdrawn(tx, row);
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        Text words = trouble_words(tx, row);
+        int r = row->fell_over || has_ended ? 0 : fall_over(tx, row);
         if (r >= 0)
-                r = store_delivery_save(w->store, row);
+                r = store_delivery_save(tx->store, row);
         if (r >= 0)
-                r = trouble(w, row, is_of_target,
-                            arena_textf(w->arena, "channel \"" TEXT_F "\" failed for \"" TEXT_F "\": " TEXT_F,
+                r = trouble(tx, row, is_of_target,
+                            arena_textf(tx->arena, "channel \"" TEXT_F "\" failed for \"" TEXT_F "\": " TEXT_F,
                                         TEXT_ARG(row->channel), TEXT_ARG(row->recipient), TEXT_ARG(words)));
-        return r < 0 ? r : fate_pass_on(w, row);
+        return r < 0 ? r : fate_pass_on(tx, row);
 }
 
-static int result_gone(Work *w, Delivery *row, bool has_ended)
+static int result_gone(Txn *tx, Delivery *row, bool has_ended)
 {
-        int r = store_address_lose(w->store, row->channel, row->recipient, w->now, trouble_words(w, row));
+        int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, trouble_words(tx, row));
         if (r < 0)
                 return r;
-        Turn *turn = w->turn;
-        Arena *memory = turn->disabled_memory;
-        news_stale(turn, STALE_ADDRESSES);
-        turn->disabled =
-                arena_grow(memory, turn->disabled, turn->disabled_count, &turn->disabled_capacity, sizeof(LostAddress));
-        turn->disabled[turn->disabled_count++] =
-                (LostAddress){ arena_text(memory, row->channel), arena_text(memory, row->recipient) };
-        return work_fail(w, row, false, has_ended);
+        cluster_invalidate(tx->writer->cluster, STALE_ADDRESSES);
+        session_address_disable(tx->session, row->channel, row->recipient);
+        return outbox_fail(tx, row, false, has_ended);
 }
 
 /* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
-static int patience_lost(Work *w, Delivery *row, bool is_of_target, Span tried)
+static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
-        Text words = trouble_words(w, row);
-        int r = fall_over(w, row);
+        Text words = trouble_words(tx, row);
+        int r = fall_over(tx, row);
         if (r >= 0)
-                r = trouble(w, row, is_of_target,
-                            arena_textf(w->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
+                r = trouble(tx, row, is_of_target,
+                            arena_textf(tx->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
                                         TEXT_ARG(row->channel), (long long)(tried.us / 60000000), TEXT_ARG(words)));
-        return r < 0 ? r : fate_pass_on(w, row);
+        return r < 0 ? r : fate_pass_on(tx, row);
 }
 
 /* It stays pending: until its delay is over, but not longer than until the next channel is due. */
-static int delivery_wait(Work *w, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
+static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is_of_target, Span delay)
 {
-        row->first_tried_at = wall_earlier(row->first_tried_at, w->now); /* not by a clock that ran ahead */
-        Span tried = wall_since(w->now, row->first_tried_at);
+        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* not by a clock that ran ahead */
+        Span tried = wall_since(tx->now, row->first_tried_at);
         bool loses_patience = tried.us >= channel->patience.us && !row->fell_over;
-        row->next_at = wall_add(w->now, delay);
+        row->next_at = wall_add(tx->now, delay);
         if (!row->fell_over && !loses_patience)
                 row->next_at = wall_earlier(row->next_at, wall_add(row->first_tried_at, channel->patience));
-        channels_expect(w->turn->channels, row->channel, row->next_at);
-        int r = loses_patience ? patience_lost(w, row, is_of_target, tried) : 0;
-        return r < 0 ? r : store_delivery_save(w->store, row);
+        channels_expect(tx->channels, row->channel, row->next_at);
+        int r = loses_patience ? patience_lost(tx, row, is_of_target, tried) : 0;
+        return r < 0 ? r : store_delivery_save(tx->store, row);
 }
 
 /* How long it may still be tried. A clock in doubt ends nothing, one that ran ahead counts from now. */
-static Span time_left(const Work *w, Delivery *row, const Channel *channel)
+static Span time_left(const Txn *tx, Delivery *row, const Channel *channel)
 {
-        row->first_tried_at = wall_earlier(row->first_tried_at, w->now);
-        return work_holds(w) ? channel->give_up : wall_since(wall_add(row->first_tried_at, channel->give_up), w->now);
+        row->first_tried_at = wall_earlier(row->first_tried_at, tx->now);
+        return txn_clock_in_doubt(tx) ? channel->give_up
+                                      : wall_since(wall_add(row->first_tried_at, channel->give_up), tx->now);
 }
 
-static int result_temporary(Work *w, Delivery *row, const Channel *channel, bool has_ended)
+static int result_temporary(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
 {
         const Fate *fate = &row->fate;
         if (has_ended) {
-                delivery_end(row, DELIVERY_DROPPED, w->now);
-                return store_delivery_save(w->store, row);
+                delivery_end(row, DELIVERY_DROPPED, tx->now);
+                return store_delivery_save(tx->store, row);
         }
-        if (time_left(w, row, channel).us <= 0)
-                return work_fail(w, row, fate->is_of_target, false);
+        if (time_left(tx, row, channel).us <= 0)
+                return outbox_fail(tx, row, fate->is_of_target, false);
         Span delay = retry_delay(row->attempts, fate->retry_after, delivery_chance(row));
-        return delivery_wait(w, row, channel, fate->is_of_target, delay);
+        return delivery_wait(tx, row, channel, fate->is_of_target, delay);
 }
 
-int work_put_off(Work *w, Delivery *row)
+int outbox_defer(Txn *tx, Delivery *row)
 {
-        const Channel *channel = config_channel(w->config, row->channel);
+        const Channel *channel = config_channel(tx->config, row->channel);
         if (!channel)
                 return 0;
         if (!wall_is_set(row->first_tried_at))
-                row->first_tried_at = w->now;
+                row->first_tried_at = tx->now;
         if (row->attempts == 0)
                 row->detail = TEXT("not tried yet: the channel does not work");
-        Span left = time_left(w, row, channel);
+        Span left = time_left(tx, row, channel);
         if (left.us <= 0)
-                return work_fail(w, row, true, false);
-        return delivery_wait(w, row, channel, true, (Span){ MIN_OF(left.us, PUT_OFF.us) });
+                return outbox_fail(tx, row, true, false);
+        return delivery_wait(tx, row, channel, true, (Span){ MIN_OF(left.us, PUT_OFF.us) });
 }
 
 /* It was dropped while it was with a transport, or there is nothing more to say. */
-static int delivery_has_ended(Work *w, const Delivery *row, bool *ret)
+static int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 {
         Case c;
         *ret = row->state != DELIVERY_PENDING;
         if (*ret || row->case_number == 0)
                 return 0;
-        int r = store_case_load(w->store, row->case_number, w->arena, &c);
+        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
         if (r >= 0)
-                *ret = work_is_over(w, &c, row);
+                *ret = outbox_is_obsolete(tx, &c, row);
         return r == -ENOENT ? 0 : r;
 }
 
-static int result_refused(Work *w, Delivery *row, const Channel *channel)
+static int result_refused(Txn *tx, Delivery *row, const Channel *channel)
 {
         bool has_ended;
-        int r = delivery_has_ended(w, row, &has_ended);
+        int r = delivery_has_ended(tx, row, &has_ended);
         if (r < 0)
                 return r;
         if (row->fate.kind == FATE_TEMPORARY)
-                return result_temporary(w, row, channel, has_ended);
-        return row->fate.kind == FATE_GONE ? result_gone(w, row, has_ended)
-                                           : work_fail(w, row, row->fate.is_of_target, has_ended);
+                return result_temporary(tx, row, channel, has_ended);
+        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended)
+                                           : outbox_fail(tx, row, row->fate.is_of_target, has_ended);
 }
 
 /* What the loop has learnt from it already: who is told, what a restart has to know, and what may go out again. */
-static int result_news(Work *w, const Delivery *sent)
+static int result_news(Txn *tx, const Delivery *sent)
 {
         HealthNews news = sent->fate.health;
         if (news == HEALTH_CHANNEL_BREAKS || news == HEALTH_HOST_BREAKS)
-                return channel_save(w, sent->channel, news == HEALTH_HOST_BREAKS);
+                return channel_save(tx, sent->channel, news == HEALTH_HOST_BREAKS);
         if (news != HEALTH_SAME)
-                channels_wake(w->turn->channels, sent->channel, news, w->now);
+                channels_wake(tx->channels, sent->channel, news, tx->now);
         return news == HEALTH_HOST_WORKS || sent->fate.kind == FATE_ACCEPTED
-                       ? trouble_over(w, sent->about->channel, news)
+                       ? trouble_over(tx, sent->about->channel, news)
                        : 0;
 }
 
 /* One that is accepted at once is as it was sent; of others the store may know more. */
-static int result_row(Work *w, const Delivery *sent, Delivery *ret)
+static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
 {
         *ret = *sent;
-        int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED || instance_is_late(w->turn->instance, sent->row)
-                        ? store_delivery_load(w->store, sent->row, w->arena, ret)
+        int r = sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED ||
+                                cluster_is_late(tx->writer->cluster, sent->row)
+                        ? store_delivery_load(tx->store, sent->row, tx->arena, ret)
                         : 0;
         ret->id = sent->id;
         ret->fate = sent->fate;
         ret->attempts = sent->attempts + 1;
         Case c = { 0 };
-        if (r >= 0 && sent->fate.said[0] && sent->case_number > 0 && work_forgets(w))
-                r = store_case_load(w->store, sent->case_number, w->arena, &c);
+        if (r >= 0 && sent->fate.said[0] && sent->case_number > 0 && txn_has_erasures(tx))
+                r = store_case_load(tx->store, sent->case_number, tx->arena, &c);
         /* the receiver's own words only where they will be erased with the customer */
         bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
         ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
-                ret->first_tried_at = w->now;
+                ret->first_tried_at = tx->now;
         return r;
 }
 
 /* Others have taken the message over meanwhile. Only that it has arrived is still true, and not of a list that has grown. */
-static int result_late(Work *w, const Delivery *sent)
+static int result_late(Txn *tx, const Delivery *sent)
 {
         Delivery row;
         ListCounts counts;
         const AboutList *list = sent->about->list;
         if (sent->fate.kind != FATE_ACCEPTED)
                 return 0;
-        int r = result_row(w, sent, &row);
+        int r = result_row(tx, sent, &row);
         if (r >= 0 && list)
-                r = store_list_counts(w->store, sent->occurrence, &counts);
+                r = store_list_counts(tx->store, sent->occurrence, &counts);
         if (r < 0 || row.state == DELIVERY_ACCEPTED || (list && counts.entries != list->counts.entries))
                 return r;
-        news_stale(w->turn, STALE_LANES);
-        return result_accepted(w, &row, sent);
+        cluster_invalidate(tx->writer->cluster, STALE_LANES);
+        return result_accepted(tx, &row, sent);
 }
 
-int work_result(Work *w, const Delivery *sent)
+int outbox_record_result(Txn *tx, const Delivery *sent)
 {
         Delivery row;
-        work_note(w, returned, sent->row);
-        int r = result_news(w, sent);
+        int r = result_news(tx, sent);
         if (r < 0 || delivery_is_untried(sent))
                 return r;
-        if (instance_is_late(w->turn->instance, sent->row))
-                return result_late(w, sent);
+        if (cluster_is_late(tx->writer->cluster, sent->row))
+                return result_late(tx, sent);
         if (sent->fate.kind == FATE_WITHDRAWN) {
-                r = store_delivery_load(w->store, sent->row, w->arena, &row);
+                r = store_delivery_load(tx->store, sent->row, tx->arena, &row);
                 if (r >= 0 && sent->fate.detail[0])
                         row.detail = text_from(sent->fate.detail);
-                return r < 0 ? r : result_withdrawn(w, &row);
+                return r < 0 ? r : result_withdrawn(tx, &row);
         }
-        r = result_row(w, sent, &row);
+        r = result_row(tx, sent, &row);
         if (r < 0)
                 return r;
-        return sent->fate.kind == FATE_ACCEPTED ? result_accepted(w, &row, sent)
-                                                : result_refused(w, &row, sent->about->channel);
+        return sent->fate.kind == FATE_ACCEPTED ? result_accepted(tx, &row, sent)
+                                                : result_refused(tx, &row, sent->about->channel);
 }
 
 /* A channel that is no longer in the configuration: the next one, as after a failure. */
-int work_lose_channel(Work *w, Delivery *row)
+int outbox_channel_removed(Txn *tx, Delivery *row)
 {
         row->detail = TEXT("the channel is no longer in the configuration");
         if (row->changes.data)
-                return result_withdrawn(w, row);
-        delivery_end(row, DELIVERY_FAILED, w->now);
-        int r = row->fell_over ? 0 : fall_over(w, row);
+                return result_withdrawn(tx, row);
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        int r = row->fell_over ? 0 : fall_over(tx, row);
         if (r >= 0)
-                r = store_delivery_save(w->store, row);
+                r = store_delivery_save(tx->store, row);
         if (r >= 0)
-                r = recipient_trouble(w, row,
-                                      arena_textf(w->arena,
+                r = recipient_trouble(tx, row,
+                                      arena_textf(tx->arena,
                                                   "channel \"" TEXT_F "\" is no longer in the configuration, but was "
                                                   "to reach \"" TEXT_F "\"",
                                                   TEXT_ARG(row->channel), TEXT_ARG(row->recipient)));
-        return r < 0 ? r : fate_pass_on(w, row);
+        return r < 0 ? r : fate_pass_on(tx, row);
 }
 
 /* ---- mail from people --------------------------------------------------------------------------------------------- */
 
 /* Who writes a mail is answered by mail, who presses a button in that chat. */
-static const Channel *channel_of_type(const Work *w, const Person *reader, ChannelType type)
+static const Channel *channel_of_type(const Txn *tx, const Person *reader, ChannelType type)
 {
         for (size_t i = 0; i < reader->channel_count; i++) {
-                const Channel *channel = config_channel(w->config, reader->channels[i]);
-                if (channel && channel->type == type && !work_is_disabled(w, channel->name, reader->id))
+                const Channel *channel = config_channel(tx->config, reader->channels[i]);
+                if (channel && channel->type == type &&
+                    !session_address_is_disabled(tx->session, channel->name, reader->id))
                         return channel;
         }
-        return channel_next(w, reader, MESSAGE_ANSWER, TEXT_NONE);
+        return channel_next(tx, reader, MESSAGE_ANSWER, TEXT_NONE);
 }
 
-static int answer_add(const Work *w, const Person *reader, int64_t case_number, ChannelType type, Text key, Text words)
+static int answer_add(const Txn *tx, const Person *reader, int64_t case_number, ChannelType type, Text key, Text words)
 {
         Case c;
-        const Channel *channel = reader ? channel_of_type(w, reader, type) : NULL;
-        int r = channel ? store_case_load(w->store, case_number, w->arena, &c) : -ENOENT;
+        const Channel *channel = reader ? channel_of_type(tx, reader, type) : NULL;
+        int r = channel ? store_case_load(tx->store, case_number, tx->arena, &c) : -ENOENT;
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         CaseId id = id_of_case(WALL_NONE, key, TEXT("mail"));
@@ -812,57 +805,57 @@ static int answer_add(const Work *w, const Person *reader, int64_t case_number, 
                 .channel = channel->name,
                 .why = RECIPIENT_PERSON,
                 .message = MESSAGE_ANSWER,
-                .due_at = w->now,
-                .next_at = w->now,
+                .due_at = tx->now,
+                .next_at = tx->now,
                 .note = words,
         };
-        channels_expect(w->turn->channels, row.channel, w->now);
-        return MIN_OF(store_delivery_add(w->store, &row), 0);
+        channels_expect(tx->channels, row.channel, tx->now);
+        return MIN_OF(store_delivery_add(tx->store, &row), 0);
 }
 
-int turn_answer(Turn *turn, int64_t case_number, Text person, ChannelType type, Text key, Text words, WallTime now)
+int outbox_reply(Session *session, int64_t case_number, Text person, ChannelType type, Text key, Text words,
+                 WallTime now)
 {
-        arena_reset(turn->scratch);
-        const Work w = work_alone(turn, turn->scratch, now);
-        int r = turn_begin(turn);
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
         if (r >= 0)
-                r = answer_add(&w, roster_person(&turn->config->roster, person, now), case_number, type, key, words);
-        return turn_end(turn, r);
+                r = answer_add(&tx, roster_person(&session_config(session)->roster, person, now), case_number, type,
+                               key, words);
+        return cluster_end(&tx, r);
 }
 
 /* The newest mail that has left for them. */
-static int bounce_take(Work *w, int64_t case_number, Text person, Text detail)
+static int bounce_take(Txn *tx, int64_t case_number, Text person, Text detail)
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = case_number, .limit = 64 };
-        int count = store_deliveries(w->store, &filter, w->arena, &rows);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
-                bool is_here = row->state == DELIVERY_PENDING && !work_is_out(w, row->row);
-                if (!text_equal(row->recipient, person) || !is_mail(w, row->channel) || is_here || row->list > 0)
+                bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
+                if (!text_equal(row->recipient, person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
                         continue;
                 if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
                         return -EAGAIN;
                 if (row->state != DELIVERY_ACCEPTED)
                         continue;
                 Case c;
-                int r = store_case_load(w->store, case_number, w->arena, &c);
+                int r = store_case_load(tx->store, case_number, tx->arena, &c);
                 row->fate.kind = FATE_GONE;
                 row->detail = detail;
-                delivery_end(row, DELIVERY_FAILED, w->now);
+                delivery_end(row, DELIVERY_FAILED, tx->now);
                 if (r >= 0)
-                        r = store_delivery_come_back(w->store, row);
-                return r < 0 ? r : result_gone(w, row, work_is_over(w, &c, row));
+                        r = store_delivery_come_back(tx->store, row);
+                return r < 0 ? r : result_gone(tx, row, outbox_is_obsolete(tx, &c, row));
         }
         return MIN_OF(count, 0);
 }
 
-int turn_bounce(Turn *turn, int64_t case_number, Text person, Text detail, WallTime now)
+int outbox_bounce(Session *session, int64_t case_number, Text person, Text detail, WallTime now)
 {
-        arena_reset(turn->scratch);
-        Work w = work_alone(turn, turn->scratch, now);
-        int r = turn_begin(turn);
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
         if (r >= 0)
-                r = bounce_take(&w, case_number, person, detail);
-        return turn_end(turn, r);
+                r = bounce_take(&tx, case_number, person, detail);
+        return cluster_end(&tx, r);
 }

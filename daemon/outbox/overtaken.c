@@ -26,35 +26,35 @@ static bool asked(const Delivery *row)
 }
 
 /* Whoever has it, and who stands in for them. */
-static bool is_theirs(const Work *w, const Case *c, const Delivery *row)
+static bool is_theirs(const Txn *tx, const Case *c, const Delivery *row)
 {
-        const Person *owner = roster_person(&w->config->roster, c->owner, w->now);
+        const Person *owner = roster_person(&tx->config->roster, c->owner, tx->now);
         bool stands_in = row->why == RECIPIENT_DELEGATE && owner && text_equal(owner->delegate, row->recipient);
         return stands_in || text_equal(row->recipient, c->owner) || (c->owner_is_group && row->why == RECIPIENT_OWNER);
 }
 
 /* As a reader who comes to it now has to hear it. */
-static Message message_now(const Work *w, const Case *c, const Delivery *row)
+static Message message_now(const Txn *tx, const Case *c, const Delivery *row)
 {
         if (c->state != CASE_OPEN)
                 return c->state == CASE_CLOSED ? MESSAGE_CLOSED : MESSAGE_CONTACTED;
-        return is_theirs(w, c, row) ? MESSAGE_REMINDER : MESSAGE_CLAIMED;
+        return is_theirs(tx, c, row) ? MESSAGE_REMINDER : MESSAGE_CLAIMED;
 }
 
 /* Who has reached them, how it ended, or who has it: whatever the event was that has led there. */
-static int note_now(Work *w, const Case *c, Message message, Text *ret)
+static int note_now(Txn *tx, const Case *c, Message message, Text *ret)
 {
         const CaseEvent *end = NULL;
-        Party owner = roster_party(&w->config->roster, c->owner, w->now);
-        int r = message == MESSAGE_CONTACTED ? work_settled_by(w, c, &end) : 0;
-        *ret = end                                                      ? work_name(w, end->by)
+        Party owner = roster_party(&tx->config->roster, c->owner, tx->now);
+        int r = message == MESSAGE_CONTACTED ? case_settled_by(tx, c, &end) : 0;
+        *ret = end                                                      ? txn_actor_name(tx, end->by)
                : message == MESSAGE_CLOSED                              ? c->outcome
                : message == MESSAGE_CLAIMED && party_is_somebody(owner) ? party_name(owner)
                                                                         : TEXT_NONE;
         return r;
 }
 
-static int change_add(Work *w, const Case *c, const Delivery *old, int32_t place)
+static int change_add(Txn *tx, const Case *c, const Delivery *old, int32_t place)
 {
         Delivery row = {
                 .case_number = c->number,
@@ -65,43 +65,43 @@ static int change_add(Work *w, const Case *c, const Delivery *old, int32_t place
                 .recipient = old->recipient,
                 .channel = old->channel,
                 .why = old->why,
-                .message = message_now(w, c, old),
-                .due_at = w->now,
-                .next_at = w->now,
+                .message = message_now(tx, c, old),
+                .due_at = tx->now,
+                .next_at = tx->now,
                 .fell_over = true, /* to no other channel: there is nothing to change */
                 .language = old->language,
                 .changes = old->changes.data ? old->changes : old->receipt,
         };
-        int r = note_now(w, c, row.message, &row.note);
+        int r = note_now(tx, c, row.message, &row.note);
         if (r < 0)
                 return r;
-        channels_expect(w->turn->channels, row.channel, w->now);
-        return MIN_OF(store_delivery_add(w->store, &row), 0);
+        channels_expect(tx->channels, row.channel, tx->now);
+        return MIN_OF(store_delivery_add(tx->store, &row), 0);
 }
 
-bool work_change_is_old(const Work *w, const Case *c, const Delivery *change)
+bool outbox_edit_is_obsolete(const Txn *tx, const Case *c, const Delivery *change)
 {
-        return change->message != message_now(w, c, change) ||
+        return change->message != message_now(tx, c, change) ||
                (change->message == MESSAGE_CLAIMED && change->epoch != c->epoch);
 }
 
-int work_catch_up(Work *w, const Delivery *sent, const Delivery *row)
+int outbox_edit_late(Txn *tx, const Delivery *sent, const Delivery *row)
 {
         Case now;
         if (!sent->about->c || !(row->changes.data || asked(row)))
                 return 0;
-        int r = store_case_load(w->store, row->case_number, w->arena, &now);
-        return r < 0 || !has_moved(sent->about->c, &now) ? r : change_add(w, &now, row, OCCURRENCE_OWN);
+        int r = store_case_load(tx->store, row->case_number, tx->arena, &now);
+        return r < 0 || !has_moved(sent->about->c, &now) ? r : change_add(tx, &now, row, OCCURRENCE_OWN);
 }
 
-int work_thread(Work *w, const Delivery *row, Text *ret)
+int outbox_find_thread(Txn *tx, const Delivery *row, Text *ret)
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = row->case_number, .limit = ROWS_MAX };
-        const Channel *channel = config_channel(w->config, row->channel);
+        const Channel *channel = config_channel(tx->config, row->channel);
         if (!channel || channel->type != CHANNEL_SLACK_APP || row->changes.data || !is_news(row->message))
                 return 0;
-        int count = store_deliveries(w->store, &filter, w->arena, &rows);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)
                 if (rows[i].receipt.data && text_equal(rows[i].recipient, row->recipient) &&
                     text_equal(rows[i].channel, row->channel))
@@ -109,19 +109,19 @@ int work_thread(Work *w, const Delivery *row, Text *ret)
         return MIN_OF(count, 0);
 }
 
-int work_overtake(Work *w, const Subject *s, const CaseEvent *event, const Case *now)
+int outbox_edit_sent(Txn *tx, const Subject *s, const CaseEvent *event, const Case *now)
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = now->number, .limit = ROWS_MAX };
         if (event->kind == EVENT_FORGET && text_is(event->by, "clock")) /* nobody looks at such old ones */
                 return 0;
-        if (!w->config->has_changing_chats || event->kind == EVENT_FLAGGED /* which has messages of its own */ ||
+        if (!tx->config->has_changing_chats || event->kind == EVENT_FLAGGED /* which has messages of its own */ ||
             !has_moved(&s->c, now))
                 return 0;
-        int count = store_deliveries(w->store, &filter, w->arena, &rows), r = MIN_OF(count, 0);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows), r = MIN_OF(count, 0);
         int32_t place = 0;
         for (int i = 0; i < count && r >= 0 && place < CHANGES_MAX; i++)
-                if (asked(&rows[i]) && config_channel(w->config, rows[i].channel))
-                        r = change_add(w, now, &rows[i], ++place);
+                if (asked(&rows[i]) && config_channel(tx->config, rows[i].channel))
+                        r = change_add(tx, now, &rows[i], ++place);
         return r;
 }

@@ -1,43 +1,45 @@
 /* pending.c - what is asked of, and done with, a message or a list that waits in the store. */
 #include "outbox/lists.h"
+#include "outbox/state.h"
+#include "txn/scheduler.h"
 
-int work_drop(Work *w, Delivery *row, Text why)
+int outbox_drop(Txn *tx, Delivery *row, Text why)
 {
         row->detail = why;
-        delivery_end(row, DELIVERY_DROPPED, w->now);
-        return store_delivery_save(w->store, row);
+        delivery_end(row, DELIVERY_DROPPED, tx->now);
+        return store_delivery_save(tx->store, row);
 }
 
 /* In the morning the channel that was asked last goes first: if it is accepted, this one is dropped. */
-int work_postpone(Work *w, Delivery *row, WallTime until)
+int outbox_postpone(Txn *tx, Delivery *row, WallTime until)
 {
-        row->next_at = until.us > w->now.us && row->fell_over ? wall_add(until, SPAN_MINUTE) : until;
-        channels_expect(w->turn->channels, row->channel, until);
-        return store_delivery_save(w->store, row);
+        row->next_at = until.us > tx->now.us && row->fell_over ? wall_add(until, SPAN_MINUTE) : until;
+        channels_expect(tx->channels, row->channel, until);
+        return store_delivery_save(tx->store, row);
 }
 
 /* What has waited longer than it should, during an outage or for its channel, does not come at night for that. */
-WallTime work_reader_is_there_at(const Work *w, const Delivery *row, const Policy *policy, WallTime t)
+WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t)
 {
-        const Person *reader = roster_person(&w->config->roster, row->recipient, w->now);
+        const Person *reader = roster_person(&tx->config->roster, row->recipient, tx->now);
         bool is_asked_for = row->message == MESSAGE_ANSWER || row->changes.data; /* a change makes no sound */
         if (!reader || is_asked_for || delivery_is_any_time(row, policy))
                 return t;
         return hours_next_open(&reader->hours, reader->zone, t);
 }
 
-int work_list_look(Work *w, int64_t number, ListSight *ret)
+int outbox_list_load(Txn *tx, int64_t number, ListSight *ret)
 {
         static const int says[DELIVERY_STATE_MAX] = {
                 [DELIVERY_DROPPED] = 1, [DELIVERY_PENDING] = 2, [DELIVERY_ACCEPTED] = 3
         };
         Delivery *rows;
-        int count = store_list(w->store, number, w->arena, &rows);
+        int count = store_list(tx->store, number, tx->arena, &rows);
         *ret = (ListSight){ .state = DELIVERY_FAILED, .is_given_up = true };
         for (int i = 0; i < count; i++) {
                 bool is_pending = rows[i].state == DELIVERY_PENDING;
                 ret->first = rows;
-                ret->is_out |= is_pending && work_is_out(w, rows[i].row);
+                ret->is_out |= is_pending && outbox_is_in_flight(tx, rows[i].row);
                 ret->is_given_up &= !is_pending || rows[i].fell_over;
                 if (says[rows[i].state] < says[ret->state])
                         continue;
@@ -47,19 +49,19 @@ int work_list_look(Work *w, int64_t number, ListSight *ret)
         return MIN_OF(count, 0);
 }
 
-int work_entry_release(Work *w, Delivery *row, Hold hold)
+int outbox_entry_release(Txn *tx, Delivery *row, Hold hold)
 {
         row->state = DELIVERY_PENDING;
         row->list = row->attempts = 0;
         row->hold = hold;
-        row->next_at = w->now;
+        row->next_at = tx->now;
         row->first_tried_at = row->ended_at = WALL_NONE;
-        channels_expect(w->turn->channels, row->channel, w->now);
-        return store_delivery_save(w->store, row);
+        channels_expect(tx->channels, row->channel, tx->now);
+        return store_delivery_save(tx->store, row);
 }
 
-int work_sweep_ask(Work *w, const Delivery *list, DeliveryState of)
+int outbox_sweep_request(Txn *tx, const Delivery *list, DeliveryState of)
 {
-        w->turn->has_sweeps = true;
-        return store_sweep_save(w->store, &(SweepRow){ .list = list->occurrence, .state = of });
+        scheduler_hint(tx->writer->scheduler, JOB_SWEEP, tx->now);
+        return store_sweep_save(tx->store, &(SweepRow){ .list = list->occurrence, .state = of });
 }

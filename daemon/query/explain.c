@@ -1,5 +1,6 @@
 /* explain.c - the owner's working time, so that anybody can add it up again. */
 #include "cases/events.h"
+#include "query/query.h"
 
 typedef struct ClockMoments {
         ClockLine items[RUNGS_MAX + 5]; /* in order */
@@ -67,17 +68,17 @@ static CaseClock lines_make(const Subject *s, const ClockMoments *m, size_t max,
         return all;
 }
 
-int turn_explain(Turn *turn, int64_t case_number, WallTime now, size_t max, Arena *arena, CaseClock *ret)
+int query_working_time(Session *session, int64_t case_number, WallTime now, size_t max, Arena *arena, CaseClock *ret)
 {
-        Work w = work_alone(turn, arena, now);
+        Txn tx = txn_new(session, arena, now);
         ClockMoments moments = { 0 };
         AlertState alert;
         WallTime told_at;
         Subject s;
-        int r = subject_load(&w, case_number, false, &s);
+        int r = subject_load(&tx, case_number, false, &s);
         if (r < 0)
                 return r;
-        r = work_alert(&w, &s.c, &alert, &told_at);
+        r = case_alert_state(&tx, &s.c, &alert, &told_at);
         if (r >= 0) {
                 moments_find(&s, told_at, arena, &moments);
                 *ret = lines_make(&s, &moments, max, arena);

@@ -3,6 +3,7 @@
 
 #include "cases/events.h"
 #include "core/outside.h"
+#include "query/query.h"
 
 enum {
         COMMENT_CHARACTERS = 4000
@@ -77,15 +78,15 @@ static void values_take(const Subject *s, const Person *reader, WallTime now, Ar
                         arena, outside_words(arena, response_text(s->response, FIELD_COMMENT), COMMENT_CHARACTERS));
 }
 
-int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret)
+int query_case(Session *session, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret)
 {
-        Work w = work_alone(turn, arena, now);
-        CaseSight sight = { .reader = roster_person(&turn->config->roster, reader, now) };
+        Txn tx = txn_new(session, arena, now);
+        CaseSight sight = { .reader = roster_person(&session_config(session)->roster, reader, now) };
         Subject s;
-        int r = sight.reader ? subject_load(&w, case_number, true, &s) : -ENOENT;
+        int r = sight.reader ? subject_load(&tx, case_number, true, &s) : -ENOENT;
         if (r < 0)
                 return r;
-        r = work_forecast(&w, &s, WALL_NEVER, 8, arena, &sight.outlook);
+        r = case_forecast(&tx, &s, WALL_NEVER, 8, arena, &sight.outlook);
         if (r >= 0) {
                 sight.role = role_of(&s, reader);
                 values_take(&s, sight.reader, now, arena, &sight);
@@ -95,14 +96,38 @@ int turn_sight(Turn *turn, int64_t case_number, Text reader, WallTime now, Arena
         return r;
 }
 
-int turn_sight_of_promoter(Turn *turn, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
+int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)
 {
-        Work w = work_alone(turn, arena, now);
+        Txn tx = txn_new(session, arena, now);
         Subject s;
-        int r = subject_of_promoter(&w, number, arena, &s);
+        int r = subject_of_promoter(&tx, number, arena, &s);
         if (r < 0)
                 return r;
         *ret = (CaseSight){ .reader = reader, .role = RECIPIENT_OWNER, .outlook.c = s.c };
         values_take(&s, reader, now, arena, ret);
         return 0;
+}
+
+int query_linked(Session *session, const Case *c, WallTime now, Arena *arena, Linked **ret)
+{
+        Txn tx = txn_new(session, arena, now);
+        return linked_find(&tx, c, ret);
+}
+
+int query_forecast(Session *session, int64_t case_number, WallTime now, size_t max, Arena *arena, CaseOutlook *ret)
+{
+        Txn tx = txn_new(session, arena, now);
+        Subject s;
+        int r = subject_load(&tx, case_number, true, &s);
+        if (r < 0)
+                return r;
+        r = case_forecast(&tx, &s, WALL_NEVER, max, arena, ret);
+        subject_done(&s);
+        return r;
+}
+
+Staff query_staff(Session *session, WallTime now)
+{
+        Txn tx = txn_new(session, NULL, now);
+        return txn_staff(&tx);
 }

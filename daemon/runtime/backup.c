@@ -51,10 +51,10 @@ void maintenance_load(Maintenance *m, Store *store)
 }
 
 /* The copy is good whether or not the store can remember it now. */
-static void remember_run(void *userdata, Turn *turn, WallTime now)
+static void remember_run(void *userdata, Session *session, WallTime now)
 {
         Backup *b = userdata;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         b->ended_at = now;
         int r = store_begin(store);
         if (r >= 0)
@@ -101,12 +101,12 @@ static void end_done(void *userdata)
 }
 
 /* It takes the name that it was to have, or goes. */
-static void copy_end_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void copy_end_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Backup *b = userdata;
         int r = b->error == 0 ? store_copy_publish(b->copy, b->file, &b->bytes) : 0;
         if (r < 0)
-                backup_fail(b, r, text_from(store_error(turn_store(turn))));
+                backup_fail(b, r, text_from(store_error(session_store(session))));
         b->copy = store_copy_free(b->copy);
 }
 
@@ -168,10 +168,10 @@ static int check_start(Backup *b)
 
 /* ---- taking it -------------------------------------------------------------------------------------------------- */
 
-static void step_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void step_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Backup *b = userdata;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         int r = b->copy ? 0 : store_copy_begin(store, b->file, &b->copy);
         if (r >= 0)
                 r = store_copy_step(b->copy, &b->percent_found);

@@ -21,7 +21,10 @@ struct Committer {
         sd_event *event;
         const CommitterOps *ops;
         void *userdata;
-        TurnThread *thread;
+        JobThread *thread;
+        Engine *engine;
+        int64_t boot_id;
+        Batch *lent; /* to the writer thread */
         Config *config;
         Batch *gather;        /* what arrived while the last one was being committed */
         Batch *failed;        /* could not be committed: tried again ... */
@@ -46,6 +49,20 @@ struct Committer {
 
 /* ---- to the store ----------------------------------------------------------------------------------------------- */
 
+static void on_returned(void *userdata);
+
+/* On the writer thread, so that neither an fsync nor a slow database blocks the event loop. */
+static void batch_run(void *userdata)
+{
+        const Committer *c = userdata;
+        Batch *batch = c->lent;
+        batch->now = clock_wall();
+        batch->boot = clock_boot();
+        batch->boot_id = c->boot_id;
+        batch->is_synchronised = clock_is_synchronised();
+        engine_run(c->engine, batch);
+}
+
 static void batch_lend(Committer *c, Batch *batch)
 {
         c->lent_at = clock_mono();
@@ -55,12 +72,14 @@ static void batch_lend(Committer *c, Batch *batch)
                 batch->presence.config = arena_text(batch->arena, c->presence.config);
                 batch->presence.state = arena_text(batch->arena, c->presence.state);
         }
-        turn_thread_submit(c->thread, batch);
+        must(!c->lent);
+        c->lent = batch;
+        job_thread_add(c->thread, (Job){ batch_run, on_returned, c });
 }
 
 static void batch_submit(Committer *c, Batch *batch)
 {
-        must(turn_thread_is_idle(c->thread) && !c->failed);
+        must(!c->lent && !c->failed);
         c->ops->room(c->userdata, batch);
         c->lent_answers = batch->answer_count;
         batch_lend(c, batch);
@@ -135,7 +154,7 @@ static void past_failed_submit(Committer *c)
 /* Satisfied answers alone wait for the tick: their offsets cost a commit, not more often than each second. */
 void committer_submit(Committer *c)
 {
-        if (!turn_thread_is_idle(c->thread) || c->is_setting_back)
+        if (c->lent || c->is_setting_back)
                 return;
         if (c->failed) {
                 past_failed_submit(c);
@@ -155,6 +174,12 @@ void committer_wake(Committer *c)
 {
         c->wants_turn = true;
         committer_submit(c);
+}
+
+void committer_poll(Committer *c)
+{
+        c->gather->wants_poll = true;
+        committer_wake(c);
 }
 
 void committer_probe(Committer *c, void (*done)(void *userdata), void *userdata)
@@ -229,7 +254,7 @@ static int on_due(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *us
 static int on_listen(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
         Committer *c = userdata;
-        if (!turn_thread_is_idle(c->thread) || c->failed || c->is_finishing)
+        if (c->lent || c->failed || c->is_finishing)
                 return 0;
         Batch *batch = batch_new(c->config);
         batch->is_behind = c->is_behind;
@@ -256,7 +281,7 @@ void committer_result_added(Committer *c)
 
 bool committer_has_results(const Committer *c)
 {
-        return c->results > 0 && !c->failed && turn_thread_is_idle(c->thread);
+        return c->results > 0 && !c->failed && !c->lent;
 }
 
 static void records_forget(Batch *batch)
@@ -459,9 +484,10 @@ static void batch_overruled(Committer *c, Batch *batch)
         c->ops->follow(c->userdata, c->config);
 }
 
-static void on_returned(void *userdata, Batch *batch)
+static void on_returned(void *userdata)
 {
         Committer *c = userdata;
+        Batch *batch = steal(c->lent);
         bool was_hanging = c->is_hanging;
         c->is_hanging = false;
         c->ops->returns(c->userdata, batch);
@@ -494,7 +520,7 @@ void committer_watch(Committer *c)
 {
         static const Span PATIENCE = { 5 * INT64_C(1000000) };
         Span silent = mono_since(clock_mono(), c->lent_at);
-        if (turn_thread_is_idle(c->thread) || silent.us < PATIENCE.us)
+        if (!c->lent || silent.us < PATIENCE.us)
                 return;
         if (!c->is_hanging)
                 notice_log_plain(NOTICE_STORE_HANGS, ABOUT_NOTHING);
@@ -562,7 +588,7 @@ bool committer_leave(Committer *c)
 
 bool committer_is_settled(const Committer *c)
 {
-        return turn_thread_is_idle(c->thread) && !c->older && batch_is_empty(c->gather);
+        return !c->lent && !c->older && batch_is_empty(c->gather);
 }
 
 /* ---- among other instances -------------------------------------------------------------------------------------- */
@@ -607,7 +633,7 @@ static int timers_add(Committer *c)
         return r;
 }
 
-int committer_new(sd_event *event, Turn *turn, const Config *config, const CommitterOps *ops, void *userdata,
+int committer_new(sd_event *event, Session *session, const Config *config, const CommitterOps *ops, void *userdata,
                   Committer **ret)
 {
         CLEANUP(committer_freep) Committer *c = calloc(1, sizeof(*c));
@@ -615,24 +641,29 @@ int committer_new(sd_event *event, Turn *turn, const Config *config, const Commi
         *c = (Committer){ .event = sd_event_ref(event), .ops = ops, .userdata = userdata };
         c->config = config_ref(config);
         c->gather = batch_new(config);
-        c->is_shared = store_is_shared(turn_store(turn));
+        c->is_shared = store_is_shared(session_store(session));
         c->answers_max = c->is_shared ? ANSWERS_LEAST : SIZE_MAX;
         c->wants_turn = true; /* what fell due while nobody looked */
         int r = timers_add(c);
         if (r >= 0)
-                r = turn_thread_new(event, turn, on_returned, c, &c->thread);
+                r = job_thread_new(event, "turn", 0, &c->thread);
         if (r < 0)
                 return r;
+        c->engine = engine_of(session);
+        c->boot_id = clock_boot_id();
         *ret = steal(c);
         return 0;
 }
 
 bool committer_stop(Committer *c, Span patience)
 {
-        if (c && !turn_thread_stop(c->thread, patience))
+        if (!c)
+                return true;
+        if (!job_thread_stop(c->thread, patience))
                 return false;
-        if (c)
-                c->thread = NULL;
+        c->thread = NULL;
+        c->lent = batch_free(c->lent);
+        c->engine = engine_free(c->engine);
         return true;
 }
 

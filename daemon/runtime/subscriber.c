@@ -6,6 +6,7 @@
 #include "base/job_thread.h"
 #include "config/ics.h"
 #include "deliver/download.h"
+#include "jobs/commands.h"
 
 enum {
         FAILURES_TOLD = 4
@@ -46,11 +47,11 @@ static void fetch_run(void *userdata)
                                                 &s->strangers);
 }
 
-static void store_run(void *userdata, Turn *turn, WallTime now)
+static void store_run(void *userdata, Session *session, WallTime now)
 {
         Subscriber *s = userdata;
         const Absence all = { .origin = s->config->absence_feeds[s->index].name };
-        if (!s->fault && turn_absences_replace(turn, &all, s->absences, now) < 0)
+        if (!s->fault && absences_replace(session, &all, s->absences, now) < 0)
                 s->fault = "it could not be stored";
 }
 

@@ -18,7 +18,7 @@ struct Question {
 };
 
 struct Viewer {
-        Turn *turn; /* the thread's */
+        Session *session; /* the thread's */
         JobThread *thread;
         Question *asked; /* in their order; their answers have not been taken */
 };
@@ -26,10 +26,10 @@ struct Viewer {
 static void question_run(void *userdata)
 {
         const Question *q = userdata;
-        Turn *turn = q->viewer->turn;
-        (void)!turn_look(turn, q->config); /* if it fails, so does what reads: it says so itself */
-        q->call.run(q->call.userdata, turn, clock_wall());
-        turn_look_end(turn);
+        Session *session = q->viewer->session;
+        (void)!session_begin_read(session, q->config); /* if it fails, so does what reads: it says so itself */
+        q->call.run(q->call.userdata, session, clock_wall());
+        session_end_read(session);
 }
 
 static void first_forget(Viewer *v)
@@ -61,11 +61,11 @@ void viewer_ask(Viewer *v, const Config *config, Call call)
         job_thread_add(v->thread, (Job){ question_run, question_done, q });
 }
 
-int viewer_new(sd_event *event, Turn *turn, Viewer **ret)
+int viewer_new(sd_event *event, Session *session, Viewer **ret)
 {
         Viewer *v = calloc(1, sizeof(*v));
         must(v != NULL);
-        int r = turn_new_reader(turn, &v->turn);
+        int r = session_new_reader(session, &v->session);
         if (r >= 0)
                 r = job_thread_new(event, "viewer", NICE, &v->thread);
         if (r < 0) {
@@ -80,13 +80,13 @@ bool viewer_stop(Viewer *v, Span patience)
 {
         if (!v)
                 return true;
-        if (v->turn)
-                store_interrupt(turn_store(v->turn)); /* a look through a large table takes seconds */
+        if (v->session)
+                store_interrupt(session_store(v->session)); /* a look through a large table takes seconds */
         if (!job_thread_stop(v->thread, patience))
                 return false;
         while (v->asked)
                 first_forget(v);
-        (void)turn_free(v->turn);
+        (void)session_free(v->session);
         free(v);
         return true;
 }

@@ -44,7 +44,7 @@ typedef struct Thanked {
 } Thanked;
 
 typedef struct Thanking {
-        const Work *w;
+        const Txn *tx;
         Thanked callers, helpers, departments;
 } Thanking;
 
@@ -53,7 +53,7 @@ static void thanked_add(Thanking *t, Thanked *list, Text name)
 {
         bool is_known = text_is_among(name, t->callers.names, t->callers.count);
         for (size_t i = 0; i < list->count; i++)
-                is_known |= text_fold_equal(t->w->arena, list->names[i], name);
+                is_known |= text_fold_equal(t->tx->arena, list->names[i], name);
         if (name.data && !is_known && list->count < THANKED_MAX)
                 list->names[list->count++] = name;
 }
@@ -68,22 +68,22 @@ static Text thanked_text(const Thanked *list, Arena *arena)
 
 static void helper_add(Thanking *t, Text id)
 {
-        const Config *config = t->w->config;
+        const Config *config = t->tx->config;
         thanked_add(t, roster_group(&config->roster, id) ? &t->departments : &t->helpers,
-                    credit_name(config, id, t->w->now));
+                    credit_name(config, id, t->tx->now));
 }
 
 /* By id or name; by the first name, if only one has it. */
-static Text id_meant(const Work *w, Text said)
+static Text id_meant(const Txn *tx, Text said)
 {
-        const Roster *roster = &w->config->roster;
+        const Roster *roster = &tx->config->roster;
         Text found = TEXT_NONE;
         bool is_clear = true;
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
                 Text rest = p->name, first;
-                if (text_fold_equal(w->arena, p->id, said) || text_fold_equal(w->arena, p->name, said))
+                if (text_fold_equal(tx->arena, p->id, said) || text_fold_equal(tx->arena, p->name, said))
                         return p->id;
-                if (text_split(&rest, ' ', &first) && text_fold_equal(w->arena, first, said)) {
+                if (text_split(&rest, ' ', &first) && text_fold_equal(tx->arena, first, said)) {
                         is_clear &= !found.data || text_equal(found, p->id);
                         found = p->id;
                 }
@@ -94,12 +94,12 @@ static Text id_meant(const Work *w, Text said)
 /* "eva, billing": what is no colleague is a department. But a rep has typed it, and a room will read it. */
 static void credit_read(Thanking *t, const Deeds *deeds)
 {
-        Arena *arena = t->w->arena;
-        const Mask mask = deeds_mask(deeds, t->w->config, true, arena);
+        Arena *arena = t->tx->arena;
+        const Mask mask = deeds_mask(deeds, t->tx->config, true, arena);
         Text rest = deeds->close->credit, part;
         for (int i = 0; i < CREDIT_PARTS_MAX && text_split(&rest, ',', &part); i++) {
                 part = text_trim(part);
-                Text id = part.len > 0 ? id_meant(t->w, part) : TEXT_NONE;
+                Text id = part.len > 0 ? id_meant(t->tx, part) : TEXT_NONE;
                 if (id.data)
                         helper_add(t, id);
                 else if (text_characters(part) <= DEPARTMENT_CHARACTERS &&
@@ -117,13 +117,13 @@ static Text keeper_of(const Deeds *deeds, const CaseEvent *kept)
 }
 
 /* For what was done since the customer was last unhappy. To own a case, or to have been asked, earns nothing. */
-static Credit credit_make(const Work *w, const Case *c, const Deeds *deeds, Arena *arena)
+static Credit credit_make(const Txn *tx, const Case *c, const Deeds *deeds, Arena *arena)
 {
-        Thanking t = { .w = w };
+        Thanking t = { .tx = tx };
         for (size_t i = deeds->act_count; i-- > 0;) {
                 const CaseEvent *e = &deeds->acts[i].event;
                 if (e->kind == EVENT_CONTACT && !wall_before(case_event_done_at(e), c->submitted_at))
-                        thanked_add(&t, &t.callers, credit_name(w->config, e->by, w->now));
+                        thanked_add(&t, &t.callers, credit_name(tx->config, e->by, tx->now));
         }
         if (deeds->close)
                 credit_read(&t, deeds);
@@ -140,20 +140,20 @@ static Credit credit_make(const Work *w, const Case *c, const Deeds *deeds, Aren
                          thanked_text(&t.departments, arena) };
 }
 
-static int deeds_read(Work *w, const Case *c, Deeds *ret)
+static int deeds_read(Txn *tx, const Case *c, Deeds *ret)
 {
         EventRow *acts;
         ResponseRow *rows;
-        int count = store_acts(w->store, c->number, (Page){ .limit = ACTS_MAX }, w->arena, &acts);
+        int count = store_acts(tx->store, c->number, (Page){ .limit = ACTS_MAX }, tx->arena, &acts);
         int answers = count < 0 ? count
-                                : store_responses_of_case(w->store, c->number, (Page){ .limit = ANSWERS_MAX }, w->arena,
-                                                          &rows);
+                                : store_responses_of_case(tx->store, c->number, (Page){ .limit = ANSWERS_MAX },
+                                                          tx->arena, &rows);
         if (answers < 0)
                 return answers;
-        EventRow *standing = arena_array(w->arena, EventRow, (size_t)count);
-        *ret = (Deeds){ .acts = standing, .answers = arena_array(w->arena, Response, (size_t)answers) };
+        EventRow *standing = arena_array(tx->arena, EventRow, (size_t)count);
+        *ret = (Deeds){ .acts = standing, .answers = arena_array(tx->arena, Response, (size_t)answers) };
         for (int i = 0; i < answers; i++)
-                response_restore(w, &rows[i], w->arena, &ret->answers[ret->answer_count++]);
+                response_restore(tx, &rows[i], tx->arena, &ret->answers[ret->answer_count++]);
         for (int i = 0; i < count; i++) {
                 const CaseEvent *e = &acts[i].event;
                 bool stands = e->kind != EVENT_UNDO;
@@ -169,49 +169,49 @@ static int deeds_read(Work *w, const Case *c, Deeds *ret)
 }
 
 /* By the order of events: a comment that is changed later keeps the time of its answer. */
-static int consent_read(Work *w, const Case *c, Deeds *deeds)
+static int consent_read(Txn *tx, const Case *c, Deeds *deeds)
 {
         EventRow *newest;
         if (!deeds->close || !deeds->close->may_quote)
                 return 0;
-        int count = store_events(w->store, c->number, (Page){ .limit = ACTS_MAX }, w->arena, &newest);
+        int count = store_events(tx->store, c->number, (Page){ .limit = ACTS_MAX }, tx->arena, &newest);
         for (int i = 0; i < count && newest[i].event.kind != EVENT_FLAGGED && newest[i].event.kind != EVENT_CHANGED;
              i++)
                 deeds->may_quote |= newest[i].event.kind == EVENT_CLOSE && newest[i].event.at.us == deeds->close->at.us;
         return MIN_OF(count, 0);
 }
 
-int turn_deeds(Turn *turn, const Case *c, WallTime now, Arena *arena, Deeds *ret)
+int deeds_load(Session *session, const Case *c, WallTime now, Arena *arena, Deeds *ret)
 {
-        Work w = work_alone(turn, arena, now);
-        int r = deeds_read(&w, c, ret);
+        Txn tx = txn_new(session, arena, now);
+        int r = deeds_read(&tx, c, ret);
         if (r >= 0)
-                ret->credit = credit_make(&w, c, ret, arena);
-        return r < 0 ? r : consent_read(&w, c, ret);
+                ret->credit = credit_make(&tx, c, ret, arena);
+        return r < 0 ? r : consent_read(&tx, c, ret);
 }
 
 /* ---- telling ---------------------------------------------------------------------------------------------------- */
 
-int subject_credit(Work *w, Subject *s, const Case *c, const Delivery *row)
+int subject_credit(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         Deeds deeds;
         if (row->message != MESSAGE_CLOSED || !case_is_won(c))
                 return 0;
-        int r = deeds_read(w, c, &deeds);
+        int r = deeds_read(tx, c, &deeds);
         if (r < 0)
                 return r;
         s->credit = arena_new_of(s->memory, Credit);
-        *s->credit = credit_make(w, c, &deeds, s->memory);
+        *s->credit = credit_make(tx, c, &deeds, s->memory);
         return 0;
 }
 
-static void room_tell(Work *w, const Subject *s, Text room, Message message, StepList *tells)
+static void room_tell(Txn *tx, const Subject *s, Text room, Message message, StepList *tells)
 {
-        Text recipient = arena_join(w->arena, TEXT("channel:"), room);
+        Text recipient = arena_join(tx->arena, TEXT("channel:"), room);
         for (size_t i = 0; i < tells->count; i++)
                 if (text_equal(tells->items[i].recipient, recipient))
                         return;
-        steps_append(tells, ladder_tell(&s->scene, recipient, RECIPIENT_CHANNEL, message, w->arena), w->arena);
+        steps_append(tells, ladder_tell(&s->scene, recipient, RECIPIENT_CHANNEL, message, tx->arena), tx->arena);
 }
 
 static bool is_recovered(Text outcome)
@@ -219,35 +219,35 @@ static bool is_recovered(Text outcome)
         return text_is(outcome, outcome_text(OUTCOME_RECOVERED));
 }
 
-bool work_is_win(const Work *w, const Delivery *row)
+bool delivery_is_win(const Txn *tx, const Delivery *row)
 {
         const Channel *channel = row->message == MESSAGE_CLOSED && is_recovered(row->note)
-                                         ? config_channel(w->config, row->channel)
+                                         ? config_channel(tx->config, row->channel)
                                          : NULL;
         return channel && channel->is_shared;
 }
 
 /* Rooms that have heard of it, or may have: a try without an answer, or one that a crash has made us forget. */
-static int win_take_back(Work *w, const Subject *s, CaseEvent *undo)
+static int win_take_back(Txn *tx, const Subject *s, CaseEvent *undo)
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = s->c.number, .limit = MESSAGES_MAX };
-        int count = store_deliveries(w->store, &filter, w->arena, &rows);
+        int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                if (work_is_win(w, &rows[i]) && !wall_before(rows[i].due_at, s->c.closed_at) &&
+                if (delivery_is_win(tx, &rows[i]) && !wall_before(rows[i].due_at, s->c.closed_at) &&
                     rows[i].state <= DELIVERY_ACCEPTED)
-                        room_tell(w, s, rows[i].channel, MESSAGE_WIN_UNDONE, &undo->tells);
+                        room_tell(tx, s, rows[i].channel, MESSAGE_WIN_UNDONE, &undo->tells);
         return MIN_OF(count, 0);
 }
 
-int work_win_tell(Work *w, const Subject *s, CaseEvent *event)
+int win_announce(Txn *tx, const Subject *s, CaseEvent *event)
 {
-        const ReportPlan *plan = &w->config->reports;
+        const ReportPlan *plan = &tx->config->reports;
         if (event->kind == EVENT_UNDO && is_recovered(s->c.outcome) && !is_recovered(event->back->outcome))
-                return win_take_back(w, s, event);
+                return win_take_back(tx, s, event);
         if (event->kind == EVENT_CLOSE && event->outcome == OUTCOME_RECOVERED && !s->c.is_drill &&
             !case_mode_tells_nobody(s->c.mode))
                 for (size_t i = 0; i < plan->room_count; i++)
-                        room_tell(w, s, plan->rooms[i], MESSAGE_CLOSED, &event->tells);
+                        room_tell(tx, s, plan->rooms[i], MESSAGE_CLOSED, &event->tells);
         return 0;
 }

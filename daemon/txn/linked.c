@@ -13,9 +13,9 @@ static bool is_nearer(const Linked *a, const Linked *b)
         return a->is_same_customer != b->is_same_customer ? a->is_same_customer : a->reached_at.us > b->reached_at.us;
 }
 
-static void linked_add(const Work *w, const Case *other, bool is_same_customer, Linked *list, int count)
+static void linked_add(const Txn *tx, const Case *other, bool is_same_customer, Linked *list, int count)
 {
-        Party owner = roster_party(&w->config->roster, other->owner, w->now);
+        Party owner = roster_party(&tx->config->roster, other->owner, tx->now);
         const Linked new = {
                 .number = other->number,
                 .is_same_customer = is_same_customer,
@@ -28,44 +28,38 @@ static void linked_add(const Work *w, const Case *other, bool is_same_customer, 
         list[count] = new;
 }
 
-static int linked_find(Work *w, const Case *c, Linked **ret)
+int linked_find(Txn *tx, const Case *c, Linked **ret)
 {
-        if (!w->config->links_cases)
+        if (!tx->config->links_cases)
                 return 0;
         Case *own = NULL, *others = NULL;
-        WallTime since = wall_sub(w->now, (Span){ MAX_OF(w->config->quarantine.us, RECENT_DAYS * SPAN_DAY.us) });
+        WallTime since = wall_sub(tx->now, (Span){ MAX_OF(tx->config->quarantine.us, RECENT_DAYS * SPAN_DAY.us) });
         int owns = c->customer.data
-                           ? store_customer_in_touch(w->store, c->customer,
-                                                     (InTouch){ since, CUSTOMERS_MAX, c->number }, w->arena, &own)
+                           ? store_customer_in_touch(tx->store, c->customer,
+                                                     (InTouch){ since, CUSTOMERS_MAX, c->number }, tx->arena, &own)
                            : 0;
         int more = owns >= 0 && c->account != 0
-                           ? store_account_in_touch(w->store, c->account, (InTouch){ since, ACCOUNTS_MAX, c->number },
-                                                    w->arena, &others)
+                           ? store_account_in_touch(tx->store, c->account, (InTouch){ since, ACCOUNTS_MAX, c->number },
+                                                    tx->arena, &others)
                            : 0;
         if (owns < 0 || more < 0)
                 return owns < 0 ? owns : more;
         int count = 0;
-        *ret = arena_array(w->arena, Linked, (size_t)owns + (size_t)more);
+        *ret = arena_array(tx->arena, Linked, (size_t)owns + (size_t)more);
         for (int i = 0; i < owns; i++)
                 if (own[i].number != c->number)
-                        linked_add(w, &own[i], true, *ret, count++);
+                        linked_add(tx, &own[i], true, *ret, count++);
         for (int i = 0; i < more; i++)
                 if (others[i].customer.data && !text_equal(others[i].customer, c->customer))
-                        linked_add(w, &others[i], false, *ret, count++);
+                        linked_add(tx, &others[i], false, *ret, count++);
         return count;
 }
 
-int turn_linked(Turn *turn, const Case *c, WallTime now, Arena *arena, Linked **ret)
-{
-        Work w = work_alone(turn, arena, now);
-        return linked_find(&w, c, ret);
-}
-
-int subject_link(Work *w, Subject *s, const Case *c)
+int subject_link(Txn *tx, Subject *s, const Case *c)
 {
         Linked *found = NULL;
-        ArenaMark start = arena_mark(w->arena);
-        int count = linked_find(w, c, &found);
+        ArenaMark start = arena_mark(tx->arena);
+        int count = linked_find(tx, c, &found);
         if (count > 0) {
                 Linked *nearest = arena_new_of(s->memory, Linked);
                 *nearest = found[0];
@@ -73,7 +67,7 @@ int subject_link(Work *w, Subject *s, const Case *c)
                 nearest->owner_name = arena_text(s->memory, nearest->owner_name);
                 s->linked = nearest;
         }
-        arena_rewind(w->arena, start);
+        arena_rewind(tx->arena, start);
         return MIN_OF(count, 0);
 }
 
@@ -83,14 +77,14 @@ static bool was_as_severe(const Case *c, Severity severity)
         return wall_is_set(c->contacted_at) ? c->severity >= severity : c->severity > severity;
 }
 
-int work_reached_in(Work *w, Text customer, Severity severity, int64_t *ret)
+int cooldown_find_contact(Txn *tx, Text customer, Severity severity, int64_t *ret)
 {
         Case *cases;
         *ret = 0;
-        if (w->config->quarantine.us == 0 || !customer.data)
+        if (tx->config->quarantine.us == 0 || !customer.data)
                 return 0;
-        WallTime since = wall_sub(w->now, w->config->quarantine);
-        int count = store_customer_in_touch(w->store, customer, (InTouch){ since, CUSTOMERS_MAX }, w->arena, &cases);
+        WallTime since = wall_sub(tx->now, tx->config->quarantine);
+        int count = store_customer_in_touch(tx->store, customer, (InTouch){ since, CUSTOMERS_MAX }, tx->arena, &cases);
         for (int i = 0; i < count && *ret == 0; i++)
                 if (wall_before(since, case_reached_at(&cases[i])) && was_as_severe(&cases[i], severity))
                         *ret = cases[i].number;

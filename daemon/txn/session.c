@@ -1,6 +1,112 @@
-/* kept.c - what a turn keeps in memory of the store, and how that is read again. */
-#include "cluster/cluster.h"
-#include "engine/in_force.h"
+#include "txn/session.h"
+
+#include <openssl/rand.h>
+
+typedef struct OldPolicy {
+        struct OldPolicy *next;
+        Policy policy;
+} OldPolicy;
+
+struct Session {
+        Arena *memory, *scratch;
+        Store *store;
+        Config *config;
+        Channels *channels;
+        const WriterModules *writer;
+        Text reply_key, installation;
+
+        unsigned stale;
+        Arena *policy_memory, *silence_memory, *absence_memory, *disabled_memory;
+        OldPolicy *old_policies;
+        SilenceList silences;
+        AbsenceList absences;    /* from the configuration and the database */
+        int64_t absence_version; /* -1: not loaded */
+        LostAddress *disabled;
+        size_t disabled_count, disabled_capacity;
+        ForgettingRow erasures;
+};
+
+Session *session_new(Store *store, Channels *channels)
+{
+        static const WriterModules none;
+        Arena *memory = arena_new(1024);
+        Session *session = arena_new_of(memory, Session);
+        *session = (Session){
+                .memory = memory,
+                .store = store,
+                .channels = channels_ref(channels),
+                .writer = &none,
+                .policy_memory = arena_new(4096),
+                .silence_memory = arena_new(1024),
+                .disabled_memory = arena_new(256),
+        };
+        return session;
+}
+
+int session_new_reader(const Session *writer, Session **ret)
+{
+        Store *store;
+        int r = store_open_reader(writer->store, &store);
+        if (r < 0)
+                return r;
+        *ret = session_new(store, writer->channels);
+        (*ret)->reply_key = writer->reply_key;
+        (*ret)->installation = writer->installation;
+        return 0;
+}
+
+Session *session_free(Session *session)
+{
+        if (!session)
+                return NULL;
+        (void)store_free(session->store);
+        (void)config_unref(session->config);
+        (void)channels_unref(session->channels);
+        Arena *const arenas[] = { session->scratch,        session->policy_memory,   session->silence_memory,
+                                  session->absence_memory, session->disabled_memory, session->memory };
+        for (size_t i = 0; i < COUNT_OF(arenas); i++)
+                (void)arena_free(arenas[i]);
+        return NULL;
+}
+
+/* So many random bytes, made once and kept as long as the store. */
+static int random_word_make(Session *session, const char *name, size_t count, Text *ret)
+{
+        uint8_t bytes[24];
+        int r = store_meta_get(session->store, name, session->memory, ret);
+        if (r < 0 || ret->data)
+                return r;
+        must(count <= sizeof(bytes) && RAND_bytes(bytes, (int)count) == 1);
+        Buffer hex = buffer_in(session->memory);
+        for (size_t i = 0; i < count; i++)
+                buffer_putf(&hex, "%02x", bytes[i]);
+        r = store_begin(session->store);
+        if (r >= 0) /* an instance that starts at the same moment may have made it */
+                r = store_meta_get(session->store, name, session->memory, ret);
+        if (r >= 0 && !ret->data) {
+                *ret = buffer_text(&hex);
+                r = store_meta_set(session->store, name, *ret);
+        }
+        return store_end(session->store, r);
+}
+
+int session_attach(Session *session, const WriterModules *modules)
+{
+        session->writer = modules;
+        session->scratch = arena_new(256 * 1024);
+        int r = random_word_make(session, "reply_key", 24, &session->reply_key);
+        return r < 0 ? r : random_word_make(session, "installation", 8, &session->installation);
+}
+
+void session_configure(Session *session, const Config *config)
+{
+        Config *before = session->config;
+        session->config = config_ref(config);
+        (void)config_unref(before);
+        session->absences = (AbsenceList){ 0 }; /* they point into the configuration */
+        session->absence_version = -1;
+        session->stale |= STALE_ABSENCES;
+}
 
 /* Of a feed that is no longer subscribed to, nothing counts. */
 bool absence_counts(const Config *config, const Absence *a)
@@ -11,7 +117,7 @@ bool absence_counts(const Config *config, const Absence *a)
         return is_known;
 }
 
-int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret)
+static int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret)
 {
         Absence *rows;
         AbsenceList all = { 0 };
@@ -28,131 +134,158 @@ int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList 
         return 0;
 }
 
-int turn_absences_refresh(Turn *turn)
+static int absences_load(Session *session)
 {
         int64_t version;
-        int r = store_absences_version(turn->store, &version);
-        if (r < 0 || version == turn->absence_version)
+        int r = store_absences_version(session->store, &version);
+        if (r < 0 || version == session->absence_version)
                 return r;
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        r = absences_read(turn->store, turn->config, arena, &turn->absences);
+        r = absences_read(session->store, session->config, arena, &session->absences);
         if (r < 0)
                 return r;
-        (void)arena_free(turn->absence_memory);
-        turn->absence_memory = steal(arena);
-        turn->absence_version = version;
+        (void)arena_free(session->absence_memory);
+        session->absence_memory = steal(arena);
+        session->absence_version = version;
         return 0;
 }
 
-int silences_load(Turn *turn)
+static int silences_load(Session *session)
 {
-        arena_reset(turn->silence_memory);
-        int count = store_silences(turn->store, false, turn->silence_memory, &turn->silences.items);
-        turn->silences.count = (size_t)MAX_OF(count, 0);
-        turn->knows_silences = count >= 0;
+        arena_reset(session->silence_memory);
+        int count = store_silences(session->store, false, session->silence_memory, &session->silences.items);
+        session->silences.count = (size_t)MAX_OF(count, 0);
         return MIN_OF(count, 0);
 }
 
-int disabled_load(Turn *turn)
+static int disabled_load(Session *session)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(256);
-        LostAddress *rows = NULL;
-        int count = store_addresses_lost(turn->store, arena, &rows);
-        (void)arena_free(turn->disabled_memory);
-        turn->disabled_memory = steal(arena);
-        turn->disabled = rows;
-        turn->disabled_count = turn->disabled_capacity = (size_t)MAX_OF(count, 0);
+        arena_reset(session->disabled_memory);
+        int count = store_addresses_lost(session->store, session->disabled_memory, &session->disabled);
+        session->disabled_count = session->disabled_capacity = (size_t)MAX_OF(count, 0);
         return MIN_OF(count, 0);
 }
 
-/* What the store keeps of channels. Their table is everybody's: it is for the turn that writes to set it right. */
-int channels_load_kept(Turn *turn)
+int session_reload(Session *session, unsigned stale)
 {
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        ChannelRow *troubled;
-        channels_forget_told(turn->channels);
-        int count = store_channels(turn->store, arena, &troubled);
-        for (int i = 0; i < count; i++)
-                channels_remember(turn->channels, &troubled[i]);
-        return count < 0 ? count : disabled_load(turn);
-}
-
-/* What was put off when the process ended waits for somebody to say that its channel works: so at a start all of it is
- * tried again. */
-int channels_load_pending(Turn *turn, bool is_start)
-{
-        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
-        Text *names;
-        int count = store_delivery_channels(turn->store, arena, &names);
-        for (int i = 0; i < count; i++) {
-                channels_expect(turn->channels, names[i], WALL_NONE);
-                if (is_start)
-                        channels_wake(turn->channels, names[i], HEALTH_CHANNEL_WORKS, WALL_NONE);
-        }
-        return MIN_OF(count, 0);
-}
-
-bool troubled_set(Turn *turn, Text trouble, bool is_told)
-{
-        size_t i = 0;
-        while (i < turn->troubled_count && !text_equal(turn->troubled[i], trouble))
-                i++;
-        if (is_told == (i < turn->troubled_count))
-                return false;
-        if (is_told)
-                turn->troubled = arena_grow(turn->memory, turn->troubled, turn->troubled_count++,
-                                            &turn->troubled_capacity, sizeof(Text));
-        turn->troubled[i] = is_told ? arena_text(turn->memory, trouble) : turn->troubled[--turn->troubled_count];
-        return true;
-}
-
-void turn_roster_ask(Turn *turn)
-{
-        turn->roster_at = WALL_NONE;
-        turn->roster_after = (CasePlace){ 0 };
-}
-
-void turn_growing_ask(Turn *turn)
-{
-        growing_set_whole(turn->growing, false);
-        turn->growing_before = INT64_MAX;
-        turn->settles_at = turn->growing_since = WALL_NONE;
-}
-
-void turn_due_ask(Turn *turn)
-{
-        turn->due_at = turn->settles_at = turn->drill_at = WALL_NONE;
-        turn->due_after = (CasePlace){ 0 };
-        turn->drill_written = 0;
-        turn->has_sweeps = true;
-}
-
-int kept_read(Turn *turn, unsigned stale)
-{
-        Forgetting *f = &turn->forgetting;
-        if (stale & STALE_WORK) {
-                turn_due_ask(turn);
-                channels_tell_again(turn->channels);
-        }
-        if (stale & STALE_ABSENCES)
-                turn_roster_ask(turn);
-        if (stale & STALE_CONFIG)
-                turn->accord.is_known = false;
-        if (stale & STALE_CLOCK)
-                turn->clock_saved_at = WALL_NONE;
-        if (stale & STALE_GROWING)
-                turn_growing_ask(turn);
-        int r = stale & STALE_WORK ? channels_load_pending(turn, stale & STALE_HEALTH) : 0;
-        if (r >= 0 && (stale & STALE_TOLD))
-                r = channels_load_kept(turn);
-        if (r >= 0 && (stale & STALE_ADDRESSES))
-                r = disabled_load(turn);
+        stale |= session->stale;
+        int r = stale & STALE_ADDRESSES ? disabled_load(session) : 0;
         if (r >= 0 && (stale & STALE_ABSENCES))
-                r = turn_absences_refresh(turn);
+                r = absences_load(session);
         if (r >= 0 && (stale & (STALE_SILENCES | STALE_CUSTOMER)))
-                r = silences_load(turn);
+                r = silences_load(session);
         if (r >= 0 && (stale & (STALE_FORGETTING | STALE_CUSTOMER)))
-                r = store_forgetting(turn->store, &f->row);
-        f->is_asked |= (stale & STALE_CUSTOMER) && wall_is_set(f->row.asked_at);
-        return r;
+                r = store_forgetting(session->store, &session->erasures);
+        session->stale = r < 0 ? stale : 0;
+        return MIN_OF(r, 0);
+}
+
+int session_begin_read(Session *session, const Config *config)
+{
+        if (session->config != config)
+                session_configure(session, config);
+        session->old_policies = NULL;
+        arena_reset(session->policy_memory);
+        int r = store_begin(session->store);
+        return r < 0 ? r : session_reload(session, STALE_ADDRESSES | STALE_ABSENCES | STALE_SILENCES);
+}
+
+void session_end_read(Session *session)
+{
+        store_rollback(session->store);
+}
+
+bool session_address_is_disabled(const Session *session, Text channel, Text recipient)
+{
+        for (size_t i = 0; i < session->disabled_count; i++)
+                if (text_equal(session->disabled[i].channel, channel) &&
+                    text_equal(session->disabled[i].recipient, recipient))
+                        return true;
+        return false;
+}
+
+void session_address_disable(Session *session, Text channel, Text recipient)
+{
+        Arena *memory = session->disabled_memory;
+        session->disabled = arena_grow(memory, session->disabled, session->disabled_count, &session->disabled_capacity,
+                                       sizeof(LostAddress));
+        session->disabled[session->disabled_count++] =
+                (LostAddress){ arena_text(memory, channel), arena_text(memory, recipient) };
+}
+
+const Policy *session_archived_policy(Session *session, Text name, int version)
+{
+        for (const OldPolicy *old = session->old_policies; old; old = old->next)
+                if (old->policy.version == version && text_equal(old->policy.name, name))
+                        return &old->policy;
+        Text text;
+        OldPolicy *old = arena_new_of(session->policy_memory, OldPolicy);
+        if (store_policy_text(session->store, name, version, session->policy_memory, &text) < 0 ||
+            config_policy_read(session->policy_memory, text, &old->policy) < 0)
+                return NULL;
+        old->next = session->old_policies;
+        session->old_policies = old;
+        return &old->policy;
+}
+
+const Policy *session_policy(Session *session, Text name, int version)
+{
+        const Policy *current = config_policy(session->config, name);
+        return current && current->version == version ? current : session_archived_policy(session, name, version);
+}
+
+Arena *session_scratch(Session *session)
+{
+        arena_reset(session->scratch);
+        return session->scratch;
+}
+
+Store *session_steal_store(Session *session)
+{
+        return steal(session->store);
+}
+
+const WriterModules *session_writer(const Session *session)
+{
+        return session->writer;
+}
+
+Store *session_store(const Session *session)
+{
+        return session->store;
+}
+
+const Config *session_config(const Session *session)
+{
+        return session->config;
+}
+
+Channels *session_channels(const Session *session)
+{
+        return session->channels;
+}
+
+Text session_reply_key(const Session *session)
+{
+        return session->reply_key;
+}
+
+Text session_installation(const Session *session)
+{
+        return session->installation;
+}
+
+SilenceList session_silences(const Session *session)
+{
+        return session->silences;
+}
+
+AbsenceList session_absences(const Session *session)
+{
+        return session->absences;
+}
+
+ForgettingRow session_erasures(const Session *session)
+{
+        return session->erasures;
 }

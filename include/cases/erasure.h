@@ -1,10 +1,10 @@
-/* forget.h - a customer asks to be forgotten. The wish is stored in one transaction; the turns that follow carry it out, in
+/* erasure.h - a customer asks to be forgotten. The wish is stored in one transaction; the turns that follow carry it out, in
  * bounded steps and also after a crash. Of the customer a mark stays, by which what Kafka brings again is known.
  * Errors:  the store's.
  * Called:  on the turn's thread, between turns; what only looks also with a reader. */
 #pragma once
 
-#include "engine/engine.h"
+#include "txn/txn.h"
 
 typedef struct FoundLetter {
         DeadLetterRow row;
@@ -19,19 +19,32 @@ typedef struct FoundLetters {
 } FoundLetters;
 
 /* Only looks, and goes on where it was. */
-int turn_letters_find(Turn *turn, Text customer, Arena *arena, FoundLetters *letters) MUST_CHECK;
+int erasure_find_letters(Session *session, Text customer, Arena *arena, FoundLetters *letters) MUST_CHECK;
 /* Only looks. Unset: they never were. */
-int turn_forgotten_at(Turn *turn, Text customer, Arena *arena, WallTime *ret) MUST_CHECK;
+int erasure_requested_at(Session *session, Text customer, Arena *arena, WallTime *ret) MUST_CHECK;
 
 /* letters: as far as a reader has looked for them, so that the turn need not. */
-int turn_forget(Turn *turn, Text customer, WallTime now, Arena *arena, FoundLetters *letters) MUST_CHECK;
-
-typedef enum ForgetState {
-        FORGET_DONE,
-        FORGET_IN_TABLES, /* something of somebody who has asked is still there */
-        FORGET_IN_FILES,  /* no longer, but its bytes are: somebody reads the store as it was before */
-} ForgetState;
-ForgetState turn_forget_state(const Turn *turn);
+int erasure_request(Session *session, Text customer, WallTime now, Arena *arena, FoundLetters *letters) MUST_CHECK;
 
 /* Does this field of an answer go with that erasure? value: as it is stored. */
 bool field_is_erased(const Config *config, Text source, Text name, const JsonValue *value, Erasure erasure);
+
+/* More than 0 if it was erased or would have been, so that nothing of it may be kept */
+int response_is_erased(const Txn *tx, Response *r) MUST_CHECK;
+int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row) MUST_CHECK;
+/* What is added to a case grows old, too, although what was there before may have been erased. */
+int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since) MUST_CHECK;
+
+/* How far one case has been erased. */
+typedef struct Erasing {
+        int64_t case_number;
+        Erasure erasure;
+        WallTime before;      /* what is from then or later stays ... */
+        WallTime oldest_left; /* ... and this is the oldest of it; WALL_NEVER: there is none */
+        int64_t response;     /* the last row, and the last event, that were looked at */
+        int32_t sequence;
+        bool is_done;
+} Erasing;
+
+int case_anonymise(Txn *tx, int64_t case_number, Text by) MUST_CHECK;
+int case_erase_rows(Txn *tx, Erasing *e) MUST_CHECK; /* the next rows; gives how many */

@@ -1,43 +1,48 @@
-/* deciding.h - an event of a case is stored, with all that follows from it. */
+/* events.h - an event of a case is stored, with all that follows from it. */
 #pragma once
 
+#include "cases/outlook.h"
 #include "txn/subject.h"
 
-/* case_write.c */
+/* apply.c */
 /* Stores what case_step() decided. */
-int work_decide(Work *w, Subject *s, CaseEvent *event, CaseOutcome *ret) MUST_CHECK;
+int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret) MUST_CHECK;
 /* The clock's decision about an open case; `more` are steps that it owes besides those that wait. */
-int work_decide_due(Work *w, Subject *s, Text by, Text note, StepList more) MUST_CHECK;
+int case_apply_due(Txn *tx, Subject *s, Text by, Text note, StepList more) MUST_CHECK;
 /* Has its owner been told? */
-int work_alert(Work *w, const Case *c, AlertState *ret, WallTime *ret_told_at) MUST_CHECK;
+int case_alert_state(Txn *tx, const Case *c, AlertState *ret, WallTime *ret_told_at) MUST_CHECK;
 
-/* ladder_turn.c */
-int work_due(Work *w, int64_t case_number) MUST_CHECK;
+/* escalation.c */
+int case_on_timer(Txn *tx, int64_t case_number) MUST_CHECK;
 /* The case and what its ladder will say until then. */
-int work_forecast(Work *w, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret) MUST_CHECK;
+int case_forecast(Txn *tx, const Subject *s, WallTime until, size_t max, Arena *arena, CaseOutlook *ret) MUST_CHECK;
 
 /* postscript.c: what follows for a case although nobody has done anything with it */
 /* The owner hears a postscript: once an hour, unless it is urgent, and not what an alert is still to say. */
-int work_postscript(Work *w, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
+int case_postscript(Txn *tx, const Subject *s, Message message, bool is_urgent, StepList *ret) MUST_CHECK;
 /* It is open again, with an alert, as for an answer that was given then. */
-int work_go_on(Work *w, Subject *s, Text by, WallTime submitted) MUST_CHECK;
+int case_reopen(Txn *tx, Subject *s, Text by, WallTime submitted) MUST_CHECK;
 
-/* quarantine.c */
+/* cooldown.c */
 /* An open case needs no call for that reason. */
-int work_spare(Work *w, Subject *s, int64_t reached_in) MUST_CHECK;
+int cooldown_close(Txn *tx, Subject *s, int64_t reached_in) MUST_CHECK;
 /* A person's act has changed a case: what follows for the customer's others. */
-int work_quarantine(Work *w, const Act *act) MUST_CHECK;
+int cooldown_on_action(Txn *tx, const Act *act) MUST_CHECK;
 
 /* measuring.c */
 /* What the figures have to know of this moment goes into the event. */
-int work_measure(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK;
-int work_second_score(Work *w, const Answer *answer) MUST_CHECK; /* once it is known whether it is a new one */
+int case_measure(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
+int second_score_record(Txn *tx, const Answer *answer) MUST_CHECK; /* once it is known whether it is a new one */
 
 /* following.c */
-int work_follow_begin(Work *w, const Subject *s, const CaseEvent *flagged, Party routed) MUST_CHECK;
-int work_follow_answer(Work *w, const Answer *answer) MUST_CHECK; /* any, also a satisfied one */
-int work_follow_event(Work *w, const Case *next, const CaseEvent *event) MUST_CHECK;
+int cohort_add(Txn *tx, const Subject *s, const CaseEvent *flagged, Party routed) MUST_CHECK;
+int cohort_on_response(Txn *tx, const Answer *answer) MUST_CHECK; /* any, also a satisfied one */
+int cohort_on_event(Txn *tx, const Case *next, const CaseEvent *event) MUST_CHECK;
 
 /* confirmation.c */
-int work_sample(Work *w, const Case *before, const Case *c) MUST_CHECK; /* after any step */
-int work_confirm(Work *w, const Answer *answer) MUST_CHECK;             /* any answer */
+int confirmation_sample(Txn *tx, const Case *before, const Case *c) MUST_CHECK; /* after any step */
+int confirmation_record(Txn *tx, const Answer *answer) MUST_CHECK;             /* any answer */
+
+/* tallies.c */
+int tallies_store(Txn *tx, TallyList list) MUST_CHECK; /* skips those without a name */
+int tally_cause(Txn *tx, const Case *before, const Case *next) MUST_CHECK;

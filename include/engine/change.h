@@ -3,10 +3,11 @@
  * column was sorted would send them to the wrong people. What would change much at once is done only when somebody has
  * said that it is meant.
  * Owns:    nothing; texts live in the arena.
- * Called:  turn_change() from the turn thread; change_look() by anybody, also beside a daemon that runs. */
+ * Called:  change_plan() from the turn thread; change_look() by anybody, also beside a daemon that runs. */
 #pragma once
 
 #include "engine/engine.h"
+#include "jobs/jobs.h"
 
 typedef enum ChangeKind {
         CHANGE_PEOPLE,
@@ -29,15 +30,13 @@ typedef struct Change {
         ChangeCount counts[CHANGE_KIND_MAX];
         int64_t cases;   /* open ones that would go to others, because whose they are is gone */
         Text owners;     /* "5 of ana, 2 of ben" */
-        int64_t handed, retimed; /* cases that were seen to change hands, now or later, or to get other due times ... */
-        bool is_more;            /* ... of a part of all */
-        Text lines;              /* the first of them: "  #12 from ana to ben" */
+        RosterPlan open_cases;
         Text policies;   /* a line for each that was changed without a new version: refused; absent: none */
         bool is_large;   /* somebody has to say that it is meant */
 } Change;
 
 /* Against what is in force; before anything is, against what was when the service ended. */
-int turn_change(Turn *turn, const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
+int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
 /* A start asks only about people and policies. */
 int change_at_start(const Config *in_force, const Config *next, Store *store, WallTime now, Arena *arena, Change *ret) MUST_CHECK;
 /* Against what is, or was, in force by the store at next->sqlite_path. Opens no store and counts no cases. -EACCES: this
@@ -57,6 +56,6 @@ void change_write(const Change *change, JsonWriter *w);
  * is wrong. -ENOENT: there were none; -EINVAL: it does not help. */
 int config_load_in_force(const char *path, WallTime now, Text why, Config **ret) MUST_CHECK;
 
-/* turn_adopt() for the start. Where a reload would be refused, people and policies are as they were before, until there
+/* engine_reload() for the start. Where a reload would be refused, people and policies are as they were before, until there
  * is one that is not: config->rescued says why. The configuration is nobody else's yet. */
-int turn_start(Turn *turn, Config *config, WallTime now, Arena *arena, Text *reterr_message) MUST_CHECK;
+int engine_start(Engine *engine, Config *config, WallTime now, Arena *arena, Text *reterr_message) MUST_CHECK;

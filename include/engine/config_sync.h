@@ -1,18 +1,23 @@
-/* accord.h - instances that share a store all go by one configuration, which is kept in it. An instance's own files are
- * what it offers. They come into force, for all in the same transaction, when every instance that runs offers the same;
- * until then each works by the one before, also after a restart. What an instance has offered since before the last
- * change is behind and stays out, so a machine that was off for a week brings no old roster back.
- * Owns:    nothing; the turn keeps a reference to what it offers.
- * Errors:  those of the store; -ENOKEY: what is in force cannot be loaded here, as when a secret of it is missing.
- * Called:  from the turn thread, outside transactions. */
+/* config_sync.h - all instances use one configuration, which is stored in the database. Each offers its own files; they take
+ * effect for all in one transaction once every running instance offers the same. An offer older than the last change does not
+ * count, so a machine that was off for a week cannot bring an old roster back.
+ * Owns:    a reference to this instance's own configuration.
+ * Errors:  those of the store; -ENOKEY: the cluster's configuration cannot be loaded here, for example for lack of a secret. */
 #pragma once
 
-#include "engine/engine.h"
+#include "txn/txn.h"
 
-/* turn_start() for one of several, which goes by the database's clock from now on.
- * Afterwards turn_config() may be another than own; own->rescued says why that is not even offered. */
-int turn_start_among(Turn *turn, Config *own, Arena *arena, Text *reterr_message) MUST_CHECK;
+typedef struct ConfigSync ConfigSync;
 
-/* For a reload that was checked. *ret_awaited: the instances that have other files, "b, c"; absent: it is in force, and
- * to be adopted. */
-int turn_offer(Turn *turn, const Config *own, Arena *arena, Text *ret_awaited) MUST_CHECK;
+ConfigSync *config_sync_new(Arena *memory);
+void config_sync_done(ConfigSync *sync);
+const Config *config_sync_own(const ConfigSync *sync); /* NULL unless the database is shared */
+void config_sync_invalidate(ConfigSync *sync);
+bool config_sync_is_stale(const ConfigSync *sync);
+
+/* Outside a transaction. *ret: a reference to the configuration to use. own->rescued says why own is not offered. */
+int config_sync_start(ConfigSync *sync, Txn *tx, Config *own, Config **ret, Text *reterr_message) MUST_CHECK;
+int config_sync_load(Txn *tx, const Config *own, Config **ret, Text *reterr_message) MUST_CHECK;
+int config_sync_offer(ConfigSync *sync, Txn *tx, const Config *own, Text *ret_awaited) MUST_CHECK;
+/* Before a batch decides anything. -EKEYEXPIRED: the cluster has switched to another configuration. */
+int config_sync_check(ConfigSync *sync, Txn *tx) MUST_CHECK;

@@ -1,23 +1,8 @@
-/* kept.h - what a turn remembers of the store, and keeps beside it. */
+/* in_force.h - a copy of the accepted roster and policies in files beside the store. */
 #pragma once
 
-#include "txn/txn.h"
+#include "txn/session.h"
 
-/* kept.c */
-int kept_read(Turn *turn, unsigned stale) MUST_CHECK;
-int silences_load(Turn *turn) MUST_CHECK;
-int disabled_load(Turn *turn);
-int channels_load_kept(Turn *turn);
-int channels_load_pending(Turn *turn, bool is_start) MUST_CHECK;
-bool troubled_set(Turn *turn, Text trouble, bool is_told); /* false: it was so already */
-void turn_roster_ask(Turn *turn);
-void turn_growing_ask(Turn *turn);
-void turn_due_ask(Turn *turn);
-bool absence_counts(const Config *config, const Absence *a);
-int absences_read(Store *store, const Config *config, Arena *arena, AbsenceList *ret) MUST_CHECK;
-int turn_absences_refresh(Turn *turn) MUST_CHECK; /* if they may have changed */
-
-/* in_force.c: beside the store, for whoever may not open that */
 typedef struct InForce {
         Text lists[LIST_MAX];
         Text policies;

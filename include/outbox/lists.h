@@ -5,17 +5,16 @@
 
 /* gate.c */
 /* A stored message that is due: row->list says afterwards whether it waits on one. */
-int work_gate(Work *w, Subject *s, const Case *c, Delivery *row) MUST_CHECK;
+int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row) MUST_CHECK;
 /* A list that is about to leave is counted; or list->next_at says afterwards that it is too early. */
-int work_list_pass(Work *w, Delivery *list) MUST_CHECK;
+int outbox_list_admit(Txn *tx, Delivery *list) MUST_CHECK;
 /* What waits of a case moves with its severity, and nobody is reminded of what they have just seen to. */
-int work_entries_follow(Work *w, Subject *s, const CaseEvent *event, const Case *now) MUST_CHECK;
+int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Case *now) MUST_CHECK;
 
 /* list.c */
-int work_list_hand_out(Work *w, Delivery *list) MUST_CHECK;
-int work_sweep(Work *w) MUST_CHECK;
+int outbox_list_dispatch(Txn *tx, Delivery *list) MUST_CHECK;
 /* This case came too late to alert: it goes onto the next list of whoever has the catch-all. */
-int work_tell_too_old(Work *w, Subject *s, const Case *c) MUST_CHECK;
+int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 
 /* pending.c */
 typedef struct ListSight { /* of all its channels together */
@@ -23,12 +22,12 @@ typedef struct ListSight { /* of all its channels together */
         DeliveryState state;    /* of the best */
         bool is_out, is_given_up;
 } ListSight;
-int work_drop(Work *w, Delivery *row, Text why) MUST_CHECK;
-int work_postpone(Work *w, Delivery *row, WallTime until) MUST_CHECK;
+int outbox_drop(Txn *tx, Delivery *row, Text why) MUST_CHECK;
+int outbox_postpone(Txn *tx, Delivery *row, WallTime until) MUST_CHECK;
 /* The first moment from t on at which this message may come. policy: of its case; NULL: it has none. */
-WallTime work_reader_is_there_at(const Work *w, const Delivery *row, const Policy *policy, WallTime t);
-int work_list_look(Work *w, int64_t number, ListSight *ret) MUST_CHECK;
+WallTime recipient_available_at(const Txn *tx, const Delivery *row, const Policy *policy, WallTime t);
+int outbox_list_load(Txn *tx, int64_t number, ListSight *ret) MUST_CHECK;
 /* It is a message by itself again, and due. */
-int work_entry_release(Work *w, Delivery *row, Hold hold) MUST_CHECK;
+int outbox_entry_release(Txn *tx, Delivery *row, Hold hold) MUST_CHECK;
 /* Something became of this list: its entries in that state have to hear of it. */
-int work_sweep_ask(Work *w, const Delivery *list, DeliveryState of) MUST_CHECK;
+int outbox_sweep_request(Txn *tx, const Delivery *list, DeliveryState of) MUST_CHECK;

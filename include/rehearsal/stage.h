@@ -7,7 +7,8 @@
  * Called:  from one thread. */
 #pragma once
 
-#include "turn/judge.h"
+#include "classify/judge.h"
+#include "turn/turn.h"
 
 /* Each may be NULL. */
 typedef struct StageHooks {

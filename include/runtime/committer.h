@@ -9,7 +9,8 @@
 #include <systemd/sd-event.h>
 
 #include "base/notice.h"
-#include "runtime/turn_thread.h"
+#include "base/job_thread.h"
+#include "engine/engine.h"
 
 typedef struct Committer Committer;
 
@@ -27,8 +28,8 @@ typedef struct CommitterOps {
         size_t (*awaited)(void *userdata); /* messages for whose places others wait; 0: nothing waits */
 } CommitterOps;
 
-/* Takes the turn over, unless it fails. */
-int committer_new(sd_event *event, Turn *turn, const Config *config, const CommitterOps *ops, void *userdata,
+/* Takes the session's engine over, unless it fails. */
+int committer_new(sd_event *event, Session *session, const Config *config, const CommitterOps *ops, void *userdata,
                   Committer **ret) MUST_CHECK;
 /* False: the turn under way did not come back in time. Nothing was freed then; the process should end without more ado. */
 bool committer_stop(Committer *committer, Span patience);
@@ -43,6 +44,8 @@ const Batch *committer_gather(const Committer *committer);
 void committer_submit(Committer *committer);
 /* The same, though nothing may have been gathered: something may be due. */
 void committer_wake(Committer *committer);
+/* The next batch asks the database what is due. Call this or committer_probe() every second. */
+void committer_poll(Committer *committer);
 /* Whatever leaves next looks whether the database is there; done is called when the turn thread has come round. */
 void committer_probe(Committer *committer, void (*done)(void *userdata), void *userdata);
 /* A result was added, which may wait a moment for company: a commit of its own costs as much as a case. */

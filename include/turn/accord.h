@@ -2,3 +2,4 @@
 #pragma once
 
 #include "engine/config_sync.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "txn/batch.h"
+#include "turn/turn.h"

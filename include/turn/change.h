@@ -2,3 +2,4 @@
 #pragma once
 
 #include "engine/change.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "runtime/committer.h"
+#include "turn/turn.h"

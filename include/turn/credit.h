@@ -2,3 +2,4 @@
 #pragma once
 
 #include "txn/credit.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "cases/erasure.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "runtime/maintenance.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "runtime/subscriber.h"
+#include "turn/turn.h"

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "runtime/viewer.h"
+#include "turn/turn.h"

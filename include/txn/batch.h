@@ -3,8 +3,7 @@
  * Owns:    its arena, a reference to the Config it was judged with, and the memory of its answers. */
 #pragma once
 
-#include "store/store.h"
-#include "deliver/channels.h"
+#include "txn/session.h"
 
 /* A response that asks for a call, or one that has to be kept for another reason, judged on the loop. */
 typedef struct Answer {
@@ -76,11 +75,11 @@ struct Act {
         Span contact_took; /* it: from the customer's answer */
 };
 
-typedef struct Turn Turn;
+enum { UNDO_MINUTES = 10 /* for the actor to undo an action; later only an administrator can */ };
 
 /* Anything else that needs the store: run on the turn thread, outside the transaction. NULL: only waits its turn. */
 typedef struct Call {
-        void (*run)(void *userdata, Turn *turn, WallTime now);
+        void (*run)(void *userdata, Session *session, WallTime now);
         void (*done)(void *userdata); /* on the loop, once the batch is back */
         void *userdata;
 } Call;
@@ -151,7 +150,7 @@ typedef struct Settled {
 } Settled;
 
 /* What was done, for metrics. */
-typedef struct TurnFigures {
+typedef struct BatchCounts {
         int64_t opened, joined, reopened, repeated, anonymous, too_old;
         int64_t rungs[MESSAGE_MAX];
         int64_t rung_late_us; /* the latest of them */
@@ -163,7 +162,7 @@ typedef struct TurnFigures {
         const Settled *settled;
         Text taken_over;   /* the name of an instance that was taken for dead */
         bool has_rejoined; /* this one had been */
-} TurnFigures;
+} BatchCounts;
 
 /* Work that only one of the instances may do at a time. */
 typedef enum Duty {
@@ -209,7 +208,8 @@ struct Batch {
         size_t answer_count;
         size_t deliveries_wanted; /* how many the outbox has room for ... */
         int64_t bytes_wanted;  /* ... and how much of what is not in memory yet */
-        bool wants_probe;
+        bool wants_poll;  /* ask the database what is due */
+        bool wants_probe; /* likewise, and check the database and its disk */
         bool is_played; /* in a rehearsal: what only people would read is left out, of messages, trails and acts */
         bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
                          */
@@ -221,7 +221,7 @@ struct Batch {
         Text error_text;
         const Config *in_force; /* with -ESTALE: the instances go by this one now, the turn's; NULL: that is not why */
         int64_t doubt; /* but for store_doubt(): then it is run again all the same, and nothing of it happens twice */
-        TurnFigures figures_in_doubt;
+        BatchCounts figures_in_doubt;
         bool calls_ran; /* also when the rest could not be stored: they read, or say themselves what they could not do
                          */
         int store_failure; /* of store_failure(): the process has to leave, even if this batch is good */
@@ -240,7 +240,7 @@ struct Batch {
         int64_t cases_held; /* whose ladder waits for the end of the doubt; -1: not counted this time */
         WallTime wake_at;   /* when something is due next */
         bool has_more;      /* more was due than one turn takes: come again at once */
-        TurnFigures figures;
+        BatchCounts figures;
         bool holds_up; /* other instances: the next one should be smaller */
         Span commit_took;
 };

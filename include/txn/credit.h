@@ -6,7 +6,7 @@
 #pragma once
 
 #include "core/mask.h"
-#include "engine/engine.h"
+#include "txn/session.h"
 
 typedef struct Deeds {
         const EventRow *acts; /* the newest first, without what was taken back; of very many the last */
@@ -18,7 +18,7 @@ typedef struct Deeds {
         Credit credit;
 } Deeds;
 
-int turn_deeds(Turn *turn, const Case *c, WallTime now, Arena *arena, Deeds *ret) MUST_CHECK;
+int deeds_load(Session *session, const Case *c, WallTime now, Arena *arena, Deeds *ret) MUST_CHECK;
 /* Of those who do not want to be named, and with_customer of the customer and their company. */
 Mask deeds_mask(const Deeds *deeds, const Config *config, bool with_customer, Arena *arena);
 /* Of a person or a group, for praise. Absent: they do not want to be named, or nobody has that id. */

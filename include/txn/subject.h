@@ -30,14 +30,14 @@ static inline const Case *subject_case(const Subject *s)
 /* subject.c */
 /* with_answer: what the customer said is wanted in any case; else subject_answer() reads it when it is, and most rungs
  * are decided without. -ENOENT */
-int subject_load(Work *w, int64_t case_number, bool with_answer, Subject *ret) MUST_CHECK;
-int subject_answer(Work *w, Subject *s) MUST_CHECK;
+int subject_load(Txn *tx, int64_t case_number, bool with_answer, Subject *ret) MUST_CHECK;
+int subject_answer(Txn *tx, Subject *s) MUST_CHECK;
 void subject_done(Subject *s);
-void response_restore(Work *w, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
+void response_restore(Txn *tx, const ResponseRow *row, Arena *arena, Response *r); /* points into the row */
 /* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
-int subject_of_promoter(Work *w, int64_t number, Arena *memory, Subject *ret) MUST_CHECK;
+int subject_of_promoter(Txn *tx, int64_t number, Arena *memory, Subject *ret) MUST_CHECK;
 /* The case with its answer, or the promoter, in memory that stays the caller's. -ENOENT */
-int subject_of_message(Work *w, const Delivery *row, Arena *memory, Subject *ret) MUST_CHECK;
+int subject_of_message(Txn *tx, const Delivery *row, Arena *memory, Subject *ret) MUST_CHECK;
 /* The note's words, for each reader in their language. */
 static inline void subject_say(Subject *s, const char *saying, Text by, Text what)
 {
@@ -45,25 +45,26 @@ static inline void subject_say(Subject *s, const char *saying, Text by, Text wha
         s->sayer = by;
         s->note = what;
 }
-Text work_name(const Work *w, Text by); /* "an administrator" */
+Text txn_actor_name(const Txn *tx, Text by); /* "an administrator" */
 /* The contact that counts, or the act that has closed it; *ret NULL: it is open, or nobody knows any more. */
-int work_settled_by(Work *w, const Case *c, const CaseEvent **ret) MUST_CHECK;
+int case_settled_by(Txn *tx, const Case *c, const CaseEvent **ret) MUST_CHECK;
 /* Fills the scene for this owner; the response's route gives the list of whom to inform. */
-void subject_scene(Work *w, Subject *s, Party owner);
-Party work_catch_all(Work *w);
-Staff work_staff(Work *w);
-const Person *work_reader(const Work *w, const Delivery *row); /* NULL: a channel, or they have left */
-bool work_owner_is_gone(const Work *w, Text owner);
+void subject_scene(Txn *tx, Subject *s, Party owner);
+Party txn_catch_all(Txn *tx);
+Staff txn_staff(Txn *tx);
+const Person *txn_recipient(const Txn *tx, const Delivery *row); /* NULL: a channel, or they have left */
+bool owner_is_gone(const Txn *tx, Text owner);
 /* Lives as long as the batch's Config, or as the turn: a delivery, which holds the former, may point to it. */
-const Policy *work_policy(Work *w, Text name, int version);
+const Policy *txn_policy(Txn *tx, Text name, int version);
 
 /* credit.c */
-int subject_credit(Work *w, Subject *s, const Case *c, const Delivery *row) MUST_CHECK; /* if this message thanks */
-int work_win_tell(Work *w, const Subject *s, CaseEvent *event) MUST_CHECK; /* rooms hear of a win, and of its undoing */
-bool work_is_win(const Work *w, const Delivery *row);                      /* told to a room */
+int subject_credit(Txn *tx, Subject *s, const Case *c, const Delivery *row) MUST_CHECK; /* if this message thanks */
+int win_announce(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK; /* rooms hear of a win, and of its undoing */
+bool delivery_is_win(const Txn *tx, const Delivery *row);                      /* told to a room */
 
 /* linked.c */
+int linked_find(Txn *tx, const Case *c, Linked **ret) MUST_CHECK; /* returns the count */
 /* Finds the nearest other case, for a message that is about to leave. */
-int subject_link(Work *w, Subject *s, const Case *c) MUST_CHECK;
+int subject_link(Txn *tx, Subject *s, const Case *c) MUST_CHECK;
 /* The case whose contact stands for a call of this severity, too; 0: none, the customer is to be called. */
-int work_reached_in(Work *w, Text customer, Severity severity, int64_t *ret) MUST_CHECK;
+int cooldown_find_contact(Txn *tx, Text customer, Severity severity, int64_t *ret) MUST_CHECK;

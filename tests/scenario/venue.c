@@ -104,7 +104,7 @@ static void do_busy(World *w, StoryLine *line)
         world_settle(w);
 }
 
-static const StoryStatement statements[] = {
+static const StoryStatement STATEMENTS[] = {
         { "the service is busy", do_busy },
         { "the service is free again", do_busy },
         { "* finds the digest *", do_rate },
@@ -152,7 +152,7 @@ int main(int argc, char **argv)
         int passed = 0, failed = 0;
         Venue venue = {
                 .config = config_make,
-                .statements = statements,
+                .statements = STATEMENTS,
                 .shows = getenv("SHOW") != NULL,
                 .turned = promises_check,
                 .rests = promise_lists,

@@ -418,20 +418,19 @@ static void a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_re
         assert_int_equal(count_of(later, MESSAGE_REMINDER), 1);
 }
 
-static void what_waits_and_was_forgotten_is_found_within_an_hour(void **state)
+static void what_waits_and_was_forgotten_is_found_by_the_next_poll(void **state)
 {
         Scene *s = *state;
         waking_miss(s);
-        for (int minutes = 0; minutes <= 60; minutes += 30) {
+        for (int seconds = 1; seconds <= 2; seconds++) {
                 Case c;
                 CLEANUP(batch_freep)
-                Batch *batch = batch_at(s, wall_add(TUESDAY, span_times(SPAN_MINUTE, minutes)), 10);
-                batch->boot.us = batch->now.us;
-                batch->wants_probe = batch->is_synchronised = true;
+                Batch *batch = batch_at(s, wall_add(TUESDAY, span_times(SPAN_SECOND, seconds)), 10);
+                batch->wants_poll = seconds == 2;
                 turn_run(s->turn, batch);
                 assert_int_equal(store_case_load(turn_store(s->turn), 1, s->arena, &c), 0);
-                assert_int_equal(c.is_held, minutes < 60);
-                assert_int_equal(count_of(batch, MESSAGE_ALERT), minutes == 60);
+                assert_int_equal(c.is_held, !batch->wants_poll);
+                assert_int_equal(count_of(batch, MESSAGE_ALERT), batch->wants_poll);
         }
 }
 
@@ -1037,7 +1036,7 @@ int main(void)
                 CLAIM(what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once),
                 CLAIM(every_case_of_an_owner_who_has_left_is_handed_over_however_many_there_are),
                 CLAIM(a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_reload),
-                CLAIM(what_waits_and_was_forgotten_is_found_within_an_hour),
+                CLAIM(what_waits_and_was_forgotten_is_found_by_the_next_poll),
                 CLAIM(a_full_outbox_does_not_spin),
                 CLAIM(what_finds_no_room_comes_later_each_once),
                 CLAIM(more_cases_than_one_turn_takes_are_taken_by_the_next),

@@ -6,7 +6,6 @@
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
-#include "jobs/retention.h"
 #include "store/id.h"
 
 enum {
@@ -32,15 +31,15 @@ bool field_is_erased(const Config *config, Text source, Text name, const JsonVal
         return with != ERASURE_NONE && with <= erasure;
 }
 
-static Text fields_left(const Work *w, const ResponseRow *row, Erasure erasure)
+static Text fields_left(const Txn *tx, const ResponseRow *row, Erasure erasure)
 {
         const JsonValue *fields = NULL;
-        Buffer b = buffer_in(w->arena);
+        Buffer b = buffer_in(tx->arena);
         JsonWriter left = json_writer(&b);
         json_open(&left, '{');
-        if (json_read_in(w->arena, row->fields, &fields) == JSON_FAULT_NONE)
+        if (json_read_in(tx->arena, row->fields, &fields) == JSON_FAULT_NONE)
                 for (JsonWalk walk = json_walk(fields); json_next(&walk);)
-                        if (!field_is_erased(w->config, row->source, walk.key, walk.value, erasure)) {
+                        if (!field_is_erased(tx->config, row->source, walk.key, walk.value, erasure)) {
                                 json_key_text(&left, walk.key);
                                 value_copy(walk.value, &left);
                         }
@@ -49,17 +48,17 @@ static Text fields_left(const Work *w, const ResponseRow *row, Erasure erasure)
 }
 
 /* Its id leads to the person in the survey tool: the mark of it stays, by which the answer is known if it comes again. */
-static int response_erase(const Work *w, ResponseRow row, Erasure erasure)
+static int response_erase(const Txn *tx, ResponseRow row, Erasure erasure)
 {
         if (text_is(row.trail, TRAILS[ERASURE_PERSON]))
                 return 0;
-        row.fields = fields_left(w, &row, erasure);
+        row.fields = fields_left(tx, &row, erasure);
         row.trail = text_from(TRAILS[erasure]);
         if (erasure == ERASURE_PERSON) {
-                row.id = id_mark(w->turn->reply_key, row.source, row.id, w->arena);
+                row.id = id_mark(session_reply_key(tx->session), row.source, row.id, tx->arena);
                 row.traceparent = TEXT_NONE;
         }
-        return store_response_erase(w->store, &row);
+        return store_response_erase(tx->store, &row);
 }
 
 static bool is_taken(Erasing *e, WallTime at)
@@ -70,29 +69,29 @@ static bool is_taken(Erasing *e, WallTime at)
 }
 
 /* How many were looked at. */
-static int responses_erase(const Work *w, Erasing *e)
+static int responses_erase(const Txn *tx, Erasing *e)
 {
         ResponseRow *rows;
-        int count = store_responses_after(w->store, e->case_number, e->response, ROWS_AT_ONCE, w->arena, &rows);
+        int count = store_responses_after(tx->store, e->case_number, e->response, ROWS_AT_ONCE, tx->arena, &rows);
         int r = count;
         for (int i = 0; i < count && r >= 0; i++) {
                 e->response = rows[i].row;
                 if (is_taken(e, rows[i].submitted_at))
-                        r = response_erase(w, rows[i], e->erasure);
+                        r = response_erase(tx, rows[i], e->erasure);
         }
         return r < 0 ? r : count;
 }
 
 /* ---- events ----------------------------------------------------------------------------------------------------- */
 
-static int event_erase(const Work *w, Erasing *e, EventRow *row)
+static int event_erase(const Txn *tx, Erasing *e, EventRow *row)
 {
         CaseEvent *event = &row->event;
-        Text cause = config_cause(w->config, event->cause);
+        Text cause = config_cause(tx->config, event->cause);
         bool is_ours = event->kind == EVENT_DUE || text_is(event->by, "roster");
         bool has_note = event->note.data && !is_ours && is_taken(e, event->at);
         if (e->erasure == ERASURE_PERSON) {
-                case_event_erase(event, w->arena);
+                case_event_erase(event, tx->arena);
                 event->cause = cause;
         } else if (!has_note && event->follow_ups.count == 0) {
                 return 0;
@@ -102,57 +101,57 @@ static int event_erase(const Work *w, Erasing *e, EventRow *row)
         for (size_t i = 0; i < event->follow_ups.count; i++) /* copies of notes */
                 if (event->follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
                         event->follow_ups.items[i].what = TEXT(WORDS_ERASED);
-        return store_event_erase(w->store, row);
+        return store_event_erase(tx->store, row);
 }
 
-static int events_erase(const Work *w, Erasing *e)
+static int events_erase(const Txn *tx, Erasing *e)
 {
         EventRow *rows;
-        int count = store_events_after(w->store, e->case_number, e->sequence, ROWS_AT_ONCE, w->arena, &rows);
+        int count = store_events_after(tx->store, e->case_number, e->sequence, ROWS_AT_ONCE, tx->arena, &rows);
         int r = count;
         for (int i = 0; i < count && r >= 0; i++) {
                 e->sequence = rows[i].sequence;
-                r = event_erase(w, e, &rows[i]);
+                r = event_erase(tx, e, &rows[i]);
         }
         return r < 0 ? r : count;
 }
 
-int work_erase(Work *w, Erasing *e)
+int case_erase_rows(Txn *tx, Erasing *e)
 {
-        int responses = responses_erase(w, e), events = responses < 0 ? responses : events_erase(w, e);
+        int responses = responses_erase(tx, e), events = responses < 0 ? responses : events_erase(tx, e);
         if (events < 0)
                 return events;
         e->is_done = responses < ROWS_AT_ONCE && events < ROWS_AT_ONCE;
-        int r = e->is_done ? store_deliveries_erase(w->store, e->case_number) : 0;
+        int r = e->is_done ? store_deliveries_erase(tx->store, e->case_number) : 0;
         return r < 0 ? r : responses + events;
 }
 
 /* ---- the case itself -------------------------------------------------------------------------------------------- */
 
-static int forget_decide(Work *w, Subject *s, Text by)
+static int forget_decide(Txn *tx, Subject *s, Text by)
 {
         CaseOutcome outcome;
-        CaseEvent event = { .kind = EVENT_FORGET, .engine = CASE_ENGINE, .at = w->now, .by = by };
-        event.cause = config_cause(w->config, s->c.cause);
-        int r = work_tell_over(w, s, &event);
+        CaseEvent event = { .kind = EVENT_FORGET, .engine = CASE_ENGINE, .at = tx->now, .by = by };
+        event.cause = config_cause(tx->config, s->c.cause);
+        int r = case_notify_end(tx, s, &event);
         if (r >= 0)
-                r = store_deliveries_drop(w->store, s->c.number, w->now);
-        return r < 0 ? r : work_decide(w, s, &event, &outcome);
+                r = store_deliveries_drop(tx->store, s->c.number, tx->now);
+        return r < 0 ? r : case_apply(tx, s, &event, &outcome);
 }
 
 /* The newest answer first: messages that say that it is over are made of it. */
-int work_case_forget(Work *w, int64_t case_number, Text by)
+int case_anonymise(Txn *tx, int64_t case_number, Text by)
 {
         Subject s;
         ResponseRow newest;
-        int r = store_response_of_case(w->store, case_number, w->arena, &newest);
+        int r = store_response_of_case(tx->store, case_number, tx->arena, &newest);
         if (r >= 0)
-                r = response_erase(w, newest, ERASURE_PERSON);
+                r = response_erase(tx, newest, ERASURE_PERSON);
         if (r >= 0 || r == -ENOENT)
-                r = subject_load(w, case_number, false, &s);
+                r = subject_load(tx, case_number, false, &s);
         if (r < 0)
                 return r;
-        r = forget_decide(w, &s, by);
+        r = forget_decide(tx, &s, by);
         subject_done(&s);
         return r;
 }

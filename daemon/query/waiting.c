@@ -1,5 +1,6 @@
 /* waiting.c - what waits for channels that do not work, and what becomes of it next. */
 #include "outbox/outbox.h"
+#include "query/query.h"
 
 enum {
         LOOKED_AT_MAX = 1000 /* messages of one channel */
@@ -29,52 +30,52 @@ static Waiting *waiting_of_host(const ChannelView *view, Waiting *list, size_t c
         return NULL;
 }
 
-static int waiting_add(Work *w, const ChannelView *view, Waiting *ret)
+static int waiting_add(Txn *tx, const ChannelView *view, Waiting *ret)
 {
-        const Channel *channel = config_channel(w->config, view->name);
+        const Channel *channel = config_channel(tx->config, view->name);
         Delivery first = { 0 }, row;
         int64_t *rows;
         int left = LOOKED_AT_MAX - (int)ret->count;
-        int count = store_deliveries_due(w->store, view->name, WALL_NEVER, (Page){ .limit = (size_t)left + 1 },
-                                         w->arena, &rows);
+        int count = store_deliveries_due(tx->store, view->name, WALL_NEVER, (Page){ .limit = (size_t)left + 1 },
+                                         tx->arena, &rows);
         ret->is_more = count > left;
         int r = MIN_OF(count, 0);
         for (int i = 0; i < MIN_OF(count, left) && r >= 0; i++) {
-                r = store_delivery_load(w->store, rows[i], w->arena, &row);
-                if (r >= 0 && waiting_count(ret, &row, channel, w->now))
+                r = store_delivery_load(tx->store, rows[i], tx->arena, &row);
+                if (r >= 0 && waiting_count(ret, &row, channel, tx->now))
                         first = row;
         }
         if (r < 0 || first.row == 0)
                 return r;
-        const Channel *next = work_channel_after(w, &first);
+        const Channel *next = outbox_next_channel(tx, &first);
         ret->reader = first.recipient;
-        ret->next_channel = next ? arena_text(w->arena, next->name) : TEXT_NONE;
+        ret->next_channel = next ? arena_text(tx->arena, next->name) : TEXT_NONE;
         return 0;
 }
 
-static int channel_look(Work *w, const ChannelView *view, Waiting *list, size_t max, size_t *count)
+static int channel_look(Txn *tx, const ChannelView *view, Waiting *list, size_t max, size_t *count)
 {
         Waiting *known = waiting_of_host(view, list, *count);
         if (!view->is_in_trouble || (known ? known->is_more : *count == max))
                 return 0;
-        Waiting fresh = { .channel = arena_text(w->arena, view->name),
-                          .host = view->host_is_broken ? arena_text(w->arena, view->host) : TEXT_NONE,
+        Waiting fresh = { .channel = arena_text(tx->arena, view->name),
+                          .host = view->host_is_broken ? arena_text(tx->arena, view->host) : TEXT_NONE,
                           .since = WALL_NEVER,
                           .next_at = WALL_NEVER };
         Waiting *one = known ? known : &fresh;
-        int r = waiting_add(w, view, one);
+        int r = waiting_add(tx, view, one);
         if (!known && fresh.count > 0)
                 list[(*count)++] = fresh;
         return r;
 }
 
-int turn_waiting(Turn *turn, WallTime now, Arena *arena, Waiting *ret, size_t max, size_t *ret_count)
+int query_waiting(Session *session, WallTime now, Arena *arena, Waiting *ret, size_t max, size_t *ret_count)
 {
-        Work w = work_alone(turn, arena, now);
+        Txn tx = txn_new(session, arena, now);
         ChannelView view;
         int r = 0;
         *ret_count = 0;
-        for (size_t place = 0; r >= 0 && channels_view(turn->channels, &place, arena, &view);)
-                r = channel_look(&w, &view, ret, max, ret_count);
+        for (size_t place = 0; r >= 0 && channels_view(tx.channels, &place, arena, &view);)
+                r = channel_look(&tx, &view, ret, max, ret_count);
         return r;
 }

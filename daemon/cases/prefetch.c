@@ -1,0 +1,146 @@
+/* prefetch.c - tells a shared store what a turn is about to ask, so that a batch takes a few round trips however large it is.
+ * What is forgotten here only costs time. No error is looked at: the turn meets it again. */
+#include "cases/prefetch.h"
+
+#include "cases/erasure.h"
+#include "cluster/cluster.h"
+#include "store/due.h"
+#include "txn/subject.h"
+
+static void linked_foresee(Txn *tx, const Case *c)
+{
+        (void)!subject_link(tx, &(Subject){ .memory = tx->arena }, c);
+}
+
+static void answer_foresee(Txn *tx, const Answer *answer)
+{
+        Response *r = answer->response;
+        store_response_foresee(tx->store, r->source->name, r->id, &r->place);
+        if (!answer->rule)
+                return;
+        (void)!response_is_erased(tx, r);
+        Case c = { .customer = response_text(r, FIELD_CUSTOMER),
+                   .account = tx->config->links_cases ? response_account(r, tx->arena) : 0 };
+        linked_foresee(tx, &c);
+        (void)!cooldown_find_contact(tx, c.customer, answer->rule->severity, &c.number);
+        (void)!store_case_of_customer(tx->store, r->source->name, c.customer, tx->arena, &c);
+}
+
+static void result_foresee(Txn *tx, const Delivery *sent)
+{
+        Delivery row;
+        Case c;
+        store_delivery_foresee(tx->store, sent->row);
+        if (is_owner_alert(sent->message, sent->why))
+                (void)!store_case_is_held(tx->store, sent->case_number, &(bool){ false });
+        if (sent->was_kept && sent->case_number > 0)
+                store_deliveries_foresee(tx->store, sent->case_number);
+        if (sent->attempts > 0 || sent->fate.kind != FATE_ACCEPTED)
+                (void)!store_delivery_load(tx->store, sent->row, tx->arena, &row);
+        if (sent->fate.kind != FATE_ACCEPTED || sent->fate.receipt[0] || (sent->fate.said[0] && txn_has_erasures(tx)))
+                (void)!store_case_load(tx->store, sent->case_number, tx->arena, &c);
+}
+
+static void case_foresee(Txn *tx, int64_t number, bool with_answer)
+{
+        Case c;
+        ResponseRow answer;
+        (void)!store_case_load(tx->store, number, tx->arena, &c);
+        if (with_answer)
+                (void)!store_response_of_case(tx->store, number, tx->arena, &answer);
+}
+
+static void inputs_foresee(Txn *tx)
+{
+        for (size_t i = 0; i < tx->batch->input_count; i++) {
+                const Input *input = &tx->batch->inputs[i];
+                if (input->kind == INPUT_ANSWER)
+                        answer_foresee(tx, &input->answer);
+                else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
+                        result_foresee(tx, input->sent);
+                else if (input->kind == INPUT_ACT)
+                        case_foresee(tx, input->act->case_number, true);
+        }
+}
+
+static void first_foresee(void *userdata)
+{
+        Txn *tx = userdata;
+        store_ask_ahead(tx->store, true);
+        cluster_prefetch(tx);
+        if (!tx->config->links_cases)
+                inputs_foresee(tx);
+        store_ask_ahead(tx->store, false);
+}
+
+void prefetch_begin(Txn *tx)
+{
+        if (store_is_shared(tx->store))
+                store_ask_first(tx->store, first_foresee, tx);
+}
+
+/* Who else is in touch depends on the time, which is not known before the turn has begun. */
+void prefetch_inputs(Txn *tx)
+{
+        if (!store_is_shared(tx->store) || !tx->config->links_cases)
+                return;
+        store_ask_ahead(tx->store, true);
+        inputs_foresee(tx);
+        store_ask_ahead(tx->store, false);
+}
+
+/* What can be asked only when the case has come. */
+static void around_foresee(Txn *tx, int64_t case_number, bool is_due, bool is_told)
+{
+        ArenaMark start = arena_mark(tx->arena);
+        Case c;
+        AlertState alert;
+        if (store_case_load(tx->store, case_number, tx->arena, &c) >= 0) {
+                store_ask_ahead(tx->store, true);
+                if (is_told)
+                        linked_foresee(tx, &c);
+                if (is_due && !wall_is_set(c.told_at))
+                        (void)!store_alert_state(tx->store, c.number, c.epoch, &alert, &c.told_at);
+                store_ask_ahead(tx->store, false);
+        }
+        arena_rewind(tx->arena, start);
+}
+
+void prefetch_due(Txn *tx, const CasePlace *due, int count)
+{
+        Delivery *entries;
+        if (!store_is_shared(tx->store))
+                return;
+        store_ask_ahead(tx->store, true);
+        for (int i = 0; i < count; i++) {
+                case_foresee(tx, due[i].number, (size_t)i < batch_room(tx->batch));
+                store_deliveries_foresee(tx->store, due[i].number);
+                if (quiet_is_on(&tx->config->quiet))
+                        (void)!store_entries_of_case(tx->store, due[i].number, 0, tx->arena, &entries);
+        }
+        store_ask_ahead(tx->store, false);
+        for (int i = 0; i < count; i++)
+                around_foresee(tx, due[i].number, true, (size_t)i < batch_room(tx->batch));
+}
+
+void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_sent)
+{
+        Delivery row;
+        if (!store_is_shared(tx->store))
+                return;
+        store_ask_ahead(tx->store, true);
+        for (size_t i = 0; i < count; i++) {
+                (void)!store_delivery_load(tx->store, rows[i], tx->arena, &row);
+                if (!are_sent)
+                        store_delivery_foresee(tx->store, rows[i]);
+        }
+        store_ask_ahead(tx->store, false);
+        for (size_t i = 0; i < count && store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0; i++) {
+                store_ask_ahead(tx->store, true);
+                case_foresee(tx, row.case_number, are_sent);
+                store_ask_ahead(tx->store, false);
+        }
+        for (size_t i = 0; i < count && are_sent && tx->config->links_cases; i++)
+                if (store_delivery_load(tx->store, rows[i], tx->arena, &row) >= 0)
+                        around_foresee(tx, row.case_number, false, true);
+}

@@ -1,0 +1,31 @@
+/* tallies.c - daily counts for the signals job. */
+#include "cases/events.h"
+#include "report/shifts.h"
+
+int tallies_store(Txn *tx, TallyList list)
+{
+        int r = 0;
+        for (size_t i = 0; i < list.count && r >= 0; i++)
+                if (list.items[i].name.data)
+                        r = store_tally_add(tx->store, &list.items[i]);
+        return r;
+}
+
+static int cause_count(Txn *tx, const Case *c, int64_t by)
+{
+        const Measure *m = &c->measure;
+        if (m->mode != MODE_LIVE || c->is_drill || !m->unit.data || !config_cause(tx->config, c->cause).data)
+                return 0;
+        const int64_t day = zone_day(tx->config->zone, m->asked_at);
+        const Tally both[] = { { TALLY_CAUSE, series_name(m->unit, c->cause, tx->arena), day, .unhappy = by },
+                               { TALLY_CAUSE, series_name(m->unit, TEXT(""), tx->arena), day, .unhappy = by } };
+        return tallies_store(tx, (TallyList){ both, COUNT_OF(both) });
+}
+
+int tally_cause(Txn *tx, const Case *before, const Case *next)
+{
+        if (tx->config->signals.reader_count == 0 || text_equal(before->cause, next->cause))
+                return 0;
+        int r = cause_count(tx, before, -1);
+        return r < 0 ? r : cause_count(tx, next, 1);
+}

@@ -1,0 +1,159 @@
+/* inputs.c - stores a batch's offsets and passes each input to the module that handles it. */
+#include "cases/inputs.h"
+#include "cases/events.h"
+#include "cases/prefetch.h"
+#include "jobs/jobs.h"
+#include "outbox/outbox.h"
+#include "stages.h"
+
+/* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */
+bool inputs_are_stored(const Txn *tx)
+{
+        return tx->batch->doubt != 0 && store_was_committed(tx->store, tx->batch->doubt);
+}
+
+/* How far Kafka was written and read. */
+int offsets_store(Txn *tx)
+{
+        if (inputs_are_stored(tx)) {
+                memcpy(&tx->batch->figures, &tx->batch->figures_in_doubt, offsetof(BatchCounts, drill_key));
+                return 0;
+        }
+        prefetch_inputs(tx);
+        int64_t published = tx->batch->published;
+        int r = published > 0 ? store_events_out_trim(tx->store, published) : 0;
+        for (size_t i = 0; i < tx->batch->move_count && r >= 0; i++)
+                r = store_offset_move(tx->store, &tx->batch->moves[i].to, tx->batch->moves[i].from);
+        return r < 0 ? r : tallies_store(tx, (TallyList){ tx->batch->tallies.slots, tx->batch->tallies.capacity });
+}
+
+static int partition_move(Txn *tx, const PartitionMove *move)
+{
+        int r = store_offset_place(tx->store, &move->from, move->to, move->from.log);
+        if (r >= 0 && move->notice.data)
+                r = outbox_notify_operators(tx, move->notice);
+        if (r < 0 || move->to <= move->from.next_offset)
+                return r;
+        return store_gap_add(tx->store, &(GapRow){ .topic = move->from.topic,
+                                                   .partition = move->from.partition,
+                                                   .from = move->from.next_offset,
+                                                   .to = move->to,
+                                                   .why = move->why,
+                                                   .found_at = tx->now });
+}
+
+static int response_apply(Txn *tx, Answer *answer)
+{
+        int r = response_ingest(tx, answer);
+        if (r >= 0 && answer->may_be_second)
+                r = second_score_record(tx, answer);
+        if (r >= 0)
+                r = confirmation_record(tx, answer);
+        if (r >= 0 && answer->is_promoter && !answer->is_drill)
+                r = promoter_record(tx, answer);
+        if (r >= 0 && !answer->is_repeated && !answer->is_change)
+                r = tallies_store(tx, answer->tallies);
+        if (r >= 0 && (answer->may_be_second || answer->has_left))
+                r = cohort_on_response(tx, answer);
+        return r < 0 || answer->dead_letter == 0
+                       ? r
+                       : store_dead_letter_save(tx->store, answer->dead_letter, DEAD_LETTER_REPLAYED);
+}
+
+static int act_follow(Txn *tx, Act *act)
+{
+        int r = case_on_action(tx, act);
+        return r < 0 ? r : cooldown_on_action(tx, act);
+}
+
+/* A record that tells what is not possible is set aside like one that cannot be read. */
+static int action_record_apply(Txn *tx, Act *act)
+{
+        enum {
+                REASON_BYTES_MAX = 300 /* it may quote the record */
+        };
+        DeadLetterRow letter = *act->record;
+        int r = 0;
+        if (letter.reason.data)
+                act->reason = letter.reason.data;
+        else
+                r = act_follow(tx, act);
+        if (r < 0)
+                return r;
+        if (letter.row > 0)
+                return act->is_done ? store_dead_letter_save(tx->store, letter.row, DEAD_LETTER_REPLAYED) : 0;
+        letter.reason = text_cut(text_from(act->reason), REASON_BYTES_MAX);
+        return act->is_done ? 0 : dead_letter_record(tx, &letter);
+}
+
+/* What is in its topic now makes room. */
+static int letter_update(Txn *tx, int64_t row, DeadLetterState state)
+{
+        int r = store_dead_letter_save(tx->store, row, state);
+        tx->effects.has_dead_letters = true;
+        return r < 0 ? r : 0;
+}
+
+static int input_follow(Txn *tx, Input *input)
+{
+        switch (input->kind) {
+        case INPUT_RESULT:
+                return outbox_record_result(tx, input->sent);
+        case INPUT_ANSWER:
+                return response_apply(tx, &input->answer);
+        case INPUT_DEAD:
+                return dead_letter_record(tx, &input->dead);
+        case INPUT_DRILL:
+                return drill_on_record(tx, &input->dead);
+        case INPUT_LETTER:
+                return letter_update(tx, input->letter.row, input->letter.state);
+        case INPUT_PLACE:
+                return partition_move(tx, &input->place);
+        case INPUT_NOTICE:
+                return outbox_notify_operators(tx, input->notice);
+        case INPUT_ACT:
+                return input->act->record ? action_record_apply(tx, input->act) : act_follow(tx, input->act);
+        case INPUT_CALL:
+                return 0; /* after the transaction */
+        default:
+                must(false);
+        }
+}
+
+static void input_pass(Txn *tx, Input *input)
+{
+        if (input->kind == INPUT_RESULT) {
+                channels_expect(tx->channels, input->sent->channel, tx->now);
+        } else if (input->kind == INPUT_ACT) { /* of the log; if it was not possible, it is among the dead letters */
+                input->act->is_done = input->act->is_repeated = true;
+        }
+}
+
+static int input_apply(Txn *tx, Input *input)
+{
+        /* People were answered when the doubt arose: an act of theirs that is here has come since. */
+        if (inputs_are_stored(tx) && (input->kind != INPUT_ACT || input_is_of_log(input))) {
+                input_pass(tx, input);
+                return 0;
+        }
+        ArenaMark start = arena_mark(tx->arena);
+        if (input->kind == INPUT_ANSWER && input->answer.judged_by)
+                tx->config = input->answer.judged_by;
+        int r = input_follow(tx, input);
+        tx->config = tx->batch->config;
+        arena_rewind(tx->arena, start);
+        return r;
+}
+
+/* Results first: what they say of the alerts is what the ladder goes by. */
+int inputs_apply(Txn *tx)
+{
+        int r = 0;
+        for (int pass = 0; pass < 2; pass++)
+                for (size_t i = 0; i < tx->batch->input_count && r >= 0; i++)
+                        if ((tx->batch->inputs[i].kind == INPUT_RESULT) == (pass == 0))
+                                r = input_apply(tx, &tx->batch->inputs[i]);
+        if (r >= 0 && tx->effects.has_dead_letters)
+                r = dead_letters_trim(tx);
+        return r;
+}

@@ -1,0 +1,58 @@
+/* recheck.c - a held case waits for the result of its owner's alert, which normally resumes it at once. In case that is
+ * missed, every held case has a recheck time in the database. */
+#include "cases/events.h"
+#include "store/due.h"
+#include "txn/scheduler.h"
+
+enum {
+        CASES_MAX = 64 /* per transaction */
+};
+
+typedef struct RecheckJob {
+        int64_t last_second; /* one run a second, so that an outage with many held cases stays cheap */
+} RecheckJob;
+
+static int recheck_next_due(Txn *tx, void *state, WallTime *ret)
+{
+        const RecheckJob *job = state;
+        int64_t *cases;
+        if (job->last_second == tx->now.us / SPAN_SECOND.us)
+                return 0;
+        int count = store_cases_to_recheck(tx->store, tx->now, wall_add(tx->now, SPAN_HOUR), 1, tx->arena, &cases);
+        if (count > 0)
+                *ret = tx->now;
+        return count;
+}
+
+static int case_recheck(Txn *tx, int64_t number)
+{
+        Case c;
+        AlertState alert;
+        int r = store_case_load(tx->store, number, tx->arena, &c);
+        if (r >= 0)
+                r = case_alert_state(tx, &c, &alert, &(WallTime){ 0 });
+        if (r >= 0 && alert != ALERT_PENDING)
+                r = case_on_timer(tx, number);
+        return r < 0 ? r : store_case_recheck_set(tx->store, number, wall_add(tx->now, SPAN_MINUTE));
+}
+
+static int recheck_run(Txn *tx, void *state)
+{
+        RecheckJob *job = state;
+        int64_t *cases;
+        job->last_second = tx->now.us / SPAN_SECOND.us;
+        int count = store_cases_to_recheck(tx->store, tx->now, wall_add(tx->now, SPAN_HOUR), CASES_MAX, tx->arena,
+                                           &cases),
+            r = count;
+        const MonoTime end = txn_slice(tx);
+        for (int i = 0; i < count && r >= 0 && !slice_is_over(end); i++)
+                r = case_recheck(tx, cases[i]);
+        return r;
+}
+
+const JobType RECHECK_JOB = {
+        .needs_clock = true,
+        .state_bytes = sizeof(RecheckJob),
+        .next_due = recheck_next_due,
+        .run = recheck_run,
+};

@@ -1,0 +1,86 @@
+/* sweep.c - passes the result of a grouped notification on to its entries. */
+#include <errno.h>
+
+#include "outbox/lists.h"
+#include "outbox/outbox.h"
+#include "txn/scheduler.h"
+
+enum {
+        SWEPT_MAX = 256 /* per transaction */
+};
+
+/* Somebody wants their list tried again. */
+static int entry_revive(Txn *tx, Delivery *row)
+{
+        Case c;
+        int r = row->case_number > 0 ? store_case_load(tx->store, row->case_number, tx->arena, &c) : 0;
+        if (r < 0 || (row->case_number > 0 && outbox_is_obsolete(tx, &c, row)))
+                return r == -ENOENT ? 0 : r;
+        row->state = DELIVERY_PENDING;
+        row->ended_at = WALL_NONE;
+        return store_delivery_save(tx->store, row);
+}
+
+static int entry_end(Txn *tx, Delivery *row, const Delivery *list)
+{
+        delivery_end(row, list->state, list->ended_at);
+        row->first_tried_at = list->first_tried_at;
+        row->fate.code = list->fate.code;
+        row->detail = arena_textf(tx->arena, "with its list, on " TEXT_F, TEXT_ARG(list->channel));
+        int r = store_delivery_save(tx->store, row);
+        return r < 0 || row->state != DELIVERY_ACCEPTED ? r : store_delivery_drop_others(tx->store, row, tx->now);
+}
+
+/* A list is dropped with entries on it when its reader has left or is away: each finds its own way then. And no ladder makes up for what
+ * was too old. */
+static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
+{
+        if (row->state == DELIVERY_FAILED)
+                return list->state == DELIVERY_PENDING ? entry_revive(tx, row) : 0;
+        if (!list->best || list->state == DELIVERY_DROPPED ||
+            (list->state == DELIVERY_FAILED && row->message == MESSAGE_TOO_OLD))
+                return outbox_entry_release(tx, row, HOLD_UNASKED);
+        if (is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED))
+                txn_wake_case(tx, row->case_number);
+        return list->state == DELIVERY_PENDING ? 0 : entry_end(tx, row, list->best);
+}
+
+/* Gives the number of entries that it has seen to. */
+static int sweep_step(Txn *tx, SweepRow *sweep)
+{
+        ListSight list;
+        Delivery *rows;
+        int count = store_sweep_entries(tx->store, sweep, SWEPT_MAX, tx->arena, &rows);
+        int r = count < 0 ? count : outbox_list_load(tx, sweep->list, &list);
+        for (int i = 0; i < count && r >= 0; i++) {
+                sweep->after = rows[i].row;
+                r = entry_sweep(tx, &list, &rows[i]);
+        }
+        if (r >= 0)
+                r = count == SWEPT_MAX ? store_sweep_save(tx->store, sweep) : store_sweep_end(tx->store, sweep);
+        return r < 0 ? r : count;
+}
+
+static int sweep_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
+{
+        int r = store_sweep_next(tx->store, &(SweepRow){ 0 });
+        if (r >= 0)
+                *ret = WALL_NONE;
+        return r == -ENOENT ? 0 : r;
+}
+
+static int sweep_run(Txn *tx, void *state UNUSED)
+{
+        int r = 0;
+        for (int swept = 0; r >= 0 && swept < SWEPT_MAX; swept += r + 1) {
+                SweepRow sweep;
+                r = store_sweep_next(tx->store, &sweep);
+                if (r == -ENOENT)
+                        return 0;
+                if (r >= 0)
+                        r = sweep_step(tx, &sweep);
+        }
+        return r;
+}
+
+const JobType SWEEP_JOB = { .phase = JOB_PHASE_AFTER_INPUTS, .next_due = sweep_next_due, .run = sweep_run };

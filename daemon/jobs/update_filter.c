@@ -1,0 +1,70 @@
+/* update_filter.c - fills the classifier's filter of stored responses that a later record may still update. */
+#include "classify/growing.h"
+#include "txn/scheduler.h"
+
+enum {
+        IDS_AT_ONCE = 2048
+};
+
+typedef struct UpdateFilterJob {
+        int64_t before; /* responses with a smaller number are not loaded yet; 0: all are */
+        WallTime since; /* older ones do not belong in the filter; unset: not known yet */
+} UpdateFilterJob;
+
+/* Back from the newest. Numbers are in the order of the last change, which is up to `longest` after recorded_at; and
+ * what is read late may have been written in time. */
+static int filter_run(Txn *tx, void *state)
+{
+        UpdateFilterJob *job = state;
+        if (job->before == 0)
+                return 0;
+        const Config *config = session_config(tx->session);
+        ResponseKey *rows;
+        const Span awaited = config->reports.second_score;
+        Span longest = awaited;
+        for (size_t i = 0; i < config->source_count; i++)
+                longest.us = MAX_OF(longest.us, source_grows_for(&config->sources[i]).us);
+        int count = longest.us > 0
+                            ? store_response_ids(tx->store, job->before, IDS_AT_ONCE, awaited.us > 0, tx->arena, &rows)
+                            : 0;
+        if (count < 0)
+                return count;
+        bool goes_on = false;
+        for (int i = 0; i < count; i++) {
+                const Source *source = config_source(config, rows[i].source);
+                if (!wall_is_set(job->since))
+                        job->since = wall_sub(wall_earlier(rows[i].recorded_at, tx->now),
+                                              (Span){ 2 * longest.us + SPAN_DAY.us });
+                if (source && source_grows_for(source).us > 0)
+                        growing_add(tx->writer->growing, source, rows[i].id, rows[i].recorded_at);
+                if (source && rows[i].customer.data)
+                        growing_add_until(tx->writer->growing, source, rows[i].customer,
+                                          wall_add(rows[i].recorded_at, awaited));
+                goes_on |= count == IDS_AT_ONCE && wall_before(job->since, rows[i].recorded_at);
+        }
+        job->before = goes_on ? rows[count - 1].row : 0;
+        growing_set_whole(tx->writer->growing, !goes_on);
+        tx->batch->has_more |= goes_on;
+        return 0;
+}
+
+static int filter_next_due(Txn *tx UNUSED, void *state, WallTime *ret)
+{
+        const UpdateFilterJob *job = state;
+        *ret = job->before > 0 ? WALL_NONE : WALL_NEVER;
+        return 0;
+}
+
+static void filter_reset(void *state, const Session *session, unsigned stale UNUSED)
+{
+        growing_set_whole(session_writer(session)->growing, false);
+        *(UpdateFilterJob *)state = (UpdateFilterJob){ .before = INT64_MAX };
+}
+
+const JobType UPDATE_FILTER_JOB = {
+        .state_bytes = sizeof(UpdateFilterJob),
+        .resets_on = STALE_GROWING | STALE_RELOAD,
+        .next_due = filter_next_due,
+        .run = filter_run,
+        .reset = filter_reset,
+};

@@ -1,0 +1,128 @@
+#include "outbox/state.h"
+
+#include "base/number_set.h"
+#include "cluster/cluster.h"
+#include "store/due.h"
+
+struct Outbox {
+        Arena *memory;
+        NumberSet in_flight;
+        Delivery *last; /* of the current batch's deliveries */
+        Text *unreachable;
+        size_t unreachable_count, unreachable_capacity;
+};
+
+Outbox *outbox_new(void)
+{
+        Arena *memory = arena_new(1024);
+        Outbox *outbox = arena_new_of(memory, Outbox);
+        outbox->memory = memory;
+        return outbox;
+}
+
+Outbox *outbox_free(Outbox *outbox)
+{
+        number_set_done(&outbox->in_flight);
+        (void)arena_free(outbox->memory);
+        return NULL;
+}
+
+static int channel_failures_load(Txn *tx)
+{
+        ChannelRow *rows;
+        channels_forget_told(tx->channels);
+        int count = store_channels(tx->store, tx->arena, &rows);
+        for (int i = 0; i < count; i++)
+                channels_remember(tx->channels, &rows[i]);
+        return MIN_OF(count, 0);
+}
+
+static int pending_load(Txn *tx, bool retries_deferred)
+{
+        ChannelDue *rows;
+        int count = store_channels_due(tx->store, tx->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                channels_expect(tx->channels, rows[i].channel, rows[i].next_at);
+                if (retries_deferred)
+                        channels_wake(tx->channels, rows[i].channel, HEALTH_CHANNEL_WORKS, WALL_NONE);
+        }
+        return MIN_OF(count, 0);
+}
+
+int outbox_poll(Txn *tx)
+{
+        return pending_load(tx, false);
+}
+
+int outbox_reload(Session *session, unsigned stale)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Txn tx = txn_new(session, arena, WALL_NONE);
+        if (stale & (STALE_RELOAD | STALE_ROLLBACK))
+                tx.writer->outbox->unreachable_count = 0;
+        if (stale & STALE_WORK)
+                channels_tell_again(tx.channels);
+        int r = stale & STALE_TOLD ? channel_failures_load(&tx) : 0;
+        return r >= 0 && (stale & STALE_WORK) ? pending_load(&tx, stale & STALE_HEALTH) : r;
+}
+
+void outbox_hand_over(Txn *tx, Delivery *d)
+{
+        Outbox *outbox = tx->writer->outbox;
+        if (tx->batch->deliveries)
+                outbox->last->next = d;
+        else
+                tx->batch->deliveries = d;
+        outbox->last = d;
+        number_set_add(&outbox->in_flight, d->row);
+        channels_hand_out(tx->channels, d->channel);
+}
+
+void outbox_committed(Txn *tx)
+{
+        for (size_t i = 0; i < tx->batch->input_count; i++)
+                if (tx->batch->inputs[i].kind == INPUT_RESULT)
+                        number_set_remove(&tx->writer->outbox->in_flight, tx->batch->inputs[i].sent->row);
+}
+
+void outbox_rolled_back(Txn *tx)
+{
+        while (tx->batch->deliveries) {
+                Delivery *d = tx->batch->deliveries;
+                tx->batch->deliveries = d->next;
+                number_set_remove(&tx->writer->outbox->in_flight, d->row);
+                channels_take_back(tx->channels, d->channel);
+                (void)delivery_free(d);
+        }
+        channels_look_again(tx->channels);
+}
+
+bool outbox_is_in_flight(const Txn *tx, int64_t row)
+{
+        return number_set_has(&tx->writer->outbox->in_flight, row) || cluster_is_in_flight(tx->writer->cluster, row);
+}
+
+bool outbox_is_idle(const Txn *tx)
+{
+        return tx->writer->outbox->in_flight.count == 0 && !cluster_others_send(tx->writer->cluster);
+}
+
+bool outbox_set_unreachable(Outbox *outbox, Text key, bool is_unreachable)
+{
+        size_t i = 0;
+        while (i < outbox->unreachable_count && !text_equal(outbox->unreachable[i], key))
+                i++;
+        if (is_unreachable == (i < outbox->unreachable_count))
+                return false;
+        if (is_unreachable)
+                outbox->unreachable = arena_grow(outbox->memory, outbox->unreachable, outbox->unreachable_count++,
+                                                 &outbox->unreachable_capacity, sizeof(Text));
+        outbox->unreachable[i] =
+                is_unreachable ? arena_text(outbox->memory, key) : outbox->unreachable[--outbox->unreachable_count];
+        return true;
+}
+
+bool outbox_has_unreachable(const Outbox *outbox)
+{
+        return outbox->unreachable_count > 0;
+}

@@ -1,0 +1,9 @@
+/* prefetch.h - pipelines the queries that a transaction is about to make. Does nothing on SQLite. */
+#pragma once
+
+#include "txn/txn.h"
+
+void prefetch_begin(Txn *tx); /* before cluster_begin() */
+void prefetch_inputs(Txn *tx);
+void prefetch_due(Txn *tx, const CasePlace *due, int count);
+void prefetch_deliveries(Txn *tx, const int64_t *rows, size_t count, bool are_sent); /* otherwise deferred */

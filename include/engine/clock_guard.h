@@ -1,0 +1,23 @@
+/* clock_guard.h - detects clock steps, holds escalation while the clock is in doubt, and notifies operators.
+ * A cluster goes by the database's clock. */
+#pragma once
+
+#include "txn/txn.h"
+
+typedef struct ClockGuard ClockGuard;
+
+int clock_guard_new(Session *session, Arena *memory, ClockGuard **ret) MUST_CHECK;
+const Doubt *clock_guard_doubt(const ClockGuard *guard);
+int clock_guard_follow_database(ClockGuard *guard) MUST_CHECK; /* from now on clock_wall() is the database's */
+bool clock_guard_trust(ClockGuard *guard);
+void clock_guard_invalidate(ClockGuard *guard);
+WallTime clock_guard_wake_at(const ClockGuard *guard, const Batch *batch);
+bool clock_guard_writes(const ClockGuard *guard, const Batch *batch);
+
+/* The stages of a batch. */
+void clock_guard_check(ClockGuard *guard, Batch *batch);
+void clock_guard_sync(ClockGuard *guard, Txn *tx); /* in a cluster, once the lock is held */
+int clock_guard_save(ClockGuard *guard, Txn *tx) MUST_CHECK;
+void clock_guard_committed(ClockGuard *guard);
+
+Text clock_words(const Doubt *doubt, Arena *arena); /* "it was set forward by 10 h" */

@@ -1,0 +1,16 @@
+/* commands.h - outbox operations that run in a transaction of their own, on the writer's session. */
+#pragma once
+
+#include "txn/session.h"
+
+/* Queues a failed delivery again. -ENOENT; -EINVAL if it has not failed. */
+int outbox_retry(Session *session, int64_t delivery, WallTime now) MUST_CHECK;
+/* Enables addresses that a permanent error has disabled. recipient absent: all. */
+int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_CHECK;
+/* Sends a person the link to their pages, at most once in ten minutes. */
+int outbox_send_link(Session *session, Text person, WallTime now) MUST_CHECK;
+/* Answers a person's reply on the type of channel it came by, once per key. */
+int outbox_reply(Session *session, int64_t case_number, Text person, ChannelType type, Text key, Text words, WallTime now) MUST_CHECK;
+/* Records a bounce: the address is disabled until a reload, and the next channel is used.
+ * -EAGAIN: the result of sending is not stored yet. */
+int outbox_bounce(Session *session, int64_t case_number, Text person, Text detail, WallTime now) MUST_CHECK;

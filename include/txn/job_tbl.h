@@ -1,0 +1,15 @@
+/* job_tbl.h - all periodic work, in the order in which a transaction runs it: id, and its JobType in daemon/jobs/. */
+#pragma once
+
+#define JOBS(X)                                 \
+        X(JOB_RETENTION, RETENTION_JOB)         \
+        X(JOB_SWEEP, SWEEP_JOB)                 \
+        X(JOB_RECHECK, RECHECK_JOB)             \
+        X(JOB_ROSTER, ROSTER_JOB)               \
+        X(JOB_UPDATE_FILTER, UPDATE_FILTER_JOB) \
+        X(JOB_SETTLE, SETTLE_JOB)               \
+        X(JOB_SILENCES, SILENCES_JOB)           \
+        X(JOB_DRILL, DRILL_JOB)                 \
+        X(JOB_DIGESTS, DIGESTS_JOB)             \
+        X(JOB_SIGNALS, SIGNALS_JOB)             \
+        X(JOB_ESCALATION, ESCALATION_JOB)
