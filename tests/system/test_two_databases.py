@@ -11,7 +11,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any, Iterator
 
-from chats import page
+from chats import page, secret_file
 from harness import CTL, DAEMON, ROOT, Books, Daemon, Env, answers, eventually, unhappy
 from postgres import Postgres, program
 from test_page import Phone, token
@@ -253,3 +253,27 @@ def test_each_role_can_do_its_own_and_what_is_postgresqls_to_do_is_said(env: Env
     server.sql("DELETE FROM cases")
     run(program("pg_restore"), "--clean", "--if-exists", "--single-transaction", "-d", owner, env.folder / "dump")
     assert len(daemon.start().ctl("cases")) == 3 == int(server.sql("SELECT count(*) FROM v_case", user="closedloop_analyst"))
+
+
+def test_a_managed_database_needs_no_superuser_and_may_rotate_the_password(env: Env) -> None:
+    kafka, receivers, server = env.kafka(), env.receivers(), env.postgres()
+    (server.data / "pg_hba.conf").write_text("host all closedloop_daemon 127.0.0.0/8 scram-sha-256\nhost all all 127.0.0.0/8 trust\n", encoding="ascii")
+    server.stop()
+    server.start().sql("DROP DATABASE closedloop", "CREATE ROLE admin LOGIN CREATEDB CREATEROLE", database="postgres")
+    said = run(program("psql"), "-Xv", "ON_ERROR_STOP=1", "-d", server.conninfo(database="postgres", user="admin"), "-f", ROOT / "docs" / "roles.sql")
+    assert "log_parameter_max_length" in said and said.count("WARNING") == 1, said
+    migrate(server.conninfo(user="closedloop_owner"), "--tables")
+
+    def rotate(password: str) -> Any:
+        secret = secret_file(env, "database.password", password)
+        server.sql(f"ALTER ROLE closedloop_daemon PASSWORD '{password}'")
+        server.sql("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE usename = 'closedloop_daemon'")
+        return secret
+
+    topic, changes = env.topic(kafka), {"closedloopd.conf": {"store.password": rotate("first-password")}}
+    daemon = env.instance("a", server.conninfo(user="closedloop_daemon"), kafka, topic, receivers, changes).start()
+    for count, answer in enumerate([each for each in answers() if unhappy(each)][:2], 1):
+        rotate(f"password-{count}")
+        kafka.produce(topic, [answer])
+        eventually(lambda count=count: server.sql("SELECT count(*) FROM v_case", user="closedloop_analyst") == str(count), "the writer reconnects")
+        assert len(daemon.ctl("cases")) == count
