@@ -27,11 +27,20 @@ struct Ahead {
         Known *buckets[BUCKETS];
 };
 
+/* Ignores ASCII case, as some statements do. A collision only invalidates more than necessary. */
+static uint64_t key_hash(Text text)
+{
+        uint64_t hash = 0;
+        for (size_t i = 0; i < text.len; i++)
+                hash = hash * 131 + ((uint8_t)text.data[i] | 0x20U);
+        return hash;
+}
+
 static uint64_t subject_of(const Statement *q, const BoundValue *marks)
 {
         uint64_t parts[1 + COUNT_OF(q->prefetch->keys)] = { q->index };
         for (size_t i = 0; marks && i < COUNT_OF(q->prefetch->keys) && q->prefetch->keys[i].kind; i++)
-                parts[1 + i] = marks[i].kind == BOUND_TEXT ? text_hash(marks[i].text) : (uint64_t)marks[i].integer;
+                parts[1 + i] = marks[i].kind == BOUND_TEXT ? key_hash(marks[i].text) : (uint64_t)marks[i].integer;
         return text_hash((Text){ (const char *)parts, sizeof(parts) });
 }
 

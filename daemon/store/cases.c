@@ -192,7 +192,8 @@ enum {
 /* Of each list of cases: ?1 how far it may walk, ?2 owner, ?3 territory, ?4 customer (NULL: any), ?5 and ?6 whether only
  * open and only overdue ones are asked for, ?7 now, ?8 how many are wanted. */
 #define CASE_FILTER                                                                                    \
-        ANY_OR("owner", "?2") " AND " ANY_OR("territory", "?3") " AND " ANY_OR("customer", "?4")       \
+        ANY_OR("owner", "?2") " AND " ANY_OR("territory", "?3")                                        \
+        " AND (" TYPED("?4", "text") " IS NULL OR " SAME_CUSTOMER("customer", "?4") ")"                \
         " AND (" IS_OFF("?5") " OR state < 3) AND (" IS_OFF("?6") " OR (state = 1 AND mode IN (0, 2) " \
         "AND window_ends_at < ?7)) ORDER BY number DESC LIMIT ?8"
 /* clang-format on */

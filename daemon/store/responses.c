@@ -4,13 +4,14 @@
 #include <errno.h>
 
 #define BY_ID(id, source) VALUES(V_TEXT(id), V_INTEGER(source))
-#define BY_PLACE(place, topic) \
-        VALUES(V_INTEGER((place).offset), V_INTEGER((place).partition), V_INTEGER(topic), V_INTEGER((place).log))
+#define BY_PLACE(place, topic)                                                                                    \
+        VALUES(V_INTEGER((place).offset), V_INTEGER((place).partition), V_INTEGER(topic), V_INTEGER((place).log), \
+               V_INTEGER((place).item))
 
 STATEMENT(SQL_RESPONSE_FIND, KEYED, "SELECT {response} FROM response WHERE response_id = ? AND source = ?",
           PREFETCH("response", { BY_MEMBER(ResponseRow, id) }));
 STATEMENT(SQL_RESPONSE_AT, KEYED,
-          "SELECT number FROM response WHERE record_offset = ? AND partition = ? AND topic = ? AND log = ?",
+          "SELECT number FROM response WHERE record_offset = ? AND partition = ? AND topic = ? AND log = ? AND item = ?",
           PREFETCH("response", { BY_MEMBER(ResponseRow, place.offset), BY_MEMBER(ResponseRow, place.partition) }));
 STATEMENT(SQL_RESPONSE_LAST, KEYED, "SELECT max(number) FROM response", PREFETCH("response"));
 
@@ -35,7 +36,7 @@ static int64_t found_ahead(Store *store, const Statement *id, const BoundValue *
 
 STATEMENT(SQL_RESPONSE_ADD, KEYED,
           "INSERT INTO response ({response}) VALUES ({response?}) ON CONFLICT "
-          EITHER("(source, response_id) DO NOTHING ON CONFLICT (topic, partition, record_offset, log) ", "")
+          EITHER("(source, response_id) DO NOTHING ON CONFLICT (topic, partition, record_offset, log, item) ", "")
           "DO NOTHING", .row_key = { 0, 1 });
 
 int store_response_add(Store *store, ResponseRow *row)

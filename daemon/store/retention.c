@@ -13,13 +13,15 @@
 STATEMENT(SQL_THEIR_FOLLOWED, KEYED,
           "SELECT {followed} FROM followed WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS("?1")));
 STATEMENT(SQL_THEIR_WAITING, KEYED,
-          "SELECT {response} FROM response WHERE case_number = 0 AND " MEMBER("fields", "customer") " = ?");
+          "SELECT {response} FROM response WHERE case_number = 0 AND " SAME_CUSTOMER(MEMBER("fields", "customer"), "?1"));
 STATEMENT(SQL_FORGET_WAITING, KEYED,
-          "DELETE FROM response WHERE case_number = 0 AND " MEMBER("fields", "customer") " = ?");
-STATEMENT(SQL_THEIR_SILENCES, SCAN, "SELECT {silence} FROM silence WHERE customer = ? ORDER BY number");
+          "DELETE FROM response WHERE case_number = 0 AND " SAME_CUSTOMER(MEMBER("fields", "customer"), "?1"));
+STATEMENT(SQL_THEIR_SILENCES, SCAN,
+          "SELECT {silence} FROM silence WHERE " SAME_CUSTOMER("customer", "?1") " ORDER BY number");
 STATEMENT(SQL_FORGET_SILENCES, SCAN,
           "UPDATE silence SET " SILENCE_ERASED ", state = 3, "
-          "ends_at = CASE WHEN state < 2 THEN (SELECT asked_at FROM forgetting) ELSE ends_at END WHERE customer = ?");
+          "ends_at = CASE WHEN state < 2 THEN (SELECT asked_at FROM forgetting) ELSE ends_at END "
+          "WHERE " SAME_CUSTOMER("customer", "?1"));
 STATEMENT(SQL_AGE_SILENCES, SCAN,
           "UPDATE silence SET " SILENCE_ERASED " WHERE number"
           AMONG("SELECT number FROM silence WHERE state = 3 AND customer <> '" WORDS_ERASED "' "

@@ -45,7 +45,13 @@ extern const Codec policy_codec, steps_codec, follow_ups_codec, event_codec;
 #define V_PAGE(page) V_INTEGER((page).limit > 0 ? (int64_t)(page).limit : -1), V_INTEGER((page).skip)
 
 #define NEWEST_FIRST " ORDER BY " NOT_BY("number") " DESC"
-#define THEIRS(mark) "customer = " mark IN_PGSQL(" AND " INDEXED("customer") " = " INDEXED(mark))
+/* As customer_key() in core/customer_id.h. Indexes are built on this text, so changing it takes a migration. */
+#define CUSTOMER_KEY(id) "(CASE WHEN " id " LIKE '%_@_%' THEN lower(" id IN_PGSQL(" COLLATE \"C\"") ") ELSE " id " END)"
+#define CUSTOMER_INDEXED(id) IN_PGSQL("left(") CUSTOMER_KEY(id) IN_PGSQL(", 512)") /* see INDEXED() */
+#define SAME_CUSTOMER(a, b) CUSTOMER_KEY(a) " = " CUSTOMER_KEY(b)
+#define THEIRS(mark)                                            \
+        "customer IS NOT NULL AND " SAME_CUSTOMER("customer", mark) \
+        " AND " CUSTOMER_INDEXED("customer") " = " CUSTOMER_INDEXED(mark)
 #define THEIR_NEWEST(customer, source)                                  \
         " FROM cases WHERE " THEIRS(customer)                           \
                 EITHER(" AND source = " source " ORDER BY number DESC", \

@@ -565,7 +565,20 @@ const char *const schema_migrations[] = {
         IN_PGSQL("DROP FUNCTION IF EXISTS cases_stamp CASCADE; DROP TABLE IF EXISTS case_stamp;")
         /* when a held case is looked at again */
         "ALTER TABLE cases ADD COLUMN recheck_at INTEGER NOT NULL DEFAULT 0;"
-        "CREATE INDEX case_recheck ON cases (recheck_at) WHERE is_held = 1;",
+        "CREATE INDEX case_recheck ON cases (recheck_at) WHERE is_held = 1;"
+        /* one record may hold several responses */
+        "ALTER TABLE response ADD COLUMN item INTEGER NOT NULL DEFAULT 0;"
+        "DROP INDEX response_place;"
+        "CREATE UNIQUE INDEX response_place ON response (record_offset, partition, topic, log, item);"
+        /* customer ids that are e-mail addresses match ignoring case */
+        "DROP INDEX case_customer;"
+        "CREATE INDEX case_customer ON cases (" CUSTOMER_INDEXED("customer") ", source" IN_PGSQL(", number") ") "
+        "WHERE customer IS NOT NULL;"
+        "DELETE FROM promoter WHERE number IN (SELECT number FROM promoter EXCEPT "
+        "SELECT min(number) FROM promoter GROUP BY " CUSTOMER_KEY("customer") ");"
+        "DROP INDEX promoter_customer;"
+        "CREATE UNIQUE INDEX promoter_customer ON promoter (" CUSTOMER_INDEXED("customer") ", "
+        EITHER("length(", "hashtextextended(") CUSTOMER_KEY("customer") IN_PGSQL(", 0") "));",
 };
 /* clang-format on */
 

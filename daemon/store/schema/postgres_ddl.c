@@ -53,7 +53,8 @@ static bool is_on_numbered_rows(const char *sql, Arena *arena)
 static const char *index_with_number(const char *sql, Arena *arena)
 {
         const char *first = strchr(sql, '(') + 1, *end = strchr(sql, ')');
-        if (!is_on_numbered_rows(sql, arena))
+        if (!is_on_numbered_rows(sql, arena) ||
+            strstr(sql, "(CASE ")) /* an index on an expression is written in full */
                 return sql;
         bool has_number = strstr(sql, " number)") || strstr(sql, "(number)");
         Text condition = arena_textf(arena, ") WHERE %.*s IS NOT NULL", (int)strcspn(first, ",)"), first);

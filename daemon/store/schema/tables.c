@@ -230,6 +230,7 @@ static const Column RESPONSE[] = {
         { OF(ResponseRow, changes), MEANS = "how often it came again, changed; its place is that of the last time" },
         { OF(ResponseRow, is_withdrawn), MEANS = "1: it was changed into one that asks for no call" },
         { OF(ResponseRow, changed_at) },
+        { AS("item", ResponseRow, place.item), MEANS = "its index in a record that holds several responses, from 0" },
 };
 
 /* What is needed of an event is taken out of its JSON where an analyst waits for it, instead of being written twice. */
