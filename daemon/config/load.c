@@ -62,7 +62,8 @@ static bool file_collect(Loader *l, Text file, Section only)
         Setting *root = NULL;
         int r = loader_read(l, l->arena, file, CONFIG_BYTES_MAX, &content);
         if (r < 0)
-                report_error(l->report, file, 0, "could not be read: %s", strerror(-r));
+                report_error(l->report, file, 0, "could not be read: %s",
+                             file_error_text(l->scratch, r, CONFIG_BYTES_MAX));
         else if (setting_read(l->arena, file, content, l->report, &root) < 0)
                 root = NULL;
         for (Setting *s = root ? root->first : NULL, *next; s; s = next) {

@@ -46,7 +46,8 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         else if (is_shared && !wording_is_for_rooms(message))
                 report_error(l->report, file, 0, "rooms are never told \"%s\"", message_text(message));
         else if (r < 0)
-                report_error(l->report, file, 0, "could not be read: %s", strerror(-r));
+                report_error(l->report, file, 0, "could not be read: %s",
+                             file_error_text(l->scratch, r, TEMPLATE_BYTES_MAX));
         else if (!text_is_utf8(content))
                 report_error(l->report, file, 0, "is not UTF-8");
         else if (mustache_compile(l->arena, content, WORDING_NAMES, WORDING_NAME_COUNT, &template, &fault) < 0)

@@ -230,6 +230,9 @@ static int answer_print(Text answer, const Words *words, bool wants_json, Arena 
         }
         Text data = data_text(answer, root), reason = json_text(json_get(root, TEXT("reason"))),
              usage = json_text(json_get(root, TEXT("usage")));
+        Text warning = json_text(json_get(root, TEXT("warning")));
+        if (warning.len > 0)
+                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, warning)));
         if (wants_json && (data.data || code == 0)) {
                 printf(TEXT_F "\n", TEXT_ARG(data.data ? data : TEXT("{}")));
                 return (int)code;

@@ -45,13 +45,15 @@
 #define TRAIL(list, name, note) \
         "{*" list "}{?decided}  > {;}    {/}{" name ":20} {result:8} {~}{clause}" note "{/}\n{/}"
 
+#define NEAR_KEYS "{?near}keys that are there\n{*near}    {~}{.}{/}\n{/}{/}"
+
 /* What is read from one message, and what becomes of it. */
 #define EXPLAINED \
         "id        {id}\n" \
         "submitted {submitted_at}{?submitted!=given} ({submitted}){/}\n" \
         "fields\n" \
         "{*fields}    {name:20} {~}{?why}({why}){;}{value}{/}{/}\n{/}" \
-        "{?near}keys that are there\n{*near}    {~}{.}{/}\n{/}{/}" \
+        NEAR_KEYS \
         "rules\n" TRAIL("rules", "rule", "") \
         "verdict   {verdict}\n" \
         "becomes   {~}{becomes}{/}\n"
@@ -329,7 +331,7 @@ static const char REPLAY[] =
 
 /* Of one message, or of several. */
 static const char MAP_TEST[] =
-        "{?data.source}{*data}{?reason}cannot be read: {reason}{*id_at}{?#=1} at {;} or {/}{.}{/}\n{;}" EXPLAINED "{/}{/}"
+        "{?data.source}{*data}{?reason}cannot be read: {reason}{*id_at}{?#=1} at {;} or {/}{.}{/}\n" NEAR_KEYS "{;}" EXPLAINED "{/}{/}"
 
         "{;}{*data}{?reason}{<20}(message {#}){/} cannot be read: {reason}"
         "{;}{id:20} {verdict:16} {~}{becomes}{/}{/}\n{/}"
@@ -414,6 +416,7 @@ static const char STATUS[] =
         "{?anonymous}{~13}anonymous    {anonymous_answers:+unhappy response} without a customer, only counted: "
         "{*anonymous}{?#>6}{;}{?#>1}, {/}{?territory}{territory}{;}elsewhere{/} {answers}{/}{/}"
         "{?anonymous>6}, ... (v_anonymous){/}{/}\n{/}"
+        "{*unknown_territories}{~13}territories  source \"{source}\": {words}{/}\n{/}"
         "{*outbox}{~13}messages     {pending} queued, {on_their_way} in flight"
         "{?failed}; {failed} failed: closedloopctl deliveries --failed{/}{/}\n{/}"
         "{?inbox}{~13}replies      are not read: {inbox}{/}\n{/}"

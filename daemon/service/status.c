@@ -359,6 +359,17 @@ static void anonymous_status(const Service *s, JsonWriter *w)
         json_field_integer(w, "anonymous_answers", answers);
 }
 
+static void territories_status(const Service *s, JsonWriter *w, Arena *arena)
+{
+        json_field_open(w, "unknown_territories", '[');
+        for (size_t i = 0; i < s->config->source_count; i++) {
+                Text words = feed_misfits(s->feed, i, NOTICE_TERRITORY_UNKNOWN, arena);
+                if (words.len > 0)
+                        json_object(w, J_TEXT("source", s->config->sources[i].name), J_TEXT("words", words));
+        }
+        json_close(w, ']');
+}
+
 static void channel_load_write(JsonWriter *w, const ChannelView *view)
 {
         json_object(w, J_TEXT("channel", view->name), J_INTEGER("waiting", view->waiting), J_INTEGER("out", view->out));
@@ -419,6 +430,7 @@ void service_status(Service *s, JsonWriter *w, Arena *arena)
         cases_status(s, w);
         recent_status(s, w);
         anonymous_status(s, w);
+        territories_status(s, w, arena);
         json_field_integer(w, "silences", (int64_t)s->overview.silences);
         json_field_time(w, "drill_passed_at", s->overview.drill.told_at);
         outbox_status(s, w, arena);

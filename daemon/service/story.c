@@ -77,9 +77,9 @@ static void channel_look(const Service *s, const ChannelView *view, Troubles *tr
 
 static void source_look(const Service *s, size_t source, Arena *arena, Troubles *troubles)
 {
-        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,       NOTICE_NOTHING_JUDGED, NOTICE_FIELD_MISSING,
-                                            NOTICE_SCORE_UNREADABLE,  NOTICE_SHARE_CHANGED,  NOTICE_TERRITORY_UNKNOWN,
-                                            NOTICE_MOSTLY_UNREADABLE, NOTICE_ID_CONFLICT };
+        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,      NOTICE_NOTHING_JUDGED, NOTICE_FIELD_MISSING,
+                                            NOTICE_SCORE_UNREADABLE, NOTICE_SHARE_CHANGED,  NOTICE_MOSTLY_UNREADABLE,
+                                            NOTICE_ID_CONFLICT };
         for (size_t i = 0; i < COUNT_OF(misfits); i++) {
                 Text words = feed_misfits(s->feed, source, misfits[i], arena);
                 if (words.len == 0)
