@@ -36,7 +36,6 @@ void easy_prepare(Easy *easy, const Destination *to, Arena *arena)
         EASY_SET(e, CURLOPT_TIMEOUT_MS, (long)MAX_OF(to->timeout.us / 1000, INT64_C(1)));
         EASY_SET(e, CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
         EASY_SET(e, CURLOPT_USERAGENT, "closedloopd/" CLOSEDLOOP_VERSION);
-        EASY_SET(e, CURLOPT_BUFFERSIZE, 4096L);
         EASY_SET(e, CURLOPT_TCP_KEEPALIVE, 1L);
         EASY_SET(e, CURLOPT_OPENSOCKETFUNCTION, on_open);
         EASY_SET(e, CURLOPT_OPENSOCKETDATA, easy);

@@ -135,8 +135,6 @@ static int refusal_read(const OAuthClient *client, Text credential, const HttpRe
         Buffer b = buffer_in(arena);
         if (is_outage)
                 buffer_put_literal(&b, "the identity provider is unavailable");
-        else if (!root && response->status == 401 && proxy_for(client->config->proxy, client->token_url))
-                buffer_put_literal(&b, "no token was issued, check proxy.password and client_secret");
         else
                 buffer_putf(&b, "no token was issued, check %s", options_to_check(client, code));
         buffer_putf(&b, ": HTTP %d", response->status);

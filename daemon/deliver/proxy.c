@@ -33,7 +33,12 @@ int proxy_refusal(void *easy)
         int status = info_number(easy, CURLINFO_HTTP_CONNECTCODE);
         if (status >= 300)
                 return status;
-        return info_number(easy, CURLINFO_RESPONSE_CODE) == 407 ? 407 : 0;
+        /* Without a tunnel, tinyproxy's 401 for a wrong password differs from a server's only in this header. */
+        struct curl_header *server = NULL;
+        status = info_number(easy, CURLINFO_RESPONSE_CODE);
+        if (status == 401 && curl_easy_header(easy, "server", 0, CURLH_HEADER, -1, &server) == CURLHE_OK)
+                return text_starts(text_from(server->value), TEXT("tinyproxy")) ? status : 0;
+        return status == 407 ? status : 0;
 }
 
 Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *arena)
@@ -43,7 +48,7 @@ Text proxy_error(void *easy, int code, const Proxy *proxy, Text url, Arena *aren
                 return TEXT_NONE;
         const char *name = proxy->url.data;
         int status = proxy_refusal(easy);
-        if (status == 407 || status == 401) /* tinyproxy answers a wrong password with 401 */
+        if (status == 407 || status == 401)
                 return arena_textf(arena, "proxy %s refused the login (HTTP %d); check proxy.user and proxy.password",
                                    name, status);
         if (status > 0)

@@ -1,5 +1,7 @@
 #include "transfer.h"
 
+#include "deliver/proxy.h"
+
 enum {
         BODY_BYTES_DEFAULT = 64 * 1024,
         HEADER_BYTES_MAX = 64 * 1024,
@@ -121,7 +123,7 @@ Reply transfer_reply(Transfer *t, CURLcode code)
         struct curl_header *header = NULL;
         curl_off_t sent = 0;
         Reply reply = { .status = t->status, .body = buffer_text(&t->body) };
-        if (t->status == 0 || (t->status == 407 && t->easy.proxy.url.data))
+        if (t->status == 0 || (t->easy.proxy.url.data && proxy_refusal(t->easy.handle) > 0))
                 reply = easy_failure(&t->easy, failure_code(t, code), arena);
         else if (curl_easy_header(t->easy.handle, "retry-after", 0, CURLH_HEADER, -1, &header) == CURLHE_OK)
                 reply.retry_after = arena_text(arena, text_from(header->value));
