@@ -4,8 +4,12 @@
 #include <stdio.h>
 #include <time.h>
 
+#include "base/base64.h"
+#include "config/outbound.h"
+#include "config/syntax.h"
 #include "core/sink.h"
 #include "deliver/receiver.h"
+#include "refusal.h"
 
 /* Without half of a character at the end. */
 static void words_keep(char to[static FATE_DETAIL_BYTES], Text words)
@@ -38,11 +42,30 @@ Text secrets_hide(const Channel *channel, Text text, Arena *arena)
         return channel_is_smtp(channel) ? text : secret_hide(channel->url, text, arena);
 }
 
+/* An error page may repeat the request's path, query and headers, any of which can hold a key. */
+static Text request_hide(const Channel *channel, Text text, Arena *arena)
+{
+        enum {
+                KEY_BYTES_MIN = 8
+        };
+        Text rest = text_from_offset(channel->url, url_origin(channel->url).len), part, name;
+        while (!channel->is_graph && text_split(&rest, '?', &part))
+                if (part.len >= KEY_BYTES_MIN)
+                        text = secret_hide(part, text, arena);
+        for (rest = channel->headers; text_split(&rest, '\n', &part);)
+                if (text_split(&part, ' ', &name) && part.len > KEY_BYTES_MIN)
+                        text = secret_hide(text_trim(part), text, arena);
+        Buffer login = buffer_in(arena);
+        if (channel->user.data)
+                base64_put(&login, arena_join(arena, channel->user, TEXT(":"), channel->password.value));
+        return secret_hide(buffer_text(&login), text, arena);
+}
+
 /* What another system wrote, fit for one line of a log. */
 static Text outside(const Channel *channel, Arena *arena, Text text)
 {
         enum {
-                OUTSIDE_BYTES = 100
+                OUTSIDE_BYTES = 160
         };
         text = secrets_hide(channel, text, arena);
         return sink_log(arena, (Text){ text.data, MIN_OF(text.len, (size_t)OUTSIDE_BYTES) });
@@ -138,12 +161,29 @@ static Text no_tls_words(const Reply *a, const Channel *channel, Arena *arena)
                            TEXT_ARG(channel->name));
 }
 
+static Text login_advice(const Channel *channel, Arena *arena)
+{
+        if (channel->oauth)
+                return arena_textf(arena, "check the scope and permissions of oauth \"" TEXT_F "\"",
+                                   TEXT_ARG(channel->oauth->name));
+        const char *options = channel->user.data          ? "user and password"
+                              : channel->token.value.data ? "the token"
+                                                          : "the credentials";
+        return arena_textf(arena, "check %s of channel \"" TEXT_F "\"", options, TEXT_ARG(channel->name));
+}
+
 static Text login_words(const Reply *a, const Channel *channel, Arena *arena)
 {
         if (a->status >= 400 && a->status < 500)
                 return arena_textf(arena, "%d the mail server cannot check passwords at the moment", a->status);
-        return arena_textf(arena, "%d authentication failed: check user and password of channel \"" TEXT_F "\"",
-                           a->status, TEXT_ARG(channel->name));
+        if (text_starts(a->line, TEXT("250"))) /* still the reply to EHLO */
+                return channel->oauth
+                               ? TEXT("authentication failed: the mail server does not offer XOAUTH2")
+                               : TEXT("authentication failed: the mail server offers no password login; set oauth");
+        /* Gmail explains a refused token in a challenge. */
+        Text line = text_starts(a->line, TEXT("334 ")) ? base64_read(text_from_offset(a->line, 4), arena) : a->line;
+        return arena_join(arena, TEXT("authentication failed: "), login_advice(channel, arena), TEXT(": "),
+                          outside(channel, arena, line));
 }
 
 static Text fault_words(const Reply *a, const Channel *channel, Arena *arena)
@@ -200,7 +240,7 @@ static FateKind class_of_http(int status)
         return FATE_PERMANENT;
 }
 
-static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
+static Text status_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
 {
         result->kind = class_of_http(a->status);
         if (a->status >= 300 && a->status < 400)
@@ -225,7 +265,7 @@ static Text receiver_judge(const Reply *a, const Receiver *r, const Channel *cha
                 result->retry_after.us = MAX_OF(result->retry_after.us, asked.us);
         }
         bool is_gone, is_whole = r->yes && r->yes[0] != '{';
-        Text detail = http_judge(a, channel, arena, result), word = receiver_word(r, a->body, &is_gone);
+        Text detail = status_judge(a, channel, arena, result), word = receiver_word(r, a->body, &is_gone);
         if (result->kind == FATE_ACCEPTED && !receiver_says_yes(r, a->status, a->body)) {
                 if (word.len > 0) { /* it says no with a 200 */
                         result->kind = is_gone ? FATE_GONE : FATE_PERMANENT;
@@ -244,6 +284,44 @@ static Text receiver_judge(const Reply *a, const Receiver *r, const Channel *cha
                 return detail;
         result->kind = result->kind == FATE_PERMANENT && is_gone ? FATE_GONE : result->kind;
         return arena_textf(arena, "HTTP %d " TEXT_F, a->status, TEXT_ARG(word));
+}
+
+static void scope_apply(RefusalScope scope, Fate *result)
+{
+        if (scope == REFUSAL_UNKNOWN)
+                return;
+        result->kind = scope == REFUSAL_MESSAGE     ? FATE_PERMANENT
+                       : scope == REFUSAL_RECIPIENT ? FATE_GONE
+                                                    : FATE_TEMPORARY;
+        result->is_of_target = result->kind == FATE_TEMPORARY;
+        result->is_blocking = scope == REFUSAL_ACCOUNT;
+        result->is_ambiguous = false;
+}
+
+static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
+{
+        const Receiver *receiver = receiver_of(channel->type);
+        Text detail = receiver ? receiver_judge(a, receiver, channel, arena, result)
+                               : status_judge(a, channel, arena, result);
+        if (channel->is_graph && result->kind == FATE_ACCEPTED && a->status != 202) {
+                result->kind = FATE_TEMPORARY;
+                detail = arena_textf(arena, "HTTP %d instead of Microsoft Graph's 202", a->status);
+        }
+        if (result->kind == FATE_ACCEPTED)
+                return detail;
+        Refusal refusal = refusal_of_http(a, channel, arena);
+        bool asks_to_wait = a->status == 429 || result->retry_after.us > 0;
+        result->is_ambiguous = result->kind == FATE_TEMPORARY && !asks_to_wait;
+        scope_apply(refusal.scope, result);
+        if (refusal.code.len > 0 && !asks_to_wait)
+                detail = arena_textf(arena, "HTTP %d %s", a->status, outside(channel, arena, refusal.code).data);
+        if (result->is_blocking && (a->status == 401 || a->status == 403))
+                detail = arena_join(arena, detail, TEXT(" ("), login_advice(channel, arena), TEXT(")"));
+        if (refusal.text.len > 0 && !text_ends(detail, refusal.text))
+                words_keep(result->said,
+                           arena_join(arena, detail, TEXT(": "),
+                                      outside(channel, arena, request_hide(channel, refusal.text, arena))));
+        return detail;
 }
 
 /* --- mail --- */
@@ -277,10 +355,11 @@ static FateKind class_of_mail(const Reply *a, Text line)
 
 /* Who does not know us yet ("greylisting") asks us to come back later without saying when: it is minutes, not seconds.
  * A password does not become right by being tried again, but accounts are locked for that. */
-static bool mail_can_wait(const Reply *a)
+static bool mail_can_wait(const Reply *a, const Channel *channel)
 {
         bool is_later = a->status >= 450 && a->status <= 452 && a->fault == FAULT_NONE && a->was_greeted;
-        return is_later || a->fault == FAULT_LOGIN || (a->status >= 500 && is_about_us(a));
+        bool is_login = a->fault == FAULT_LOGIN || (a->status >= 500 && a->fault != FAULT_PROXY && is_about_us(a));
+        return is_later || (is_login && !channel->oauth);
 }
 
 /* What the server says of this message may repeat the address or the text: its codes are said in our words. "" if it
@@ -298,11 +377,13 @@ static const char *mail_words(Text line, Text *ret_code)
                 { "1.10", "the domain takes no mail" },
                 { "2.1", "the mailbox is switched off" },
                 { "2.2", "the mailbox is full" },
+                { "2.252", "not allowed to send as this address; check from and envelope_from" },
                 { "2.3", "larger than the mailbox takes" },
                 { "3.1", "the mail server is full" },
                 { "3.2", "the mail server takes no mail now" },
                 { "3.4", "larger than the mail server takes" },
                 { "4.1", "no answer from the next host" },
+                { "4.5", "sending quota exceeded or server congested" },
                 { "4.7", "it was on its way for too long" },
                 { "7.1", "not allowed by the server's rules" },
                 { "7.26", "not authenticated (SPF, DKIM)" },
@@ -338,11 +419,13 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
         result->is_of_target = a->status == 421 || is_about_us(a);
         result->kind = class_of_mail(a, line);
         if (a->status >= 500 && is_about_us(a)) {
-                result->kind = FATE_TEMPORARY;
+                scope_apply(REFUSAL_ACCOUNT, result);
                 return arena_textf(arena, TEXT_F "; check user, password and tls of channel \"" TEXT_F "\"",
                                    TEXT_ARG(line), TEXT_ARG(channel->name));
         }
         const char *words = mail_words(line, &code);
+        if (result->kind != FATE_ACCEPTED)
+                scope_apply(refusal_of_smtp(a, code, arena), result);
         words_keep(result->said, line);
         return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
                            words[0] ? ": " : "", words);
@@ -356,6 +439,12 @@ static bool host_fails(const Reply *a)
         return a->fault != FAULT_URL && a->fault != FAULT_PRIVATE && a->fault != FAULT_LOGIN;
 }
 
+static bool credential_fails(const Reply *a)
+{
+        return a->fault == FAULT_TOKEN || (a->fault == FAULT_LOGIN && a->status / 100 != 4) ||
+               (a->fault == FAULT_PROXY && (a->status == 401 || a->status == 407));
+}
+
 void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Arena *arena, Fate *ret)
 {
         *ret = (Fate){ .code = answer->status, .took = answer->took };
@@ -363,25 +452,24 @@ void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Are
                 (void)retry_after_parse(answer->retry_after, now, &ret->retry_after);
         ret->is_unknown = answer->was_repeated || (answer->fault != FAULT_NONE && answer->was_sent);
         ret->is_of_target = true;
-        if (channel_is_smtp(channel) && mail_can_wait(answer))
+        if (channel_is_smtp(channel) && mail_can_wait(answer, channel))
                 ret->retry_after = MAIL_PAUSE;
-        const Receiver *receiver = receiver_of(channel->type);
         Text detail;
         if (answer->fault != FAULT_NONE) {
                 bool is_ours = answer->fault == FAULT_URL || answer->fault == FAULT_PRIVATE;
                 ret->kind = is_ours ? FATE_PERMANENT : FATE_TEMPORARY;
+                ret->is_blocking = credential_fails(answer);
+                ret->is_ambiguous = answer->was_sent;
                 detail = fault_words(answer, channel, arena);
         } else if (channel_is_smtp(channel)) {
                 detail = mail_judge(answer, channel, arena, ret);
-        } else if (receiver) {
-                detail = receiver_judge(answer, receiver, channel, arena, ret);
         } else {
                 detail = http_judge(answer, channel, arena, ret);
         }
         words_keep(ret->detail, detail);
         if (ret->kind != FATE_TEMPORARY)
                 ret->retry_after = SPAN_ZERO;
-        ret->is_of_host = ret->kind == FATE_TEMPORARY && host_fails(answer);
+        ret->is_of_host = ret->kind == FATE_TEMPORARY && !ret->is_blocking && host_fails(answer);
 }
 
 void answer_refuse(const char *detail, const Channel *channel, Fate *ret)

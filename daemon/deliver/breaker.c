@@ -8,6 +8,8 @@ enum {
         FAILURES_MIN = 2,
         FAILURES_MAX = 8,
         HOST_FAILURES_MAX = 4,
+        RECIPIENT_NOTICES_MAX = 2, /* with more failing recipients, operators get one notice about the channel */
+        OLDEST_PROBES_MAX = 4,
         LOGGED_MAX = 2, /* failures of a channel */
 };
 
@@ -44,6 +46,55 @@ static void lane_failed(Channels *t, Way *lane, const Delivery *d, WallTime now)
         way_block(lane, d, now);
         if (d->fate.retry_after.us > 0)
                 lane->blocked_until = wall_later(lane->blocked_until, wall_add(now, d->fate.retry_after));
+        if (!lane->is_blocked)
+                return;
+        lane->in_order = IN_ORDER_MAX;
+        /* The oldest message may itself be the cause. Another one is tried right after it, when it is least likely to
+         * overtake. */
+        lane->skips_oldest = lane->probes % OLDEST_PROBES_MAX == 0 && d->fate.retry_after.us == 0;
+        if (lane->skips_oldest)
+                lane->blocked_until = now;
+}
+
+static void witness_add(Way *lane, Text recipient)
+{
+        uint64_t hash = text_hash(recipient);
+        for (size_t i = 0; i < lane->witness_count; i++)
+                if (lane->witnesses[i] == hash)
+                        return;
+        if (lane->witness_count < WITNESSES_MAX)
+                lane->witnesses[lane->witness_count++] = hash;
+}
+
+/* Settles whom an ambiguous failure concerns, so that one recipient never holds up the others. An error from the
+ * receiver itself never opens the breaker of a channel that several use; a timeout or a gateway's error does once many
+ * recipients have had one. The fate stays ambiguous only if it is not to count against the channel. */
+static void failure_attribute(Way *lane, Delivery *d)
+{
+        Fate *fate = &d->fate;
+        size_t people = d->about->channel->person_count;
+        if (!fate->is_ambiguous)
+                return;
+        if (d->attempts == 0)
+                witness_add(lane, d->recipient);
+        bool is_widespread = lane->is_broken || lane->host->is_broken ||
+                             lane->witness_count >= MIN_OF(people, (size_t)WITNESSES_MAX);
+        if (people == 1 || (fate->is_of_host && is_widespread)) {
+                fate->is_ambiguous = false;
+                return;
+        }
+        fate->is_of_host = false;
+        fate->is_of_target = people == 0 || lane->witness_count > RECIPIENT_NOTICES_MAX;
+        lane->has_retries = true;
+}
+
+static void lane_accepted(Way *lane, WallTime now)
+{
+        bool has_backlog = lane->is_broken || lane->wakes || lane->load > 0 || lane->fetch_at.us <= now.us;
+        lane->in_order = has_backlog ? MAX_OF(lane->in_order - 1, 0) : 0;
+        lane->witness_count = 0;
+        lane->skips_oldest = false;
+        way_work(lane);
 }
 
 /* It has waited for its place longer than it should: what is with the receiver, and as many again, is enough. */
@@ -55,12 +106,18 @@ static void lane_overfull(Way *lane)
 
 static void lane_learn(Channels *t, Way *lane, const Delivery *d, WallTime now)
 {
+        if (lane->rate.capacity > 0 && (d->fate.kind == FATE_ACCEPTED || d->fate.is_unknown)) {
+                rate_record(&lane->rate, now);
+                lane->rate_count++;
+        }
         if (d->fate.kind == FATE_ACCEPTED)
-                way_work(lane);
+                lane_accepted(lane, now);
         else if (d->fate.kind == FATE_UNTRIED)
                 lane_overfull(lane);
-        else if (d->fate.kind == FATE_TEMPORARY && d->fate.is_of_target)
+        else if (d->fate.kind == FATE_TEMPORARY && d->fate.is_of_target && !d->fate.is_ambiguous)
                 lane_failed(t, lane, d, now);
+        else if (d->fate.kind == FATE_TEMPORARY && d->fate.code > 0 && lane->is_broken)
+                way_work(lane); /* the receiver is back, and the probe failed for a reason of its own */
 }
 
 /* ---- hosts ------------------------------------------------------------------------------------------------------ */
@@ -100,10 +157,11 @@ static void host_works(Channels *t, Way *host)
 /* Of a receiver that does not work the first failures, and that it works again. */
 static void lane_note(Way *lane, const Delivery *d, bool host_was_broken, WallTime now, ChannelNews *ret)
 {
-        bool is_known = lane->failed >= LOGGED_MAX && d->fate.kind == FATE_TEMPORARY && d->fate.is_of_target;
+        bool may_be_channel = d->fate.is_of_target || d->fate.is_ambiguous;
+        bool is_known = lane->failed >= LOGGED_MAX && d->fate.kind == FATE_TEMPORARY && may_be_channel;
         ret->is_failure = !is_known && !(host_was_broken && d->fate.is_of_host);
         lane->is_logged |= ret->is_failure;
-        if (!d->fate.is_of_target)
+        if (!may_be_channel)
                 return;
         if (lane->failed++ == 0)
                 lane->failing_since = now;
@@ -156,12 +214,19 @@ static void way_learn(Channels *t, Way *lane, Delivery *d, WallTime now, Channel
         int64_t host_failures = host->failures;
         lane->load -= lane->load > 0;
         host->load -= host->load > 0;
+        failure_attribute(lane, d);
         lane_learn(t, lane, d, now);
         if (d->fate.is_of_host && host->name.len > 0)
                 host_failed(t, host, lane, d, now);
         else if (has_answered)
                 host_works(t, host);
         d->fate.health = health_news(lane, lane_was_broken, host_was_broken);
+        if (lane->has_retries && d->fate.kind == FATE_ACCEPTED && d->attempts > 0 && d->fate.health == HEALTH_SAME &&
+            wall_since(now, lane->retries_woken_at).us >= SPAN_MINUTE.us) {
+                d->fate.health = HEALTH_CHANNEL_WORKS; /* a retry has succeeded: the others need not wait any longer */
+                lane->has_retries = false;
+                lane->retries_woken_at = now;
+        }
         if (d->fate.kind == FATE_UNTRIED || d->fate.kind == FATE_WITHDRAWN)
                 return;
         lane->is_used = true;

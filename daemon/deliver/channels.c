@@ -100,6 +100,8 @@ static void lane_aim(Channels *t, Way *lane, const Channel *channel)
         lane->host = host_named(t, channel ? channel->target : TEXT(""));
         lane->sibling = lane->host->channels;
         lane->host->channels = lane;
+        rate_configure(&lane->rate, channel ? (size_t)channel->rate_messages : 0,
+                       channel ? channel->rate_window : SPAN_ZERO);
         if (!channel)
                 return;
         lane->limit = (size_t)channel->in_flight;
@@ -161,6 +163,7 @@ Channels *channels_unref(Channels *t)
         for (size_t i = 0; i < t->way_count; i++) {
                 deliveries_free(t->ways[i]->first);
                 free((char *)(uintptr_t)t->ways[i]->name.data);
+                rate_configure(&t->ways[i]->rate, 0, SPAN_ZERO);
                 free(t->ways[i]->detail);
                 free(t->ways[i]);
         }
@@ -241,6 +244,7 @@ void channels_shift(Channels *table, WallTime now, Span by)
                         way->blocked_until = WALL_NONE;
                 else if (way->blocked_until.us > now.us && by.us < 0)
                         way->blocked_until = wall_add(way->blocked_until, by);
+                rate_shift(&way->rate, by);
                 time_shift(&way->told_at, now, by);
                 time_shift(&way->troubled_since, now, by);
         }
@@ -329,6 +333,7 @@ void channels_remember(Channels *table, const ChannelRow *row)
         way->told_at = row->told_at;
         if (t->turns == 0) {
                 way->is_broken = true;
+                way->in_order = is_host ? 0 : IN_ORDER_MAX;
                 way->blocked_until = row->again_at;
                 way->failing_since = row->failing_since;
         }
@@ -384,7 +389,7 @@ bool channels_view(Channels *table, size_t *place, Arena *arena, ChannelView *re
                 .is_used = lane->is_used,
                 .host_is_broken = lane->host->is_broken,
                 .is_in_trouble = lane->is_troubled || lane->is_broken || lane->host->is_broken || lane->failures > 0 ||
-                                 wall_is_set(lane->blocked_until),
+                                 lane->witness_count > 0 || wall_is_set(lane->blocked_until),
                 .waiting = lane->waiting,
                 .out = lane->out,
                 .failures = lane->failed,

@@ -88,7 +88,7 @@ static WallTime lane_due_at(Way *lane)
         if (lane->fetch_at.us == WALL_NEVER.us || !has_room_worth_it(lane))
                 return WALL_NEVER;
         if (way_room(host) > 0)
-                return lane->fetch_at;
+                return wall_later(lane->fetch_at, rate_free_at(&lane->rate, lane->load));
         line_put(&host->fetchers, lane);
         return WALL_NEVER;
 }
@@ -146,15 +146,16 @@ static bool lane_pauses(Way *lane, ErrandKind kind, WallTime now)
         return true;
 }
 
-static size_t fetch_count(const Way *lane, size_t room)
+static size_t fetch_count(const Way *lane, size_t room, WallTime now)
 {
+        room = MIN_OF(room, rate_room(&lane->rate, lane->load, now));
         return MIN_OF(room, MIN_OF(way_room(lane), way_room(lane->host)));
 }
 
 static bool lane_errand(Channels *t, Way *lane, WallTime now, size_t room, Errand *ret)
 {
         ErrandKind kind = lane_errand_kind(lane, now);
-        size_t count = kind == ERRAND_TRY ? 1 : kind == ERRAND_FETCH ? fetch_count(lane, room) : (size_t)AT_ONCE;
+        size_t count = kind == ERRAND_TRY ? 1 : kind == ERRAND_FETCH ? fetch_count(lane, room, now) : (size_t)AT_ONCE;
         if (count == 0 || lane_pauses(lane, kind, now))
                 return false;
         if (kind == ERRAND_WAKE) {
@@ -163,7 +164,8 @@ static bool lane_errand(Channels *t, Way *lane, WallTime now, size_t room, Erran
         } else if (kind != ERRAND_TRY) {
                 lane->fetch_at = WALL_NEVER;
         }
-        *ret = (Errand){ kind, lane->name, count };
+        bool is_restarted = lane->probes == 0; /* perhaps with a new credential */
+        *ret = (Errand){ kind, lane->name, count, (lane->is_blocked || is_restarted) && !lane->skips_oldest };
         return true;
 }
 
@@ -209,8 +211,8 @@ size_t channels_errands_ahead(Channels *table, WallTime now, size_t room, Errand
                 const WallTime due_at = way->due_at;
                 heap_remove(t, way);
                 way->due_at = due_at;
-                if (!way->is_host && lane_errand_kind(way, now) == ERRAND_FETCH && fetch_count(way, room) > 0)
-                        ret[count++] = (Errand){ ERRAND_FETCH, way->name, fetch_count(way, room) };
+                if (!way->is_host && lane_errand_kind(way, now) == ERRAND_FETCH && fetch_count(way, room, now) > 0)
+                        ret[count++] = (Errand){ ERRAND_FETCH, way->name, fetch_count(way, room, now) };
         }
         while (taken > 0)
                 heap_rise(t, next[--taken], t->due_count++);
@@ -222,8 +224,9 @@ size_t channels_errands_ahead(Channels *table, WallTime now, size_t room, Errand
 static void lane_tried(Way *lane, size_t found, WallTime now)
 {
         Way *host = lane->host;
+        lane->skips_oldest = found > 0 && lane->load == 0;
         if (found == 0) {
-                lane->is_broken = false;
+                lane->is_broken = lane->is_blocked = false;
                 lane->failures = MAX_OF(lane->failures - 1, 0);
                 lane->probes = 0;
                 lane->fetch_at = now;
@@ -286,6 +289,10 @@ bool channels_has_room(Channels *table, Text channel, WallTime now)
         const Way *lane = way_named(t, channel);
         if (t->is_shared && (lane->host->is_elsewhere || lane->fetch_at.us <= now.us))
                 return false; /* nor does it overtake what another instance has left in the store */
+        bool has_queue = lane->wakes || lane->fetch_at.us <= now.us;
+        if ((has_queue && (lane->rate.capacity > 0 || lane->in_order > 0)) ||
+            wall_before(now, rate_free_at(&lane->rate, lane->load)))
+                return false;
         return !lane->is_broken && !lane->host->is_broken && lane->blocked_until.us <= now.us && way_room(lane) > 0 &&
                way_room(lane->host) > 0;
 }

@@ -4,7 +4,7 @@
 /* Until it works again one at a time shows whether it does. */
 static bool has_place(const Way *way)
 {
-        return way->out < (way->is_broken ? 1 : way->limit);
+        return way->out < (way->is_broken || way->in_order > 0 ? 1 : way->limit);
 }
 
 void lane_line_up(Channels *t, Way *lane)

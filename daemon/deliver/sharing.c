@@ -13,17 +13,31 @@ typedef struct SharedField {
 
 /* Another version may listen: new ones go to the end. */
 static const SharedField FIELDS[] = {
-        { OF_WAY(fetch_at) },          { OF_WAY(wakes) },
-        { OF_WAY(is_idle) },           { OF_WAY(late_since) },
-        { OF_WAY(late_count) },        { OF_WAY(is_troubled) },
-        { OF_WAY(has_told) },          { OF_WAY(is_kept) },
-        { OF_WAY(troubled_since) },    { OF_WAY(told_at) },
-        { OF_WAY(share), true },       { OF_WAY(is_broken), true },
-        { OF_WAY(failures), true },    { OF_WAY(probes), true },
-        { OF_WAY(has_several), true }, { OF_WAY(blocked_until), true },
-        { OF_WAY(is_used), true },     { OF_WAY(is_logged), true },
-        { OF_WAY(failed), true },      { OF_WAY(failing_since), true },
+        { OF_WAY(fetch_at) },
+        { OF_WAY(wakes) },
+        { OF_WAY(is_idle) },
+        { OF_WAY(late_since) },
+        { OF_WAY(late_count) },
+        { OF_WAY(is_troubled) },
+        { OF_WAY(has_told) },
+        { OF_WAY(is_kept) },
+        { OF_WAY(troubled_since) },
+        { OF_WAY(told_at) },
+        { OF_WAY(share), true },
+        { OF_WAY(is_broken), true },
+        { OF_WAY(failures), true },
+        { OF_WAY(probes), true },
+        { OF_WAY(has_several), true },
+        { OF_WAY(blocked_until), true },
+        { OF_WAY(is_used), true },
+        { OF_WAY(is_logged), true },
+        { OF_WAY(failed), true },
+        { OF_WAY(failing_since), true },
         { OF_WAY(fate), true },
+        { OF_WAY(is_blocked), true },
+        { OF_WAY(skips_oldest), true },
+        { OF_WAY(in_order), true },
+        { OF_WAY(rate_count), true },
 };
 
 static int64_t field_get(const Way *way, const SharedField *f)
@@ -66,6 +80,7 @@ static void way_tell(Way *way, JsonWriter *w)
                 json_field_text(w, "failed_first", way->failed_first->name);
         if (way->tried)
                 json_field_text(w, "tried", way->tried->name);
+        rate_write(&way->rate, w);
         json_field_open(w, "is", '[');
         for (size_t i = 0; i < COUNT_OF(FIELDS); i++)
                 json_put_integer(w, numbers[i]);
@@ -108,6 +123,7 @@ static void way_hear(Channels *t, const JsonValue *said)
                 if (json_integer(walk.value, &numbers[i]) && !(knows_better && FIELDS[i].is_learnt))
                         field_set(way, &FIELDS[i], numbers[i]);
         way->known_as = numbers_hash(numbers);
+        rate_read(&way->rate, said);
         way->tried = lane_meant(t, way, json_get(said, TEXT("tried")));
         if (!knows_better)
                 way->failed_first = lane_meant(t, way, json_get(said, TEXT("failed_first")));

@@ -6,6 +6,7 @@
 #include <pthread.h>
 
 #include "deliver/channels.h"
+#include "rate.h"
 
 typedef struct Way Way;
 
@@ -23,6 +24,11 @@ typedef struct Line {
         Way *first, *last;
 } Line;
 
+enum {
+        WITNESSES_MAX = 8, /* so many recipients with the same gateway error or timeout show an outage */
+        IN_ORDER_MAX = 100, /* messages of a backlog that are sent strictly one after the other */
+};
+
 struct Way {
         Text name; /* of a channel; of a host "https://hooks.example.com" */
         bool is_host;
@@ -39,6 +45,14 @@ struct Way {
         const Way *failed_first; /* of a host: the channel that began, and whether there are more of them */
         bool has_several;
         WallTime blocked_until; /* broken: the next try; else the receiver asked for it */
+        uint64_t witnesses[WITNESSES_MAX]; /* hashes of the recipients with ambiguous failures since the last success */
+        size_t witness_count;
+        bool has_retries;  /* messages are backing off after ambiguous failures */
+        WallTime retries_woken_at;
+        bool skips_oldest; /* the next probe is not the oldest message */
+        int in_order;      /* so many more messages go one at a time */
+        RateWindow rate;
+        int64_t rate_count; /* recorded there so far */
 
         /* how much the loop has, in messages */
         size_t load, share; /* without a result; how many there may be: grows with what is accepted */

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "deliver/link.h"
 #include "desk/digest.h"
 #include "store/id.h"
 
@@ -139,10 +140,13 @@ static void enable_run(void *userdata, Turn *turn, WallTime now UNUSED)
 
 static void test_sent(const Sender *s, TestSend *t)
 {
-        if (t->delivery.fate.kind == FATE_ACCEPTED) /* what a 404 had disabled works again */
-                committer_call(s->committer, (Call){ .run = enable_run, .done = test_end, .userdata = t });
-        else
+        if (t->delivery.fate.kind != FATE_ACCEPTED) {
                 test_end(t);
+                return;
+        }
+        /* The channel works: release its backlog, and re-enable an address that a 404 had disabled. */
+        channels_probe_now(s->channels, t->delivery.channel);
+        committer_call(s->committer, (Call){ .run = enable_run, .done = test_end, .userdata = t });
 }
 
 const char *sender_test(Sender *s, const Config *config, Text channel_name, Text person, TestDone done, void *userdata)
@@ -156,6 +160,10 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
         TestSend *t = arena_new_of(memory, TestSend);
         About *about = arena_new_of(memory, About);
         *about = (About){ .config = config_ref(config), .channel = channel, .reader = reader };
+        /* A server may refuse the tagged envelope sender of a real alert. This tag is invalid, so replies are ignored. */
+        if (channel->type == CHANNEL_EMAIL && config->inbox.address.data)
+                about->reply_to = link_address(TEXT("notify test"), config->inbox.address,
+                                               &(Link){ .person = reader->id }, memory);
         *t = (TestSend){
                 .delivery = { .memory = memory,
                               .about = about,

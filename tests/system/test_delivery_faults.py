@@ -558,7 +558,7 @@ def test_what_leads_into_the_own_network_is_refused_without_a_connection(env: En
     inside, six = Raw(env, answer_well), Raw(env, answer_well, family=socket.AF_INET6)
     hosts = {"plain": f"127.0.0.1:{inside.port}", "short": f"127.1:{inside.port}", "name": f"localhost:{inside.port}",
              "number": f"2130706433:{inside.port}", "any": f"0.0.0.0:{inside.port}", "six": f"[::1]:{six.port}",
-             "mapped": f"[::ffff:127.0.0.1]:{inside.port}", "metadata": "169.254.169.254", "ten": "10.0.0.1"}
+             "mapped": f"[::ffff:127.0.0.1]:{inside.port}"}
     channels = tuple({"name": f"in-{name}", "type": "webhook", "url": f"http://{host}/hook", "plain_http": True}
                      for name, host in hosts.items())
     crew = Crew(env, {"channels.d/inside.conf": {"channels": channels},

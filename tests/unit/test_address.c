@@ -101,6 +101,9 @@ static const char *const PRIVATE[] = {
         "fec0::1",
         "feff::1",
         "ff02::1",
+        "fd12:3456::1",
+        "0::1",
+        "0x0",
 };
 
 static const char *const PUBLIC[] = {

@@ -119,7 +119,8 @@ static void only_what_is_no_answer_speaks_of_the_host(void **state UNUSED)
         for (size_t i = 0; i < COUNT_OF(of_one); i++)
                 assert_false(judge(CHANNEL_SLACK, &(Reply){ .status = of_one[i], .body = TEXT("no") }).is_of_host);
         for (Fault fault = FAULT_URL; fault < FAULT_MAX; fault++) {
-                bool is_ours = fault == FAULT_URL || fault == FAULT_PRIVATE || fault == FAULT_LOGIN;
+                bool is_ours =
+                        fault == FAULT_URL || fault == FAULT_PRIVATE || fault == FAULT_LOGIN || fault == FAULT_TOKEN;
                 assert_int_equal(judge(CHANNEL_WEBHOOK, &(Reply){ .fault = fault }).is_of_host, !is_ours);
         }
         Reply busy = { .status = 421, .was_greeted = true, .line = TEXT("421 4.7.0 Too many connections") };
@@ -149,7 +150,7 @@ static void each_reply_of_a_mail_server_says_when_to_come_back(void **state UNUS
                 { "550 5.1.1 <nobody@example.com>: no such user", FATE_GONE, false, 0 },
                 { "550 5.1.10 the domain takes no mail (null MX)", FATE_GONE, false, 0 },
                 { "551 5.1.6 user has moved", FATE_GONE, false, 0 },
-                { "550 5.1.8 bad sender", FATE_PERMANENT, false, 0 },
+                { "550 5.1.8 bad sender", FATE_TEMPORARY, true, 0 },
                 { "550 5.7.1 not wanted here", FATE_PERMANENT, false, 0 },
                 { "550 no such user", FATE_PERMANENT, false, 0 },
                 { "552 5.2.2 mailbox full", FATE_PERMANENT, false, 0 },
@@ -284,6 +285,48 @@ static void a_code_without_a_line_is_still_told(void **state UNUSED)
         assert_string_equal(judge(CHANNEL_EMAIL, &answer).detail, "SMTP 451");
 }
 
+static void an_error_response_is_classified_and_quoted(void **state UNUSED)
+{
+        static const struct {
+                ChannelType type;
+                int status;
+                const char *body;
+                FateKind kind;
+                bool is_blocking, is_ambiguous;
+                const char *shown;
+        } rows[] = {
+                { CHANNEL_WEBHOOK, 500, "Maria is locked", FATE_TEMPORARY, false, true, "HTTP 500: Maria is locked" },
+                { CHANNEL_WEBHOOK, 400, "{\"error\":\"Maria\"}", FATE_PERMANENT, false, false, "Maria" },
+                { CHANNEL_WEBHOOK, 404, "no /hook?token=hunter2", FATE_GONE, false, false, "no /hook?***" },
+                { CHANNEL_WEBHOOK, 401, "", FATE_TEMPORARY, true, false, "check the credentials" },
+                { CHANNEL_WEBHOOK, 403, "[{\"errorCode\":\"REQUEST_LIMIT_EXCEEDED\"}]", FATE_TEMPORARY, true, false,
+                  "LIMIT" },
+                { CHANNEL_TEAMS, 403, "{\"error\":{\"code\":\"NoWay\",\"message\":\"Ask IT\"}}", FATE_TEMPORARY, true,
+                  false, "Ask IT" },
+#define SLACK(code, ...) { CHANNEL_SLACK_APP, 200, "{\"ok\":false,\"error\":\"" code "\"}", __VA_ARGS__, code }
+                SLACK("token_expired", FATE_TEMPORARY, true, false),
+                SLACK("ratelimited", FATE_TEMPORARY, false, false),
+                SLACK("app_access_restricted", FATE_GONE, false, false),
+                SLACK("msg_blocks_too_long", FATE_PERMANENT, false, false),
+                SLACK("something_new", FATE_TEMPORARY, false, true),
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                Fate fate = judge(rows[i].type, &(Reply){ .status = rows[i].status, .body = text_from(rows[i].body) });
+                if (fate.kind != rows[i].kind || fate.is_blocking != rows[i].is_blocking ||
+                    fate.is_ambiguous != rows[i].is_ambiguous ||
+                    !strstr(fate.said[0] ? fate.said : fate.detail, rows[i].shown) || strstr(fate.detail, "Maria"))
+                        fail_msg("row %zu: %s, \"%s\", \"%s\"", i, fate_kind_text(fate.kind), fate.detail, fate.said);
+        }
+}
+
+static void only_the_senders_full_mailbox_blocks_the_channel(void **state UNUSED)
+{
+        Reply reply = { .status = 554, .was_greeted = true, .line = TEXT("554 5.2.2 mailbox full") };
+        assert_true(judge(CHANNEL_EMAIL, &reply).is_blocking);
+        reply.is_of_recipient = true;
+        assert_int_equal(judge(CHANNEL_EMAIL, &reply).kind, FATE_PERMANENT);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -296,6 +339,8 @@ int main(void)
                 TEST(a_long_hostile_line_is_cut_and_stays_utf8),
                 TEST(what_a_mail_server_repeats_of_us_stays_out_of_the_log),
                 TEST(no_secret_of_a_channel_is_shown),
+                TEST(an_error_response_is_classified_and_quoted),
+                TEST(only_the_senders_full_mailbox_blocks_the_channel),
                 TEST(a_code_without_a_line_is_still_told),
                 TEST(only_what_is_no_answer_speaks_of_the_host),
                 TEST(each_reply_of_a_mail_server_says_when_to_come_back),

@@ -1,0 +1,75 @@
+#include "rate.h"
+
+#include <stdlib.h>
+
+/* 0 is the oldest. */
+static WallTime sent_at(const RateWindow *rate, size_t index)
+{
+        return rate->sent[(rate->oldest + index) % rate->capacity];
+}
+
+void rate_record(RateWindow *rate, WallTime now)
+{
+        if (rate->capacity == 0)
+                return;
+        rate->sent[rate->oldest] = now;
+        rate->oldest = (rate->oldest + 1) % rate->capacity;
+}
+
+void rate_configure(RateWindow *rate, size_t messages, Span window)
+{
+        const RateWindow previous = *rate;
+        *rate = (RateWindow){ .window = window, .capacity = messages };
+        if (messages > 0) {
+                rate->sent = calloc(messages, sizeof(WallTime));
+                must(rate->sent != NULL);
+        }
+        for (size_t i = 0; i < previous.capacity; i++)
+                rate_record(rate, sent_at(&previous, i));
+        free(previous.sent);
+}
+
+WallTime rate_free_at(const RateWindow *rate, size_t pending)
+{
+        if (rate->capacity == 0)
+                return WALL_NONE;
+        return pending < rate->capacity ? wall_add(sent_at(rate, pending), rate->window) : WALL_NEVER;
+}
+
+size_t rate_room(const RateWindow *rate, size_t pending, WallTime now)
+{
+        if (rate->capacity == 0)
+                return SIZE_MAX;
+        size_t room = 0;
+        while (pending + room < rate->capacity && !wall_before(now, rate_free_at(rate, pending + room)))
+                room++;
+        return room;
+}
+
+void rate_shift(RateWindow *rate, Span by)
+{
+        for (size_t i = 0; i < rate->capacity; i++)
+                if (wall_is_set(rate->sent[i]))
+                        rate->sent[i] = wall_add(rate->sent[i], by);
+}
+
+void rate_write(const RateWindow *rate, JsonWriter *w)
+{
+        if (rate->capacity == 0)
+                return;
+        json_field_open(w, "sent", '[');
+        for (size_t i = 0; i < rate->capacity; i++)
+                json_put_integer(w, sent_at(rate, i).us);
+        json_close(w, ']');
+}
+
+/* Takes the results that are newer than any it has. */
+void rate_read(RateWindow *rate, const JsonValue *object)
+{
+        if (rate->capacity == 0)
+                return;
+        WallTime newest = sent_at(rate, rate->capacity - 1), at;
+        for (JsonWalk walk = json_walk(json_get(object, TEXT("sent"))); json_next(&walk);)
+                if (json_integer(walk.value, &at.us) && wall_before(newest, at))
+                        rate_record(rate, at);
+}

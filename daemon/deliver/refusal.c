@@ -1,0 +1,111 @@
+#include "refusal.h"
+
+#include "base/json.h"
+
+enum {
+        CODE_BYTES_MAX = 64
+};
+
+typedef struct KnownCodes {
+        RefusalScope scope;
+        const char *codes; /* separated by spaces; NULL ends a table */
+} KnownCodes;
+
+static const KnownCodes SLACK_CODES[] = {
+        { REFUSAL_MESSAGE,
+          "cannot_reply_to_message cant_update_message edit_window_closed invalid_arguments invalid_blocks "
+          "invalid_blocks_format message_not_found msg_blocks_too_long msg_too_long no_text "
+          "not_in_channel restricted_action too_many_attachments" },
+        { REFUSAL_RECIPIENT,
+          "app_access_restricted channel_not_found is_archived user_disabled user_not_found users_not_found" },
+        { REFUSAL_CHANNEL, "org_login_required rate_limited ratelimited service_unavailable team_added_to_org" },
+        { REFUSAL_ACCOUNT, "accesslimited account_inactive ekm_access_denied invalid_auth messages_tab_disabled "
+                           "missing_scope not_allowed_token_type not_authed token_expired token_revoked" },
+        { 0 },
+};
+
+static const KnownCodes HTTP_CODES[] = {
+        { REFUSAL_ACCOUNT,
+          "insufficient_scope invalid_token token_expired REQUEST_LIMIT_EXCEEDED WorkflowTriggerIsNotEnabled" },
+        { 0 },
+};
+
+static const KnownCodes SMTP_CODES[] = {
+        { REFUSAL_CHANNEL, "4.3.2" }, /* Exchange: too many connections */
+        /* daily quota (Gmail); sender unknown, blocked or not ours; login needed or no longer allowed */
+        { REFUSAL_ACCOUNT, "5.4.5 5.1.8 5.2.252 5.7.60 5.7.8 5.7.30 5.7.57 5.7.139" },
+        { 0 },
+};
+
+static RefusalScope scope_find(const KnownCodes *table, Text code)
+{
+        for (; table->codes; table++)
+                for (Text rest = text_from(table->codes), known; text_split(&rest, ' ', &known);)
+                        if (text_equal(known, code))
+                                return table->scope;
+        return REFUSAL_UNKNOWN;
+}
+
+/* snake_case or CamelCase of several words: a single word or a number could be a customer's. */
+static bool is_error_code(Text text)
+{
+        bool is_compound = false;
+        for (size_t i = 1; i < text.len; i++)
+                is_compound |= text.data[i] == '_' || text.data[i] != char_lower(text.data[i]);
+        return is_compound && text.len <= CODE_BYTES_MAX && text_is_word(text, "_.");
+}
+
+static Text first_member(const JsonValue *object, const char *names)
+{
+        Text value = TEXT_NONE;
+        for (Text rest = text_from(names), name; value.len == 0 && text_split(&rest, ' ', &name);)
+                value = json_text(json_get(object, name));
+        return value;
+}
+
+/* The error may be the document, its "error" member (Microsoft, Google) or its first element (Salesforce). */
+static const JsonValue *error_object(Text body, Arena *arena)
+{
+        const JsonValue *root = NULL;
+        if (json_read_in(arena, body, &root) != JSON_FAULT_NONE)
+                return NULL;
+        const JsonValue *inner = json_type(root) == JSON_ARRAY ? json_at(root, 0) : json_get(root, TEXT("error"));
+        return json_type(inner) == JSON_OBJECT ? inner : root;
+}
+
+/* Elsewhere a 403 or 404 may concern one record or recipient. Graph and Teams do not look at the recipient yet. */
+static bool status_blocks_account(int status, const Channel *channel)
+{
+        if (status == 403)
+                return channel->is_graph || channel->type == CHANNEL_TEAMS;
+        return status == 401 || status == 402 || status == 407 || (status == 404 && channel->is_graph);
+}
+
+Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena)
+{
+        const JsonValue *error = error_object(reply->body, arena);
+        bool is_slack = channel->type == CHANNEL_SLACK_APP;
+        Text code = first_member(error, "error errorCode code");
+        Refusal refusal = {
+                .scope = scope_find(is_slack ? SLACK_CODES : HTTP_CODES, code),
+                .code = is_error_code(code) || (is_slack && text_is_word(code, "_")) ? code : TEXT_NONE,
+                .text = first_member(error, "error_description message description detail needed"),
+        };
+        if (refusal.text.len == 0 && !(is_slack && refusal.code.data))
+                refusal.text = text_trim(reply->body);
+        if (status_blocks_account(reply->status, channel))
+                refusal.scope = REFUSAL_ACCOUNT;
+        return refusal;
+}
+
+RefusalScope refusal_of_smtp(const Reply *reply, Text enhanced_code, Arena *arena)
+{
+        /* Exchange: the sending mailbox has used up its daily quota, or is full. */
+        if (reply->status == 554 &&
+            (text_is(enhanced_code, "5.2.0") || (text_is(enhanced_code, "5.2.2") && !reply->is_of_recipient)))
+                return REFUSAL_ACCOUNT;
+        /* Amazon SES gives no enhanced code. */
+        if (reply->status == 454 && reply->line.data && strstr(arena_lower(arena, reply->line).data, "quota"))
+                return REFUSAL_ACCOUNT;
+        return scope_find(SMTP_CODES, enhanced_code);
+}

@@ -1,0 +1,24 @@
+/* refusal.h - reads a receiver's error response: what it says, and whom the error concerns. Pure.
+ * Source:  RFC 3463 and 6750; the error references of Slack, Microsoft Graph, Exchange Online and Gmail. */
+#pragma once
+
+#include "config/config.h"
+#include "deliver/reply.h"
+
+typedef enum RefusalScope {
+        REFUSAL_UNKNOWN,   /* the status decides */
+        REFUSAL_MESSAGE,   /* this message will never be accepted */
+        REFUSAL_RECIPIENT, /* this address no longer works */
+        REFUSAL_CHANNEL,   /* nothing is accepted for the moment */
+        REFUSAL_ACCOUNT,   /* nothing is accepted until a credential, permission or quota is restored */
+} RefusalScope;
+
+typedef struct Refusal {
+        RefusalScope scope;
+        Text code; /* an identifier such as "token_expired", safe to log; may be absent */
+        Text text; /* free text, which may repeat the message; may be absent */
+} Refusal;
+
+Refusal refusal_of_http(const Reply *reply, const Channel *channel, Arena *arena);
+/* enhanced_code: such as "5.4.5", or absent. */
+RefusalScope refusal_of_smtp(const Reply *reply, Text enhanced_code, Arena *arena);
