@@ -41,3 +41,41 @@ void load_channel_usage(Loader *l)
                 }
         }
 }
+
+/* A webhook that is not a text message leads to a system, which has its own way to record a call. */
+static bool offers_response(const Config *config, const Channel *channel)
+{
+        return config->web.url.data || config->inbox.address.data || channel->has_buttons ||
+               (channel->type == CHANNEL_WEBHOOK && !channel->needs_phone);
+}
+
+static bool has_live_route(const Config *config)
+{
+        for (size_t i = 0; i < config->routes.count; i++)
+                if (!config->routes.routes[i].is_shadow)
+                        return true;
+        return false;
+}
+
+void channel_warnings_write(const Config *config, Buffer *b)
+{
+        if (!has_live_route(config))
+                return;
+        for (const Setting *group = config->tree->sections[SECTION_CHANNEL]->first; group; group = group->next) {
+                const Channel *channel = config_channel(config, setting_text(group, "name"));
+                if (!channel || channel->person_count == 0 || channel->is_shared)
+                        continue;
+                Text place = arena_textf(b->arena, TEXT_F ":%u: warning: in channel \"" TEXT_F "\"",
+                                         TEXT_ARG(group->file), group->line, TEXT_ARG(channel->name));
+                if (!offers_response(config, channel))
+                        buffer_putf(b,
+                                    "%s: people cannot respond from a phone; add %sinbox (replies by e-mail) or web "
+                                    "(the case page)\n",
+                                    place.data, channel->type == CHANNEL_SLACK_APP ? "app_token (buttons), " : "");
+                if (channel->type == CHANNEL_MATTERMOST && channel->person_count > 1 && !setting_child(group, "direct"))
+                        buffer_putf(b,
+                                    "%s: the messages of several people go to one Mattermost channel; add direct = "
+                                    "true for direct messages\n",
+                                    place.data);
+        }
+}

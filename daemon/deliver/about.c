@@ -166,14 +166,40 @@ static Text pressed_text(const Delivery *d, ReplyKind kind, Arena *arena)
                            TEXT_ARG(d->about->reply_to));
 }
 
+static bool is_superior(const About *about, WallTime at)
+{
+        Party owner = roster_party(&about->config->roster, about->c->owner, at);
+        return party_is_somebody(owner) && (text_equal(party_manager(owner), about->reader->id) ||
+                                            text_equal(party_director(owner), about->reader->id));
+}
+
+/* The prewritten mails: after a request to call, and with a question about what happened. */
+static const ReplyKind *mails_of(const Delivery *d, const Wording *wording)
+{
+        const About *about = d->about;
+        const Case *c = about->c;
+        if (wording->asks_for_call)
+                return BY_MAIL[c->owner_is_group];
+        bool is_question = d->message == MESSAGE_ANSWER || d->message == MESSAGE_HOW_IT_ENDED ||
+                           d->message == MESSAGE_DID_YOU_MEET;
+        if (!is_question || (wording->link.data && about->channel->type != CHANNEL_EMAIL))
+                return DONE[false];
+        bool is_owner = text_equal(c->owner, about->reader->id);
+        if (c->state != CASE_OPEN)
+                return c->state == CASE_CONTACTED && is_owner ? REACHED[false] : DONE[false];
+        if (is_owner || c->owner_is_group)
+                return BY_MAIL[c->owner_is_group];
+        return is_superior(about, d->due_at) ? HELPS : DONE[false];
+}
+
 size_t delivery_ready_replies(const Delivery *d, const Wording *wording, Arena *arena,
                               ReadyReply ret[static READY_REPLIES_MAX])
 {
         bool has_buttons = d->about->channel->has_buttons;
         size_t count = 0;
-        if (!d->about->reply_to.data || (!has_buttons && !wording->asks_for_call))
+        if (!d->about->reply_to.data || !d->about->c)
                 return 0;
-        const ReplyKind *kind = has_buttons ? buttons_of(d) : BY_MAIL[d->about->c->owner_is_group];
+        const ReplyKind *kind = has_buttons ? buttons_of(d) : mails_of(d, wording);
         for (; *kind != REPLY_NOTE; kind++) {
                 Text words = text_from(phrase(delivery_language(d), reply_ready(*kind)));
                 ret[count++] =
@@ -182,13 +208,22 @@ size_t delivery_ready_replies(const Delivery *d, const Wording *wording, Arena *
         return count;
 }
 
-/* Mails can be answered, and chats with buttons; so can those that show links to a mail, where there is no page. */
+/* Mails and chats with buttons can be answered; without a page, every other message offers the reply address. */
 static bool takes_replies(const Delivery *d, Text link)
 {
-        ChannelType type = d->about->channel->type;
-        bool is_chat = type == CHANNEL_SLACK || type == CHANNEL_MATTERMOST || type == CHANNEL_NTFY;
+        const Channel *channel = d->about->channel;
         return d->about->c && d->about->reply_to.data &&
-               (type == CHANNEL_EMAIL || d->about->channel->has_buttons || (is_chat && !link.data));
+               (channel->type == CHANNEL_EMAIL || channel->has_buttons || !link.data);
+}
+
+/* The address is spelled out unless the message has mailto: links that are known to work. */
+static bool shows_reply_address(const Delivery *d, const Wording *wording)
+{
+        ChannelType type = d->about->channel->type;
+        bool has_links = type == CHANNEL_SLACK || type == CHANNEL_SLACK_APP || type == CHANNEL_MATTERMOST ||
+                         type == CHANNEL_NTFY;
+        return takes_replies(d, wording->link) && type != CHANNEL_EMAIL && !d->about->channel->has_buttons &&
+               !(has_links && wording->asks_for_call);
 }
 
 /* A room hears of each call in the same words. */
@@ -252,9 +287,10 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .linked = d->about->linked,
                 .credit = d->about->credit,
                 .keeper_name = d->about->keeper_name,
-                .cover = d->about->config ? wording_cover(arena, &d->about->config->roster, d->about->reader,
-                                                          delivery_cover(d), now)
-                                          : TEXT_NONE,
+                .cover = d->about->handover.data ? d->about->handover
+                         : d->about->config      ? wording_cover(arena, &d->about->config->roster, d->about->reader,
+                                                                 delivery_cover(d), now)
+                                                 : TEXT_NONE,
                 .told_at = d->about->told_at,
                 .next_at = d->about->next_at,
                 .link = link,
@@ -295,7 +331,13 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
                 facts.note = d->about->digest->head;
                 facts.lines = d->about->digest->text;
         }
-        return wording_make(&facts, template_of(d), arena);
+        Wording wording = wording_make(&facts, template_of(d), arena);
+        if (shows_reply_address(d, &wording))
+                wording.body =
+                        arena_join(arena, wording.body, TEXT("\n"),
+                                   phrase_with(arena, facts.language, PHRASE("To reply, send an e-mail to %address%"),
+                                               { "address", d->about->reply_to }));
+        return wording;
 }
 
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values)

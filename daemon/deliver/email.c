@@ -174,6 +174,12 @@ static Text part_text(const Delivery *d, const Wording *wording, Text small_prin
                                            { "yes", text_from(phrase(language, reply_ready(REPLY_SPOKE))) },
                                            { "no", text_from(phrase(language, reply_ready(REPLY_NO_ANSWER))) }));
         }
+        ReadyReply replies[READY_REPLIES_MAX];
+        size_t count = wording->asks_for_call ? 0 : delivery_ready_replies(d, wording, arena, replies);
+        if (count > 0)
+                buffer_putf(&b, "\n\n%s", phrase(language, PHRASE("Or answer this mail, with one tap:")));
+        for (size_t i = 0; i < count; i++)
+                buffer_putf(&b, "\n" TEXT_F ": " TEXT_F, TEXT_ARG(replies[i].words), TEXT_ARG(replies[i].url));
         if (small_print.len > 0)
                 buffer_putf(&b, "\n\n-- \n" TEXT_F, TEXT_ARG(small_print));
         buffer_put_char(&b, '\n');
@@ -215,10 +221,13 @@ static void put_ready_replies(Buffer *b, const Delivery *d, const Wording *wordi
 {
         ReadyReply replies[READY_REPLIES_MAX];
         size_t count = delivery_ready_replies(d, wording, b->arena, replies);
+        if (count == 0)
+                return;
         put_row(b, "padding:16px 0 0 0",
                 text_from(phrase(delivery_language(d),
-                                 wording->link.data ? PHRASE("Or answer this mail, with one tap:")
-                                                    : PHRASE("After the call, answer this mail, with one tap:"))));
+                                 wording->link.data || !wording->asks_for_call
+                                         ? PHRASE("Or answer this mail, with one tap:")
+                                         : PHRASE("After the call, answer this mail, with one tap:"))));
         for (size_t i = 0; i < count; i++)
                 buffer_putf(
                         b,
@@ -257,8 +266,7 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                 buffer_put(&b, sink_mail_text(arena, d->about->digest->html));
         if (wording->link.data)
                 put_button(&b, wording);
-        if (wording->asks_for_call)
-                put_ready_replies(&b, d, wording);
+        put_ready_replies(&b, d, wording);
         if (small_print.len > 0)
                 put_row(&b, "padding:12px 0 0 0;font-size:13px;line-height:18px;opacity:0.7", small_print);
         buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</body></html>" CRLF);

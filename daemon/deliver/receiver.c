@@ -54,16 +54,12 @@ static const Receiver RECEIVERS[CHANNEL_TYPE_MAX] = {
                                     "posting_to_general_channel_denied|rate_limited|rollup_error|"
                                     "too_many_attachments",
                             .shows = "blocks of plain text, the comment as a quote" },
-        [CHANNEL_SLACK_APP] = { SLACK_LOOKS, .name = "Slack, as an app",
+        [CHANNEL_SLACK_APP] = { SLACK_LOOKS, .name = "Slack, as an app", .reply = "*<{{link}}|{{label}}>*",
                                 .button = "{\"type\":\"button\",\"text\":{\"type\":\"plain_text\",\"text\":\"{{label}}"
                                           "\"},"
                                           "\"action_id\":\"{{link}}\"}",
                                 .change = "chat.update", .receipt = "\"channel\":|\"ts\":", .yes = "{",
                                 .no = "\"ok\":false",
-                                .gone = "users_not_found|user_not_found|channel_not_found|is_archived|user_disabled",
-                                .refusals = "invalid_auth|not_authed|account_inactive|token_revoked|token_expired|"
-                                            "missing_scope|not_in_channel|message_not_found|cant_update_message|"
-                                            "invalid_blocks|msg_too_long|no_text|restricted_action",
                                 .shows = "the same in a direct message, with buttons; it says when it has been "
                                          "overtaken" },
         /* for a workflow. RichTextBlock, since a TextBlock would read Markdown */
@@ -72,6 +68,8 @@ static const Receiver RECEIVERS[CHANNEL_TYPE_MAX] = {
                             .line = RECEIVER_TEAMS_LINE,
                             .is_by_line = true,
                             .quote = RECEIVER_TEAMS_QUOTE,
+                            /* Action.OpenUrl may refuse mailto: */
+                            .reply = "{\"type\":\"TextBlock\",\"wrap\":true,\"text\":\"[{{label}}]({{link}})\"}",
                             .escape = sink_card,
                             .unit = UNIT_BYTE,
                             .title_max = 1000,
@@ -327,12 +325,25 @@ static Text replies_make(const char *template, const Delivery *d, const Wording 
         return buffer_text(&b);
 }
 
+/* How the payload names the recipient, where one webhook serves everybody. */
+static Text recipient_address(const Delivery *d, Arena *arena)
+{
+        const Channel *channel = d->about->channel;
+        const Person *reader = channel->is_shared ? NULL : d->about->reader;
+        if (reader && channel->type == CHANNEL_TEAMS)
+                return reader->email;
+        if (reader && channel->is_direct)
+                return arena_join(arena, TEXT("@"),
+                                  arena_lower(arena, reader->chat_name.len > 0 ? reader->chat_name : reader->id));
+        return d->address;
+}
+
 /* A receipt may say where it is as well: "D024BE91L 1503435956.000247". */
 static void place_put(const Delivery *d, Text *values, Arena *arena)
 {
         Text rest = d->changes.data ? d->changes : d->about->thread, to = d->about->channel->to;
         if (!to.data)
-                to = d->address;
+                to = recipient_address(d, arena);
         if (rest.len > 0 && memchr(rest.data, ' ', rest.len))
                 (void)text_split(&rest, ' ', &to);
         values[HOLE_TO] = json_inside(arena, to);

@@ -49,5 +49,7 @@ void load_outbound(struct Loader *l);
 const OAuthClient *loader_oauth(struct Loader *l, const struct Setting *group);
 /* The group's "proxy" key (a URL, a group or "none"); without it, the top-level proxy. */
 const Proxy *loader_proxy(struct Loader *l, const struct Setting *group);
-/* Checks and defaults that depend on who uses each channel. Runs after the roster is loaded. */
+/* Defaults that depend on who uses each channel. Runs after the roster is loaded. */
 void load_channel_usage(struct Loader *l);
+/* For -t: a line for each channel on which people cannot respond, or would read each other's messages. */
+void channel_warnings_write(const Config *config, Buffer *b);

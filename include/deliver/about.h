@@ -31,6 +31,7 @@ struct About {
         const Credit *credit; /* of a win; NULL: it is none */
         Text owner_name;
         Text manager_name;
+        Text handover;    /* who reassigned the case to the reader and why, as a sentence; absent: nobody */
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutList *list; /* NULL: it is none */
         AboutDigest *digest;   /* likewise */

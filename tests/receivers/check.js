@@ -50,7 +50,7 @@ const schemas = {
   slack: slack({}),
   "slack-app": slack({ channel: { pattern: "^[A-Z0-9]+$" } }),
   teams: object({
-    type: { const: "message" },
+    type: { const: "message" }, recipient: text(320),
     attachments: list(object({
       contentType: { const: "application/vnd.microsoft.card.adaptive" }, contentUrl: { const: null },
       content: object({
@@ -58,7 +58,7 @@ const schemas = {
         version: { const: "1.4" }, fallbackText: text(1000),
         body: list(object({ type: { const: "RichTextBlock" }, inlines: list(run, 1) }), 500),
         actions: list(object({ type: { const: "Action.OpenUrl" }, title: label, url }), 1) },
-        ["$schema", "type", "version", "fallbackText", "body"]) }), 1) }),
+        ["$schema", "type", "version", "fallbackText", "body"]) }), 1) }, ["type", "attachments"]),
   mattermost: object({
     text: text(16383),
     attachments: list(object({ fallback: text(1000), text: text(16383, 0), footer: text(300) },

@@ -354,7 +354,8 @@ static void a_chat_offers_mails_that_are_written_already(void **state UNUSED)
                 { CHANNEL_MATTERMOST,
                   "**[I spoke to them](mailto:loop+abc@example.com?subject=%2312&body=I%20spoke%20to%20them)**\\n" },
                 { CHANNEL_NTFY, "\"url\":\"mailto:loop+abc@example.com?subject=%2312&body=I%20spoke%20to%20them\"},{" },
-                { CHANNEL_TEAMS, NULL },
+                { CHANNEL_TEAMS,
+                  "[I spoke to them](mailto:loop+abc@example.com?subject=%2312&body=I%20spoke%20to%20them)" },
                 { CHANNEL_TELEGRAM, NULL }
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++) {
@@ -365,6 +366,23 @@ static void a_chat_offers_mails_that_are_written_already(void **state UNUSED)
                 assert_true((memmem(body.data, body.len, "mailto:", 7) != NULL) == (rows[i].first != NULL));
                 if (rows[i].first)
                         assert_non_null(strstr(body.data, rows[i].first));
+        }
+}
+
+static void with_an_inbox_every_chat_names_the_reply_address_and_no_command(void **state UNUSED)
+{
+        FOR_EACH_RECEIVER(type)
+        {
+                DeliverySample *s = sample_to(type);
+                s->about.reply_to = TEXT("loop+abc@example.com");
+                for (int is_manager = 0; is_manager < 2; is_manager++) {
+                        s->delivery.why = is_manager ? RECIPIENT_MANAGER : RECIPIENT_OWNER;
+                        s->delivery.message = is_manager ? MESSAGE_WINDOW_MISSED : MESSAGE_ALERT;
+                        Text body = receiver_body(&s->delivery, SAMPLE_NOW, arena);
+                        const char *address = type == CHANNEL_DISCORD ? "+abc\\\\@example.com" : "+abc@example.com";
+                        if (!strstr(body.data, address) || strstr(body.data, "closedloopctl"))
+                                fail_msg("%s", body.data);
+                }
         }
 }
 
@@ -571,6 +589,7 @@ int main(void)
                 TEST(the_link_stays_however_long_the_text),
                 TEST(a_chat_offers_mails_that_are_written_already),
                 TEST(a_room_gets_no_link),
+                TEST(with_an_inbox_every_chat_names_the_reply_address_and_no_command),
                 TEST(pagerduty_ends_the_incident_with_the_case),
                 TEST(ntfy_is_as_urgent_as_the_case),
                 TEST(the_url_keeps_what_it_had),
