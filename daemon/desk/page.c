@@ -399,6 +399,7 @@ void desk_mail(Ask *q, Turn *turn, WallTime now)
                 return;
         }
         json_object(&q->json, J_INTEGER("number", r < 0 ? 0 : link.case_number), J_BOOL("is_theirs", has_it),
+                    J_WORD("state", r >= 0 ? case_state_text(s.outlook.c.state) : NULL),
                     J_TEXT("customer", r >= 0 ? s.values[WORDING_CUSTOMER] : TEXT_NONE));
 }
 
