@@ -1,5 +1,6 @@
 /* reports_load.c - the groups `reports` and `pilot`, after the rules; check.c has the readers. */
 #include "config/loader.h"
+#include "config/taxonomy.h"
 
 static void value_read(Loader *l, const Setting *value)
 {
@@ -82,6 +83,7 @@ void load_reports(Loader *l)
         plan->second_score = setting_span(reports, "second_score");
         plan->is_watched = setting_flag(reports, "watched");
         wins_read(l, reports, plan);
+        load_taxonomy(l);
         confirm_read(l, setting_get(reports, "confirm"));
         if (value)
                 value_read(l, value);

@@ -14,7 +14,7 @@ static const Table *table_named(const Table *t, Text name)
 
 static bool is_change(char how)
 {
-        return how == '=' || how == '~';
+        return how == '=' || how == '~' || how == '+';
 }
 
 static bool is_named(const Column *c, char how)
@@ -28,7 +28,10 @@ static void put_columns(Buffer *b, const Table *t, char how)
         for (const Column *c = t->columns; c < t->columns + t->count; c++) {
                 if (!is_named(c, how))
                         continue;
-                buffer_putf(b, "%s%s%s", comma, how == '?' ? "?" : c->name, is_change(how) ? " = ?" : "");
+                if (how == '+')
+                        buffer_putf(b, "%s%s = %s.%s + excluded.%s", comma, c->name, t->name, c->name, c->name);
+                else
+                        buffer_putf(b, "%s%s%s", comma, how == '?' ? "?" : c->name, is_change(how) ? " = ?" : "");
                 comma = ", ";
         }
 }
@@ -38,12 +41,13 @@ Text table_statement(Arena *arena, const Table *tables, const char *sql, const T
         Buffer b = buffer_in(arena);
         for (const char *open; (open = strchr(sql, '{')) != NULL;) {
                 const char *end = strchr(open, '}');
-                char how = strchr("?=~", end[-1]) ? end[-1] : '\0';
+                char how = strchr("?=~+", end[-1]) ? end[-1] : '\0';
                 if (!*ret_table)
                         *ret_table = table_named(tables, (Text){ open + 1, (size_t)(end - open - 1) - (how != '\0') });
                 buffer_put(&b, (Text){ sql, (size_t)(open - sql) });
                 put_columns(&b, *ret_table, how);
-                *ret_how = how;
+                if (how != '+')
+                        *ret_how = how;
                 sql = end + 1;
         }
         buffer_put(&b, text_from(sql));

@@ -3,16 +3,24 @@
 #include <errno.h>
 #include <sysexits.h>
 
+#include "answers.h"
 #include "deliver/link.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
-#include "digesting.h"
+#include "report/digest.h"
 #include "templates.h"
+
+static int digest_prepare(Digesting *g)
+{
+        g->has_board = desk_has_board(turn_config(g->turn), g->digest.reader, g->now);
+        g->sees_all = desk_shows_all(turn_config(g->turn), g->digest.reader);
+        return digest_choose(g);
+}
 
 /* tapped: what its reader is about to say of it. */
 static int digest_make(Digesting *g, Rating tapped, JsonWriter *w)
 {
-        int r = digest_choose(g);
+        int r = digest_prepare(g);
         if (r < 0)
                 return r;
         json_open(w, '{');
@@ -92,7 +100,7 @@ void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
         Digesting g = { turn, q->arena, now };
         int64_t number = 0;
         bool is_of_it = false;
-        if (!digest_find(q, &g) || !store_answered(q, turn, digest_choose(&g)))
+        if (!digest_find(q, &g) || !store_answered(q, turn, digest_prepare(&g)))
                 return;
         (void)text_integer(q->operands[0], &number);
         for (size_t i = 0; i < g.won.count; i++)

@@ -6,10 +6,10 @@
 
 static const char *const KINDS[] = { [PLOT_BARS] = "bars", [PLOT_LINE] = "line", [PLOT_COLUMNS] = "columns" };
 
-/* A round number above all that is drawn. The axis always begins at 0. */
+/* A round number above all that is drawn. */
 static double top_of(const Plot *plot)
 {
-        double most = plot->centre;
+        double most = plot->quantity == QUANTITY_POINTS ? 10 : plot->centre;
         for (size_t i = 0; i < plot->count; i++)
                 if (!isnan(plot->points[i].value))
                         most = fmax(most, fmax(plot->points[i].value, plot->points[i].high));
@@ -20,14 +20,26 @@ static double top_of(const Plot *plot)
         return ceil(most / step) * step;
 }
 
+/* The axis always includes 0. */
+static double bottom_of(const Plot *plot)
+{
+        double least = 0;
+        for (size_t i = 0; i < plot->count && plot->quantity == QUANTITY_POINTS; i++)
+                least = fmin(least, fmin(plot->points[i].value, plot->points[i].low));
+        return 10 * floor(least / 10);
+}
+
 void plot_write(JsonWriter *w, const Plot *plot, const Notation *notation)
 {
         CLEANUP(arena_freep) Arena *words = arena_new(4096);
-        const double top = top_of(plot);
+        const double top = top_of(plot), bottom = bottom_of(plot);
         json_open(w, '{');
         json_members(w, J_WORD("kind", KINDS[plot->kind]), J_TEXT("title", plot->title),
                      J_TEXT("top_text", quantity_text(plot->quantity, top, notation, words)));
         json_field_number(w, "top", top);
+        json_field_number(w, "bottom", bottom);
+        json_members(w, J_TEXT("bottom_text", quantity_text(plot->quantity, bottom, notation, words)),
+                     J_BOOL("has_gaps", plot->has_gaps));
         json_field_number(w, "centre", plot->centre);
         json_field_open(w, "points", '[');
         for (size_t i = 0; i < plot->count; i++) {
@@ -65,7 +77,8 @@ static double number_at(const JsonValue *object, const char *key)
 /* Of the axis; NAN: there is none. */
 static double percent_at(const Drawing *d, const JsonValue *object, const char *key)
 {
-        const double percent = 100 * number_at(object, key) / number_at(d->plot, "top");
+        const double bottom = number_at(d->plot, "bottom");
+        const double percent = 100 * (number_at(object, key) - bottom) / (number_at(d->plot, "top") - bottom);
         return percent < 0 ? 0 : percent > 100 ? 100 : percent;
 }
 
@@ -128,7 +141,10 @@ static void course_put(const Drawing *d)
         }
         if (centre < 100)
                 stroke_put(d, "centre", 0, centre, 100, centre);
-        words_put(d, "</svg><p><span>", json_at(d->points, 0), "label", "</span>");
+        buffer_put_literal(d->b, "</svg>");
+        if (number_at(d->plot, "bottom") < 0)
+                words_put(d, "<p>", d->plot, "bottom_text", "</p>");
+        words_put(d, "<p><span>", json_at(d->points, 0), "label", "</span>");
         words_put(d, "<span>", json_at(d->points, count - 1), "label", "</span></p></div>");
 }
 
@@ -138,8 +154,10 @@ static void row_put(const Drawing *d, const JsonValue *point)
         words_put(d, "<th scope=\"row\">", point, "label", "</th>");
         if (d->kind == PLOT_BARS)
                 bar_put(d, point);
+        const bool is_gap = json_is_true(json_get(d->plot, TEXT("has_gaps"))) && number_at(point, "n") < 1;
         if (isnan(number_at(point, "value")))
-                buffer_putf(d->b, "<td class=\"n soft\">%s</td>", phrase(d->language, PHRASE("too few to say")));
+                buffer_putf(d->b, "<td class=\"n soft\">%s</td>",
+                            phrase(d->language, is_gap ? PHRASE("no data") : PHRASE("too few to say")));
         else
                 words_put(d, "<td class=\"n\">", point, "text", "</td>");
         words_put(d, "<td class=\"n soft wide\">", point, "range", "</td><td class=\"n soft\">");

@@ -26,9 +26,13 @@ int store_offset_move(Store *store, const OffsetRow *row, int64_t from)
 }
 
 STATEMENT(SQL_OFFSET_PLACE, KEYED,
-          "UPDATE kafka_offset SET next_offset = ?, generation = generation + 1, anchor_offset = -1, "
-          "anchor_at = NULL, anchor_hash = 0, log = ? WHERE topic = ? AND partition = ? AND next_offset = ? AND "
-          "generation = ?");
+          "UPDATE kafka_offset SET next_offset = ?1, generation = generation + 1, anchor_offset = -1, "
+          "anchor_at = NULL, anchor_hash = 0, log = ?2, run_from = ?1, "
+          "counted_from = CASE WHEN next_offset > run_from AND (counted_until = 0 OR run_from < counted_from) "
+          " THEN run_from ELSE counted_from END, "
+          "counted_until = CASE WHEN log <> ?2 THEN 0 WHEN next_offset > run_from AND next_offset > counted_until "
+          " THEN next_offset ELSE counted_until END "
+          "WHERE topic = ?3 AND partition = ?4 AND next_offset = ?5 AND generation = ?6");
 
 int store_offset_place(Store *store, const OffsetRow *row, int64_t next_offset, int32_t log)
 {
@@ -43,7 +47,9 @@ STATEMENT(SQL_OFFSET_ADD, KEYED,
 
 int store_offset_add(Store *store, const OffsetRow *row)
 {
-        int r = statement_change(store->db, &SQL_OFFSET_ADD, row, NULL);
+        OffsetRow first = *row;
+        first.run_from = row->next_offset;
+        int r = statement_change(store->db, &SQL_OFFSET_ADD, &first, NULL);
         if (r == 0)
                 return db_refuse(store->db, -EEXIST, "\"" TEXT_F "\" partition %d has an offset already",
                                  TEXT_ARG(row->topic), row->partition);

@@ -38,6 +38,9 @@ static int outcome_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED,
 
 static const Codec outcome_codec = { .read = outcome_read };
 
+/* ?3: whether they are wanted. */
+#define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
+#define FIRST_FIELDS "CASE WHEN NOT " IS_OFF("?3") " THEN " FIRST_RESPONSE " END"
 ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX },
          { OF(Fact, asked_at) }, { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) },
          { OF(Fact, closed_at) },
@@ -46,7 +49,8 @@ ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode
          { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
          { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, cause) },
          { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) }, { OF(Fact, worked) },
-         { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) }, { OF(Fact, confirmation) });
+         { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) }, { OF(Fact, confirmation) },
+         { AS(FIRST_FIELDS, Fact, fields) });
 
 #define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
@@ -69,30 +73,41 @@ static int fact_visit(const void *row, void *userdata)
         return walk->visit(&f, walk->userdata);
 }
 
-STATEMENT(SQL_FACTS, SCAN, FACTS_WHERE "number BETWEEN ?3 AND ?4 AND " IS_ASKED " ORDER BY number",
+STATEMENT(SQL_FACTS, SCAN, FACTS_WHERE "number BETWEEN ?4 AND ?5 AND " IS_ASKED " ORDER BY number",
           .rows = &FACT, .is_binary = true);
-STATEMENT(SQL_FACTS_WOKEN, SCAN, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4 AND " IS_ASKED,
+STATEMENT(SQL_FACTS_WOKEN, SCAN, FACTS_WHERE "is_woken = 1 AND number NOT BETWEEN ?4 AND ?5 AND " IS_ASKED,
           .rows = &FACT);
 
-int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+static int facts_visit(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit, void *userdata)
 {
         FactWalk walk = { visit, userdata };
         NumberRange range;
         int r = range_find(store, from, until, &range);
         if (r < 0)
                 return r;
-        const BoundValue *values = VALUES(V_PERIOD(from, until), V_INTEGER(range.first), V_INTEGER(range.last));
+        const BoundValue *values =
+                VALUES(V_PERIOD(from, until), V_INTEGER(with_fields), V_INTEGER(range.first), V_INTEGER(range.last));
         r = rows_visit(store->db, &SQL_FACTS, values, fact_visit, &walk);
         return r < 0 ? r : rows_visit(store->db, &SQL_FACTS_WOKEN, values, fact_visit, &walk);
+}
+
+int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        return facts_visit(store, from, until, false, visit, userdata);
+}
+
+int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        return facts_visit(store, from, until, true, visit, userdata);
 }
 
 STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED,
           .rows = &FACT);
 
-int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit, void *userdata)
 {
-        return rows_visit(store->db, &SQL_FACTS_WAITING, VALUES(V_PERIOD(from, until)), fact_visit,
-                          &(FactWalk){ visit, userdata });
+        return rows_visit(store->db, &SQL_FACTS_WAITING, VALUES(V_PERIOD(from, until), V_INTEGER(with_fields)),
+                          fact_visit, &(FactWalk){ visit, userdata });
 }
 
 STATEMENT(SQL_FACTS_FOLLOWED_UP, SCAN, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL",
@@ -100,7 +115,22 @@ STATEMENT(SQL_FACTS_FOLLOWED_UP, SCAN, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND
 
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata)
 {
-        return rows_visit(store->db, &SQL_FACTS_FOLLOWED_UP, VALUES(V_INTEGER(0), V_INTEGER(INT64_MAX)), fact_visit,
+        return rows_visit(store->db, &SQL_FACTS_FOLLOWED_UP,
+                          VALUES(V_INTEGER(0), V_INTEGER(INT64_MAX), V_INTEGER(false)), fact_visit,
+                          &(FactWalk){ visit, userdata });
+}
+
+ROW_TYPE(FACT_RESPONSE, "response", Fact, { AS("c.number", Fact, number) },
+         { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, owner) }, { OF(Fact, rep) },
+         { AS("rep_unit", Fact, unit) }, { OF(Fact, department) }, { AS("r.submitted_at", Fact, asked_at) },
+         { OF(Fact, fields) });
+STATEMENT(SQL_FACT_RESPONSES, SCAN,
+          "SELECT {response} FROM response AS r CROSS JOIN cases AS c "
+          "WHERE c.number = +r.case_number AND r.submitted_at BETWEEN ?1 AND ?2 AND " IS_FACT, .rows = &FACT_RESPONSE);
+
+int store_fact_responses(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        return rows_visit(store->db, &SQL_FACT_RESPONSES, VALUES(V_PERIOD(from, until)), fact_visit,
                           &(FactWalk){ visit, userdata });
 }
 

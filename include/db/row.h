@@ -85,7 +85,8 @@ struct Table {
         static const Table id = { name, name, sizeof(Type), id##_COLUMNS, COUNT_OF(id##_COLUMNS) }
 
 /* A statement's text, where "{cases}" stands for the columns of that table, "{cases?}" for a mark for each, "{cases=}"
- * for "column = ?, ..." of those that may change, and "{cases~}" for the same without those that seldom do.
+ * for "column = ?, ..." of those that may change, and "{cases~}" for the same without those that seldom do. In an upsert,
+ * "{score+}" adds the new values of the columns that may change to the stored ones.
  * *ret_table: that table, looked up in `tables` unless it is set already. *ret_how: the sign behind the last one. */
 Text table_statement(Arena *arena, const Table *tables, const char *sql, const Table **ret_table, char *ret_how);
 

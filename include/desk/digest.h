@@ -20,6 +20,7 @@ int digest_opened(Turn *turn, Text reader, const Text *addresses, size_t count, 
 /* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
 #define DIGEST_TEXT(begin, end)                                                                                        \
         "{?welcome}\n" begin "{welcome}" end "{/}"                                                                     \
+        "{?scores}\n" begin "{scores}" end "{/}"                                                                       \
         "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
         "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
         "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/json.h"
-#include "report/quantity.h"
+#include "stats/quantity.h"
 
 typedef struct PlotPoint {
         Text label;
@@ -23,12 +23,13 @@ typedef struct Plot {
         PlotKind kind;
         Text title; /* in the reader's language */
         Quantity quantity;
-        const PlotPoint *points; /* none below 0 */
+        const PlotPoint *points; /* none below 0, except of QUANTITY_POINTS */
         size_t count;
         double centre; /* a level line; 0: none */
+        bool has_gaps; /* a point with n = 0 has "no data" */
 } Plot;
 
-/* {"kind", "title", "top", "top_text", "centre", "points": [{"label", "value", "low", "high", "n", "is_marked", "text",
- * "range"}]} */
+/* {"kind", "title", "top", "top_text", "bottom", "bottom_text", "has_gaps",
+ * "centre", "points": [{"label", "value", "low", "high", "n", "is_marked", "text", "range"}]} */
 void plot_write(JsonWriter *w, const Plot *plot, const Notation *notation);
 void plot_put_html(Buffer *b, const JsonValue *plot, const Language *language);

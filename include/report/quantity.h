@@ -1,23 +1,4 @@
-/* quantity.h - numbers as leaders read them: "87 %", "3 h 10 min", "12 500 EUR".
- * Owns:    nothing; texts are in the arena. Pure. */
+/* quantity.h - moved to stats/. */
 #pragma once
 
-#include "core/phrase.h"
-
-typedef enum Quantity {
-        QUANTITY_COUNT,
-        QUANTITY_SHARE, /* 0 to 1 */
-        QUANTITY_SECONDS,
-        QUANTITY_SCORE,  /* any number with one decimal */
-        QUANTITY_CHANGE, /* the same with its sign */
-        QUANTITY_MONEY,
-} Quantity;
-
-typedef struct Notation {
-        const Language *language;
-        Text currency; /* config->reports.currency */
-} Notation;
-
-/* Absent for NAN. */
-Text quantity_text(Quantity quantity, double value, const Notation *notation, Arena *arena);
-Text quantity_range(Quantity quantity, double low, double high, const Notation *notation, Arena *arena);
+#include "stats/quantity.h"

@@ -14,7 +14,16 @@ typedef struct OffsetRow {
         WallTime anchor_time;
         uint64_t anchor_hash;
         int32_t log; /* see Place */
+
+        /* Kept by the store, so that moving a partition back counts no score twice. */
+        int64_t run_from;                    /* where reading began after the last move */
+        int64_t counted_from, counted_until; /* half-open: covers all that was read before that move */
 } OffsetRow;
+
+static inline bool offset_was_counted(const OffsetRow *row, int64_t offset)
+{
+        return offset >= row->counted_from && offset < row->counted_until;
+}
 
 /* Compare and swap: from the stored (next_offset = from, generation) to row->next_offset and its anchor. -ESTALE if
  * the row is not as expected. The first statements of every intake transaction. */

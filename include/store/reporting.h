@@ -30,6 +30,7 @@ typedef struct Fact {
         Span our_delay;
         Real worth, worked, score, second_score;
         Confirmation confirmation;
+        Text fields; /* only on request: those of its first response, as a JSON object */
 } Fact;
 
 typedef struct SecondScore {
@@ -46,6 +47,7 @@ typedef int (*FactVisit)(const Fact *fact, void *userdata);
 /* Those that were asked in this time, half-open; unset: no bound. In no order. */
 int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 
+int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
 /* Where it may pay to read a case of about this time: its acts of one kind, also those that were taken back; of closes only
  * those with `may_quote`. */
 typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
@@ -53,4 +55,9 @@ int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind,
 /* Those of any time about which somebody is still to be asked: see FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
 /* Those from any other time that wait for a call. */
-int store_facts_waiting(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;
+int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit,
+                        void *userdata) MUST_CHECK;
+
+/* The responses that were submitted in this time, half-open, in no order. Of the fact only number, mode, rep, unit and
+ * department are set; asked_at and fields are those of the response. */
+int store_fact_responses(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata) MUST_CHECK;

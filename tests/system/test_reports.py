@@ -60,7 +60,7 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
     figures = {one["key"]: one["figure"] for one in report["definitions"]}
     assert [figures[key]["value"] for key in ("in_time", "recovery", "second_score", "lost")] == [15 / 20, 10 / 15, 9, 5500], figures
     assert [cause["name"] for cause in report["causes"]] == ["product", "billing"]
-    assert {group["name"]: group["in_time"]["part"] for group in report["groups"]} == {"UKI": 9, "EMEA-N": None, HOSTILE: None}
+    assert {group["name"]: group["in_time"]["part"] for group in report["groups"]} == {"UKI": 9, "EMEA-N": 4, HOSTILE: None}
     assert "their next score: 8 of 10" in printed("export", "--customer", "c-1")
 
     api = System(listen, token_of("all")).ask("report?by=territory").said

@@ -242,7 +242,7 @@ def test_each_role_can_do_its_own_and_what_is_postgresqls_to_do_is_said(env: Env
 
     assert "pg_dump" in said("backup", env.folder / "backup.db")
     assert "pg_restore" in run(DAEMON, "-c", daemon.config, "--restore", env.folder / "backup.db", code=78)
-    assert "whose own tools back it up" in said("status") and "NONE YET" not in said("status")
+    assert "use its tools for backups" in said("status") and "NONE YET" not in said("status")
     server.sql("ANALYZE")
     assert "until VACUUM FULL" in said("forget", "--customer", "c-to-be-forgotten") and files_have("c-to-be-forgotten")
     run(program("pg_dump"), "--format=custom", "-d", owner, "-f", env.folder / "dump")

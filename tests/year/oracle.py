@@ -100,26 +100,14 @@ class Views:
                 **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
-        return [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
-
-    def given_away(self, f: pd.DataFrame, said: list[tuple[Json, Json]]) -> list[Any]:
-        """said: groups of reports, each with the names that its cases have. Which hidden figures are a linear combination of shown ones?
-        Not counted: a small part of a group that the reports of the whole give by themselves."""
-        def follows(x: np.ndarray, rows: list[np.ndarray]) -> bool:
-            return np.linalg.matrix_rank([x, x * 0, *rows]) == np.linalg.matrix_rank([x * 0, *rows])
-
-        found, samples = [], self.samples(f)
-        for keys in ("in_time", "in_time_own"), *((key,) for key, (how, _) in samples.items() if how in (share, mean, total)):
-            cells = [(names, key, group[key]["is_enough"],
-                      1.0 * np.all([f.index.isin(samples[key][1].index), *(f[by].fillna("~") == (name or "~") for by, name in names.items())], axis=0))
-                     for names, group in said for key in keys]
-            shown, of_whole = ([x for names, _, is_shown, x in cells if is_shown and len(names) <= most] for most in (2, 1))
-            found += [(names, key) for names, key, is_shown, x in cells if not is_shown and 0 < x.sum() < self.least(key) and follows(x, shown)
-                      and (len(names) < 2 or set(names) == {"unit", "department"} or not follows(x, of_whole))]
-            for by, key in {(by, key) for names, key, *_ in cells for by in names}:      # and the hidden ones of a table together
-                rest = sum({names[by]: x * (not is_shown) for names, each, is_shown, x in cells if list(names) == [by] and each == key}.values())
-                found += [(by, key)] if 0 < rest.sum() < self.least(key) and follows(rest, shown) else []
-        return found
+        groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
+        for key, (how, _) in self.samples(f).items():
+            shown = [each for each in groups if not np.isnan(each[key]["value"])]
+            if by == "rep" and how in (share, mean, total) and shown and sum(each[key]["n"] > 0 for each in groups) - len(shown) == 1:
+                second = min(shown, key=lambda each, key=key: each[key]["n"])
+                for hidden in (key, "kept", "lost", "cost") if key == "recovery" else (key,):
+                    second[hidden] = estimate(second[hidden]["n"])
+        return groups
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
         then = copy(self)

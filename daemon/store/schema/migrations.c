@@ -37,6 +37,12 @@ _Static_assert(MESSAGE_LIST == 25 && HOLD_STORM == 2 && HOLD_MORNING == 4 && LIS
 /* One text a version; never changed once it was released. What a store lacks is applied in one transaction.
  * They are in SQLite's words, which postgres_ddl.c translates; EITHER() is for what it cannot. */
 /* clang-format off */
+#define BUCKET(name, i) " " name "_" #i " INTEGER NOT NULL,"
+#define HISTOGRAM(name)                                                                                 \
+        BUCKET(name, 0) BUCKET(name, 1) BUCKET(name, 2) BUCKET(name, 3) BUCKET(name, 4) BUCKET(name, 5) \
+        BUCKET(name, 6) BUCKET(name, 7) BUCKET(name, 8) BUCKET(name, 9) BUCKET(name, 10)                \
+        " " name "_sum REAL NOT NULL, " name "_squares REAL NOT NULL,"
+
 const char *const schema_migrations[] = {
         /* version 1 */
         "CREATE TABLE meta (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID, STRICT;"
@@ -566,6 +572,20 @@ const char *const schema_migrations[] = {
         /* when a held case is looked at again */
         "ALTER TABLE cases ADD COLUMN recheck_at INTEGER NOT NULL DEFAULT 0;"
         "CREATE INDEX case_recheck ON cases (recheck_at) WHERE is_held = 1;"
+        /* daily score histograms, and which offsets they have counted */
+        "CREATE TABLE score ("
+        " day INTEGER NOT NULL,"
+        " source TEXT NOT NULL,"
+        " unit TEXT NOT NULL,"
+        " owner TEXT NOT NULL,"
+        " territory TEXT NOT NULL,"
+        " department TEXT NOT NULL,"
+        " responses INTEGER NOT NULL," HISTOGRAM("nps") HISTOGRAM("csat") HISTOGRAM("ces")
+        " PRIMARY KEY (day, source, unit, owner, territory, department)) WITHOUT ROWID, STRICT;"
+        "ALTER TABLE kafka_offset ADD COLUMN run_from INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE kafka_offset ADD COLUMN counted_from INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE kafka_offset ADD COLUMN counted_until INTEGER NOT NULL DEFAULT 0;"
+        "UPDATE kafka_offset SET run_from = next_offset;"
         /* one record may hold several responses */
         "ALTER TABLE response ADD COLUMN item INTEGER NOT NULL DEFAULT 0;"
         "DROP INDEX response_place;"

@@ -5,6 +5,7 @@
  * The order is that of the view. The first column is the row's number, where it has one. */
 #include "core/absence.h"
 #include "core/digest.h"
+#include "core/score.h"
 #include "core/silence.h"
 #include "store/channels.h"
 #include "store/counts.h"
@@ -367,6 +368,9 @@ static const Column KAFKA_OFFSET[] = {
           MEANS = "its hash: tells at the start whether the topic is still the same" },
         { OF(OffsetRow, log),
           MEANS = "which log of that name it is: 0, and one more each time that the topic was made anew" },
+        { OF(OffsetRow, run_from) },
+        { OF(OffsetRow, counted_from) },
+        { OF(OffsetRow, counted_until) },
 };
 
 static const Column ANONYMOUS[] = {
@@ -482,6 +486,48 @@ static const Column TALLY[] = {
         { OF(Tally, unhappy), MEANS = "how many of them asked for a call; of a unit's cause, the live cases closed with it" },
         { OF(Tally, messages), MEANS = "of an owner: alerts and reminders for them" },
         { OF(Tally, acts), MEANS = "of an owner: what they did with their cases" },
+};
+
+static int double_bind(Db *db UNUSED, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        *ret = (BoundValue){ BOUND_REAL, .real = { *(const double *)member, true } };
+        return 0;
+}
+
+static int double_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED, void *row UNUSED, void *member)
+{
+        *(double *)member = db->driver->real(cursor, column).number;
+        return 1;
+}
+
+static const Codec double_codec = { double_bind, double_read };
+
+#define BUCKET(name, kind, i) { AS(name "_" #i, ScoreCell, counts.of[kind].buckets[i]) }
+#define HISTOGRAM(name, kind)                                                                       \
+        BUCKET(name, kind, 0), BUCKET(name, kind, 1), BUCKET(name, kind, 2), BUCKET(name, kind, 3), \
+        BUCKET(name, kind, 4), BUCKET(name, kind, 5), BUCKET(name, kind, 6), BUCKET(name, kind, 7), \
+        BUCKET(name, kind, 8), BUCKET(name, kind, 9), BUCKET(name, kind, 10),                       \
+        { CODED(double_codec, name "_sum", ScoreCell, counts.of[kind].sum) },                       \
+        { CODED(double_codec, name "_squares", ScoreCell, counts.of[kind].squares) }
+#define UP_TO_6(name) name "_0 + " name "_1 + " name "_2 + " name "_3 + " name "_4 + " name "_5 + " name "_6"
+#define FROM_8(name) name "_8 + " name "_9 + " name "_10"
+
+static const Column SCORE[] = {
+        { OF(ScoreCell, day), FIXED, .sql = DATE("day"), MEANS = "day of submission, in time_zone" },
+        { OF(ScoreCell, source), OURS, FIXED, MEANS = "name of the source" },
+        { OF(ScoreCell, unit), OURS, FIXED, .sql = "nullif(unit, '')", MEANS = "unit of the owner that the routes name" },
+        { OF(ScoreCell, owner), OURS, FIXED },
+        { OF(ScoreCell, territory), OURS, FIXED, .sql = "nullif(territory, '')", MEANS = "as written in the response" },
+        { OF(ScoreCell, department), OURS, FIXED, .sql = "nullif(department, '')", MEANS = "as written in the response" },
+        { AS("responses", ScoreCell, counts.responses), MEANS = "responses with at least one score" },
+        HISTOGRAM("nps", SCORE_NPS), HISTOGRAM("csat", SCORE_CSAT), HISTOGRAM("ces", SCORE_CES),
+        { VIEW("promoters", "nps_9 + nps_10"), MEANS = "responses with an NPS score of 9 or 10" },
+        { VIEW("passives", "nps_7 + nps_8"), MEANS = "with 7 or 8" },
+        { VIEW("detractors", UP_TO_6("nps")), MEANS = "with 0 to 6" },
+        { VIEW("csat_responses", UP_TO_6("csat") " + csat_7 + " FROM_8("csat")), MEANS = "responses with a CSAT score" },
+        { VIEW("csat_satisfied", FROM_8("csat")), MEANS = "of these, those in the top quarter of the scale" },
+        { VIEW("ces_responses", UP_TO_6("ces") " + ces_7 + " FROM_8("ces")), MEANS = "responses with a CES score" },
+        { VIEW("ces_total", "ces_sum"), MEANS = "sum of their scores, each as a fraction of its scale from 0 to 1" },
 };
 
 static const Column SHIFT[] = {
@@ -615,6 +661,7 @@ const Table store_tables[] = {
         { TABLE(KAFKA_GAP, "kafka_gap", GapRow, "gap"), "v_gap",
           "one row for each run of records that were never read" },
         { TABLE(DIGEST, "digest", Digest, "digest"), "v_digest", "one row a digest; what it said is not kept" },
+        { TABLE(SCORE, "score", ScoreCell, "day of scores"), "v_score", "daily score counts over all responses; sum the rows" },
         { TABLE(GATE, "gate", GateRow, "gate") },
         { TABLE(PASSED, "passed", GateRow, "message") },
         { TABLE(SWEEP, "sweep", SweepRow, "sweep") },

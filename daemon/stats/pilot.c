@@ -1,4 +1,4 @@
-#include "report/pilot.h"
+#include "stats/pilot.h"
 
 #include <errno.h>
 #include <math.h>
@@ -340,68 +340,19 @@ int pilot_make(Store *store, const Config *config, int64_t from, int64_t until, 
 
 /* ---- beside a report -------------------------------------------------------------------------------------------- */
 
-static bool is_in_live_cell(const Pilot *p, Text unit, Gauge g)
-{
-        for (const PilotUnit *u = p->units; u < p->units + p->unit_count; u++)
-                if (text_equal(u->name, unit))
-                        return u->arm == ARM_LIVE && !u->is_left_out[g];
-        return false;
-}
-
-/* Mostly the pilot's customers are not the report's cases. Where they are nearly as many, its sum is one more to subtract. That
- * tells nothing new if the report shows each of these units, or its whole and each of the others. */
-static bool adds_to_report(const Pilot *p, Gauge g, const FigureTable *report, FigureId id, int64_t at_least)
-{
-        int64_t cases = 0;
-        bool hides_inside = false, hides_outside = !report->all.of[id].is_enough;
-        for (size_t i = 0; i < report->by[0].count; i++) {
-                const Figures *unit = &report->by[0].items[i];
-                const int64_t n = unit->of[id].estimate.n;
-                const bool is_inside = is_in_live_cell(p, unit->name, g), is_hidden = n > 0 && !unit->of[id].is_enough;
-                cases += is_inside ? n : 0;
-                hides_inside |= is_hidden && is_inside;
-                hides_outside |= is_hidden && !is_inside;
-        }
-        return llabs(cases - p->effects[g].cells[ARM_LIVE][1].n) < at_least && hides_inside && hides_outside;
-}
-
-static void effect_hide(PilotEffect *e)
-{
-        e->cells[ARM_LIVE][1].mean = NAN;
-        e->finding = e->difference.n > 0 ? FINDING_TOO_FEW : e->finding;
-        e->difference = (Estimate){ 0, NAN, NAN, NAN };
-}
-
-void pilot_beside_report(Pilot *pilot, const FigureTable *report, int64_t at_least)
-{
-        if (adds_to_report(pilot, GAUGE_IN_TIME, report, FIGURE_IN_TIME, at_least))
-                effect_hide(&pilot->effects[GAUGE_IN_TIME]);
-        if (adds_to_report(pilot, GAUGE_SECOND_SCORE, report, FIGURE_SECOND_SCORE, at_least))
-                effect_hide(&pilot->effects[GAUGE_SECOND_SCORE]);
-}
-
 /* ---- before ----------------------------------------------------------------------------------------------------- */
 
-/* The pilot shows an arm's sum, without those that it leaves out. Either sum less the units that are shown must be enough
- * customers, too. */
+/* The pilot shows an arm's sum, without those that it leaves out. */
 static void part_show(Pilot *p, Arm arm, bool is_left_out, Gauge g, int64_t at_least)
 {
-        PilotUnit *smallest = NULL;
         Moments all = { 0 };
-        int64_t hidden = 0;
         for (PilotUnit *u = p->units; u < p->units + p->unit_count; u++) {
                 const Moments m = u->sides[g][0];
                 if (u->arm != arm || u->is_left_out[g] != is_left_out)
                         continue;
                 moments_join(&all, m);
                 u->is_shown[g] = m.n >= at_least;
-                if (m.n < at_least)
-                        hidden += m.n;
-                else if (!smallest || m.n < smallest->sides[g][0].n)
-                        smallest = u;
         }
-        if (smallest && hidden > 0 && hidden < at_least)
-                smallest->is_shown[g] = false;
         if (all.n >= at_least)
                 moments_join(&p->before[g], all);
 }

@@ -1,4 +1,4 @@
-#include "report/quantity.h"
+#include "stats/quantity.h"
 
 #include <math.h>
 
@@ -48,6 +48,10 @@ Text quantity_text(Quantity quantity, double value, const Notation *notation, Ar
                 return TEXT_NONE;
         if (quantity == QUANTITY_SHARE)
                 return arena_join(arena, whole_text(100 * value, arena), TEXT(" %"));
+        if (quantity == QUANTITY_PERCENT)
+                return arena_join(arena, whole_text(value, arena), TEXT(" %"));
+        if (quantity == QUANTITY_POINTS && value >= 0.5)
+                return arena_join(arena, TEXT("+"), whole_text(value, arena));
         if (quantity == QUANTITY_SECONDS)
                 return seconds_text(value, notation->language, arena);
         if (quantity == QUANTITY_SCORE || quantity == QUANTITY_CHANGE)

@@ -1,7 +1,7 @@
 /* definitions.h - what one case adds to the figures. */
 #pragma once
 
-#include "report/figures.h"
+#include "stats/figures.h"
 
 bool fact_is_excused(const Fact *f);
 bool fact_is_delayed(const Fact *f);

@@ -3,7 +3,8 @@
 #include <stdlib.h>
 
 #include "core/outside.h"
-#include "digesting.h"
+#include "report/digest.h"
+#include "report/pilot_report.h"
 #include "turn/credit.h"
 
 enum {
@@ -35,13 +36,9 @@ Grouping digest_scope(const Config *config, Text id, Text *ret_name)
 static FigureQuery query_of(const Digesting *g)
 {
         const Text id = g->reader->id;
-        const bool has_board = desk_has_board(g->config, id, g->now);
-        FigureQuery query = {
-                .now = g->now, .zone = g->reader->zone, .sees_others = has_board, .by = { BY_CAUSE, BY_REP }
-        };
+        FigureQuery query = { .now = g->now, .zone = g->reader->zone, .by = { BY_CAUSE, BY_REP } };
         query.scope = digest_scope(g->config, id, &query.name);
-        query.others_under = has_board && !desk_shows_all(g->config, id) ? id : TEXT_NONE;
-        if (!query.scope && (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && query.others_under.data)))
+        if (!query.scope && (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && g->has_board && !g->sees_all)))
                 query.under = id;
         return query;
 }
@@ -78,8 +75,31 @@ static int tables_make(Digesting *g)
         }
         if (r >= 0 && (g->role == ROLE_DIRECTOR || g->role == ROLE_FINANCE) &&
             g->tables[0].all.of[FIGURE_KEPT].is_enough)
-                r = desk_return_words(g->turn, &g->query, &g->notation, g->arena, &g->added);
+                r = pilot_return_words(turn_store(g->turn), g->config, &g->query, &g->notation, g->arena, &g->added);
         return r;
+}
+
+static int feedback_find(Digesting *g)
+{
+        ReportRequest request = {
+                .store = turn_store(g->turn),
+                .config = g->config,
+                .arena = g->arena,
+                .now = g->now,
+                .under = g->query.under,
+                .zone = g->reader->zone,
+                .notation = g->notation,
+                .period = { g->days[1], g->days[0], g->days[2], g->days[1] },
+        };
+        const ScoreSelection own = { .scope = g->query.scope == BY_UNIT ? SCORES_BY_UNIT : SCORES_BY_DEPARTMENT,
+                                     .name = g->query.name };
+        int r = topics_rank(&request, digest_covers, g, &g->topics);
+        if (r >= 0)
+                r = scores_line(&request, &own, &g->scores);
+        if (r < 0 || (!own.name.data && !request.under.data))
+                return r;
+        request.under = TEXT_NONE;
+        return scores_line(&request, &(ScoreSelection){ 0 }, &g->company_scores);
 }
 
 /* ---- customers -------------------------------------------------------------------------------------------------- */
@@ -289,7 +309,9 @@ int digest_choose(Digesting *g)
         g->promise.due_at = g->now;
         int r = tables_make(g);
         if (r >= 0)
-                r = store_facts_waiting(store, g->now, g->now, call_offer, g);
+                r = feedback_find(g);
+        if (r >= 0)
+                r = store_facts_waiting(store, g->now, g->now, false, call_offer, g);
         if (r >= 0)
                 r = store_facts_followed_up(store, commitments_offer, g);
         return r < 0 ? r : customers_find(g);

@@ -5,8 +5,9 @@
 #include "core/grapheme.h"
 #include "core/sink.h"
 #include "deliver/link.h"
-#include "digesting.h"
-#include "report/shifts.h"
+#include "report/digest.h"
+#include "report/summary.h"
+#include "stats/shifts.h"
 #include "turn/credit.h"
 
 enum {
@@ -66,7 +67,7 @@ static Text url_of(const Digesting *g, const char *page, Text query)
 static Text leaders_url(const Digesting *g, const char *page, Text query)
 {
         const int64_t days = g->days[1] * LINK_DAYS + g->days[0] - g->days[1];
-        return desk_has_board(g->config, g->reader->id, g->now) ? url_with(g, page, days, query) : TEXT_NONE;
+        return g->has_board ? url_with(g, page, days, query) : TEXT_NONE;
 }
 
 /* ---- numbers ---------------------------------------------------------------------------------------------------- */
@@ -80,11 +81,12 @@ static Text figure_text(const Digesting *g, const Figures *figures, FigureId id)
         return text.data ? text : say(g, PHRASE("most were not reached"));
 }
 
+static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figure%"), PHRASE("month before: %figure%"),
+                                                     PHRASE("year before: %figure%") };
+
 static void number_write(const Digesting *g, const char *key, Text name, Text text, Text before, bool is_number)
 {
-        static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figure%"),
-                                                             PHRASE("month before: %figure%"),
-                                                             PHRASE("year before: %figure%") };
+
         const bool has_before = g->digest.kind != DIGEST_FIRST || g->tables[1].all.cases > 0;
         json_object(
                 g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text), J_BOOL("is_number", is_number),
@@ -102,9 +104,9 @@ static FigureGroups causes_of(const Digesting *g)
         return causes;
 }
 
-static Text cause_text(const Digesting *g, const Figures *cause)
+static Text cause_text(const Digesting *g, Text cause)
 {
-        return name_text(g, cause->name);
+        return name_text(g, cause_label(g->config, cause, g->notation.language));
 }
 
 static void cause_number_write(const Digesting *g, const Figures *cause)
@@ -114,7 +116,7 @@ static void cause_number_write(const Digesting *g, const Figures *cause)
         for (size_t i = 0; i < before.count; i++)
                 if (text_equal(before.items[i].name, cause->name))
                         cases = before.items[i].cases;
-        number_write(g, "cause", say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause) }),
+        number_write(g, "cause", say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause->name) }),
                      count_text(g, cause->cases), count_text(g, cases), true);
 }
 
@@ -165,7 +167,7 @@ static void bars_write(const Digesting *g)
                         say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Reached in time")));
         json_field_open(g->json, "bars", '[');
         for (size_t i = 0; is_of_causes && i < MIN_OF(causes.count, (size_t)BARS_MAX); i++)
-                bar_write(g, cause_text(g, &causes.items[i]), &causes.items[i], FIGURE_COST,
+                bar_write(g, cause_text(g, causes.items[i].name), &causes.items[i], FIGURE_COST,
                           fmax(1, causes.items[0].of[FIGURE_COST].estimate.value));
         for (int i = DIGEST_PERIODS - 1; has_course && i >= 0; i--)
                 bar_write(g,
@@ -191,13 +193,32 @@ static int customer_text(const Digesting *g, const Voice *v, Text *ret)
         return 0;
 }
 
+/* When the first customer's words cannot be quoted. */
+static bool leads_with_topic(const Digesting *g)
+{
+        const Voice *first = g->unhappy.count > 0 ? g->unhappy.items : g->won.items;
+        return g->topics.count > 0 && g->topics.items[0].count > 0 && !(first->may_quote && first->words.data);
+}
+
+static void topic_write(const Digesting *g)
+{
+        const TopicCount *top = g->topics.items;
+        const Text label = name_text(g, topic_label(top->topic, g->notation.language));
+        const Text share = say_with(g, PHRASE("Comments about it: %n% of %all%"), { "n", count_text(g, top->count) },
+                                    { "all", count_text(g, g->topics.comments) });
+        const Text before = say_with(g, BEFORE[g->digest.kind], { "figure", count_text(g, top->previous) });
+        json_object(g->json, J_TEXT("topic", top->topic->name),
+                    J_TEXT("words", say_with(g, PHRASE("Top topic: %topic%"), { "topic", label })),
+                    J_TEXT("who", both(g, share, "; ", before)));
+}
+
 /* A mask knows only the names that came with the answer, and a mail cannot be taken back: masked words are for the page. */
 static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
 {
         Text who = TEXT_NONE;
         int r = customer_text(g, v, &who);
         who = both(g, say_with(g, sentence, { "customer", who }), " ",
-                   v->may_quote ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
+                   v->may_quote || leads_with_topic(g) ? TEXT_NONE : say(g, PHRASE("No consent to be quoted.")));
         if (v->second_score.is_known && v->may_quote)
                 who = both(g, who, " ",
                            say_with(g, PHRASE("Their next score: %score% of 10."),
@@ -211,6 +232,8 @@ static int voice_write(const Digesting *g, const Voice *v, const char *sentence)
 static int voices_write(const Digesting *g)
 {
         json_field_open(g->json, "voices", '[');
+        if (leads_with_topic(g))
+                topic_write(g);
         int r = g->unhappy.count > 0 ? voice_write(g, g->unhappy.items, PHRASE("Unhappy: %customer%.")) : 0;
         if (r >= 0 && g->won.count > 0)
                 r = voice_write(g, &g->won.items[g->won.items[1].may_quote && g->won.items[1].words.data],
@@ -274,8 +297,8 @@ static int story_write(const Digesting *g, const Voice *v)
                          { "who", caller.data ? caller : say(g, PHRASE("A colleague")) },
                          { "time", quantity_text(QUANTITY_SECONDS, waited, &g->notation, g->arena) },
                          { "end", day_text(g, v->closed_at) });
-        const Text cause =
-                v->cause.data ? say_with(g, PHRASE("Cause: %cause%."), { "cause", name_text(g, v->cause) }) : TEXT_NONE;
+        const Text cause = v->cause.data ? say_with(g, PHRASE("Cause: %cause%."), { "cause", cause_text(g, v->cause) })
+                                         : TEXT_NONE;
         const Text note =
                 both(g, cause, " ",
                      v->ending.data ? say_with(g, PHRASE("Our note: %note%"), { "note", v->ending }) : TEXT_NONE);
@@ -303,7 +326,7 @@ static Text cause_question(const Digesting *g)
                 is_costliest
                         ? PHRASE("The costliest cause is %cause%: %n% cases, %cost% lost or at risk. Who takes it on?")
                         : PHRASE("The most frequent cause is %cause%: %n% cases. Who takes it on?"),
-                { "cause", cause_text(g, cause) }, { "n", count_text(g, cause->cases) },
+                { "cause", cause_text(g, cause->name) }, { "n", count_text(g, cause->cases) },
                 { "cost", figure_text(g, cause, FIGURE_COST) });
 }
 
@@ -368,7 +391,7 @@ static int variation_write(const Digesting *g)
         const Text *units =
                 g->query.scope ? &g->query.name : units_under(g->config, g->query.under, g->now, g->arena, &count);
         for (size_t i = 0; i < g->config->cause_count && count <= UNITS_MAX; i++) {
-                const Text cause = g->config->causes[i], said = name_text(g, cause);
+                const Text cause = g->config->causes[i], said = cause_text(g, cause);
                 Variation most = VARIATION_UNKNOWN, found;
                 for (size_t j = 0; j < count; j++) {
                         int r = series_variation(turn_store(g->turn), g->config, (ChartSeries){ units[j], cause },
@@ -482,6 +505,20 @@ static Text aside_text(const Digesting *g, const Figures *all)
         return both(g, both(g, g->added, " ", untold), " ", delayed);
 }
 
+/* "NPS +20, CSAT 81 % (n = 60; week before: NPS +15, CSAT 80 %) - Whole company: NPS +31, CSAT 84 %" */
+static Text scores_text(const Digesting *g)
+{
+        const ScoreLine *own = &g->scores;
+        const Text all = g->company_scores.current;
+        const Text company = all.data ? both(g, say(g, PHRASE("Whole company")), ": ", all) : TEXT_NONE;
+        if (!own->current.data)
+                return company;
+        const Text before =
+                own->previous.data ? say_with(g, BEFORE[g->digest.kind], { "figure", own->previous }) : TEXT_NONE;
+        const Text details = both(g, count_text(g, own->responses), "; ", before);
+        return both(g, arena_join(g->arena, own->current, TEXT(" (n = "), details, TEXT(")")), " \u00b7 ", company);
+}
+
 static void head_write(const Digesting *g)
 {
         static const char *const TITLES[DIGEST_KIND_MAX] = { PHRASE("Unhappy customers: the week to %day%"),
@@ -507,7 +544,7 @@ static void head_write(const Digesting *g)
                                               { "day", day_text(g, wall_sub(g->query.until, SPAN_SECOND)) })),
                      J_TEXT("scope", both(g, whose, " \u00b7 ", cases)),
                      J_TEXT("welcome", is_first ? both(g, say(g, WELCOME[0]), " ", say(g, WELCOME[1])) : TEXT_NONE),
-                     J_TEXT("aside", aside_text(g, all)));
+                     J_TEXT("scores", scores_text(g)), J_TEXT("aside", aside_text(g, all)));
 }
 
 static void link_write(const Digesting *g, const char *name, Text query)
@@ -518,7 +555,7 @@ static void link_write(const Digesting *g, const char *name, Text query)
 static void links_write(const Digesting *g)
 {
         const Text query = both(g, TEXT("?period=digest"), "",
-                                g->query.others_under.data ? TEXT_NONE : sheet_scope(&g->query, g->arena));
+                                g->has_board && !g->sees_all ? TEXT_NONE : summary_scope_query(&g->query, g->arena));
         json_members(g->json, J_TEXT("link", url_of(g, "/digest/", TEXT(""))),
                      J_TEXT("report", leaders_url(g, "/report/", query)),
                      J_TEXT("small_print", say(g, PHRASE("The links open your own pages: do not forward them."))));

@@ -1,8 +1,10 @@
-/* digesting.h - one digest while it is made: digest_choice.c finds its figures and cases, digest_words.c says them. */
+/* digest.h - one digest while it is made: digest_choice.c finds its figures and cases, digest_words.c says them. */
 #pragma once
 
-#include "answers.h"
-#include "report/figures.h"
+#include "report/scores.h"
+#include "report/topics.h"
+#include "stats/figures.h"
+#include "turn/turn.h"
 #include "turn/number_set.h"
 
 enum {
@@ -47,6 +49,7 @@ typedef struct Digesting {
         WallTime now;
         Digest digest;
         WallTime links_until; /* unset: it has no links */
+        bool has_board, sees_all; /* the reader may open the reports; of the whole company */
 
         /* by digest_choose() */
         const Config *config;
@@ -55,10 +58,12 @@ typedef struct Digesting {
         FigureQuery query;
         int64_t days[DIGEST_PERIODS + 1]; /* its end, its first day, the first day of the period before, ... */
         FigureTable tables[DIGEST_PERIODS];
+        ScoreLine scores, company_scores; /* the latter only beside a narrower scope */
+        TopicRanking topics;
         Voices won, unhappy; /* who may be quoted first, then by weight */
         NameList callers;    /* ids, of all that were won back; only for a manager */
         NumberSet consents, wins; /* cases; only while it is chosen */
-        Text added;          /* desk_return_words(), where it shows what was kept */
+        Text added;          /* pilot_return_words(), where it shows what was kept */
         RuleCount *rules;    /* as the configuration has them */
         struct {
                 int64_t number; /* of the case; 0: nothing is overdue */
@@ -70,6 +75,7 @@ typedef struct Digesting {
         JsonWriter *json; /* by digest_write() */
 } Digesting;
 
+Grouping digest_scope(const Config *config, Text id, Text *ret_name); /* the unit or department that is theirs, if any */
 int digest_choose(Digesting *g) MUST_CHECK; /* -ENOENT: there is no such person */
 bool digest_covers(const Fact *f, const void *digesting); /* is this one of the cases that it is about? */
 int digest_write(Digesting *g, JsonWriter *w) MUST_CHECK; /* members of an open object */

@@ -9,7 +9,6 @@
 #include "base/memory.h"
 #include "core/tally.h"
 #include "definitions.h"
-#include "report/audit.h"
 
 enum {
         GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */
@@ -19,8 +18,7 @@ enum {
 
 typedef struct GroupName {
         Text text;
-        uint64_t key;  /* a hash of it and its grouping, which stands for it */
-        uint32_t cell; /* in the audit */
+        uint64_t key; /* its hash */
 } GroupName;
 
 /* Of a grouping. The first is the nameless one. */
@@ -57,8 +55,7 @@ typedef struct Counting {
         uint16_t numbers[BY_MAX]; /* of the names of the case at hand */
         WallTime day, next_day;   /* of that case */
         uint16_t scope;           /* the number of its name */
-        Audit *audit;
-        bool lumps_the_rest; /* all that is not asked for is one slice; always, without a scope */
+        Arena *parsed;            /* the response fields of the case at hand */
         WaitSamples waits[CLOCKS];
         int64_t waiting_seen;
         size_t steps; /* since it has given way */
@@ -68,8 +65,8 @@ typedef struct Counting {
         } people[SLOTS]; /* what the roster has said */
 } Counting;
 
-static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit", "department", "territory", "rule",
-                                                    "source",  "cause", "week", "month",      "year" };
+static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",  "department", "territory", "rule",
+                                                    "source",  "cause", "field", "week",       "month",     "year" };
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
@@ -85,18 +82,11 @@ static void steps_count(Counting *k, size_t steps)
 
 /* ---- groups ----------------------------------------------------------------------------------------------------- */
 
-static uint64_t key_mix(uint64_t x)
-{
-        x = (x ^ x >> 32) * UINT64_C(0xd6e8feb86659fd93);
-        return x ^ x >> 32;
-}
-
 static uint16_t name_add(Counting *k, Grouping by, Text text, uint64_t key)
 {
         GroupNames *set = &k->names[by];
         set->items = arena_grow(k->arena, set->items, set->count, &set->capacity, sizeof(GroupName));
-        set->items[set->count] =
-                (GroupName){ arena_text(k->arena, text), key, audit_cell(k->audit, key, TIER_GROUP, (int)by) };
+        set->items[set->count] = (GroupName){ arena_text(k->arena, text), key };
         return (uint16_t)set->count++;
 }
 
@@ -104,12 +94,12 @@ static uint16_t name_number(Counting *k, Grouping by, Text text)
 {
         GroupNames *set = &k->names[by];
         if (set->count == 0)
-                (void)name_add(k, by, TEXT_NONE, key_mix(text_hash(TEXT_NONE) + by));
+                (void)name_add(k, by, TEXT_NONE, 0);
         if (text.len == 0)
                 return 0;
         if (text.len > TALLY_NAME_BYTES_MAX)
                 text = text_cut(text, TALLY_NAME_BYTES_MAX);
-        const uint64_t key = key_mix(text_hash(text) + by);
+        const uint64_t key = text_hash(text);
         size_t slot = key % SLOTS;
         while (set->slots[slot] != 0 && set->items[set->slots[slot]].key != key)
                 slot = (slot + 1) % SLOTS;
@@ -132,6 +122,34 @@ static void day_name(Counting *k, WallTime at)
         }
 }
 
+static Text scalar_text(const JsonValue *value, Arena *arena)
+{
+        double number;
+        if (json_type(value) == JSON_BOOL)
+                return json_is_true(value) ? TEXT("yes") : TEXT("no");
+        if (json_number(value, &number))
+                return number_written(number, arena);
+        return text_is(json_text(value), WORDS_ERASED) ? TEXT_NONE : json_text(value);
+}
+
+/* The value of the field that the query groups by. A list counts as the combination of its items. */
+static Text field_text(Counting *k, const Fact *f)
+{
+        const JsonValue *fields;
+        arena_reset(k->parsed);
+        if (!f->fields.data || json_read_in(k->parsed, f->fields, &fields) != JSON_FAULT_NONE)
+                return TEXT_NONE;
+        const JsonValue *value = json_get(fields, k->query->field);
+        if (json_type(value) != JSON_ARRAY)
+                return scalar_text(value, k->parsed);
+        Buffer b = buffer_in(k->parsed);
+        for (JsonWalk walk = json_walk(value); json_next(&walk);) {
+                buffer_put(&b, b.len > 0 ? TEXT(", ") : TEXT_NONE);
+                buffer_put(&b, json_text(walk.value));
+        }
+        return buffer_text(&b);
+}
+
 /* Returns whether the case is in the scope. */
 static bool case_name(Counting *k, const Fact *f)
 {
@@ -139,14 +157,11 @@ static bool case_name(Counting *k, const Fact *f)
         for (Grouping by = BY_REP; by < BY_CAUSE; by++)
                 k->numbers[by] = name_number(k, by, *texts[by]);
         k->numbers[BY_CAUSE] = name_number(k, BY_CAUSE, config_cause(k->config, f->cause));
+        if (k->query->field.data)
+                k->numbers[BY_FIELD] = name_number(k, BY_FIELD, field_text(k, f));
         if (wall_before(f->asked_at, k->day) || !wall_before(f->asked_at, k->next_day))
                 day_name(k, f->asked_at);
         return k->numbers[k->query->scope] == k->scope;
-}
-
-static const GroupName *name_of(const Counting *k, Grouping by)
-{
-        return &k->names[by].items[k->numbers[by]];
 }
 
 /* Of the case at hand, in the i-th grouping that is asked for. */
@@ -179,114 +194,51 @@ static bool is_under(Counting *k, Text manager, Text id)
 
 /* ---- too few to say --------------------------------------------------------------------------------------------- */
 
-/* Whatever is asked for, the audit hears of all that can be asked next about the same days: so all reports hide the same.
- * A figure has the last of these measures that is not behind it. Medians have none: they do not add up. */
-static const FigureId MEASURES[AUDIT_MEASURES] = { FIGURE_IN_TIME,      FIGURE_IN_TIME_OWN,  FIGURE_RECOVERY,
-                                                   FIGURE_SECOND_SCORE, FIGURE_SCORE_CHANGE, FIGURE_KEPT,
-                                                   FIGURE_CONFIRMED };
-_Static_assert(BY_MAX < (int)AUDIT_TABLES, "each grouping is a table, and so are units by departments");
-enum {
-        KEY_OF_ALL = 1,
-        KEY_OF_THE_ASKED, /* these two are names: of what is asked for, where it has no other, and of all else */
-        KEY_OF_THE_REST
-};
-
-/* Is it about something else than the whole that its reader has? */
-static bool has_slice(const FigureQuery *q)
-{
-        return q->scope || (q->sees_others && !text_equal(q->under, q->others_under));
-}
-
-/* Of the cases that have both. */
-static uint64_t keys_cross(uint64_t one, uint64_t another)
-{
-        return key_mix(3 * one + another);
-}
-
-/* Then all is counted again, with the other groups of the scope's kind as one. */
-static bool is_too_much(const Counting *k)
-{
-        return !k->lumps_the_rest && audit_has_given_up(k->audit);
-}
-
-/* Units and departments get digests, so what one has without the other is looked after always. */
-static size_t cells_of_whole(Counting *k, uint32_t ret[static BY_MAX + 1])
-{
-        ret[BY_NOTHING] = audit_cell(k->audit, KEY_OF_ALL, TIER_WHOLE, BY_NOTHING);
-        for (Grouping by = BY_REP; by < BY_MAX; by++)
-                ret[by] = name_of(k, by)->cell;
-        ret[BY_MAX] = audit_cell(k->audit, keys_cross(name_of(k, BY_UNIT)->key, name_of(k, BY_DEPARTMENT)->key) + 1,
-                                 TIER_CROSSED, BY_MAX);
-        return BY_MAX + 1;
-}
-
-static uint64_t slice_key(const Counting *k, bool is_asked_for)
-{
-        const Grouping scope = k->query->scope;
-        if (is_asked_for)
-                return scope ? k->names[scope].items[k->scope].key : KEY_OF_THE_ASKED;
-        return k->lumps_the_rest ? KEY_OF_THE_REST : name_of(k, scope)->key;
-}
-
-/* Crossed with itself, a slice is all of it. */
-static size_t cells_of_slice(Counting *k, uint64_t slice, uint32_t ret[static BY_MAX])
-{
-        size_t count = 0;
-        ret[count++] = audit_cell(k->audit, keys_cross(slice, slice), TIER_EXTRA, BY_NOTHING);
-        for (Grouping by = BY_REP; by < BY_MAX; by++)
-                if (by != k->query->scope)
-                        ret[count++] =
-                                audit_cell(k->audit, keys_cross(slice, name_of(k, by)->key), TIER_EXTRA, (int)by);
-        return count;
-}
-
-static int case_audit(Counting *k, const double *values, bool is_in_whole, bool is_asked_for)
-{
-        uint32_t cells[2 * BY_MAX + 1];
-        size_t count = is_in_whole ? cells_of_whole(k, cells) : 0;
-        if (has_slice(k->query))
-                count += cells_of_slice(k, slice_key(k, is_asked_for), cells + count);
-        for (int i = !isnan(values[FIGURE_IN_TIME_OWN]); i < AUDIT_MEASURES; i++)
-                if (!isnan(values[MEASURES[i]]))
-                        audit_case_add(k->audit, i, cells, count);
-        return is_too_much(k) ? -ERESTART : 0;
-}
-
 static int64_t at_least_of(const Counting *k, FigureId id)
 {
         return MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
 }
 
-static void group_hide(Counting *k, Figures *group, uint64_t key)
+/* What was kept and lost says how the closed cases have ended, however many others are open. */
+static void outcomes_hide(Figures *group)
 {
-        int measure = -1;
-        for (FigureId id = 0; id < FIGURE_MAX; id++) {
-                measure += id == MEASURES[measure + 1];
-                const bool is_safe = FIGURE_KINDS[id].quantity == QUANTITY_SECONDS ||
-                                     (key == KEY_OF_ALL && id != FIGURE_IN_TIME_OWN) ||
-                                     audit_shows(k->audit, measure, key);
-                group->of[id].is_enough = is_safe && group->of[id].moments.n >= at_least_of(k, id);
-        }
-        /* What was kept and lost says how the closed cases have ended, however many others are open. */
         const Figure *ended = &group->of[FIGURE_RECOVERY];
         if (ended->moments.n > 0 && !ended->is_enough)
                 group->of[FIGURE_KEPT].is_enough = group->of[FIGURE_LOST].is_enough = group->of[FIGURE_COST].is_enough =
                         false;
 }
 
-static int figures_hide(Counting *k)
+static void group_hide(const Counting *k, Figures *group)
 {
-        const uint64_t slice = has_slice(k->query) ? slice_key(k, true) : 0;
-        for (int i = 0; i < AUDIT_MEASURES; i++)
-                if (MEASURES[i] != FIGURE_IN_TIME_OWN)
-                        audit_decide(k->audit, i, MEASURES[i] == FIGURE_IN_TIME, at_least_of(k, MEASURES[i]));
-        group_hide(k, &k->all, slice ? keys_cross(slice, slice) : KEY_OF_ALL);
-        for (size_t i = 0; i < GROUPINGS_MAX; i++)
-                for (size_t j = 0; j < k->by[i].count; j++) {
-                        const uint64_t key = k->names[k->query->by[i]].items[j].key;
-                        group_hide(k, &k->by[i].items[j], slice ? keys_cross(slice, key) : key);
-                }
-        return is_too_much(k) ? -ERESTART : 0;
+        for (FigureId id = 0; id < FIGURE_MAX; id++)
+                group->of[id].is_enough = group->of[id].moments.n >= at_least_of(k, id);
+        outcomes_hide(group);
+}
+
+/* If exactly one person's figure is hidden, the total minus the others would give it: hide the smallest other row too. */
+static void second_row_hide(FigureGroups people, FigureId id)
+{
+        Figures *smallest = NULL;
+        size_t hidden = 0;
+        for (Figures *row = people.items; row < people.items + people.count; row++) {
+                const Figure *f = &row->of[id];
+                hidden += !f->is_enough && f->moments.n > 0;
+                if (f->is_enough && (!smallest || f->moments.n < smallest->of[id].moments.n))
+                        smallest = row;
+        }
+        if (hidden == 1 && smallest) {
+                smallest->of[id].is_enough = false;
+                outcomes_hide(smallest);
+        }
+}
+
+static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
+{
+        for (size_t i = 0; i < groups.count; i++)
+                group_hide(k, &groups.items[i]);
+        for (FigureId id = 0; by == BY_REP && id < FIGURE_MAX; id++)
+                if (FIGURE_KINDS[id].quantity != QUANTITY_SECONDS) /* medians cannot be subtracted */
+                        second_row_hide(groups, id);
 }
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
@@ -338,7 +290,6 @@ static void figures_add(Figures *to, const Contribution *c)
         to->sampled += c->is_sampled;
         to->excused += c->is_excused;
         to->delayed += c->is_delayed;
-#pragma GCC unroll 16
         for (int id = 0; id < FIGURE_MAX; id++)
                 moments_join(&to->of[id].moments, c->moments[id]);
 }
@@ -398,22 +349,16 @@ static int fact_count(const Fact *f, void *userdata)
         Fact earlier;
         WaitSample sample = { 0 };
         int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
-        const bool is_theirs = is_under(k, q->under, f->rep),
-                   is_in_whole = has_slice(q) ? q->sees_others && is_under(k, q->others_under, f->rep) : is_theirs;
-        if (!is_theirs && !is_in_whole)
+        if (!is_under(k, q->under, f->rep) || !case_name(k, f))
                 return r;
-        const bool is_asked_for = case_name(k, f) && is_theirs;
         if (!fact_was_promised(f)) {
-                k->all.untold += is_asked_for;
+                k->all.untold++;
                 return r;
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
         contribution_find(f, then, &c);
-        if (r >= 0 && (is_asked_for || is_in_whole))
-                r = case_audit(k, c.values, is_in_whole, is_asked_for);
-        if (!is_asked_for)
-                return r;
+
         figures_add(&k->all, &c);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
                 sample.groups[i] = k->numbers[q->by[i]];
@@ -539,7 +484,7 @@ static int cost_order(const void *a, const void *b)
         return x->cases != y->cases ? (y->cases > x->cases ? 1 : -1) : name_order(a, b);
 }
 
-static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
+static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping by, Arena *arena)
 {
         FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
         for (size_t i = 0; i < set->count; i++) {
@@ -548,7 +493,10 @@ static FigureGroups groups_take(const GroupSet *set, Grouping by, Arena *arena)
                 groups.items[groups.count] = set->items[i];
                 groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
         }
-        qsort(groups.items, groups.count, sizeof(Figures), by == BY_CAUSE ? cost_order : name_order);
+        qsort(groups.items, groups.count, sizeof(Figures), name_order);
+        groups_hide(k, groups, by);
+        if (by == BY_CAUSE)
+                qsort(groups.items, groups.count, sizeof(Figures), cost_order);
         return groups;
 }
 
@@ -557,10 +505,11 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
-        *ret = (FigureTable){ .all = k->all, .is_unchecked = audit_has_given_up(k->audit) };
+        group_hide(k, &k->all);
+        *ret = (FigureTable){ .all = k->all };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
-                ret->by[i] = groups_take(&k->by[i], k->query->by[i], arena);
+                ret->by[i] = groups_take(k, &k->by[i], k->query->by[i], arena);
         }
 }
 
@@ -571,7 +520,8 @@ static int others_count(Store *store, Counting *k)
         int r = store_counts(store, k->query->now, &counts);
         return r < 0 || counts.cases[CASE_OPEN] == k->waiting_seen
                        ? r
-                       : store_facts_waiting(store, k->query->from, k->query->until, waiting_count, k);
+                       : store_facts_waiting(store, k->query->from, k->query->until, k->query->field.data != NULL,
+                                             waiting_count, k);
 }
 
 FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
@@ -585,31 +535,23 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until)
         return query;
 }
 
-static int table_count(Store *store, const Config *config, const FigureQuery *query, bool lumps_the_rest, Arena *arena,
-                       FigureTable *ret)
+int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
+        CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
         Counting *k = arena_new_of(scratch, Counting);
         k->config = config;
         k->query = query;
         k->arena = scratch;
-        k->lumps_the_rest = lumps_the_rest;
-        k->audit = audit_new(scratch, lumps_the_rest ? (size_t)memory_share(4, 8 << 20, 256 << 20) : 8 << 20);
+        k->parsed = parsed;
         k->scope = query->scope ? name_number(k, query->scope, query->name) : 0;
-        int r = store_facts(store, query->from, query->until, fact_count, k);
+        int r = (query->field.data ? store_facts_with_fields : store_facts)(store, query->from, query->until,
+                                                                            fact_count, k);
         if (r >= 0 && query->with_all_waiting)
                 r = others_count(store, k);
-        if (r >= 0)
-                r = figures_hide(k);
         if (r >= 0)
                 table_make(k, arena, ret);
         for (int i = 0; i < CLOCKS; i++)
                 waits_free(&k->waits[i]);
         return MIN_OF(r, 0);
-}
-
-int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena, FigureTable *ret)
-{
-        const int r = table_count(store, config, query, !query->scope, arena, ret);
-        return r == -ERESTART ? table_count(store, config, query, true, arena, ret) : r;
 }

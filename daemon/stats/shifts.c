@@ -1,4 +1,4 @@
-#include "report/shifts.h"
+#include "stats/shifts.h"
 
 #include <math.h>
 #include <stdlib.h>

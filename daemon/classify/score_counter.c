@@ -1,0 +1,171 @@
+#include "classify/score_counter.h"
+
+#include <stdlib.h>
+
+#include "core/measure.h"
+#include "core/tally.h"
+
+enum {
+        CELLS_MAX = 4096,
+        RECENT_SLOTS = 2 * SCORE_RECENT_IDS,
+        KIND_BITS = (1 << SCORE_KIND_MAX) - 1,
+};
+
+_Static_assert(FIELD_NPS + SCORE_CSAT == FIELD_CSAT && FIELD_NPS + SCORE_CES == FIELD_CES, "same order");
+
+typedef struct CellEntry CellEntry;
+struct CellEntry {
+        CellEntry *in_bucket, *older;
+        uint64_t hash;
+        ScoreCell cell;
+};
+
+struct ScoreCounter {
+        Arena *memory; /* of the cells */
+        CellEntry *buckets[CELLS_MAX], *newest;
+        size_t count;
+        /* Hashes of ids, whose low bits say which scores were counted. When the current table is half full, it replaces the
+ * other one. */
+        uint64_t recent[2][RECENT_SLOTS];
+        size_t current, recent_count;
+};
+
+ScoreCounter *score_counter_new(void)
+{
+        ScoreCounter *counter = calloc(1, sizeof(*counter));
+        must(counter);
+        counter->memory = arena_new(16384);
+        return counter;
+}
+
+ScoreCounter *score_counter_free(ScoreCounter *counter)
+{
+        if (counter)
+                (void)arena_free(counter->memory);
+        free(counter);
+        return NULL;
+}
+
+static uint64_t hash_with(uint64_t hash, Text text)
+{
+        hash = (hash ^ text_hash(text)) * UINT64_C(0xd6e8feb86659fd93);
+        return hash ^ hash >> 32;
+}
+
+static uint64_t *recent_slot(uint64_t table[static RECENT_SLOTS], uint64_t hash)
+{
+        size_t i = hash % RECENT_SLOTS;
+        while (table[i] != 0 && (table[i] ^ hash) > KIND_BITS)
+                i = (i + 1) % RECENT_SLOTS;
+        return &table[i];
+}
+
+/* Records that these kinds of score are counted for the response, and returns those that were before. */
+static unsigned recent_note(ScoreCounter *counter, uint64_t hash, unsigned kinds)
+{
+        if (counter->recent_count == SCORE_RECENT_IDS) {
+                counter->current ^= 1;
+                counter->recent_count = 0;
+                memset(counter->recent[counter->current], 0, sizeof(counter->recent[0]));
+        }
+        uint64_t *slot = recent_slot(counter->recent[counter->current], hash);
+        const unsigned before = (*slot ? *slot : *recent_slot(counter->recent[counter->current ^ 1], hash)) & KIND_BITS;
+        counter->recent_count += *slot == 0;
+        *slot = (hash & ~(uint64_t)KIND_BITS) | before | kinds;
+        return before;
+}
+
+static Text name_of(Text text)
+{
+        return text.len == 0 ? TEXT("") : text.len > TALLY_NAME_BYTES_MAX ? text_cut(text, TALLY_NAME_BYTES_MAX) : text;
+}
+
+/* Histograms outlive erasure, so a field that is erased with its customer is left out. */
+static Text field_name(Response *r, FieldId field)
+{
+        return name_of(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
+}
+
+static void names_copy(ScoreCell *cell, Arena *arena)
+{
+        Text *const names[] = { &cell->source, &cell->unit, &cell->owner, &cell->territory, &cell->department };
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                *names[i] = arena_text(arena, name_of(*names[i]));
+}
+
+/* Routed as a case would be now. A 64-bit hash stands for the names. */
+static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Response *r, uint64_t of_source, WallTime now)
+{
+        if (!wall_is_set(r->submitted))
+                response_date(r);
+        const int64_t day = zone_day(config->zone, wall_earlier(r->submitted, now));
+        const Text territory = field_name(r, FIELD_TERRITORY), department = field_name(r, FIELD_DEPARTMENT);
+        const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
+        const uint64_t hash =
+                hash_with(hash_with(hash_with(of_source + (uint64_t)day, party_id(owner)), territory), department);
+        CellEntry **bucket = &counter->buckets[hash % CELLS_MAX];
+        for (CellEntry *e = *bucket; e; e = e->in_bucket)
+                if (e->hash == hash)
+                        return &e->cell;
+        CellEntry *e = arena_new_of(counter->memory, CellEntry);
+        *e = (CellEntry){ *bucket, counter->newest, hash };
+        e->cell = (ScoreCell){ day,       r->source->name, party_unit(&config->roster, owner, now), party_id(owner),
+                               territory, department };
+        names_copy(&e->cell, counter->memory);
+        *bucket = counter->newest = e;
+        counter->count++;
+        return &e->cell;
+}
+
+void score_counter_add(ScoreCounter *counter, const Config *config, Response *r, WallTime now)
+{
+        const FieldPlace *const *places = &r->source->place_of[FIELD_NPS];
+        unsigned kinds = 0;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (places[kind] && places[kind]->has_scale &&
+                    response_value(r, places[kind]->field)->type == VALUE_NUMBER)
+                        kinds |= 1U << kind;
+        if (kinds == 0)
+                return;
+        const uint64_t of_source = hash_with(0, r->source->name);
+        const unsigned before = recent_note(counter, hash_with(of_source, r->id), kinds);
+        kinds &= ~before;
+        if (kinds == 0)
+                return;
+        ScoreCounts *counts = &cell_find(counter, config, r, of_source, now)->counts;
+        counts->responses += before == 0;
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (kinds >> kind & 1)
+                        score_add(&counts->of[kind], response_value(r, places[kind]->field)->number,
+                                  places[kind]->scale_min, places[kind]->scale_max);
+}
+
+bool score_counter_is_full(const ScoreCounter *counter)
+{
+        return counter->count >= CELLS_MAX;
+}
+
+static void cells_clear(ScoreCounter *counter)
+{
+        for (const CellEntry *e = steal(counter->newest); e; e = e->older)
+                counter->buckets[e->hash % CELLS_MAX] = NULL;
+        counter->count = 0;
+        arena_reset(counter->memory);
+}
+
+void score_counter_move(ScoreCounter *counter, ScoreList *to, Arena *arena)
+{
+        for (const CellEntry *e = counter->newest; e; e = e->older) {
+                to->items = arena_grow(arena, to->items, to->count, &to->capacity, sizeof(ScoreCell));
+                to->items[to->count] = e->cell;
+                names_copy(&to->items[to->count++], arena);
+        }
+        cells_clear(counter);
+}
+
+void score_counter_discard(ScoreCounter *counter)
+{
+        cells_clear(counter);
+        memset(counter->recent, 0, sizeof(counter->recent));
+        counter->recent_count = 0;
+}

@@ -1,0 +1,51 @@
+#include "report/period.h"
+
+#include "stats/figures.h"
+
+/* month: since January of the year 0. */
+static int64_t month_begins(int month)
+{
+        return civil_days(month / 12, month % 12 + 1, 1);
+}
+
+ReportPeriod report_period_of(int64_t from, int64_t until, int64_t today)
+{
+        if (from <= 0)
+                return (ReportPeriod){ .until = until };
+        const Civil a = civil_from_days(from), b = civil_from_days(until);
+        const int month = MAX_OF(2 * (a.year * 12 + a.month) - (b.year * 12 + b.month) - 1, 1970 * 12);
+        const int64_t first = a.day == 1 && b.day == 1 ? month_begins(month) : 2 * from - until;
+        const int64_t end = today + 1 < until ? MIN_OF(first + today + 1 - from, from) : from;
+        return (ReportPeriod){ from, until, MAX_OF(first, INT64_C(1)), MAX_OF(end, INT64_C(1)) };
+}
+
+bool report_period_named(Text name, int64_t today, ReportPeriod *ret)
+{
+        const Civil c = civil_from_days(today);
+        const int january = c.year * 12, month = january + c.month - 1, quarter = month - month % 3;
+        const struct {
+                const char *name;
+                int64_t from, until;
+        } periods[] = {
+                { "30-days", today + 1 - RECENT_DAYS, today + 1 },
+                { "week", today - c.weekday, today - c.weekday + 7 },
+                { "month", month_begins(month), month_begins(month + 1) },
+                { "last-month", month_begins(month - 1), month_begins(month) },
+                { "quarter", month_begins(quarter), month_begins(quarter + 3) },
+                { "last-quarter", month_begins(quarter - 3), month_begins(quarter) },
+                { "year", month_begins(january), month_begins(january + 12) },
+                { "last-year", month_begins(january - 12), month_begins(january) },
+                { "all", 0, today + 1 },
+        };
+        for (size_t i = 0; i < COUNT_OF(periods); i++)
+                if (text_is(name, periods[i].name)) {
+                        *ret = report_period_of(periods[i].from, periods[i].until, today);
+                        return true;
+                }
+        return false;
+}
+
+WallTime report_day_begins(const Zone *zone, int64_t day)
+{
+        return day > 0 ? zone_day_begins(zone, day) : WALL_NONE;
+}

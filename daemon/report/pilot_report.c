@@ -1,0 +1,322 @@
+#include "report/pilot_report.h"
+
+#include <math.h>
+
+#include "core/tally.h"
+#include "report/plot.h"
+#include "stats/pilot.h"
+
+/* clang-format off */
+static const FigureKind GAUGES[GAUGE_MAX] = {
+        [GAUGE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("reached in time"),
+                PHRASE("Of all unhappy customers, also those who needed no call.") },
+        [GAUGE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("mean wait for a contact"),
+                PHRASE("Who waited longer than a week, or was never reached, counts as a week.") },
+        [GAUGE_SECOND_SCORE] = { "second_score", QUANTITY_SCORE, PHRASE("second score"),
+                PHRASE("Their next answer within %days% days, from 0 to 10. A call may change who answers.") },
+        [GAUGE_KEPT] = { "kept", QUANTITY_SHARE, PHRASE("customers kept"),
+                PHRASE("No record says that they left within %days% days. What reps report does not count here.") },
+};
+
+static const struct {
+        const char *key, *words;
+} ARMS[ARM_MAX] = {
+        [ARM_CONTROL] = { "control", PHRASE("control") },
+        [ARM_SHADOW] = { "shadow", PHRASE("not live yet") },
+        [ARM_LIVE] = { "live", PHRASE("live") },
+        [ARM_MIXED] = { "mixed", PHRASE("partly live, so left out") },
+}, FINDINGS[FINDING_MAX] = {
+        [FINDING_UNRECORDED] = { "unrecorded", PHRASE("cannot be known") },
+        [FINDING_NO_CONTROL] = { "no-control", PHRASE("no control unit to compare with") },
+        [FINDING_NO_BEFORE] = { "no-before", PHRASE("too little from before to compare with") },
+        [FINDING_TOO_FEW] = { "too-few", PHRASE("too few to say") },
+        [FINDING_TOO_EARLY] = { "too-early", PHRASE("too early to say") },
+        [FINDING_SAME] = { "same", PHRASE("no difference that matters") },
+        [FINDING_BETTER] = { "better", PHRASE("better by %range%") },
+        [FINDING_WORSE] = { "worse", PHRASE("worse by %range%") },
+};
+/* clang-format on */
+
+#define SAY(s, ...) phrase_with((s)->arena, (s)->notation.language, __VA_ARGS__)
+#define WORDS(s, english) text_from(phrase((s)->notation.language, english))
+
+static Text amount_text(const PilotSheet *s, Quantity quantity, double value)
+{
+        return quantity_text(quantity, value, &s->notation, s->arena);
+}
+
+static Text count_text(const PilotSheet *s, int64_t count)
+{
+        return amount_text(s, QUANTITY_COUNT, (double)count);
+}
+
+/* Shares differ by points. high NAN: only one number. */
+static Text difference_text(const PilotSheet *s, Quantity quantity, double low, double high)
+{
+        const bool is_share = quantity == QUANTITY_SHARE;
+        const double times = is_share ? 100 : 1;
+        if (is_share)
+                quantity = fmin(fabs(low), fabs(high)) < 0.01 ? QUANTITY_SCORE : QUANTITY_COUNT;
+        const Text text = isnan(high) ? amount_text(s, quantity, low * times)
+                                      : quantity_range(quantity, low * times, high * times, &s->notation, s->arena);
+        return is_share && text.data ? SAY(s, PHRASE("%n% points"), { "n", text }) : text;
+}
+
+static void estimate_write(const PilotSheet *s, const char *key, Quantity quantity, Estimate e, bool is_difference)
+{
+        json_field_open(s->w, key, '{');
+        json_field_integer(s->w, "n", e.n);
+        json_field_number(s->w, "value", e.value);
+        json_field_number(s->w, "low", e.low);
+        json_field_number(s->w, "high", e.high);
+        if (is_difference)
+                json_members(s->w, J_TEXT("text", difference_text(s, quantity, e.value, NAN)),
+                             J_TEXT("range", difference_text(s, quantity, e.low, e.high)));
+        else
+                json_members(s->w, J_TEXT("text", amount_text(s, quantity, e.value)),
+                             J_TEXT("range", quantity_range(quantity, e.low, e.high, &s->notation, s->arena)));
+        json_close(s->w, '}');
+}
+
+static void amount_write(const PilotSheet *s, const char *key, Quantity quantity, int64_t n, double value)
+{
+        json_field_open(s->w, key, '{');
+        json_members(s->w, J_INTEGER("n", n), J_TEXT("text", amount_text(s, quantity, value)));
+        json_field_number(s->w, "value", value);
+        json_close(s->w, '}');
+}
+
+static void gauge_write(const PilotSheet *s, Gauge g)
+{
+        const Text days = count_text(s, s->config->reports.second_score.us / SPAN_DAY.us);
+        json_members(s->w, J_WORD("key", GAUGES[g].key), J_TEXT("title", WORDS(s, GAUGES[g].title)),
+                     J_TEXT("definition", SAY(s, GAUGES[g].definition, { "days", days })));
+}
+
+/* clang-format off */
+static void head_write(const PilotSheet *s)
+{
+        json_members(s->w, J_WORD("language", language_tag(s->notation.language)),
+                     J_TEXT("from", tally_day_text(s->arena, MIN_OF(s->pilot.from, s->pilot.until - 1))),
+                     J_TEXT("until", tally_day_text(s->arena, s->pilot.until - 1)));
+        json_field_open(s->w, "cautions", '[');
+        if (s->pilot.has_ended)
+                json_put_text(s->w, WORDS(s, PHRASE("The comparison ends on the day before a control unit went live.")));
+        if (!gauge_is_recorded(s->config, GAUGE_IN_TIME))
+                json_put_text(s->w, WORDS(s, PHRASE("Where nobody is told, calls are not recorded. That does not mean that nobody calls.")));
+        if (!gauge_is_recorded(s->config, GAUGE_KEPT))
+                json_put_text(s->w, WORDS(s, PHRASE("No system tells this service which customers leave.")));
+        for (Gauge g = 0; g < GAUGE_MAX; g++)
+                if (s->pilot.effects[g].drift.low > 0 || s->pilot.effects[g].drift.high < 0)
+                        json_put_text(s->w, SAY(s, PHRASE("Take care with “%figure%”: the units were moving apart before the pilot began."),
+                                                { "figure", WORDS(s, GAUGES[g].title) }));
+        json_close(s->w, ']');
+}
+
+static void method_write(const PilotSheet *s)
+{
+        const PilotPlan *plan = &s->config->pilot;
+        const PilotReturn *r = &s->pilot.roi;
+        json_field_open(s->w, "method", '[');
+        json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units less the change in the control units over the same days. It assumes that both would have changed alike without the pilot.")));
+        json_put_text(s->w, WORDS(s, PHRASE("A range holds the truth 95 times in 100, if the day to decide was fixed beforehand. It allows for chance among customers, not for what befell one unit alone.")));
+        if (!isnan(r->gain.value))
+                json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. Later years are not counted."),
+                                        { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },
+                                        { "margin", amount_text(s, QUANTITY_SHARE, (double)plan->margin / 100) }));
+        if (!isnan(r->gain.value + r->won))
+                json_put_text(s->w, SAY(s, PHRASE("Reps report %won% of new business with %n% of them. Anything from none to all of it might have come anyway, so its margin raises only the upper end of the range."),
+                                        { "won", amount_text(s, QUANTITY_MONEY, r->won) }, { "n", count_text(s, r->buyers) }));
+        if (!isnan(r->cost))
+                json_put_text(s->w, SAY(s, PHRASE("The cost is %recorded% recorded minutes, and %minutes% for each of %calls% calls without any, at %rate% an hour. Refunds and running the service are not counted."),
+                                        { "recorded", count_text(s, r->minutes) }, { "minutes", count_text(s, plan->minutes) },
+                                        { "calls", count_text(s, r->untimed) },
+                                        { "rate", amount_text(s, QUANTITY_MONEY, (double)plan->hourly_rate) }));
+        if (r->finding == FINDING_UNRECORDED && plan->left)
+                json_put_text(s->w, WORDS(s, PHRASE("A return needs the value of the customers and the cost of an hour.")));
+        json_close(s->w, ']');
+}
+/* clang-format on */
+
+/* ---- pilot ------------------------------------------------------------------------------------------------------ */
+
+static Text finding_text(const PilotSheet *s, const char *words, Quantity quantity, Estimate e)
+{
+        return SAY(s, words,
+                   { "range", difference_text(s, quantity, e.low > 0 ? e.low : -e.high, e.low > 0 ? e.high : -e.low) });
+}
+
+static void effect_write(const PilotSheet *s, Gauge g)
+{
+        const PilotEffect *e = &s->pilot.effects[g];
+        const Quantity quantity = GAUGES[g].quantity;
+        json_open(s->w, '{');
+        gauge_write(s, g);
+        json_members(s->w, J_WORD("finding", FINDINGS[e->finding].key),
+                     J_TEXT("words", finding_text(s, FINDINGS[e->finding].words, quantity, e->difference)));
+        estimate_write(s, "difference", quantity, e->difference, true);
+        estimate_write(s, "drift", quantity, e->drift, true);
+        for (Arm arm = 0; arm <= ARM_LIVE; arm++) {
+                json_field_open(s->w, ARMS[arm].key, '{');
+                amount_write(s, "before", quantity, e->cells[arm][0].n, e->cells[arm][0].mean);
+                amount_write(s, "since", quantity, e->cells[arm][1].n, e->cells[arm][1].mean);
+                json_close(s->w, '}');
+        }
+        json_close(s->w, '}');
+}
+
+/* Of the last figure that can be compared, which is the nearest to money: not of the one that looks best. */
+static void effect_plot(const PilotSheet *s)
+{
+        int g = GAUGE_MAX - 1;
+        while (g >= 0 && isnan(s->pilot.effects[g].difference.value))
+                g--;
+        if (g < 0)
+                return;
+        const PilotEffect *e = &s->pilot.effects[g];
+        const double since = e->cells[ARM_LIVE][1].mean, most = GAUGES[g].quantity == QUANTITY_SHARE ? 1 : INFINITY;
+        double without[] = { e->difference.value, e->difference.high, e->difference.low };
+        for (size_t i = 0; i < COUNT_OF(without); i++)
+                without[i] = fmin(fmax(since - without[i], 0), most);
+        const PlotPoint points[] = {
+                { WORDS(s, PHRASE("with the pilot")), since },
+                { WORDS(s, PHRASE("without it, estimated")), without[0], without[1], without[2] },
+        };
+        json_key(s->w, "plot");
+        plot_write(s->w, &(Plot){ PLOT_BARS, WORDS(s, GAUGES[g].title), GAUGES[g].quantity, points, COUNT_OF(points) },
+                   &s->notation);
+}
+
+/* An estimate to the last coin would look like a count. */
+static double two_digits(double amount)
+{
+        const double step = pow(10, floor(log10(fmax(fabs(amount), 10))) - 1);
+        return round(amount / step) * step;
+}
+
+/* What whoever reads "too early" asks next. */
+static Text outlook_text(const PilotSheet *s)
+{
+        const Pilot *p = &s->pilot;
+        const Text day = tally_day_text(s->arena, p->live_day + s->config->reports.second_score.us / SPAN_DAY.us);
+        if (p->live_day == p->until || p->roi.customers > 0 || p->effects[GAUGE_KEPT].finding != FINDING_TOO_EARLY)
+                return TEXT_NONE;
+        return SAY(s, PHRASE("Whether customers stay will not show before %day%."), { "day", day });
+}
+
+static Text return_text(const PilotSheet *s)
+{
+        const PilotReturn *r = &s->pilot.roi;
+        return finding_text(s,
+                            r->finding == FINDING_BETTER  ? PHRASE("a gain of %range%")
+                            : r->finding == FINDING_WORSE ? PHRASE("a loss of %range%")
+                                                          : FINDINGS[r->finding].words,
+                            QUANTITY_MONEY,
+                            (Estimate){ .low = two_digits(r->net.low), .high = two_digits(r->net.high) });
+}
+
+int pilot_return_words(Store *store, const Config *config, const FigureQuery *query, const Notation *notation,
+                       Arena *arena, Text *ret)
+{
+        PilotSheet s = { arena, NULL, config, *notation };
+        const Zone *zone = s.config->zone;
+        *ret = WORDS(&s, PHRASE("Some of the revenue kept would have stayed without a call."));
+        if (!s.config->pilot.is_on || query->under.data || query->scope ||
+            wall_since(query->until, query->from).us < 27 * SPAN_DAY.us)
+                return 0;
+        const int64_t until = zone_day(zone, wall_earlier(wall_sub(query->until, SPAN_SECOND), query->now)) + 1;
+        int r = pilot_make(store, s.config, 0, until, query->now, arena, &s.pilot);
+        if (r >= 0 && s.pilot.roi.finding >= FINDING_TOO_EARLY && s.pilot.live_day < s.pilot.until)
+                *ret = SAY(&s,
+                           PHRASE("Much of the revenue kept might have stayed anyway. What the calls have added in the "
+                                  "pilot, after their cost: %finding%."),
+                           { "finding", return_text(&s) });
+        return r;
+}
+
+static void return_write(const PilotSheet *s)
+{
+        const PilotReturn *r = &s->pilot.roi;
+        const double stayed = s->pilot.effects[GAUGE_KEPT].difference.value * (double)r->customers;
+        json_field_open(s->w, "roi", '{');
+        json_members(s->w, J_WORD("finding", FINDINGS[r->finding].key), J_TEXT("words", return_text(s)));
+        amount_write(s, "kept", QUANTITY_MONEY, r->customers, r->kept);
+        amount_write(s, "anyway", QUANTITY_MONEY, r->customers, r->anyway);
+        amount_write(s, "rest", QUANTITY_MONEY, r->customers, r->kept - r->anyway);
+        amount_write(s, "stayed", QUANTITY_COUNT, r->customers,
+                     r->finding == FINDING_BETTER ? two_digits(stayed) : NAN);
+        amount_write(s, "won", QUANTITY_MONEY, r->buyers, r->won);
+        estimate_write(s, "gain", QUANTITY_MONEY, r->gain, false);
+        amount_write(s, "cost", QUANTITY_MONEY, r->customers, r->cost);
+        estimate_write(s, "net", QUANTITY_MONEY, r->net, false);
+        amount_write(s, "break_even", QUANTITY_COUNT, r->customers, r->break_even);
+        json_field_integer(s->w, "margin", s->config->pilot.margin);
+        json_close(s->w, '}');
+}
+
+void pilot_report_write(const PilotSheet *s)
+{
+        bool has_shadow = false;
+        json_open(s->w, '{');
+        head_write(s);
+        json_field_open(s->w, "units", '[');
+        for (size_t i = 0; i < s->pilot.unit_count; i++) {
+                const PilotUnit *u = &s->pilot.units[i];
+                has_shadow |= u->arm == ARM_SHADOW;
+                json_object(s->w, J_TEXT("name", u->name), J_WORD("mode", ARMS[u->arm].key),
+                            J_TEXT("words", WORDS(s, ARMS[u->arm].words)), J_INTEGER("customers", u->customers),
+                            J_TEXT("since", u->arm == ARM_LIVE ? tally_day_text(s->arena, u->live_day) : TEXT_NONE));
+        }
+        json_close(s->w, ']');
+        json_members(s->w, J_BOOL("has_shadow", has_shadow), J_TEXT("outlook", outlook_text(s)));
+        json_field_open(s->w, "figures", '[');
+        for (Gauge g = 0; g < GAUGE_MAX; g++)
+                effect_write(s, g);
+        json_close(s->w, ']');
+        effect_plot(s);
+        return_write(s);
+        method_write(s);
+        json_close(s->w, '}');
+}
+
+/* ---- baseline --------------------------------------------------------------------------------------------------- */
+
+static void level_write(const PilotSheet *s, const char *key, Gauge g, Moments m, bool is_shown)
+{
+        const Quantity quantity = GAUGES[g].quantity;
+        const Estimate e = quantity == QUANTITY_SHARE ? estimate_share((int64_t)m.sum, m.n) : estimate_mean(m);
+        estimate_write(s, key, quantity, is_shown ? e : (Estimate){ m.n, NAN, NAN, NAN }, false);
+}
+
+static void whole_write(const PilotSheet *s, Gauge g)
+{
+        const Moments all = s->pilot.before[g];
+        json_open(s->w, '{');
+        gauge_write(s, g);
+        json_field_bool(s->w, "is_recorded", gauge_is_recorded(s->config, g));
+        level_write(s, "all", g, all, all.n > 0);
+        estimate_write(s, "can_see", GAUGES[g].quantity, (Estimate){ all.n, pilot_can_see(g, all), NAN, NAN }, true);
+        json_close(s->w, '}');
+}
+
+void pilot_baseline_write(const PilotSheet *s)
+{
+        const Pilot *p = &s->pilot;
+        json_open(s->w, '{');
+        head_write(s);
+        json_field_open(s->w, "figures", '[');
+        for (Gauge g = 0; g < GAUGE_MAX; g++)
+                whole_write(s, g);
+        json_close(s->w, ']');
+        json_field_open(s->w, "units", '[');
+        for (size_t i = 0; i < p->unit_count; i++) {
+                json_open(s->w, '{');
+                json_members(s->w, J_TEXT("name", p->units[i].name),
+                             J_INTEGER("customers", p->units[i].customers_before));
+                for (Gauge g = 0; g < GAUGE_MAX; g++)
+                        level_write(s, GAUGES[g].key, g, p->units[i].sides[g][0], p->units[i].is_shown[g]);
+                json_close(s->w, '}');
+        }
+        json_close(s->w, ']');
+        json_close(s->w, '}');
+}

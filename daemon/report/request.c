@@ -1,0 +1,28 @@
+#include "report/request.h"
+
+#include "core/sink.h"
+#include "core/tally.h"
+
+Text report_day_text(Arena *arena, int64_t day)
+{
+        return day > 0 ? tally_day_text(arena, day) : TEXT_NONE;
+}
+
+Text report_scope_query(Text grouping, Text name, Arena *arena)
+{
+        return name.data ? arena_join(arena, TEXT("&only="), grouping, TEXT("%3D"), sink_url(arena, name)) : TEXT_NONE;
+}
+
+void report_head_write(const ReportRequest *request)
+{
+        Arena *arena = request->arena;
+        const Text name = request->period_name;
+        const int64_t last = MIN_OF(request->period.until - 1, zone_day(request->zone, request->now));
+        json_members(request->json, J_TIME("at", request->now), J_INTEGER("at_us", request->now.us),
+                     J_TEXT("period", name), J_TEXT("from", report_day_text(arena, request->period.from)),
+                     J_TEXT("until", tally_day_text(arena, last)),
+                     J_TEXT("reader", request->reader ? request->reader->name : TEXT_NONE),
+                     J_WORD("language", language_tag(request->notation.language)),
+                     J_INTEGER("at_least", request->config->reports.at_least),
+                     J_TEXT("same_days", arena_join(arena, TEXT("period="), name.data ? name : TEXT("digest"))));
+}

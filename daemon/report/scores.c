@@ -1,0 +1,229 @@
+#include "report/scores.h"
+
+#include <math.h>
+
+#include "report/plot.h"
+
+static const struct {
+        const char *key, *title;
+        Quantity quantity, change;
+} KINDS[SCORE_KIND_MAX] = {
+        [SCORE_NPS] = { "nps", "NPS", QUANTITY_POINTS, QUANTITY_POINTS },
+        [SCORE_CSAT] = { "csat", "CSAT", QUANTITY_PERCENT, QUANTITY_POINTS },
+        [SCORE_CES] = { "ces", "CES", QUANTITY_SCORE, QUANTITY_CHANGE },
+};
+
+typedef struct ScoreReport {
+        const ReportRequest *request;
+        const ScoreSelection *selection;
+        ScoreTable table;
+} ScoreReport;
+
+static int table_load(ScoreReport *p)
+{
+        const ReportRequest *request = p->request;
+        const ReportPeriod *period = &request->period;
+        const ScoreQuery query = { period->previous_from, period->from,   period->until,
+                                   *p->selection,         request->under, request->now };
+        return scores_sum(request->store, request->config, &query, request->arena, &p->table);
+}
+
+/* Means are shown on the scale of the selected source, or else of the first source that has the score. */
+static FieldRange scale_of(const ScoreReport *p, ScoreKind kind)
+{
+        const Config *config = p->request->config;
+        FieldRange scale = { false, 1, kind == SCORE_CES ? 7 : 5 };
+        for (const Source *s = config->sources; s < config->sources + config->source_count; s++) {
+                const FieldPlace *place = s->place_of[FIELD_NPS + kind];
+                const bool is_selected =
+                        p->selection->scope == SCORES_BY_SOURCE && text_equal(p->selection->name, s->name);
+                if (place && place->has_scale && (!scale.is_known || is_selected))
+                        scale = (FieldRange){ true, place->scale_min, place->scale_max };
+        }
+        return scale;
+}
+
+static Estimate if_enough(const ScoreReport *p, Estimate e)
+{
+        return e.n >= p->request->config->reports.at_least ? e : (Estimate){ e.n, NAN, NAN, NAN };
+}
+
+static Estimate mean_of(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
+{
+        const FieldRange scale = scale_of(p, kind);
+        return if_enough(p, score_mean(&counts->of[kind], scale.min, scale.max));
+}
+
+/* Sums of fractions differ in their last digits with the order in which batches were stored. */
+static double rounded(double value)
+{
+        return round(value * 1e6) / 1e6;
+}
+
+static Estimate estimate_of(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
+{
+        const ScoreHistogram *h = &counts->of[kind];
+        const Estimate e = kind == SCORE_CES ? mean_of(p, counts, kind)
+                                             : if_enough(p, kind == SCORE_NPS ? score_nps(h) : score_satisfied(h));
+        return (Estimate){ e.n, rounded(e.value), rounded(e.low), rounded(e.high) };
+}
+
+static Text value_text(const ScoreReport *p, Quantity quantity, double value)
+{
+        return quantity_text(quantity, value, &p->request->notation, p->request->arena);
+}
+
+static const char *key_of(const ScoreReport *p, const char *stem, const char *suffix)
+{
+        return arena_textf(p->request->arena, "%s%s", stem, suffix).data;
+}
+
+static void score_write(const ScoreReport *p, const ScoreCounts *counts, ScoreKind kind)
+{
+        JsonWriter *w = p->request->json;
+        const Notation *notation = &p->request->notation;
+        const Estimate e = estimate_of(p, counts, kind);
+        const char *key = KINDS[kind].key;
+        const char *missing = phrase(notation->language, e.n == 0 ? PHRASE("no data") : PHRASE("too few to say"));
+        json_field_number(w, key, e.value);
+        json_field_integer(w, key_of(p, key, "_responses"), e.n);
+        json_field_number(w, key_of(p, key, "_low"), e.low);
+        json_field_number(w, key_of(p, key, "_high"), e.high);
+        json_field_text(w, key_of(p, key, "_text"),
+                        isnan(e.value) ? text_from(missing) : value_text(p, KINDS[kind].quantity, e.value));
+        json_field_text(w, key_of(p, key, "_range"),
+                        quantity_range(KINDS[kind].quantity, e.low, e.high, notation, p->request->arena));
+}
+
+static void counts_write(const ScoreReport *p, const ScoreCounts *counts)
+{
+        static const struct {
+                const char *key;
+                int from, until;
+        } CLASSES[] = {
+                { "promoter", SCORE_PROMOTER, SCORE_BUCKETS },
+                { "passive", SCORE_PASSIVE, SCORE_PROMOTER },
+                { "detractor", 0, SCORE_PASSIVE },
+        };
+        JsonWriter *w = p->request->json;
+        const Estimate nps = estimate_of(p, counts, SCORE_NPS);
+        json_field_integer(w, "responses", counts->responses);
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                score_write(p, counts, kind);
+        json_field_number(w, "csat_mean", rounded(mean_of(p, counts, SCORE_CSAT).value));
+        for (size_t i = 0; i < COUNT_OF(CLASSES); i++) {
+                const double count = isnan(nps.value) ? NAN
+                                                      : (double)score_count(&counts->of[SCORE_NPS], CLASSES[i].from,
+                                                                            CLASSES[i].until);
+                const double share = count / (double)MAX_OF(nps.n, INT64_C(1));
+                json_field_number(w, key_of(p, CLASSES[i].key, "s"), count);
+                json_field_number(w, key_of(p, CLASSES[i].key, "_share"), rounded(share));
+                json_field_text(w, key_of(p, CLASSES[i].key, "_text"), value_text(p, QUANTITY_SHARE, share));
+        }
+}
+
+static void group_write(const ScoreReport *p, const ScoreGroup *group)
+{
+        JsonWriter *w = p->request->json;
+        counts_write(p, &group->current);
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const double change = rounded(estimate_of(p, &group->current, kind).value -
+                                              estimate_of(p, &group->previous, kind).value);
+                json_field_number(w, key_of(p, KINDS[kind].key, "_change"), change);
+                json_field_text(w, key_of(p, KINDS[kind].key, "_change_text"),
+                                value_text(p, KINDS[kind].change, change));
+        }
+        json_field_open(w, "previous", '{');
+        counts_write(p, &group->previous);
+        json_close(w, '}');
+}
+
+/* Has a point for every step of the period up to today, also for those without responses. */
+static void trend_write(const ScoreReport *p, ScoreKind kind)
+{
+        const ReportRequest *request = p->request;
+        const ScoreDay *next = p->table.days, *end = next + p->table.day_count;
+        const int64_t from = request->period.from > 0 ? request->period.from : next->day;
+        const int64_t until = MIN_OF(request->period.until, zone_day(request->zone, request->now) + 1),
+                      days = until - from;
+        const ScoreGrouping step = days <= 14     ? SCORES_BY_DAY
+                                   : days <= 186  ? SCORES_BY_WEEK
+                                   : days <= 1500 ? SCORES_BY_MONTH
+                                                  : SCORES_BY_YEAR;
+        Plot plot = { PLOT_LINE, text_from(KINDS[kind].title), KINDS[kind].quantity, .has_gaps = true };
+        PlotPoint *points = NULL;
+        size_t capacity = 0;
+        for (int64_t day = from; day < until;) {
+                const Text label = score_time_name(step, day, request->arena);
+                ScoreCounts counts = { 0 };
+                for (; day < until && text_equal(label, score_time_name(step, day, request->arena)); day++)
+                        if (next < end && next->day == day)
+                                score_counts_join(&counts, &next++->counts);
+                const Estimate e = estimate_of(p, &counts, kind);
+                points = arena_grow(request->arena, points, plot.count, &capacity, sizeof(PlotPoint));
+                points[plot.count++] = (PlotPoint){ label, e.value, e.low, e.high, e.n };
+        }
+        plot.points = points;
+        plot_write(request->json, &plot, &request->notation);
+}
+
+int scores_write(const ReportRequest *request, const ScoreSelection *selection)
+{
+        JsonWriter *w = request->json;
+        Arena *arena = request->arena;
+        ScoreReport p = { request, selection };
+        const Text by = text_from(score_grouping_text(selection->by)),
+                   scope = text_from(score_grouping_text(selection->scope));
+        const int r = table_load(&p);
+        if (r < 0)
+                return r;
+        json_open(w, '{');
+        report_head_write(request);
+        json_members(w, J_TEXT("previous_from", report_day_text(arena, request->period.previous_from)),
+                     J_TEXT("previous_until", report_day_text(arena, request->period.from - 1)), J_TEXT("by", by),
+                     J_TEXT("only", selection->name),
+                     J_TEXT("same_scope", report_scope_query(scope, selection->name, arena)));
+        json_field_open(w, "total", '{');
+        group_write(&p, &p.table.total);
+        json_close(w, '}');
+        json_field_open(w, "groups", '[');
+        for (size_t i = 0; i < p.table.group_count; i++) {
+                const ScoreGroup *group = p.table.groups[i];
+                const Text name = group->name.len > 0 ? group->name : TEXT_NONE;
+                json_open(w, '{');
+                json_field_text(w, "name", name);
+                group_write(&p, group);
+                json_field_text(w, "scope", report_scope_query(by, name, arena));
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+        json_field_open(w, "trends", '[');
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
+                if (estimate_of(&p, &p.table.total.current, kind).n > 0)
+                        trend_write(&p, kind);
+        json_close(w, ']');
+        json_close(w, '}');
+        return 0;
+}
+
+static Text line_text(const ScoreReport *p, const ScoreCounts *counts)
+{
+        Buffer b = buffer_in(p->request->arena);
+        for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++) {
+                const Text value = value_text(p, KINDS[kind].quantity, estimate_of(p, counts, kind).value);
+                if (value.data)
+                        buffer_putf(&b, "%s%s " TEXT_F, b.len > 0 ? ", " : "", KINDS[kind].title, TEXT_ARG(value));
+        }
+        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
+int scores_line(const ReportRequest *request, const ScoreSelection *selection, ScoreLine *ret)
+{
+        ScoreReport p = { request, selection };
+        const ScoreGroup *total = &p.table.total;
+        const int r = table_load(&p);
+        if (r >= 0)
+                *ret = (ScoreLine){ line_text(&p, &total->current), line_text(&p, &total->previous),
+                                    total->current.responses };
+        return r;
+}

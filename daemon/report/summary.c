@@ -1,0 +1,201 @@
+#include "report/summary.h"
+
+#include <math.h>
+
+#include "config/taxonomy.h"
+#include "report/pilot_report.h"
+#include "report/plot.h"
+#include "stats/shifts.h"
+
+enum {
+        OF_GROUPS,
+        OF_CAUSES,
+        OF_TIME
+};
+enum {
+        CAUSES_PLOTTED_MAX = 6
+};
+
+typedef struct Reporting {
+        const ReportRequest *request;
+        const Config *config;
+        FigureQuery query;
+        FigureTable table, before;
+        Text added; /* pilot_return_words() */
+} Reporting;
+
+static bool field_is_personal(const Config *config, FieldId field)
+{
+        for (size_t i = 0; i < config->source_count; i++) {
+                const FieldPlace *place = config->sources[i].place_of[field];
+                if (place && place->erased_with != ERASURE_NONE)
+                        return true;
+        }
+        return false;
+}
+
+Text summary_field_label(const Config *config, FieldId field)
+{
+        bool is_mapped = false;
+        if (field < FIELD_KNOWN_MAX && field != FIELD_TOUCHPOINT && field != FIELD_LANGUAGE)
+                return TEXT_NONE;
+        for (size_t i = 0; i < config->source_count; i++) {
+                const FieldPlace *place = config->sources[i].place_of[field];
+                if (place && place->label.data)
+                        return place->label;
+                is_mapped |= place != NULL;
+        }
+        const bool is_category = is_mapped && config->fields.fields[field].type != FIELD_TYPE_NUMBER;
+        return is_category && !field_is_personal(config, field) ? config->fields.fields[field].name : TEXT_NONE;
+}
+
+static Text grouping_name(const FigureQuery *query, Grouping by)
+{
+        return by == BY_FIELD ? query->field : text_from(grouping_text(by));
+}
+
+Text summary_scope_query(const FigureQuery *query, Arena *arena)
+{
+        return report_scope_query(grouping_name(query, query->scope), query->name, arena);
+}
+
+/* A rare value of a personal field, such as an order number, would identify a customer to a reader who may not see cases.
+ * Returns how many cases were left out. */
+static int64_t rare_values_drop(const Reporting *p, FigureGroups *groups)
+{
+        FieldId field;
+        int64_t dropped = 0;
+        size_t kept = 0;
+        if (!p->request->reader || p->query.by[OF_GROUPS] != BY_FIELD ||
+            !field_find(&p->config->fields, p->query.field, &field) || !field_is_personal(p->config, field))
+                return 0;
+        for (size_t i = 0; i < groups->count; i++)
+                if (groups->items[i].name.data && groups->items[i].cases < p->config->reports.at_least)
+                        dropped += groups->items[i].cases;
+                else
+                        groups->items[kept++] = groups->items[i];
+        groups->count = kept;
+        return dropped;
+}
+
+static void fields_write(const Reporting *p)
+{
+        JsonWriter *w = p->request->json;
+        json_field_open(w, "fields", '[');
+        for (FieldId field = 0; field < p->config->fields.count; field++) {
+                const Text label = summary_field_label(p->config, field);
+                if (label.data)
+                        json_object(w, J_TEXT("name", p->config->fields.fields[field].name), J_TEXT("label", label));
+        }
+        json_close(w, ']');
+}
+
+static void object_write(const Reporting *p, const char *key, const Figures *f)
+{
+        json_field_open(p->request->json, key, '{');
+        figures_write(p->request->json, f, &p->request->notation);
+        json_close(p->request->json, '}');
+}
+
+typedef enum Caption {
+        CAPTION_NONE,
+        CAPTION_PERSON,
+        CAPTION_CAUSE
+} Caption;
+
+static void list_write(const Reporting *p, const char *key, FigureGroups groups, Caption caption)
+{
+        JsonWriter *w = p->request->json;
+        json_field_open(w, key, '[');
+        for (size_t i = 0; i < groups.count; i++) {
+                json_open(w, '{');
+                figures_write(w, &groups.items[i], &p->request->notation);
+                if (caption == CAPTION_CAUSE)
+                        json_field_text(w, "label",
+                                        cause_label(p->config, groups.items[i].name, p->request->notation.language));
+                if (caption == CAPTION_PERSON) {
+                        const Person *person =
+                                roster_person_last(&p->config->roster, groups.items[i].name, p->query.now);
+                        json_field_text(w, "person", person ? person->name : TEXT_NONE);
+                }
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}
+
+static void groups_plot(const Reporting *p, const char *key, PlotKind kind, const char *title, FigureGroups groups,
+                        FigureId id)
+{
+        PlotPoint *points = arena_array(p->request->arena, PlotPoint, groups.count);
+        for (size_t i = 0; i < groups.count; i++) {
+                const Figure *f = &groups.items[i].of[id];
+                const Estimate e = f->estimate;
+                points[i] = (PlotPoint){ groups.items[i].name, f->is_enough ? e.value : NAN, e.low, e.high, e.n };
+        }
+        const Plot plot = { kind, text_from(phrase(p->request->notation.language, title)), FIGURE_KINDS[id].quantity,
+                            points, groups.count };
+        json_key(p->request->json, key);
+        plot_write(p->request->json, &plot, &p->request->notation);
+}
+
+static void answer_write(const Reporting *p)
+{
+        JsonWriter *w = p->request->json;
+        const FigureQuery *query = &p->query;
+        FigureGroups causes = p->table.by[OF_CAUSES];
+        size_t units = 0;
+        if (p->config->signals.reader_count > 0)
+                (void)units_under(p->config, query->under, query->now, p->request->arena, &units);
+        FigureGroups groups = p->table.by[OF_GROUPS];
+        json_open(w, '{');
+        report_head_write(p->request);
+        json_members(w, J_TEXT("by", grouping_name(query, query->by[OF_GROUPS])), J_TEXT("only", query->name),
+                     J_TEXT("same_scope", summary_scope_query(query, p->request->arena)),
+                     J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
+                     J_INTEGER("untold", p->table.all.untold), J_TEXT("added", p->added));
+        json_field_integer(w, "rare", rare_values_drop(p, &groups));
+        fields_write(p);
+        object_write(p, "all", &p->table.all);
+        list_write(p, "groups", groups, query->by[OF_GROUPS] == BY_REP ? CAPTION_PERSON : CAPTION_NONE);
+        causes.count -= causes.count > 0 && !causes.items[causes.count - 1].name.data;
+        list_write(p, "causes", causes, CAPTION_CAUSE);
+        causes.count = MIN_OF(causes.count, (size_t)CAUSES_PLOTTED_MAX);
+        for (size_t i = 0; i < causes.count; i++)
+                causes.items[i].name = cause_label(p->config, causes.items[i].name, p->request->notation.language);
+        groups_plot(p, "costs", PLOT_BARS, PHRASE("What the causes cost"), causes, FIGURE_COST);
+        groups_plot(p, "course", PLOT_LINE, PHRASE("Reached in time"), p->table.by[OF_TIME], FIGURE_IN_TIME);
+        definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
+        json_close(w, '}');
+}
+
+int summary_write(const ReportRequest *request, const FigureQuery *selection)
+{
+        const ReportPeriod *period = &request->period;
+        const Zone *zone = request->zone;
+        Reporting p = { request, request->config };
+        p.query = (FigureQuery){
+                .from = report_day_begins(zone, period->from),
+                .until = zone_day_begins(zone, period->until),
+                .now = request->now,
+                .zone = zone,
+                .under = request->under,
+                .scope = selection->scope,
+                .name = selection->name,
+                .field = selection->field,
+                .with_all_waiting = true,
+                .by = { selection->by[0], BY_CAUSE, period->until - period->from > 93 ? BY_MONTH : BY_WEEK },
+        };
+        int r = figures_make(request->store, p.config, &p.query, request->arena, &p.table);
+        if (r >= 0 && period->from > 0) {
+                FigureQuery before = figures_before(p.query, zone_day_begins(zone, period->previous_from),
+                                                    zone_day_begins(zone, period->previous_until));
+                before.by[0] = BY_NOTHING;
+                r = figures_make(request->store, p.config, &before, request->arena, &p.before);
+        }
+        if (r >= 0 && p.table.all.of[FIGURE_KEPT].is_enough)
+                r = pilot_return_words(request->store, p.config, &p.query, &request->notation, request->arena,
+                                       &p.added);
+        if (r >= 0)
+                answer_write(&p);
+        return r;
+}

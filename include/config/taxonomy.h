@@ -1,0 +1,28 @@
+/* taxonomy.h - the topics of comments, and the display names of topics and root causes.
+ * Owns:    nothing; it lives in the configuration's arena, as config->reports.taxonomy. */
+#pragma once
+
+#include "config/config.h"
+#include "core/expr.h"
+#include "core/phrase.h"
+
+typedef struct Category {
+        Text name;
+        Text labels[LANGUAGE_MAX]; /* by language_index(); absent: not configured */
+        const Expr *when;          /* of a topic */
+        Text when_text;
+} Category;
+
+typedef struct Taxonomy {
+        Category *topics, *causes; /* only the causes that have labels */
+        size_t topic_count, cause_count;
+} Taxonomy;
+
+struct Loader;
+void load_taxonomy(struct Loader *l);
+
+const Category *topic_find(const Config *config, Text name); /* NULL: there is none */
+
+/* The label in that language, else the English one, else our translation of a built-in name, else the name. */
+Text topic_label(const Category *topic, const Language *language);
+Text cause_label(const Config *config, Text cause, const Language *language);

@@ -1,0 +1,26 @@
+/* request.h - what every report is told: who reads it, for which days, and where the answer goes. */
+#pragma once
+
+#include "config/config.h"
+#include "report/period.h"
+#include "stats/quantity.h"
+#include "store/connection.h"
+
+typedef struct ReportRequest {
+        Store *store;
+        const Config *config;
+        Arena *arena;
+        JsonWriter *json;
+        WallTime now;
+        const Person *reader; /* NULL: an administrator */
+        Text under;           /* only what is under this manager; absent: all */
+        const Zone *zone;
+        Notation notation;
+        Text period_name; /* absent: given by its days */
+        ReportPeriod period;
+} ReportRequest;
+
+/* The members that all reports share: time, period, reader, language, and the query that keeps the period in links. */
+void report_head_write(const ReportRequest *request);
+Text report_day_text(Arena *arena, int64_t day);                 /* "2026-11-20"; absent up to day 0 */
+Text report_scope_query(Text grouping, Text name, Arena *arena); /* "&only=unit%3DSouth"; absent without a name */

@@ -1,0 +1,119 @@
+/* figures.h - the one place from which figures about cases come: for a period, a scope and some groupings, each with its
+ * number of cases and its interval. docs/reports.md defines them, by the view v_fact.
+ * Owns:    nothing; results are in the arena.
+ * Errors:  those of the store; -E2BIG: more cases than there is memory for, at 24 bytes each.
+ * Called:  where the store is. It reads every case of the period: a long one belongs on the reader's connection. */
+#pragma once
+
+#include "config/config.h"
+#include "core/estimate.h"
+#include "stats/quantity.h"
+#include "store/store.h"
+
+typedef enum FigureId {
+        FIGURE_IN_TIME,      /* as the customer sees it */
+        FIGURE_IN_TIME_OWN,  /* without the cases that we have delayed: the one to show beside a person's name */
+        FIGURE_WAIT,         /* median, to the first contact */
+        FIGURE_WORKING_WAIT, /* likewise in working hours, without our delay */
+        FIGURE_RECOVERY,
+        FIGURE_SECOND_SCORE, /* after the contact, 0 to 10 */
+        FIGURE_SCORE_CHANGE, /* that, less the same customers' first one */
+        FIGURE_KEPT,
+        FIGURE_AT_RISK,
+        FIGURE_LOST,
+        FIGURE_COST, /* at risk and lost together: causes are ranked by it */
+        FIGURE_CONFIRMED, /* by the customers who were asked about the contact */
+        FIGURE_MAX,
+} FigureId;
+
+typedef struct FigureKind {
+        const char *key; /* in JSON, CSV and metrics */
+        Quantity quantity;
+        const char *title, *definition; /* phrases */
+        int64_t at_least;               /* cases, however few the configuration allows */
+} FigureKind;
+extern const FigureKind FIGURE_KINDS[FIGURE_MAX];
+
+typedef enum Grouping {
+        BY_NOTHING,
+        BY_REP,
+        BY_UNIT,
+        BY_DEPARTMENT,
+        BY_TERRITORY,
+        BY_RULE,
+        BY_SOURCE,
+        BY_CAUSE, /* the most costly first; all others by name, the nameless last */
+        BY_FIELD,
+        BY_WEEK,  /* named by its Monday, "2026-11-16" */
+        BY_MONTH, /* "2026-11" */
+        BY_YEAR,
+        BY_MAX,
+} Grouping;
+
+const char *grouping_text(Grouping by);
+bool grouping_parse(Text text, Grouping *ret);
+
+enum {
+        GROUPINGS_MAX = 4,
+        RECENT_DAYS = 30 /* with today: of status, metrics, and a report that names no period */
+};
+
+typedef struct FigureQuery {
+        WallTime from, until; /* of the customer's answer, half-open; unset: no bound */
+        WallTime now;
+        Span ago;         /* the cases count as they stood so long before now: see figures_before() */
+        const Zone *zone; /* of weeks, months and years; NULL: the company's */
+        Text under;       /* only what is under this manager or director; absent: all */
+        Grouping scope;   /* only the group of this grouping ... */
+        Text name;        /* ... that has this name */
+        Text field;       /* of BY_FIELD: the name of a response field */
+        bool with_all_waiting;      /* `waiting` and `overdue` also count answers from outside the period */
+        Grouping by[GROUPINGS_MAX]; /* each by itself, all in one reading */
+} FigureQuery;
+
+typedef struct Figure {
+        Estimate estimate;
+        Moments moments; /* what it was made of; of a share, `sum` is the part; of a median only `n` */
+        bool is_enough;  /* false: "too few to say"; nothing but n may be shown */
+} Figure;
+
+typedef struct Figures {
+        Text name; /* of the group; absent: those without one, or all */
+        int64_t cases;
+        int64_t excused; /* closed within the window as needing no call */
+        int64_t delayed; /* by us */
+        int64_t untold;  /* only of `all`: shadows and controls, which are not among `cases` */
+        int64_t claimed, sampled; /* were reached, it is said; of these, the customer was asked */
+        int64_t waiting, overdue; /* now */
+        Figure of[FIGURE_MAX];
+} Figures;
+
+typedef struct FigureGroups {
+        Figures *items;
+        size_t count;
+} FigureGroups;
+
+typedef struct FigureTable {
+        Figures all;
+        FigureGroups by[GROUPINGS_MAX];
+} FigureTable;
+
+int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,
+                 FigureTable *ret) MUST_CHECK;
+
+/* The same question about earlier days, whose cases get no more time to be reached and closed than those of `query` have had.
+ * Otherwise each week would look worse than the one before. It must have a zone and an end. */
+FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until);
+
+bool fact_was_promised(const Fact *fact); /* a call: only these cases count */
+
+/* For who needs the cases one by one (store_facts()): what a case adds to a figure; false: it is not one of its n.
+ * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far (working: infinite). */
+bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
+
+/* {"n", "is_enough", "value", "low", "high", "part", "text": "87 %", "range": "81 % to 91 %"}; null what may not be said. */
+void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
+/* Members of an open object: name, the counts, and each figure by its key. */
+void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
+/* The member "definitions": [{"key", "title", "definition", "figure", "earlier"}], for each figure. */
+void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation);

@@ -1,0 +1,57 @@
+/* scores.h - sums the stored score histograms of a period and of the one before it, by group and over time.
+ * Units:   days since 1970 in the company's zone, half-open.
+ * Errors:  those of the store. */
+#pragma once
+
+#include "config/config.h"
+#include "store/scores.h"
+
+typedef enum ScoreGrouping {
+        SCORES_BY_UNIT,
+        SCORES_BY_TERRITORY,
+        SCORES_BY_DEPARTMENT,
+        SCORES_BY_SOURCE,
+        SCORES_BY_DAY,
+        SCORES_BY_WEEK,
+        SCORES_BY_MONTH,
+        SCORES_BY_QUARTER,
+        SCORES_BY_YEAR,
+        SCORES_BY_MAX,
+} ScoreGrouping;
+
+const char *score_grouping_text(ScoreGrouping by);
+bool score_grouping_parse(Text text, ScoreGrouping *ret);
+/* For the groupings by time: "2026-11-20", a week's Monday, "2026-11", "2026-Q4" or "2026". */
+Text score_time_name(ScoreGrouping by, int64_t day, Arena *arena);
+
+typedef struct ScoreSelection {
+        ScoreGrouping by;
+        ScoreGrouping scope; /* only the group of this grouping ... */
+        Text name;           /* ... with this name; absent: all */
+} ScoreSelection;
+
+typedef struct ScoreQuery {
+        int64_t previous_from, from, until;
+        ScoreSelection selection;
+        Text under; /* only responses that are routed to this manager's people; absent: all */
+        WallTime now;
+} ScoreQuery;
+
+typedef struct ScoreGroup {
+        Text name; /* empty: those without one */
+        ScoreCounts current, previous;
+} ScoreGroup;
+
+typedef struct ScoreDay {
+        int64_t day;
+        ScoreCounts counts;
+} ScoreDay;
+
+typedef struct ScoreTable {
+        ScoreGroup total;
+        ScoreGroup **groups; /* by name, the nameless last */
+        ScoreDay *days;      /* those of the period that have responses, oldest first */
+        size_t group_count, day_count;
+} ScoreTable;
+
+int scores_sum(Store *store, const Config *config, const ScoreQuery *query, Arena *arena, ScoreTable *ret) MUST_CHECK;
