@@ -220,6 +220,23 @@ static const char REPORT[] =
         "{?causes}\ncause              cases          cost\n"
         "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}{/}{/}";
 
+#define SCORE_LINE(title, key) \
+        "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"
+#define SCORE_CELL(key) "{?" key "_range}{" key "_text:>8}{;}       -{/}"
+static const char SCORES[] =
+        "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: "
+        "{*total}{?responses}{responses:+response}\n\n{<21}{/}responses  95 % interval    previous period\n"
+        SCORE_LINE("NPS ", "nps") SCORE_LINE("CSAT", "csat") SCORE_LINE("CES ", "ces")
+        "{?promoter_text}{promoter_text} promoters, {passive_text} passives, {detractor_text} detractors\n{/}{;}no data\n{/}{/}"
+        "{?groups}\n{by:25}responses     NPS  change    CSAT     CES\n"
+        "{*groups}{<25}{?name}{name:name=24}{;}(none){/}{/}{responses:>9}" SCORE_CELL("nps") "{nps_change_text:>8}"
+        SCORE_CELL("csat") SCORE_CELL("ces") "\n{/}{/}{/}";
+
+static const char TOPICS[] =
+        "{*data}{?from}{from} to {;}until {/}{until}: {comments:+comment}, {unmatched} in no topic\n"
+        "{?topics}\n{<25}topic{/}comments{?from}  previous period{/}\n"
+        "{*topics}{<25}{label:name=24}{/}{count:>8}{?from}{previous:>17}{/}\n{/}{/}{/}";
+
 #define CAUTIONS "{*cautions}{~0}{.}{/}\n{/}"
 #define SIDE "{?text}{text}{;}-{/} (n = {n})"
 #define SIDES(arm) \
@@ -457,6 +474,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_EXPORT] = EXPORT,
         [VERB_FORGET] = FORGET,
         [VERB_REPORT] = REPORT,
+        [VERB_SCORES] = SCORES,
+        [VERB_TOPICS] = TOPICS,
         [VERB_SIGNALS] = SIGNALS,
         [VERB_BASELINE] = BASELINE,
         [VERB_PILOT] = PILOT,

@@ -41,12 +41,6 @@ void page_case_write(const PageView *p, const Case *c); /* a line of a list */
 typedef bool (*FactTest)(const Fact *f, const void *userdata);
 void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata);
 
-/* pilots.c: what has to stand beside "revenue kept"; for four weeks or more of the whole company with what the pilot finds */
-int desk_return_words(Turn *turn, const FigureQuery *query, const Notation *notation, Arena *arena, Text *ret) MUST_CHECK;
-
-/* digest_choice.c */
-Grouping digest_scope(const Config *config, Text id, Text *ret_name); /* the unit or department that is theirs, if any */
-
 /* sheet.c */
 Text sheet_scope(const FigureQuery *query, Arena *arena);         /* "&only=...", for a link; absent: it has none */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */

@@ -5,6 +5,7 @@
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "stages.h"
+#include "store/scores.h"
 
 /* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */
 bool inputs_are_stored(const Txn *tx)
@@ -24,6 +25,8 @@ int offsets_store(Txn *tx)
         int r = published > 0 ? store_events_out_trim(tx->store, published) : 0;
         for (size_t i = 0; i < tx->batch->move_count && r >= 0; i++)
                 r = store_offset_move(tx->store, &tx->batch->moves[i].to, tx->batch->moves[i].from);
+        if (r >= 0)
+                r = store_scores_add(tx->store, &tx->batch->scores);
         return r < 0 ? r : tallies_store(tx, (TallyList){ tx->batch->tallies.slots, tx->batch->tallies.capacity });
 }
 

@@ -80,10 +80,20 @@
         X(SILENCES, look, desk_silences, 0, 0, "silences [--all]", \
           "list active silences. --all includes expired ones") \
         X(REPORT, look, desk_report, 0, 0, \
-          "report [--period 30-days|week|month|last-month|year|last-year|all]" GO_ON \
+          "report [--period PERIOD]" GO_ON \
           "[--from DAY] [--until DAY] [--for PERSON] [--html|--csv]" GO_ON "[--by GROUPING] [--only GROUPING=NAME]", \
           "report response times, recovery, revenue and root causes. Groupings: rep, unit, department, territory, " \
-          "rule, source, cause, week, month, year; --for shows what that person may see") \
+          "rule, source, cause, week, month, year, or a labelled field. Periods: 30-days (default), week, month, " \
+          "last-month, quarter, last-quarter, year, last-year, all; --for shows what that person may see") \
+        X(SCORES, look, desk_scores, 0, 0, \
+          "scores [--period PERIOD]" GO_ON \
+          "[--from DAY] [--until DAY] [--for PERSON] [--html|--csv]" GO_ON "[--by GROUPING] [--only GROUPING=NAME]", \
+          "report NPS, CSAT and CES over all responses. Groupings: unit, territory, department, source, day, week, " \
+          "month, quarter, year. Periods as for report") \
+        X(TOPICS, look, desk_topics, 0, 0, \
+          "topics [--period PERIOD]" GO_ON \
+          "[--from DAY] [--until DAY] [--for PERSON]", \
+          "rank the topics of the stored comments. Periods as for report. With --json it also prints each topic's condition") \
         X(DIGEST_SEND, work, desk_digest_send, 1, 1, "digest send PERSON [--of week|month|first] [--until DAY]", \
           "send a digest now, in addition to the scheduled ones") \
         X(DIGEST, look, desk_digest, 1, 1, "digest PERSON [--of week|month|first] [--until DAY] [--html]", \

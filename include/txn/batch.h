@@ -3,6 +3,7 @@
  * Owns:    its arena, a reference to the Config it was judged with, and the memory of its answers. */
 #pragma once
 
+#include "core/score.h"
 #include "txn/session.h"
 
 /* A response that asks for a call, or one that has to be kept for another reason, judged on the loop. */
@@ -201,6 +202,7 @@ struct Batch {
         OffsetMove *moves;
         size_t move_count, move_capacity;
         TallySet tallies; /* of the records that these cover and that are no inputs */
+        ScoreList scores; /* of all responses that these cover */
         bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
         int64_t published; /* events up to this one are in Kafka by now; 0: no more than before */
         Input *inputs;

@@ -7,7 +7,7 @@
 
 static FigureQuery query_of(const World *w, const StoryLine *line)
 {
-        FigureQuery query = { .now = w->stage.now, .sees_others = true };
+        FigureQuery query = { .now = w->stage.now };
         int64_t days;
         if (text_integer(option_of(line, "days"), &days))
                 query.from = wall_sub(query.now, span_times(SPAN_DAY, days));
@@ -27,10 +27,17 @@ void do_expect_figure(World *w, StoryLine *line)
                 id++;
         if (id == FIGURE_MAX || !text_integer(line->stars[2], &n))
                 fail(w, "expected the name of a figure, and its number of cases");
-        const FigureQuery query = query_of(w, line);
+        FigureQuery query = query_of(w, line);
+        if (query.scope == BY_REP) { /* as the table by person shows it */
+                query.by[0] = BY_REP;
+                query.scope = BY_NOTHING;
+        }
         check(w, figures_make(turn_store(w->stage.turn), turn_config(w->stage.turn), &query, w->arena, &table),
               "count");
-        const Figure *f = &table.all.of[id];
+        const Figure *f = query.by[0] ? &(Figure){ 0 } : &table.all.of[id];
+        for (size_t i = 0; i < table.by[0].count; i++)
+                if (text_equal(table.by[0].items[i].name, query.name))
+                        f = &table.by[0].items[i].of[id];
         Text said = quantity_text(FIGURE_KINDS[id].quantity, f->estimate.value, &(Notation){ 0 }, w->arena);
         said = !f->is_enough ? TEXT("hidden") : said.data ? said : TEXT("unknown");
         if (!text_equal(said, line->stars[1]) || n != f->estimate.n)
