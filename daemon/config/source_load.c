@@ -130,6 +130,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
                 return false;
         type = l->config->fields.fields[place.field].type;
         place.unit = setting_text(s, "unit");
+        place.label = setting_text(s, "label");
         paths_read(l, s, &place);
         join_read(l, s, type, &place);
         scale_read(l, s, type, &place);

@@ -5,6 +5,7 @@
 
 #include "config/file.h"
 #include "config/loader.h"
+#include "core/details.h"
 #include "core/wording.h"
 
 enum {
@@ -40,6 +41,9 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
         TextFault fault;
         if (!template_name(l, file, name, &message, &is_shared))
                 return;
+        const FieldTable *fields = &l->config->fields;
+        const char *const *names =
+                details_template_names(fields, l->config->sources, l->config->source_count, l->scratch);
         int r = loader_read(l, l->arena, file, TEMPLATE_BYTES_MAX, &content);
         if (is_shared && language > 0)
                 report_error(l->report, file, 0, "rooms are told in English");
@@ -50,7 +54,7 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
                              file_error_text(l->scratch, r, TEMPLATE_BYTES_MAX));
         else if (!text_is_utf8(content))
                 report_error(l->report, file, 0, "is not UTF-8");
-        else if (mustache_compile(l->arena, content, WORDING_NAMES, WORDING_NAME_COUNT, &template, &fault) < 0)
+        else if (mustache_compile(l->arena, content, names, WORDING_NAME_COUNT + fields->count, &template, &fault) < 0)
                 report_at(l->report, file, content, fault.offset, fault.message);
         else
                 l->config->templates[language][message][is_shared] = template;

@@ -1,5 +1,6 @@
 #include "core/wording.h"
 
+#include "core/details.h"
 #include "core/grapheme.h"
 #include "core/outside.h"
 #include "core/wording_names.h"
@@ -32,8 +33,8 @@ static const Shrink BODY_SHRINKS[] = {
 typedef struct WordingPage { /* one message while it is made to fit */
         const Mustache *template;
         Arena *arena;
-        Text values[WORDING_MAX];
-        Text first; /* a line before the body */
+        Text values[WORDING_MAX + FIELDS_MAX]; /* see details_template_names() */
+        Text first;                            /* a line before the body */
 } WordingPage;
 
 static Wording page_render(const WordingPage *page)
@@ -229,6 +230,8 @@ Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
         Wording wording = { 0 };
         wording_values(facts, arena, page.values);
         if (template && (!facts->is_shared || wording_is_for_rooms(facts->message))) {
+                if (!facts->is_shared && page.values[WORDING_TO_ACT].data)
+                        details_template_values(facts->response, facts->language, arena, page.values + WORDING_MAX);
                 page.template = template;
                 wording = page_make(page, facts);
         }
