@@ -46,7 +46,8 @@ static const char *holidays_read(Loader *l, DaysOff *file)
         Text content, name = arena_text(l->scratch, file->key);
         int r = loader_read(l, l->scratch, name, ICS_BYTES_MAX, &content);
         if (r < 0)
-                return arena_textf(l->scratch, "holidays: %s could not be read: %s", quoted(l, name), strerror(-r))
+                return arena_textf(l->scratch, "holidays: %s could not be read: %s", quoted(l, name),
+                                   file_error_text(l->scratch, r, ICS_BYTES_MAX))
                         .data;
         const char *fault =
                 ics_read(content, wall_sub(wall_sub(l->now, l->config->reaches_back), span_times(SPAN_DAY, DAYS_BACK)),

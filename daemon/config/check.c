@@ -2,11 +2,15 @@
  * at somebody, for all owners that are known when the configuration is loaded. */
 #include "config/loader.h"
 
+#include "roster_load.h"
+
 /* Why somebody has to be reachable: the first reason found, a row of people.csv each. */
 typedef struct CrossCheck {
         Loader *l;
         const char **reasons;
         bool *owns_person, *owns_group; /* can own a case today */
+        bool *is_group_needed;          /* its members have their reasons */
+        bool has_fallback;
 } CrossCheck;
 
 static void person_must_be_reached(CrossCheck *c, Text id, const char *reason)
@@ -30,8 +34,15 @@ static const Text *persons_of(const Loader *l, const Text *id, size_t *ret_count
 
 static void party_must_be_reached(CrossCheck *c, Text id, const char *reason)
 {
+        const Roster *roster = &c->l->config->roster;
         size_t count;
         const Text *persons = persons_of(c->l, &id, &count);
+        if (count > 1) {
+                bool *is_needed = &c->is_group_needed[roster_group(roster, id) - roster->groups];
+                if (*is_needed)
+                        return;
+                *is_needed = true;
+        }
         for (size_t i = 0; i < count; i++)
                 person_must_be_reached(c, persons[i], reason);
 }
@@ -43,6 +54,8 @@ static bool party_owns(CrossCheck *c, Text id)
 {
         const Roster *roster = &c->l->config->roster;
         Party party = roster_party(roster, id, c->l->now);
+        if (party.group && c->owns_group[party.group - roster->groups])
+                return true;
         if (party.group)
                 c->owns_group[party.group - roster->groups] = true;
         for (size_t i = 0; i < (party.group ? party.group->member_count : 1); i++) {
@@ -106,17 +119,22 @@ static const Text *readers_collect(CrossCheck *c, const Setting *group, const ch
         size_t count, person_count;
         const Text *names = setting_texts(l->scratch, group, name, &count);
         Text *readers = count > 0 ? arena_array(l->arena, Text, l->config->roster.person_count + 1) : NULL;
+        bool *is_reader = arena_array(l->scratch, bool, l->config->roster.person_count + 1);
         *ret_count = 0;
         for (size_t i = 0; i < count; i++) {
-                Recipient recipient = { RECIPIENT_PERSON, names[i] };
+                Recipient recipient = { RECIPIENT_PERSON, roster_canonical_id(&l->config->roster, names[i]) };
                 if (!loader_recipient(l, setting_get(group, name), &recipient))
                         continue;
                 if (reason)
-                        party_must_be_reached(c, names[i], reason);
-                const Text *persons = persons_of(l, &names[i], &person_count);
-                for (size_t j = 0; j < person_count; j++)
-                        if (roster_knows_person(l, persons[j]) && !text_is_among(persons[j], readers, *ret_count))
-                                readers[(*ret_count)++] = persons[j];
+                        party_must_be_reached(c, recipient.name, reason);
+                const Text *persons = persons_of(l, &recipient.name, &person_count);
+                for (size_t j = 0; j < person_count; j++) {
+                        size_t row = roster_first_row(&l->config->roster, persons[j]);
+                        if (!roster_knows_person(l, persons[j]) || is_reader[row])
+                                continue;
+                        is_reader[row] = true;
+                        readers[(*ret_count)++] = persons[j];
+                }
         }
         return readers;
 }
@@ -155,7 +173,7 @@ static bool gets_mail(const Loader *l, Text id)
                 if (!channel || (channel->type == CHANNEL_EMAIL && !channel->is_shared))
                         return true;
         }
-        return !person;
+        return !person || person->channel_count == 0; /* person_check() reports that */
 }
 
 static DigestReader digest_reader_read(Loader *l, const Setting *group)
@@ -165,7 +183,7 @@ static DigestReader digest_reader_read(Loader *l, const Setting *group)
                 .gets = { [DIGEST_WEEK] = !text_is(every, "month"),
                           [DIGEST_MONTH] = !text_is(every, "week"),
                           [DIGEST_FIRST] = true },
-                .unit = setting_text(group, "unit"),
+                .unit = roster_canonical_unit(&l->config->roster, setting_text(group, "unit")),
                 .department = setting_text(group, "department"),
         };
         (void)digest_role_parse(setting_text(group, "role"), &reader.role);
@@ -218,7 +236,7 @@ static void collect_digests(CrossCheck *c)
 static bool is_another(Party party, Party owner)
 {
         bool another = party.person && party.person != owner.person;
-        for (size_t i = 0; party.group && i < party.group->member_count; i++)
+        for (size_t i = 0; party.group && i < party.group->member_count && !another; i++)
                 another |= !owner.person || !text_equal(party.group->members[i], owner.person->id);
         return another;
 }
@@ -285,6 +303,8 @@ static void rung_check(CrossCheck *c, const Setting *group, const Rung *rung)
         const Setting *tell = setting_get(group, "tell");
         for (size_t i = 0; tell && i < rung->tell_count; i++) {
                 Recipient recipient = rung->tell[i];
+                if (recipient.kind == RECIPIENT_PERSON)
+                        recipient.name = roster_canonical_id(&c->l->config->roster, recipient.name);
                 if (recipient.kind == RECIPIENT_CHANNEL)
                         channel_check(c, tell, rung, recipient.name);
                 else if (!loader_recipient(c->l, tell, &recipient))
@@ -324,9 +344,28 @@ static void person_check(const CrossCheck *c, size_t index)
                 const Channel *channel = config_channel(c->l->config, person->channels[i]);
                 is_reached |= !channel || !channel->is_shared;
         }
-        if (!is_reached)
-                row_error(&c->l->person_rows[index], "channels must name one that is not shared; %s",
-                          c->reasons[index]);
+        if (is_reached)
+                return;
+        const RosterRow *row = &c->l->person_rows[index];
+        if (person->channel_count == 0 && roster_row_wants_channel(row) && c->has_fallback)
+                row_report(row, true, "no usable channel, so their notifications go to the next person in line; %s",
+                           c->reasons[index]);
+        else
+                row_error(row, "channels must name one that is not shared; %s", c->reasons[index]);
+}
+
+/* Can the owner of the last route be notified? */
+static bool has_fallback(const Loader *l)
+{
+        const RouteTable *table = &l->config->routes;
+        size_t count = 0;
+        const Text *ids = table->count > 0 ? persons_of(l, &table->routes[table->count - 1].owner, &count) : NULL;
+        for (size_t i = 0; i < count; i++) {
+                const Person *person = roster_person(&l->config->roster, ids[i], l->now);
+                if (person && person->channel_count > 0)
+                        return true;
+        }
+        return false;
 }
 
 void check_people(Loader *l)
@@ -334,9 +373,11 @@ void check_people(Loader *l)
         size_t persons = l->config->roster.person_count, groups = l->config->roster.group_count;
         CrossCheck c = {
                 .l = l,
+                .has_fallback = has_fallback(l),
                 .reasons = arena_array(l->scratch, const char *, persons + 1),
                 .owns_person = arena_array(l->scratch, bool, persons + 1),
                 .owns_group = arena_array(l->scratch, bool, groups + 1),
+                .is_group_needed = arena_array(l->scratch, bool, groups + 1),
         };
         collect_territories(&c);
         collect_groups(&c);

@@ -2,284 +2,269 @@
 
 #include <errno.h>
 
+#include "config/csv_scan.h"
 #include "config/file.h"
+#include "core/spelling.h"
+
+/* The positions in the file whose cells, joined with spaces, make one column. */
+typedef struct ColumnPlaces {
+        size_t *at;
+        size_t count, capacity;
+} ColumnPlaces;
 
 typedef struct CsvReader {
         Arena *arena;
         Report *report;
         Text file;
-        Text rest;
-        unsigned line;
-        char separator;
-        bool is_good;
-        Text cells[CSV_COLUMNS_MAX];
-        size_t cell_count; /* of the row; may be more than fit */
-        unsigned row_line;
-        const CsvColumn *columns; /* asked for */
-        size_t column_count;
-        size_t places[CSV_COLUMNS_MAX]; /* where each of them stands in the file; SIZE_MAX: nowhere */
-        size_t width;                   /* of the file's first row, without empty names at its end */
+        const CsvLayout *layout;
+        const Setting *mapping; /* this table's group in `columns`, or NULL */
+        CsvScanner scan;
+        Text *headings;
+        bool *is_taken; /* of each heading */
+        size_t width;
+        ColumnPlaces *places;
+        bool has_numbers; /* in a required column other than the first */
 } CsvReader;
 
-#define csv_error(c, ...) ((c)->is_good = false, report_error((c)->report, (c)->file, __VA_ARGS__))
+#define csv_error(c, ...) report_error((c)->report, (c)->file, (c)->scan.row_line, __VA_ARGS__)
 
-static void reader_advance(CsvReader *c, size_t bytes)
-{
-        c->rest = text_from_offset(c->rest, bytes);
-}
+/* ---- Header ---- */
 
-/* Skips the end of a line, if one is here. */
-static bool line_ends(CsvReader *c)
+static bool is_heading(const void *userdata, Text cell)
 {
-        if (text_is_empty(c->rest))
-                return true;
-        if (c->rest.data[0] != '\n' && c->rest.data[0] != '\r')
-                return false;
-        reader_advance(c, text_starts(c->rest, TEXT("\r\n")) ? 2 : 1);
-        c->line++;
-        return true;
-}
-
-/* Up to the closing quote; doubled quotes become one. False: there is no end, and nothing after it can be trusted. */
-static bool quoted_cell(CsvReader *c, Text *ret)
-{
-        unsigned began = c->line;
-        Buffer b = buffer_in(c->arena);
-        for (reader_advance(c, 1); !text_is_empty(c->rest); reader_advance(c, 1)) {
-                if (text_starts(c->rest, TEXT("\"\""))) {
-                        reader_advance(c, 1);
-                } else if (c->rest.data[0] == '"') {
-                        reader_advance(c, 1);
-                        *ret = buffer_text(&b);
+        const CsvReader *c = userdata;
+        for (size_t i = 0; i < c->layout->column_count; i++) {
+                const CsvColumn *column = &c->layout->columns[i];
+                if (csv_heading_equal(cell, text_from(column->name)))
                         return true;
-                }
-                c->line += c->rest.data[0] == '\n';
-                buffer_put_char(&b, c->rest.data[0]);
-        }
-        csv_error(c, began, "the quote that opens here is not closed");
-        return false;
-}
-
-static bool plain_cell(CsvReader *c, Text *ret)
-{
-        size_t len = 0;
-        while (len < c->rest.len && c->rest.data[len] != c->separator && !strchr("\r\n\"", c->rest.data[len]))
-                len++;
-        *ret = (Text){ c->rest.data, len };
-        reader_advance(c, len);
-        if (text_is_empty(c->rest) || c->rest.data[0] != '"')
-                return true;
-        csv_error(c, c->line, "a quote stands inside a cell; put the whole cell in quotes and double this one");
-        return false;
-}
-
-/* With plain spaces for those of other kinds. */
-static Text spaces_plain(Arena *arena, Text cell)
-{
-        size_t at = 0;
-        while (at < cell.len && ((unsigned char)cell.data[at] < 0x80 || text_blank_bytes(cell, at) == 0))
-                at++;
-        if (at == cell.len)
-                return cell;
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0, bytes; i < cell.len; i += MAX_OF(bytes, 1u)) {
-                bytes = text_blank_bytes(cell, i);
-                buffer_put_char(&b, bytes > 1 ? ' ' : cell.data[i]);
-        }
-        return text_trim(buffer_text(&b));
-}
-
-/* Without what else keeps a spreadsheet from taking a text for a number or a formula: "=""0049""", '+49. */
-static Text cell_clean(Arena *arena, Text written)
-{
-        Text cell = spaces_plain(arena, text_trim(written));
-        if (cell.len > 3 && text_starts(cell, TEXT("=\"")) && cell.data[cell.len - 1] == '"')
-                return (Text){ cell.data + 2, cell.len - 3 };
-        if (cell.len > 2 && cell.data[0] == '"' && memchr(cell.data + 1, '"', cell.len - 1) == cell.data + cell.len - 1)
-                return (Text){ cell.data + 1, cell.len - 2 }; /* quoted twice */
-        if (cell.len > 1 && cell.data[0] == '\'' && strchr("+-=@0123456789", cell.data[1]))
-                return text_from_offset(cell, 1);
-        return cell;
-}
-
-/* One cell and the separator or line end after it. */
-static bool read_cell(CsvReader *c, bool *ret_is_last)
-{
-        Text cell;
-        if (text_starts(c->rest, TEXT("=\""))) /* ="0049": so that a spreadsheet takes it for no number */
-                reader_advance(c, 1);
-        bool is_quoted = !text_is_empty(c->rest) && c->rest.data[0] == '"';
-        if (!(is_quoted ? quoted_cell(c, &cell) : plain_cell(c, &cell)))
-                return false;
-        cell = cell_clean(c->arena, cell);
-        if (c->cell_count < CSV_COLUMNS_MAX)
-                c->cells[c->cell_count++] = cell;
-        else if (!text_is_empty(cell))
-                c->cell_count++;
-        if (!text_is_empty(c->rest) && c->rest.data[0] == c->separator) {
-                reader_advance(c, 1);
-                *ret_is_last = false;
-                return true;
-        }
-        *ret_is_last = true;
-        if (line_ends(c))
-                return true;
-        csv_error(c, c->line, "text stands behind the closing quote of a cell; within one, a quote is written twice");
-        return false;
-}
-
-/* The next row that is not empty. False: none, or it cannot be read. */
-static bool read_row(CsvReader *c)
-{
-        while (!text_is_empty(c->rest)) {
-                bool is_last = false, is_empty = true;
-                c->cell_count = 0;
-                c->row_line = c->line;
-                while (!is_last)
-                        if (!read_cell(c, &is_last))
-                                return false;
-                for (size_t i = 0; i < MIN_OF(c->cell_count, (size_t)CSV_COLUMNS_MAX); i++)
-                        is_empty &= text_is_empty(c->cells[i]);
-                if (!is_empty)
-                        return true;
+                for (Text rest = text_from(column->aliases), alias; text_split(&rest, '|', &alias);)
+                        if (csv_heading_equal(cell, alias))
+                                return true;
+                for (const Setting *item = NULL; (item = setting_item(setting_get(c->mapping, column->name), item));)
+                        if (!item->is_bad && csv_heading_equal(cell, item->text))
+                                return true;
         }
         return false;
 }
 
-static Text column_names(const CsvReader *c)
+static const char *column_names(const CsvReader *c)
 {
         Buffer b = buffer_in(c->report->arena);
-        for (size_t i = 0; i < c->column_count; i++)
-                buffer_putf(&b, "%s%s", i > 0 ? ", " : "", c->columns[i].name);
-        return buffer_text(&b);
+        for (size_t i = 0; i < c->layout->column_count; i++)
+                buffer_putf(&b, "%s%s", i > 0 ? ", " : "", c->layout->columns[i].name);
+        return buffer_text(&b).data;
 }
 
-/* "Time Zone" and "E-Mail" are time_zone and email. */
-static bool names_column(Text written, const char *name)
+static void mapping_check(const CsvReader *c)
 {
-        size_t at = 0;
-        for (const char *n = name; *n; n++) {
-                if (*n == '_')
+        for (const Setting *s = c->mapping ? c->mapping->first : NULL; s; s = s->next) {
+                bool is_known = false;
+                for (size_t i = 0; i < c->layout->column_count; i++)
+                        is_known |= text_is(s->name, c->layout->columns[i].name);
+                if (!is_known)
+                        report_error(c->report, s->file, s->line, "columns.%s: unknown column %s; the columns are %s",
+                                     c->layout->name, report_quote(c->report->arena, s->name), column_names(c));
+        }
+}
+
+static bool heading_take(CsvReader *c, Text heading, ColumnPlaces *places)
+{
+        size_t found = 0;
+        for (size_t i = 0; i < c->width; i++) {
+                if (!csv_heading_equal(c->headings[i], heading))
                         continue;
-                while (at < written.len && strchr(" _-.", written.data[at]))
-                        at++;
-                if (at == written.len || (written.data[at++] | 32) != *n)
-                        return false;
+                places->at = arena_grow(c->arena, places->at, places->count, &places->capacity, sizeof(size_t));
+                places->at[places->count++] = i;
+                c->is_taken[i] = true;
+                found++;
         }
-        return at == written.len;
+        if (found > 1)
+                csv_error(c, "column %s stands here twice", report_quote(c->report->arena, heading));
+        return found > 0;
 }
 
-/* The column of this name, or their count. */
-static size_t column_find(const CsvReader *c, Text written)
+/* The standard heading still counts if a mapped one is missing, so that the file and the mapping can change separately. */
+static void column_place(CsvReader *c, const CsvColumn *column, ColumnPlaces *places)
 {
-        size_t i = 0;
-        while (i < c->column_count && !names_column(written, c->columns[i].name))
-                i++;
-        return i;
+        const Setting *mapped = setting_get(c->mapping, column->name);
+        for (const Setting *item = NULL; (item = setting_item(mapped, item));) {
+                if (item->is_bad || text_is(item->text, "-"))
+                        return;
+                if (!heading_take(c, item->text, places))
+                        report_warning(c->report, c->file, c->scan.row_line,
+                                       "columns.%s.%s: the file has no heading %s", c->layout->name, column->name,
+                                       report_quote(c->report->arena, item->text));
+        }
+        if (places->count > 0 || heading_take(c, text_from(column->name), places) || mapped)
+                return;
+        for (Text rest = text_from(column->aliases), alias; text_split(&rest, '|', &alias);)
+                if (heading_take(c, alias, places))
+                        return;
 }
 
-/* What stands first between the names of the columns; a spreadsheet may say it before them: "sep=;". */
-static char separator_find(CsvReader *c)
+/* A misspelt optional heading must not go unnoticed. A mapping, even an empty one, says that extra columns are expected. */
+static void unused_headings_report(const CsvReader *c)
 {
-        bool has_name = false;
-        if (c->rest.len > 4 && text_starts(c->rest, TEXT("sep="))) {
-                char said = c->rest.data[4];
-                reader_advance(c, 5);
-                (void)line_ends(c);
-                return said;
+        Arena *arena = c->report->arena;
+        Buffer unused = buffer_in(arena);
+        for (size_t i = 0; i < c->width && !c->mapping; i++) {
+                Suggestion nearest = suggestion_for(c->headings[i]);
+                if (c->is_taken[i] || text_is_empty(c->headings[i]))
+                        continue;
+                for (size_t j = 0; j < c->layout->column_count; j++)
+                        if (c->places[j].count == 0)
+                                suggestion_offer(&nearest, text_from(c->layout->columns[j].name));
+                if (nearest.nearest.data)
+                        report_warning(c->report, c->file, c->scan.row_line, "ignoring unknown column %s%s",
+                                       report_quote(arena, c->headings[i]), suggestion_text(&nearest, arena));
+                else
+                        buffer_putf(&unused, "%s%s", unused.len > 0 ? ", " : "", report_quote(arena, c->headings[i]));
         }
-        for (size_t i = 0; i < c->rest.len; i++) {
-                char here = c->rest.data[i];
-                if (strchr(",;\t|", here))
-                        return here;
-                if (has_name && (here == '\n' || here == '\r'))
-                        break;
-                has_name |= here > ' ';
-        }
-        return ',';
+        if (unused.len > 0)
+                report_warning(c->report, c->file, c->scan.row_line,
+                               "ignoring extra columns: %s; setting columns.%s maps them or ends this warning",
+                               buffer_text(&unused).data, c->layout->name);
 }
 
 /* A spreadsheet that read the file with another separator saves each row as one cell. */
-static bool row_is_one_cell(CsvReader *c, size_t width)
+static bool row_is_one_cell(const CsvReader *c)
 {
         size_t separators = 0;
-        for (size_t i = 0; c->cell_count == 1 && i < c->cells[0].len; i++)
-                separators += c->cells[0].data[i] == c->separator;
-        if (separators == 0 || separators + 1 < width)
+        for (size_t i = 0; c->scan.count == 1 && i < c->scan.cells[0].len; i++)
+                separators += strchr(",;\t", c->scan.cells[0].data[i]) != NULL;
+        if (separators == 0 || separators + 1 < c->width)
                 return false;
-        csv_error(c, c->row_line,
+        csv_error(c,
                   "the whole row stands in one cell; import the file as text into the spreadsheet, with its separator, "
                   "and save it again");
         return true;
 }
 
-static void header_place(CsvReader *c, size_t place)
-{
-        Arena *arena = c->report->arena;
-        Text name = c->cells[place];
-        size_t column = column_find(c, name);
-        Suggestion nearest = suggestion_for(name);
-        if (column < c->column_count) {
-                if (c->places[column] != SIZE_MAX)
-                        csv_error(c, c->row_line, "column \"%s\" stands here twice", c->columns[column].name);
-                c->places[column] = place;
-                return;
-        }
-        for (size_t i = 0; i < c->column_count; i++)
-                suggestion_offer(&nearest, text_from(c->columns[i].name));
-        csv_error(c, c->row_line, "unknown column %s; leave it out, or name one of " TEXT_F "%s",
-                  report_quote(arena, name), TEXT_ARG(column_names(c)), suggestion_text(&nearest, arena));
-}
-
 static void header_read(CsvReader *c)
 {
-        bool is_there = false; /* or there is a title above it, or none at all */
-        memset(c->places, 0xff, sizeof(c->places));
-        if (!read_row(c)) {
-                if (c->is_good)
-                        csv_error(c, 0, "the file is empty; its first row names the columns");
+        const CsvLayout *layout = c->layout;
+        size_t found = 0;
+        if (row_is_one_cell(c))
+                return;
+        c->width = c->scan.used;
+        c->headings = memcpy(arena_array(c->arena, Text, c->width), c->scan.cells, c->width * sizeof(Text));
+        c->is_taken = arena_array(c->arena, bool, c->width);
+        c->places = arena_array(c->arena, ColumnPlaces, layout->column_count);
+        for (size_t i = 0; i < layout->column_count; i++) {
+                column_place(c, &layout->columns[i], &c->places[i]);
+                found += c->places[i].count;
+        }
+        if (found == 0) {
+                csv_error(c, "no header in the first %d rows; name the columns (%s) or set columns.%s",
+                          CSV_TITLE_ROWS_MAX, column_names(c), layout->name);
                 return;
         }
-        if (row_is_one_cell(c, 0))
-                return;
-        if (c->cell_count > CSV_COLUMNS_MAX) {
-                csv_error(c, c->row_line, "more columns than there are names for");
-                return;
-        }
-        c->width = c->cell_count;
-        while (text_is_empty(c->cells[c->width - 1]))
-                c->width--;
-        for (size_t i = 0; i < c->width; i++)
-                is_there |= column_find(c, c->cells[i]) < c->column_count;
-        if (!is_there) {
-                csv_error(c, c->row_line, "the first row must name the columns: " TEXT_F, TEXT_ARG(column_names(c)));
-                return;
-        }
-        for (size_t i = 0; i < c->width; i++)
-                header_place(c, i);
-        for (size_t i = 0; i < c->column_count; i++)
-                if (c->columns[i].is_required && c->places[i] == SIZE_MAX)
-                        csv_error(c, c->row_line, "column \"%s\" is missing", c->columns[i].name);
+        unused_headings_report(c);
+        for (size_t i = 0; i < layout->column_count; i++)
+                if (layout->columns[i].is_required && c->places[i].count == 0)
+                        csv_error(c, "column \"%s\" is missing; if it has another heading, set columns.%s.%s",
+                                  layout->columns[i].name, layout->name, layout->columns[i].name);
 }
 
-static void row_keep(CsvReader *c, CsvTable *table)
+/* ---- Rows that are not data ---- */
+
+static bool is_footer_text(Text text)
 {
-        while (c->cell_count > c->width && c->cell_count <= CSV_COLUMNS_MAX &&
-               text_is_empty(c->cells[c->cell_count - 1]))
-                c->cell_count--;
-        if (c->cell_count != c->width) {
-                if (!row_is_one_cell(c, c->width))
-                        csv_error(c, c->row_line, "%zu cells stand here, where the first row names %zu columns%s",
-                                  c->cell_count, c->width,
-                                  c->cell_count < c->width ? "; an empty cell keeps its separator"
-                                                           : "; a cell that holds a separator stands in quotes");
-                return;
+        return spelling_is_one_of(spelling_word(text),
+                                  "generated|exported|printed|confidential|copyright|page|report|source|total|end") ||
+               text_ends(text, TEXT(" rows)")) || text_ends(text, TEXT(" rows affected)")) ||
+               text_ends(text, TEXT(" rows")) || text_ends(text, TEXT(" records"));
+}
+
+/* A footer is a run of totals and single cells up to the end of the file. It must not look like a record that was cut off
+ * or has only an id. If it is not one, *data_until is the line before which no footer starts. */
+static bool footer_starts(const CsvReader *c, unsigned *data_until)
+{
+        CsvScanner ahead = c->scan;
+        bool is_certain = false, has_words = false;
+        if (c->width == 1 || ahead.row_line < *data_until ||
+            (!ahead.follows_gap && !csv_row_is_total(&ahead) && !is_footer_text(ahead.cells[0])))
+                return false;
+        for (bool is_first = true; is_first || csv_scan_row(&ahead); is_first = false) {
+                /* A territory "Total" may have an owner with a numeric id. */
+                bool is_sum = csv_row_is_total(&ahead) && (ahead.used == 1 || c->scan.follows_gap || !c->has_numbers);
+                bool is_phrase = memchr(ahead.cells[0].data, ' ', ahead.cells[0].len) || ahead.count < c->width;
+                *data_until = ahead.line;
+                if (ahead.used > 1 && !is_sum)
+                        return false;
+                is_certain |= is_sum || (is_phrase && is_footer_text(ahead.cells[0]));
+                has_words |= is_phrase && ahead.has_line_end;
+                if (is_first) { /* leave the cells of the current row alone */
+                        ahead.cells = NULL;
+                        ahead.capacity = 0;
+                }
         }
-        Text *cells = arena_array(c->arena, Text, c->column_count);
-        for (size_t i = 0; i < c->column_count; i++)
-                cells[i] = c->places[i] == SIZE_MAX ? TEXT_NONE : c->cells[c->places[i]];
-        table->rows = arena_grow(c->arena, table->rows, table->count, &table->capacity, sizeof(CsvRow));
-        table->rows[table->count++] = (CsvRow){ c->row_line, cells };
+        if (ahead.fault || !(is_certain || has_words))
+                return false;
+        if (!is_certain)
+                report_warning(c->report, c->file, c->scan.row_line, "ignoring the rest of the file as a footer");
+        return true;
+}
+
+/* A comment, the header again on a new page, or the line that SQL clients draw below it. */
+static bool is_decoration(const CsvReader *c)
+{
+        const CsvScanner *s = &c->scan;
+        bool is_header = s->used == c->width, is_rule = true;
+        for (size_t i = 0; i < s->used; i++) {
+                is_header = is_header && text_equal(s->cells[i], c->headings[i]);
+                is_rule = is_rule && text_starts(s->cells[i], TEXT("--")) && text_ends(s->cells[i], TEXT("--"));
+        }
+        return is_header || is_rule || (s->used == 1 && text_starts(s->cells[0], TEXT("# ")));
+}
+
+/* ---- Data ---- */
+
+static Text cell_of(const CsvReader *c, size_t column)
+{
+        const ColumnPlaces *places = &c->places[column];
+        Text cell = places->count > 0 ? TEXT("") : TEXT_NONE;
+        for (size_t i = 0; i < places->count; i++) {
+                Text part = places->at[i] < c->scan.count ? c->scan.cells[places->at[i]] : TEXT_NONE;
+                if (part.len > 0 && (c->layout->columns[column].is_required || !text_means_null(part)))
+                        cell = cell.len > 0 ? arena_join(c->arena, cell, TEXT(" "), part) : part;
+        }
+        return cell;
+}
+
+static bool row_fits(const CsvReader *c)
+{
+        const CsvScanner *s = &c->scan;
+        if (s->used > c->width)
+                csv_error(
+                        c,
+                        "this row has %zu cells but the header has %zu; put cells that contain the separator in quotes",
+                        s->used, c->width);
+        else if (s->count < c->width && !s->has_line_end)
+                csv_error(c, "the last row has %zu of %zu cells and no line end; the file seems to be truncated",
+                          s->count, c->width);
+        else
+                return s->count >= c->width || !row_is_one_cell(c);
+        return false;
+}
+
+static void rows_read(CsvReader *c, CsvTable *table)
+{
+        unsigned data_until = 0;
+        while (csv_scan_row(&c->scan) && !footer_starts(c, &data_until)) {
+                if (is_decoration(c) || !row_fits(c))
+                        continue;
+                Text *cells = arena_array(c->arena, Text, c->layout->column_count);
+                for (size_t i = 0; i < c->layout->column_count; i++) {
+                        cells[i] = cell_of(c, i);
+                        if (c->layout->date_columns >> i & 1)
+                                table->date_order |= datetime_order(cells[i]);
+                        if (i > 0 && c->layout->columns[i].is_required)
+                                c->has_numbers |= text_integer(cells[i], &(int64_t){ 0 });
+                }
+                table->rows = arena_grow(c->arena, table->rows, table->count, &table->capacity, sizeof(CsvRow));
+                table->rows[table->count++] = (CsvRow){ c->scan.row_line, cells };
+        }
 }
 
 static uint64_t row_hash(const CsvRow *row, size_t columns)
@@ -317,34 +302,43 @@ static void table_drop_repeats(Arena *arena, CsvTable *table, size_t columns)
         table->count = kept;
 }
 
-int csv_read(Arena *arena, Text file, Text content, const CsvColumn *columns, size_t column_count, Report *report,
+DateOrder csv_configured_date_order(const Setting *options)
+{
+        Text order = setting_text(options, "date_order");
+        return text_is(order, "day-first")     ? DATE_ORDER_DAY_FIRST
+               : text_is(order, "month-first") ? DATE_ORDER_MONTH_FIRST
+                                               : DATE_ORDER_UNKNOWN;
+}
+
+int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
              CsvTable *ret)
 {
-        must(column_count <= CSV_COLUMNS_MAX);
-        CsvReader c = {
-                .arena = arena,
-                .report = report,
-                .file = file,
-                .rest = content,
-                .line = 1,
-                .is_good = true,
-                .columns = columns,
-                .column_count = column_count,
-        };
+        const size_t errors_before = report->errors;
+        CsvReader c = { arena, report, file, layout, setting_get(setting_get(options, "columns"), layout->name) };
         CsvTable table = { 0 };
-        if (!file_is_text(file, &c.rest, report))
+        Text text = file_decode(arena, file, content, report);
+        if (!file_is_text(file, &text, report))
                 return -EINVAL;
-        if (c.rest.len > 0 && strchr("{[<", c.rest.data[0])) {
-                csv_error(&c, 1, "this is no table, but what a web server answers; look into the file for the reason");
+        if (text.len > 0 && strchr("{[<", text.data[0])) {
+                report_error(report, file, 1,
+                             "this is no table, but what a web server answers; look into the file for the reason");
                 return -EINVAL;
         }
-        c.separator = separator_find(&c);
-        header_read(&c);
-        if (!c.is_good)
+        mapping_check(&c);
+        c.scan = csv_scan_begin(arena, text, is_heading, &c);
+        if (csv_scan_row(&c.scan))
+                header_read(&c);
+        else if (!c.scan.fault)
+                report_error(report, file, 0, "the file is empty; its first row names the columns");
+        if (report->errors == errors_before)
+                rows_read(&c, &table);
+        if (c.scan.fault)
+                report_error(report, file, c.scan.line, "%s", c.scan.fault);
+        if (report->errors > errors_before)
                 return -EINVAL;
-        while (read_row(&c))
-                row_keep(&c, &table);
-        table_drop_repeats(arena, &table, column_count);
+        if (csv_configured_date_order(options) != DATE_ORDER_UNKNOWN)
+                table.date_order = csv_configured_date_order(options);
+        table_drop_repeats(arena, &table, layout->column_count);
         *ret = table;
-        return c.is_good ? 0 : -EINVAL;
+        return 0;
 }

@@ -1,65 +1,45 @@
 #include "config/date.h"
 
-#include <stdio.h>
-#include <time.h>
-
-#include "core/calendar.h"
-
-/* Of a year with two digits, this century's. */
-static bool day_read(const char *text, const char *format, int64_t *ret_days)
+static const char *iso_text(Arena *arena, const DateTime *t)
 {
-        struct tm t = { 0 };
-        const char *end = strptime(text, format, &t);
-        int year = strstr(format, "%y") ? 2000 + t.tm_year % 100 : t.tm_year + 1900;
-        if (!end || *end || year < 1000 || !civil_is_date(year, t.tm_mon + 1, t.tm_mday))
-                return false;
-        *ret_days = civil_days(year, t.tm_mon + 1, t.tm_mday);
-        return true;
+        return arena_textf(arena, "%04d-%02d-%02d", t->civil.year, t->civil.month, t->civil.day).data;
 }
 
-static const char *days_text(Arena *arena, int64_t days)
+const char *date_read(Text text, DateOrder order, Arena *arena, DateTime *ret)
 {
-        Civil date = civil_from_days(days);
-        return arena_textf(arena, "%04d-%02d-%02d", date.year, date.month, date.day).data;
-}
-
-/* 12/31/2026 and 31/12/2026 are both written, and of most days nobody can tell which is meant. */
-static const char *either_order(const char *text, Arena *arena)
-{
-        int64_t day_first = 0, month_first = 0;
-        bool has_day_first = day_read(text, "%d/%m/%y", &day_first) || day_read(text, "%d/%m/%Y", &day_first);
-        bool has_month_first = day_read(text, "%m/%d/%y", &month_first) || day_read(text, "%m/%d/%Y", &month_first);
-        if (!has_day_first && !has_month_first)
+        DateTime a, b;
+        if (datetime_parse(text, order, ret))
                 return NULL;
-        bool has_both = has_day_first && has_month_first && day_first != month_first;
-        return arena_textf(arena, "is not read alike everywhere; write it as %s%s%s",
-                           days_text(arena, has_day_first ? day_first : month_first), has_both ? " or " : "",
-                           has_both ? days_text(arena, month_first) : "")
-                .data;
+        if (datetime_order(text) != DATE_ORDER_UNKNOWN)
+                return "contradicts the date_order option";
+        if (datetime_parse(text, DATE_ORDER_DAY_FIRST, &a) && datetime_parse(text, DATE_ORDER_MONTH_FIRST, &b))
+                return arena_textf(arena, "is ambiguous; write it as %s or %s (CSV files: see date_order)",
+                                   iso_text(arena, &a), iso_text(arena, &b))
+                        .data;
+        return "is no date; write it as 2026-01-31";
+}
+
+bool date_is_whole_day(const DateTime *t)
+{
+        int minute = t->civil.hour * 60 + t->civil.minute;
+        return minute == 0 || minute == 24 * 60 - 1;
+}
+
+void date_fix_open_end(DateTime *t)
+{
+        if (t->has_short_year && datetime_day(t) == civil_days(1999, 12, 31))
+                t->civil.year = 2099;
 }
 
 const char *date_parse(Text text, Arena *arena, int64_t *ret_days)
 {
-        enum {
-                SPREADSHEET_1970 = 25569 /* spreadsheets count days from the end of 1899 */
-        };
-        static const char *const formats[] = { "%Y-%m-%d", "%Y/%m/%d", "%Y.%m.%d", "%Y%m%d", "%d.%m.%y", "%d.%m.%Y" };
-        char day[32];
-        int64_t count;
-        /* Without a midnight behind it: "2026-12-31T00:00:00.000Z", "31.12.2026 00:00". */
-        (void)snprintf(day, sizeof(day), TEXT_F, TEXT_ARG(text));
-        size_t len = strcspn(day, " T");
-        if (day[len + strspn(day + len, " T0:.Z+")] == '\0')
-                day[len] = '\0';
-        for (size_t i = 0; i < COUNT_OF(formats); i++)
-                if (day_read(day, formats[i], ret_days))
-                        return NULL;
-        if (strlen(day) == 5 && text_integer(text_from(day), &count))
-                return arena_textf(arena, "is how a spreadsheet counts days; write it as %s",
-                                   days_text(arena, count - SPREADSHEET_1970))
-                        .data;
-        for (char *dash = day; (dash = strchr(dash, '-'));)
-                *dash = '/';
-        const char *fault = either_order(day, arena);
-        return fault ? fault : "is no date; write it as 2026-01-31";
+        DateTime t;
+        const char *fault = date_read(text, DATE_ORDER_UNKNOWN, arena, &t);
+        if (fault)
+                return fault;
+        if (!date_is_whole_day(&t))
+                return "has a time of day; only whole days are allowed here";
+        date_fix_open_end(&t);
+        *ret_days = datetime_day(&t);
+        return NULL;
 }

@@ -18,7 +18,7 @@ const Zone *loader_zone(Loader *l, Text name, const char **reterr_message)
                 return zone;
         const char *why;
         if (r == -ENOENT) {
-                Text nearest = zone_nearest(l->zones, name);
+                Text nearest = report_wants_suggestions(l->report) ? zone_nearest(l->zones, name) : TEXT_NONE;
                 why = nearest.data ? arena_textf(l->scratch, "; did you mean %s?", quoted(l, nearest)).data
                                    : "; a name such as \"Europe/Berlin\" is expected";
         } else if (r == -ENOPKG) {

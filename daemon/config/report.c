@@ -21,7 +21,7 @@ Report *report_free(Report *report)
 void report_put(Report *report, bool is_warning, Text file, unsigned line, const char *format, ...)
 {
         report->errors += !is_warning;
-        if (report->count == PROBLEMS_MAX) {
+        if (report->count >= (is_warning ? PROBLEMS_MAX / 2 : PROBLEMS_MAX)) {
                 report->dropped++;
                 return;
         }
@@ -33,6 +33,14 @@ void report_put(Report *report, bool is_warning, Text file, unsigned line, const
         report->problems =
                 arena_grow(report->arena, report->problems, report->count, &report->capacity, sizeof(Problem));
         report->problems[report->count++] = problem;
+}
+
+bool report_wants_suggestions(const Report *report)
+{
+        enum {
+                SUGGESTIONS_MAX = 30
+        };
+        return report->count < SUGGESTIONS_MAX;
 }
 
 unsigned report_line(Text content, size_t offset)

@@ -5,9 +5,13 @@
 #include <strings.h>
 
 #include "config/csv.h"
+#include "config/csv_scan.h"
 #include "config/date.h"
 #include "config/file.h"
 #include "config/loader.h"
+#include "core/name_index.h"
+#include "core/spelling.h"
+#include "roster_load.h"
 
 enum {
         ROSTER_BYTES_MAX = 64 << 20
@@ -36,29 +40,36 @@ enum {
         PERSON_COLUMNS,
 };
 
+static const char FROM_ALIASES[] = "valid from|start date|hire date",
+                  UNTIL_ALIASES[] = "valid until|valid to|end date|termination date";
+
 static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
-        [PERSON_ID] = { "id", true, "what territories, routes and messages call the person; no spaces" },
-        [PERSON_NAME] = { "name", false, "as others read it" },
-        [PERSON_EMAIL] = { "email", false, "the address for channels of type email" },
-        [PERSON_CHANNELS] = { "channels", false, "how to reach them, in order of preference: names of channels" },
-        [PERSON_PHONE] = { "phone", false, "for colleagues" },
+        [PERSON_ID] = { "id", true, "identifier used in territories, routes and commands; no spaces",
+                        "employee id|employee number|user id|user name" },
+        [PERSON_NAME] = { "name", false, "display name", "full name|display name|employee name" },
+        [PERSON_EMAIL] = { "email", false, "address for channels of type email", "work email|email address|mail" },
+        [PERSON_CHANNELS] = { "channels", false,
+                              "channel names in order of preference; without this column, the only e-mail channel",
+                              "channel" },
+        [PERSON_PHONE] = { "phone", false, "phone number", "phone number|work phone" },
         [PERSON_TIME_ZONE] = { "time_zone", false,
-                               "such as Europe/Berlin; without it that of the unit, or of closedloopd.conf" },
+                               "IANA or Windows time zone; default: the unit's, then the global one" },
         [PERSON_HOURS] = { "hours", false,
-                           "working hours: Mo-Fr 08:00-12:00 13:00-18:00, Sa 09:00-12:00; without them the unit's, or "
-                           "always" },
+                           "working hours, such as Mo-Fr 08:00-12:00 13:00-18:00, Sa 09:00-12:00; default: the unit's, "
+                           "then always",
+                           "working hours" },
         [PERSON_LANGUAGE] = { "language", false, "such as en or pt-BR" },
-        [PERSON_MANAGER] = { "manager", false, "the id of the person or group that is asked to help" },
-        [PERSON_DIRECTOR] = { "director", false, "the id of the person or group above" },
-        [PERSON_DELEGATE] = { "delegate", false, "the id of who stands in" },
+        [PERSON_MANAGER] = { "manager", false, "person or group that receives escalations",
+                             "manager id|manager email|reports to|supervisor" },
+        [PERSON_DIRECTOR] = { "director", false, "person or group above the manager" },
+        [PERSON_DELEGATE] = { "delegate", false, "person or group that covers absences" },
         [PERSON_UNIT] = { "unit", false,
-                          "a part of the company: for figures, and for zone, hours and holidays, if it is one of "
-                          "units" },
-        [PERSON_FROM] = { "from", false, "the first day; without it always" },
-        [PERSON_UNTIL] = { "until", false, "the last day, included; without it for ever" },
-        [PERSON_COUNTRY] = { "country", false,
-                             "whose holidays they have, in place of the unit's: de stands for holidays/de.ics" },
-        [PERSON_HOLIDAYS] = { "holidays", false, "further calendars of days off, their own: names of .ics files" },
+                          "organisational unit for reports; if it is defined in units, also for time zone, hours and "
+                          "holidays" },
+        [PERSON_FROM] = { "from", false, "first day; default: no limit", FROM_ALIASES },
+        [PERSON_UNTIL] = { "until", false, "last day, inclusive; default: no limit", UNTIL_ALIASES },
+        [PERSON_COUNTRY] = { "country", false, "holiday calendar that replaces the unit's: de means holidays/de.ics" },
+        [PERSON_HOLIDAYS] = { "holidays", false, "additional .ics files of days off" },
         [PERSON_CHAT_NAME] = { "chat_name", false, "Mattermost user name, if it differs from id" },
 };
 
@@ -75,9 +86,11 @@ enum {
 };
 
 static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
-        [GROUP_ID] = { "group", true, "what routes and policies call the group; no spaces" },
-        [GROUP_MEMBER] = { "member", true, "the ids of its persons: a row for each, or several with commas" },
-        [GROUP_HOURS] = { "hours", false, "as in people.csv; this and what follows stand in the group's first row" },
+        [GROUP_ID] = { "group", true, "identifier used in routes and policies; no spaces", "group name|team" },
+        [GROUP_MEMBER] = { "member", true, "one person per row, or several separated by commas or semicolons",
+                           "members" },
+        [GROUP_HOURS] = { "hours", false,
+                          "as in people.csv; this and the following columns are needed in only one row of the group" },
         [GROUP_TIME_ZONE] = { "time_zone", false, "as in people.csv" },
         [GROUP_MANAGER] = { "manager", false, "as in people.csv" },
         [GROUP_DIRECTOR] = { "director", false, "as in people.csv" },
@@ -96,11 +109,13 @@ enum {
 
 static const CsvColumn TERRITORY_CSV[TERRITORY_COLUMNS] = {
         [TERRITORY_PATTERN] = { "territory", true,
-                                "as answers name it; a * at the end stands for anything: DE-*. The exact one counts "
-                                "first" },
-        [TERRITORY_OWNER] = { "owner", true, "the id of the person or group whose customers they are" },
-        [TERRITORY_FROM] = { "from", false, "the owner's first day; without it always" },
-        [TERRITORY_UNTIL] = { "until", false, "the owner's last day, included; without it for ever" },
+                                "territory as it appears in responses; a final * is a wildcard (DE-*), and the most "
+                                "specific row applies",
+                                "territory code|territory name" },
+        [TERRITORY_OWNER] = { "owner", true, "person or group that owns its cases",
+                              "owner email|owner name|territory owner|owner id" },
+        [TERRITORY_FROM] = { "from", false, "the owner's first day; default: no limit", FROM_ALIASES },
+        [TERRITORY_UNTIL] = { "until", false, "the owner's last day, inclusive; default: no limit", UNTIL_ALIASES },
 };
 
 static const struct {
@@ -143,6 +158,10 @@ void row_report(const RosterRow *row, bool is_warning, const char *format, ...)
                         : arena_textf(arena, "in %s %s: ", LISTS[row->list].noun, quoted(row->l, row->id)).data;
         report_put(row->l->report, is_warning, row->file, row->line, "%s" TEXT_F, context, TEXT_ARG(message));
 }
+
+#define row_warning(row, ...) row_report((row), true, __VA_ARGS__)
+/* A bad cell in an optional column is ignored with a warning. */
+#define cell_report(row, column, ...) row_report((row), !LISTS[(row)->list].columns[column].is_required, __VA_ARGS__)
 
 /* "People.csv" or "people.csv.txt" in place of people.csv. */
 static void roster_look_aside(Loader *l, const char *key, Text name)
@@ -201,16 +220,16 @@ static Text cell_line(const RosterRow *row, size_t column)
                 return TEXT_NONE;
         cell = arena_text(row->l->arena, cell);
         if (text_has_control(cell))
-                row_error(row, "%s holds control characters, such as a line feed", name);
+                cell_report(row, column, "%s holds control characters, such as a line feed", name);
         else if (is_rounded(cell.data))
-                row_report(
-                        row, !LISTS[row->list].columns[column].is_required,
+                cell_report(
+                        row, column,
                         "%s %s was rounded by a spreadsheet; give the column the format \"text\" there, and enter it "
                         "again",
                         name, quoted(row->l, cell));
         else if (is_failed_formula(cell))
-                row_error(row, "%s %s is a formula that failed in the spreadsheet; mend it there", name,
-                          quoted(row->l, cell));
+                cell_report(row, column, "%s %s is a formula that failed in the spreadsheet; mend it there", name,
+                            quoted(row->l, cell));
         else
                 return cell;
         return TEXT_NONE;
@@ -245,22 +264,22 @@ static const Zone *cell_zone(const RosterRow *row, size_t column, const Unit *un
         Text name = cell_line(row, column);
         const Zone *zone = name.data ? loader_zone(row->l, name, &fault) : NULL;
         if (fault)
-                row_error(row, "%s", fault);
+                row_warning(row, "%s (using " TEXT_F ")", fault, TEXT_ARG(unit->zone->name));
         return zone ? zone : unit->zone;
 }
 
 static Hours cell_hours(const RosterRow *row, size_t column, const Unit *unit, const Zone *zone, Text holidays)
 {
-        Text text = replaced(row->l->arena, cell_line(row, column), "–", "-"); /* as spreadsheets improve it */
+        Text text = cell_line(row, column);
         Hours hours = unit->hours;
         size_t offset = 0;
         const char *fault = NULL;
-        if (text.data && !hours_parse(text, &hours, &offset, &fault)) {
-                hours = (Hours){ .is_always = true };
-                row_error(row, "hours: %s%s", fault, report_caret(row->l->scratch, text, offset));
+        if (text.data && !hours_parse(text, &hours, &offset, &fault))
+                row_warning(row, "ignoring hours: %s%s", fault, report_caret(row->l->scratch, text, offset));
+        if ((fault = loader_close(row->l, &hours, zone, holidays, unit->closed))) {
+                row_warning(row, "%s", fault);
+                hours.closure_count = 0;
         }
-        if ((fault = loader_close(row->l, &hours, zone, holidays, unit->closed)))
-                row_error(row, "%s", fault);
         return hours;
 }
 
@@ -269,14 +288,21 @@ enum {
         DAY_MAX = 84006 /* 2200-01-01; exports that know no open end write 9999-12-31 */
 };
 
-static int64_t cell_day(const RosterRow *row, size_t column, int64_t otherwise)
+static int64_t cell_day(const RosterRow *row, size_t column, DateOrder order, int64_t otherwise)
 {
         Text text = cell_line(row, column);
-        int64_t day = otherwise;
-        const char *fault = text.data ? date_parse(text, row->l->scratch, &day) : NULL;
+        DateTime t;
+        if (!text.data || text_starts(text, TEXT("0000-00-00"))) /* MySQL's "no date" */
+                return otherwise;
+        const char *fault = date_read(text, order, row->l->scratch, &t);
         if (fault)
-                row_error(row, "%s %s %s", LISTS[row->list].columns[column].name, quoted(row->l, text), fault);
-        return fault ? otherwise : MIN_OF(MAX_OF(day, (int64_t)DAY_MIN), (int64_t)DAY_MAX);
+                row_warning(row, "ignoring %s: %s %s", LISTS[row->list].columns[column].name, quoted(row->l, text),
+                            fault);
+        if (fault || t.civil.year <= 1900) /* 1900-01-01 and 0001-01-01 also mean "no date" */
+                return otherwise;
+        if (otherwise == DAY_MAX)
+                date_fix_open_end(&t);
+        return MIN_OF(MAX_OF(datetime_day(&t), (int64_t)DAY_MIN), (int64_t)DAY_MAX);
 }
 
 /* As person_order(), group_order() and territory_order() say; then as in the file. */
@@ -290,7 +316,7 @@ static int row_order(const void *left, const void *right)
 }
 
 /* What each row has: an id, and days in some lists. */
-static void row_begin(RosterRow *row)
+static void row_begin(RosterRow *row, DateOrder order)
 {
         size_t from = LISTS[row->list].from;
         const char *name = LISTS[row->list].columns[0].name;
@@ -303,8 +329,8 @@ static void row_begin(RosterRow *row)
         row->id = id.data ? id : arena_text(row->l->arena, row->id);
         if (from == 0)
                 return;
-        row->first_day = cell_day(row, from, DAY_MIN);
-        row->last_day = cell_day(row, from + 1, DAY_MAX);
+        row->first_day = cell_day(row, from, order, DAY_MIN);
+        row->last_day = cell_day(row, from + 1, order, DAY_MAX);
         if (row->last_day < row->first_day)
                 row_error(row, "until is before from");
 }
@@ -324,6 +350,68 @@ static void rows_check_days(const RosterRow *rows, size_t count)
         }
 }
 
+typedef struct SpellingCount {
+        Text text;
+        size_t count;
+} SpellingCount;
+
+static int spelling_order(const void *left, const void *right)
+{
+        const SpellingCount *a = left, *b = right;
+        return a->count != b->count ? (a->count < b->count) - (a->count > b->count) : text_compare(a->text, b->text);
+}
+
+/* Of the ways in which a column spells one name, the most frequent. */
+static NameIndex *usual_spellings(const CsvTable *table, size_t column, Arena *arena)
+{
+        NameIndex *usual = name_index_new(arena);
+        Text *cells = arena_array(arena, Text, table->count + 1);
+        SpellingCount *counts = arena_array(arena, SpellingCount, table->count + 1);
+        size_t distinct = 0;
+        for (size_t i = 0; i < table->count; i++)
+                cells[i] = table->rows[i].cells[column];
+        qsort(cells, table->count, sizeof(Text), text_order);
+        for (size_t i = 0; i < table->count; i++) {
+                if (i == 0 || !text_equal(cells[i], cells[i - 1]))
+                        counts[distinct++].text = cells[i];
+                counts[distinct - 1].count++;
+        }
+        qsort(counts, distinct, sizeof(SpellingCount), spelling_order);
+        for (size_t i = 0; i < distinct; i++)
+                if (!name_index_has(usual, counts[i].text))
+                        name_index_add(usual, counts[i].text, counts[i].text);
+        return usual;
+}
+
+/* "north" and "North" are one unit, unless `units` defines both. */
+static void units_unify(const Loader *l, CsvTable *table, size_t column)
+{
+        NameIndex *defined = name_index_new(l->scratch), *usual = usual_spellings(table, column, l->scratch);
+        for (size_t i = 0; i < l->config->unit_count; i++)
+                name_index_add(defined, l->config->units[i].name, l->config->units[i].name);
+        for (size_t i = 0; i < table->count; i++) {
+                Text *cell = &table->rows[i].cells[column];
+                Text name = name_index_find(name_index_has(defined, *cell) ? defined : usual, *cell);
+                if (name.data)
+                        *cell = name;
+        }
+}
+
+/* A row "Desk" without settings belongs to the group "desk" that has them. */
+static void groups_unify(const Loader *l, CsvTable *table)
+{
+        NameIndex *defined = name_index_new(l->scratch);
+        for (size_t i = 0; i < table->count; i++)
+                for (size_t column = GROUP_HOURS; column < GROUP_COLUMNS; column++)
+                        if (table->rows[i].cells[column].len > 0)
+                                name_index_add(defined, table->rows[i].cells[GROUP_ID], table->rows[i].cells[GROUP_ID]);
+        for (size_t i = 0; i < table->count; i++) {
+                Text id = name_index_find(defined, table->rows[i].cells[GROUP_ID]);
+                if (id.data)
+                        table->rows[i].cells[GROUP_ID] = id;
+        }
+}
+
 /* In the order of the roster; none where there is no such list, or one that cannot be read. */
 static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
 {
@@ -336,18 +424,21 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
         if (l->lists && content.data && l->tree)
                 loader_note(l, setting_text(l->tree->main, list_name(list)), content);
         l->config->lists[list] = content;
-        if (content.data &&
-            csv_read(l->arena, name, content, LISTS[list].columns, LISTS[list].column_count, l->report, &table) < 0) {
+        const CsvLayout layout = { list_name(list), LISTS[list].columns, LISTS[list].column_count,
+                                   LISTS[list].from > 0 ? 3u << LISTS[list].from : 0 };
+        if (content.data && csv_read(l->arena, name, content, &layout, l->config->tree->main, l->report, &table) < 0)
                 l->people_are_incomplete = true;
-                table.count = 0;
-        }
+        if (list == LIST_GROUPS)
+                groups_unify(l, &table);
+        if (list != LIST_TERRITORIES)
+                units_unify(l, &table, list == LIST_GROUPS ? GROUP_UNIT : PERSON_UNIT);
         RosterRow *rows = arena_array(l->scratch, RosterRow, table.count + 1);
         for (size_t i = 0; i < table.count; i++) {
                 const Text *cells = table.rows[i].cells;
                 rows[i] = (RosterRow){
                         .l = l, .list = list, .file = name, .line = table.rows[i].line, .id = cells[0], .cells = cells
                 };
-                row_begin(&rows[i]);
+                row_begin(&rows[i], table.date_order);
         }
         qsort(rows, table.count, sizeof(RosterRow), row_order);
         if (LISTS[list].from > 0)
@@ -383,6 +474,8 @@ bool roster_knows_person(const Loader *l, Text id)
 
 void parties_offer(const Loader *l, Suggestion *nearest, bool only_groups)
 {
+        if (!report_wants_suggestions(l->report))
+                return;
         for (size_t i = 0; i < l->config->roster.person_count && !only_groups; i++) {
                 const Person *p = &l->config->roster.persons[i];
                 suggestion_offer(nearest, p->id);
@@ -400,34 +493,83 @@ static const char *nearest_party(const Loader *l, Text name)
         return suggestion_text(&nearest, l->scratch);
 }
 
-static void party_check(const RosterRow *row, size_t column, Text named)
+/* The id of the person or group that is meant. An unknown name is kept as written: it is nobody, so escalation skips it. */
+static Text party_resolve(const RosterRow *row, size_t column, Text written)
 {
         Loader *l = row->l;
-        if (named.data && !roster_knows_person(l, named) && !roster_group(&l->config->roster, named) &&
-            !l->people_are_incomplete)
-                row_error(row, "%s %s is nobody in people.csv or groups.csv%s", LISTS[row->list].columns[column].name,
-                          quoted(l, named), nearest_party(l, named));
+        const char *name = LISTS[row->list].columns[column].name;
+        Text id = roster_resolve(&l->config->roster, written);
+        if (id.data || l->people_are_incomplete)
+                return id.data ? id : written;
+        if (roster_is_ambiguous(&l->config->roster, written))
+                cell_report(row, column, "%s %s matches several people; use the exact id", name, quoted(l, written));
+        else
+                cell_report(row, column, "%s %s is nobody in people.csv or groups.csv%s", name, quoted(l, written),
+                            nearest_party(l, written));
+        return written;
+}
+
+static Text cell_party(const RosterRow *row, size_t column)
+{
+        Text written = cell_line(row, column);
+        if (written.data)
+                return party_resolve(row, column, written);
+        return row->cells[column].len > 0 ? TEXT("(unreadable cell)") : TEXT_NONE;
 }
 
 /* ---- people.csv ------------------------------------------------------------------------------------------------- */
 
-static void person_channel(const RosterRow *row, Person *person, Text *names, Text name)
+static const Channel *channel_named(const Config *config, Text name)
+{
+        const Channel *found = config_channel(config, name);
+        if (found)
+                return found;
+        for (size_t i = 0; i < config->channel_count; i++) {
+                if (!names_match(config->channels[i].name, name))
+                        continue;
+                if (found)
+                        return NULL;
+                found = &config->channels[i];
+        }
+        return found;
+}
+
+/* The only personal e-mail channel, or else the only personal channel; NULL if there is a choice. */
+static const Channel *default_channel(const Config *config)
+{
+        const Channel *mail = NULL, *any = NULL;
+        size_t mails = 0, all = 0;
+        for (size_t i = 0; i < config->channel_count; i++) {
+                if (config->channels[i].is_shared)
+                        continue;
+                any = &config->channels[i];
+                all++;
+                mail = any->type == CHANNEL_EMAIL ? any : mail;
+                mails += any->type == CHANNEL_EMAIL;
+        }
+        return mails == 1 ? mail : all == 1 ? any : NULL;
+}
+
+static void person_channel(const RosterRow *row, Person *person, Text *names, Text written)
 {
         Loader *l = row->l;
-        const Channel *channel = config_channel(l->config, name);
-        for (size_t i = 0; i < person->channel_count; i++) {
-                if (!text_equal(names[i], name))
-                        continue;
-                row_error(row, "channel %s stands here twice", quoted(l, name));
-                return;
-        }
-        if (!channel && !l->is_incomplete[SECTION_CHANNEL])
-                row_error(row, "unknown channel %s%s", quoted(l, name), loader_nearest(l, SECTION_CHANNEL, name));
-        if (channel && channel->needs_email && text_is_empty(person->email))
-                row_error(row, "channel %s needs an address in column \"email\"", quoted(l, name));
-        if (channel && channel->needs_phone && !phone_dialled(l->scratch, person->phone).data)
-                row_error(row, "channel %s needs a number in column \"phone\"", quoted(l, name));
-        names[person->channel_count++] = name;
+        const Channel *channel = channel_named(l->config, written);
+        Text name = channel ? channel->name : written;
+        if (text_is_among(name, names, person->channel_count))
+                row_warning(row, "channel %s stands here twice", quoted(l, name));
+        else if (!channel && !l->is_incomplete[SECTION_CHANNEL])
+                row_warning(row, "unknown channel %s%s", quoted(l, name), loader_nearest(l, SECTION_CHANNEL, name));
+        else if (channel && channel->needs_email && text_is_empty(person->email))
+                row_warning(row, "channel %s needs an address in column \"email\"", quoted(l, name));
+        else if (channel && channel->needs_phone && !phone_dialled(l->scratch, person->phone).data)
+                row_warning(row, "channel %s needs a number in column \"phone\"", quoted(l, name));
+        else
+                names[person->channel_count++] = name;
+}
+
+bool roster_row_wants_channel(const RosterRow *row)
+{
+        return !row->cells[PERSON_CHANNELS].data || row->cells[PERSON_CHANNELS].len > 0;
 }
 
 static void person_channels(const RosterRow *row, Person *person)
@@ -439,6 +581,11 @@ static void person_channels(const RosterRow *row, Person *person)
         while (text_split(&rest, ' ', &name))
                 if (!text_is_empty(name))
                         person_channel(row, person, names, arena_text(arena, name));
+        if (person->channel_count > 0 || !roster_row_wants_channel(row))
+                return;
+        const Channel *fallback = default_channel(row->l->config);
+        if (fallback && !fallback->needs_phone && (!fallback->needs_email || person->email.len > 0))
+                names[person->channel_count++] = fallback->name;
 }
 
 /* Also "Ana Lima <ana@example.com>", as mail programs copy it. */
@@ -450,9 +597,28 @@ static Text cell_email(const RosterRow *row)
         if (written.data && mailbox_parse(written, &name, &address))
                 return arena_text(row->l->arena, address);
         if (written.data)
-                row_error(row, "email %s is no address; one stands here, such as ana@example.com",
-                          quoted(row->l, written));
-        return written;
+                row_warning(row, "email %s is no address; one stands here, such as ana@example.com",
+                            quoted(row->l, written));
+        return TEXT_NONE;
+}
+
+static Text cell_language(const RosterRow *row)
+{
+        static const char *const names[][2] = {
+                { "en", "english" },         { "de", "german|deutsch" },       { "es", "spanish|espanol" },
+                { "fr", "french|francais" }, { "pt", "portuguese|portugues" }, { "ar", "arabic|العربية" },
+        };
+        Text language = cell_line(row, PERSON_LANGUAGE);
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                if (spelling_is_one_of(spelling_word(language), names[i][1]))
+                        return text_from(names[i][0]);
+        if (language.len > 35 || !text_is_word(language, "-_")) {
+                row_warning(row, "language %s is none; write it as \"en\" or \"pt-BR\"", quoted(row->l, language));
+                return TEXT_NONE;
+        }
+        if (!language_is_known(language))
+                row_warning(row, "there are no texts in the language %s: they read English", quoted(row->l, language));
+        return language;
 }
 
 static Text person_holidays(const RosterRow *row, const Unit *unit)
@@ -476,24 +642,16 @@ static Person person_read(const RosterRow *row)
                 .phone = cell_line(row, PERSON_PHONE),
                 .zone = zone,
                 .hours = cell_hours(row, PERSON_HOURS, unit, zone, person_holidays(row, unit)),
-                .language = cell_line(row, PERSON_LANGUAGE),
-                .manager = cell_line(row, PERSON_MANAGER),
-                .director = cell_line(row, PERSON_DIRECTOR),
-                .delegate = cell_line(row, PERSON_DELEGATE),
+                .language = cell_language(row),
                 .unit = cell_line(row, PERSON_UNIT),
                 .chat_name = cell_line(row, PERSON_CHAT_NAME),
         };
         (void)text_scan(&p.chat_name, "@");
-        if (p.language.len > 35 || !text_is_word(p.language, "-_"))
-                row_error(row, "language %s is none; write it as \"en\" or \"pt-BR\"", quoted(row->l, p.language));
-        else if (!language_is_known(p.language))
-                row_report(row, true, "there are no texts in the language %s: they read English",
-                           quoted(row->l, p.language));
         person_channels(row, &p);
         return p;
 }
 
-static void persons_load(Loader *l)
+static Person *persons_load(Loader *l)
 {
         size_t count;
         RosterRow *rows = rows_read(l, LIST_PEOPLE, &count);
@@ -505,103 +663,120 @@ static void persons_load(Loader *l)
         l->person_rows = rows;
         l->config->roster.persons = persons;
         l->config->roster.person_count = count;
+        return persons;
 }
 
 /* Once the groups are known too. */
-static void persons_check(Loader *l)
+static void persons_link(Loader *l, Person *persons)
 {
         for (size_t i = 0; i < l->config->roster.person_count; i++) {
-                const Person *p = &l->config->roster.persons[i];
-                party_check(&l->person_rows[i], PERSON_MANAGER, p->manager);
-                party_check(&l->person_rows[i], PERSON_DIRECTOR, p->director);
-                party_check(&l->person_rows[i], PERSON_DELEGATE, p->delegate);
+                persons[i].manager = cell_party(&l->person_rows[i], PERSON_MANAGER);
+                persons[i].director = cell_party(&l->person_rows[i], PERSON_DIRECTOR);
+                persons[i].delegate = cell_party(&l->person_rows[i], PERSON_DELEGATE);
         }
 }
 
 /* ---- groups.csv ------------------------------------------------------------------------------------------------- */
 
-/* A row for each, or several in one cell. */
-static void group_members(const RosterRow *row, Group *group, Text *members)
+/* "Lima, Ana" is one person, unless "Lima" is somebody's id. */
+static bool is_one_name(const Loader *l, Text text)
+{
+        Text rest = text, first;
+        return text_split(&rest, ',', &first) && !roster_knows_person(l, text_trim(first)) &&
+               roster_resolve(&l->config->roster, text).data;
+}
+
+/* A row for each, or several in one cell. last_group: for each person, the group that they were last added to. */
+static void group_members(const RosterRow *row, Group *group, Text *members, const Group **last_group)
 {
         Loader *l = row->l;
-        Text rest = replaced(l->arena, cell_line(row, GROUP_MEMBER), ";", ","), member;
+        const Roster *roster = &l->config->roster;
+        Text cell = cell_line(row, GROUP_MEMBER), part, written;
         if (text_is_empty(row->cells[GROUP_MEMBER]))
                 row_error(row, "member is empty");
-        while (text_split(&rest, ',', &member)) {
-                member = arena_text(l->arena, text_trim(member));
-                if (text_is_empty(member))
-                        continue;
-                for (size_t i = 0; i < group->member_count; i++)
-                        if (text_equal(members[i], member))
-                                row_error(row, "member %s stands in it twice", quoted(l, member));
-                if (!roster_knows_person(l, member) && !l->people_are_incomplete)
-                        row_error(row, "member %s is nobody in people.csv%s", quoted(l, member),
-                                  nearest_party(l, member));
-                members[group->member_count++] = member;
+        while (text_split(&cell, ';', &part)) {
+                char separator = is_one_name(l, part) ? ';' : ',';
+                while (text_split(&part, separator, &written)) {
+                        Text id = arena_text(l->arena, roster_canonical_id(roster, text_trim(written)));
+                        const Group **last = &last_group[roster_first_row(roster, id)];
+                        if (!roster_knows_person(l, id)) {
+                                if (id.len > 0 && !l->people_are_incomplete)
+                                        row_error(row, "member %s is nobody in people.csv%s", quoted(l, id),
+                                                  nearest_party(l, id));
+                        } else if (*last == group) {
+                                row_warning(row, "member %s stands in it twice", quoted(l, id));
+                        } else {
+                                *last = group;
+                                members[group->member_count++] = id;
+                        }
+                }
         }
 }
 
-/* What a later row says again has to be the same. */
-static void group_again(const RosterRow *row, const RosterRow *first)
+/* The first row that has the column filled in: an export may sort the rows by member. */
+static const RosterRow *group_setting(const RosterRow *rows, size_t count, size_t column)
 {
-        for (size_t i = GROUP_HOURS; i < GROUP_COLUMNS; i++)
-                if (!text_is_empty(row->cells[i]) && !text_equal(row->cells[i], first->cells[i]))
-                        row_error(row, "%s %s is not what line %u says; only a group's first row needs it",
-                                  GROUP_CSV[i].name, quoted(row->l, row->cells[i]), first->line);
+        const RosterRow *first = rows;
+        for (const RosterRow *row = rows; row < rows + count; row++) {
+                if (text_is_empty(row->cells[column]))
+                        continue;
+                if (text_is_empty(first->cells[column]))
+                        first = row;
+                if (!names_match(row->cells[column], first->cells[column]))
+                        row_warning(row, "ignoring %s %s, which contradicts line %u", GROUP_CSV[column].name,
+                                    quoted(row->l, row->cells[column]), first->line);
+        }
+        return first;
 }
 
 static Sharing cell_sharing(const RosterRow *row)
 {
         static const char *const words[SHARING_MAX] = { "claim", "round-robin", "least-loaded" };
-        Text word = replaced(row->l->scratch, arena_lower(row->l->scratch, row->cells[GROUP_ASSIGN]), " ", "-");
-        if (text_is_one_of(word, words))
-                return (Sharing)text_index(word, words, SHARING_MAX);
+        Text word = row->cells[GROUP_ASSIGN];
+        for (Sharing i = 0; i < SHARING_MAX; i++)
+                if (csv_heading_equal(word, text_from(words[i])))
+                        return i;
         if (word.len > 0)
-                row_error(row, "assign %s is none of claim, round-robin, least-loaded", quoted(row->l, word));
+                row_warning(row, "assign %s is none of claim, round-robin, least-loaded", quoted(row->l, word));
         return SHARING_CLAIM;
 }
 
 /* Of the rows that begin with its id. */
-static Group group_read(const RosterRow *rows, size_t count)
+static void group_read(const RosterRow *rows, size_t count, const Group **last_group, Group *group)
 {
         size_t bytes = 0;
         for (size_t i = 0; i < count; i++)
                 bytes += rows[i].cells[GROUP_MEMBER].len + 1;
         Text *members = arena_array(rows->l->arena, Text, bytes / 2 + 1);
-        const Unit *unit = cell_unit(rows, GROUP_UNIT);
-        const Zone *zone = cell_zone(rows, GROUP_TIME_ZONE, unit);
-        Group group = {
-                .id = rows->id,
-                .members = members,
-                .zone = zone,
-                .hours = cell_hours(rows, GROUP_HOURS, unit, zone, unit->holidays),
-                .manager = cell_line(rows, GROUP_MANAGER),
-                .director = cell_line(rows, GROUP_DIRECTOR),
-                .sharing = cell_sharing(rows),
-        };
-        for (size_t i = 0; i < count; i++) {
-                group_again(&rows[i], rows);
-                group_members(&rows[i], &group, members);
-        }
-        return group;
+        const Unit *unit = cell_unit(group_setting(rows, count, GROUP_UNIT), GROUP_UNIT);
+        group->members = members;
+        group->zone = cell_zone(group_setting(rows, count, GROUP_TIME_ZONE), GROUP_TIME_ZONE, unit);
+        group->hours =
+                cell_hours(group_setting(rows, count, GROUP_HOURS), GROUP_HOURS, unit, group->zone, unit->holidays);
+        group->manager = cell_party(group_setting(rows, count, GROUP_MANAGER), GROUP_MANAGER);
+        group->director = cell_party(group_setting(rows, count, GROUP_DIRECTOR), GROUP_DIRECTOR);
+        group->sharing = cell_sharing(group_setting(rows, count, GROUP_ASSIGN));
+        for (size_t i = 0; i < count; i++)
+                group_members(&rows[i], group, members, last_group);
 }
 
+/* All ids first: a group's manager may be another group. */
 static void groups_load(Loader *l)
 {
-        size_t count, first = 0;
+        Roster *roster = &l->config->roster;
+        size_t count;
         RosterRow *rows = rows_read(l, LIST_GROUPS, &count);
         Group *groups = arena_array(l->arena, Group, count + 1);
-        l->config->roster.groups = groups;
-        for (size_t next = 1; first < count; first = next++) {
+        const Group **last_group = arena_array(l->scratch, const Group *, roster->person_count + 1);
+        roster->groups = groups;
+        for (size_t i = 0; i < count; i++)
+                if (i == 0 || !text_equal(rows[i].id, rows[i - 1].id))
+                        groups[roster->group_count++].id = rows[i].id;
+        roster_index_people(roster, l->arena);
+        for (size_t first = 0, next = 1; first < count; first = next++) {
                 while (next < count && text_equal(rows[next].id, rows[first].id))
                         next++;
-                groups[l->config->roster.group_count++] = group_read(&rows[first], next - first);
-        }
-        for (size_t i = 0, next = 0; i < count; i++) {
-                if (i > 0 && text_equal(rows[i].id, rows[i - 1].id))
-                        continue;
-                party_check(&rows[i], GROUP_MANAGER, groups[next].manager);
-                party_check(&rows[i], GROUP_DIRECTOR, groups[next++].director);
+                group_read(&rows[first], next - first, last_group, groups++);
         }
 }
 
@@ -621,13 +796,12 @@ static const Zone *owner_zone(const Loader *l, Text owner)
 
 static Territory territory_read(const RosterRow *row)
 {
-        Territory t = { .pattern = row->id, .owner = cell_line(row, TERRITORY_OWNER) };
+        Territory t = { .pattern = row->id, .owner = cell_party(row, TERRITORY_OWNER) };
         const char *star = t.pattern.data ? strchr(t.pattern.data, '*') : NULL;
         if (star && star != t.pattern.data + t.pattern.len - 1)
                 row_error(row, "a '*' stands only at the end of a territory");
         if (text_is_empty(row->cells[TERRITORY_OWNER]))
                 row_error(row, "owner is empty");
-        party_check(row, TERRITORY_OWNER, t.owner);
         return t;
 }
 
@@ -687,27 +861,35 @@ void loader_check_territories(Loader *l, const Setting *when, const Expr *expr)
         const Roster *roster = &l->config->roster;
         TextList list = expr_texts(expr, FIELD_TERRITORY, l->scratch);
         for (size_t i = 0; i < list.count; i++) {
-                Text other = TEXT_NONE;
-                bool is_there = false;
-                for (size_t j = 0; j < roster->territory_count && !is_there; j++) {
-                        Text pattern = roster->territories[j].pattern;
-                        is_there = text_equal(pattern, list.texts[i]);
-                        if (text_is_in_any_case(list.texts[i], pattern.data))
-                                other = pattern;
-                }
-                if (other.data && !is_there)
-                        setting_warning(l, when, "territory %s is written %s in territories.csv, and case counts",
-                                        quoted(l, list.texts[i]), quoted(l, other));
+                Text listed = roster_canonical_territory(roster, list.texts[i]);
+                if (text_equal(listed, list.texts[i]))
+                        continue;
+                setting_warning(l, when, "territory %s is written %s in territories.csv, and case counts",
+                                quoted(l, list.texts[i]), quoted(l, listed));
+                l->config->fields.roster = NULL; /* the condition must still see the spelling that it expects */
         }
+}
+
+static void mapped_tables_check(const Loader *l)
+{
+        static const char *const tables[] = { "people", "territories", "groups", "absences" };
+        const Setting *columns = setting_get(l->config->tree->main, "columns");
+        for (const Setting *s = columns ? columns->first : NULL; s; s = s->next)
+                if (!text_is_one_of(s->name, tables))
+                        setting_error(
+                                l, s,
+                                "columns: unknown table %s; the tables are people, territories, groups and absences",
+                                quoted(l, s->name));
 }
 
 void load_roster(Loader *l)
 {
-        persons_load(l);
+        mapped_tables_check(l);
+        Person *persons = persons_load(l);
         groups_load(l);
-        roster_index_people(&l->config->roster, l->arena);
-        persons_check(l);
+        persons_link(l, persons);
         territories_load(l);
-        roster_index_territories(&l->config->roster, l->arena);
         territories_check_case(l);
+        roster_index_territories(&l->config->roster, l->arena);
+        l->config->fields.roster = &l->config->roster;
 }

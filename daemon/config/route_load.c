@@ -70,10 +70,15 @@ bool loader_recipient(Loader *l, const Setting *where, Recipient *recipient)
 }
 
 /* Who can be named by an id, or stand in a field. */
-static bool is_somebody(Text text, Recipient *ret)
+static bool is_somebody(const Loader *l, Text text, Recipient *ret)
 {
-        return recipient_parse(text, ret) &&
-               (ret->kind == RECIPIENT_PERSON || ret->kind == RECIPIENT_GROUP || ret->kind == RECIPIENT_FIELD);
+        const Roster *roster = &l->config->roster;
+        if (!recipient_parse(text, ret) && !recipient_parse(roster_canonical_id(roster, text), ret))
+                return false;
+        if (ret->kind != RECIPIENT_PERSON && ret->kind != RECIPIENT_GROUP)
+                return ret->kind == RECIPIENT_FIELD;
+        ret->name = roster_canonical_id(roster, ret->name);
+        return true;
 }
 
 static void route_owner(Loader *l, const Setting *group, Route *route)
@@ -84,7 +89,7 @@ static void route_owner(Loader *l, const Setting *group, Route *route)
                 return;
         if (text_is(owner->text, "territory")) {
                 route->owner_kind = ROUTE_OWNER_TERRITORY;
-        } else if (!is_somebody(owner->text, &recipient)) {
+        } else if (!is_somebody(l, owner->text, &recipient)) {
                 setting_error(
                         l, owner,
                         "owner %s is not allowed; it is \"territory\", \"field:NAME\", or the id of a person or a "
@@ -108,7 +113,7 @@ static void route_inform(Loader *l, const Setting *group, Route *route)
         Recipient *inform = arena_array(l->arena, Recipient, route->inform_count + 1);
         route->inform = inform;
         for (size_t i = 0; i < route->inform_count; i++)
-                if (is_somebody(texts[i], &inform[i]))
+                if (is_somebody(l, texts[i], &inform[i]))
                         (void)loader_recipient(l, setting, &inform[i]);
                 else
                         setting_error(

@@ -220,6 +220,13 @@ Text roster_canonical_id(const Roster *roster, Text written)
         return id.data ? id : written;
 }
 
+Text roster_canonical_territory(const Roster *roster, Text written)
+{
+        bool is_indexed = roster->territory_names && written.len <= INEXACT_BYTES_MAX;
+        Text listed = is_indexed ? name_index_find(roster->territory_names->patterns, written) : TEXT_NONE;
+        return listed.data ? listed : written;
+}
+
 Text roster_canonical_unit(const Roster *roster, Text written)
 {
         Text unit = roster->names ? name_index_find(roster->names->units, written) : TEXT_NONE;

@@ -3,6 +3,7 @@
 #include "core/fold.h"
 #include "core/name_index.h"
 #include "core/number.h"
+#include "core/people.h"
 #include "core/spelling.h"
 #include "core/timestamp.h"
 
@@ -266,6 +267,8 @@ static Value field_read(Response *r, FieldId field)
         if (!value)
                 return value_unknown(why);
         Value v = place->join.data ? joined_read(r, place) : value_read(type, place, value, r->arena);
+        if (field == FIELD_TERRITORY && v.type == VALUE_TEXT && r->fields->roster)
+                v.text = roster_canonical_territory(r->fields->roster, v.text);
         bool names_nobody = field == FIELD_CUSTOMER && v.type == VALUE_TEXT && is_nobody(v.text);
         return names_nobody ? value_unknown(WHY_NOBODY) : v;
 }

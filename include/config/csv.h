@@ -1,33 +1,40 @@
-/* csv.h - tables as spreadsheets and CRMs export them: RFC 4180 with a header row, UTF-8 with or without a byte order
- * mark, lines ended by CRLF, LF or CR, cells separated by what separates the names of the columns: , ; | or a tab.
- * Columns are found by their names, in any order; case, spaces, '-' and '_' do not count in them. Cells are trimmed of white
- * space; rows whose cells are all empty are left out, and of rows that are the same only the first is kept.
+/* csv.h - reads a table as spreadsheets, CRMs and HR systems export it, in any encoding of encoding.h.
+ * Columns are found by heading, in any order. Titles, footers, other columns and duplicate rows are skipped. In optional
+ * columns, "NULL" and similar words are empty.
  * Owns:    nothing; the table lives in the arena.
- * Errors:  all are reported with the line on which the row begins. */
+ * Errors:  reported with the line on which the row begins. */
 #pragma once
 
-#include "config/report.h"
+#include "config/setting.h"
+#include "core/datetime.h"
 
 typedef struct CsvColumn {
         const char *name;
         bool is_required;     /* has to be in the header */
-        const char *sentence; /* what stands in it, for the manual */
+        const char *sentence; /* for the manual */
+        const char *aliases;  /* other headings, best first, separated by '|' */
 } CsvColumn;
+
+typedef struct CsvLayout {
+        const char *name; /* of the table in the `columns` option */
+        const CsvColumn *columns;
+        size_t column_count;
+        uint32_t date_columns; /* bit n: column n holds dates */
+} CsvLayout;
 
 typedef struct CsvRow {
         unsigned line;
-        const Text *cells; /* in the order of the columns asked for; absent where the file has no such column */
+        Text *cells; /* in the order of the layout; absent where the file has no such column */
 } CsvRow;
 
 typedef struct CsvTable {
         CsvRow *rows;
         size_t count, capacity;
+        DateOrder date_order;
 } CsvTable;
 
-enum {
-        CSV_COLUMNS_MAX = 32
-};
-
-/* 0, or -EINVAL after reporting. */
-int csv_read(Arena *arena, Text file, Text content, const CsvColumn *columns, size_t column_count, Report *report,
+/* options: the main file, for `columns` and `date_order`; may be NULL. 0, or -EINVAL after reporting. */
+int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, const Setting *options, Report *report,
              CsvTable *ret) MUST_CHECK;
+
+DateOrder csv_configured_date_order(const Setting *options);

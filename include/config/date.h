@@ -1,8 +1,17 @@
-/* date.h - a day, as people, spreadsheets and CRMs write it. Pure. */
+/* date.h - a day in a table or on the command line, with a message if it cannot be read. Pure. */
 #pragma once
 
 #include "base/arena.h"
+#include "core/datetime.h"
 
-/* 2026-12-31, 2026/12/31, 20261231, 31.12.2026 or 31.12.26, each also with a midnight behind it, as days since 1970.
- * NULL, or the end of a sentence that says what is wrong and how to write it: "is no date; write it as 2026-01-31". */
+/* Any form of datetime.h. NULL, or the end of a sentence that says what is wrong and how to write it. */
+const char *date_read(Text text, DateOrder order, Arena *arena, DateTime *ret);
+
+/* Only the day, as days since 1970. A time of day other than its start or end is an error. */
 const char *date_parse(Text text, Arena *arena, int64_t *ret_days);
+
+/* No time, 00:00 or 23:59: how exports write whole days. */
+bool date_is_whole_day(const DateTime *t);
+
+/* "31.12.99" as a last day stands for "no end", not for 1999. */
+void date_fix_open_end(DateTime *t);

@@ -1,6 +1,6 @@
 /* report.h - the problems found in a configuration, all of them, each with its file and line.
  * Owns:    an arena.
- * Bounds:  PROBLEMS_MAX are kept, the others counted. */
+ * Bounds:  PROBLEMS_MAX are kept, the others counted. Warnings leave room for errors. */
 #pragma once
 
 #include "base/arena.h"
@@ -33,6 +33,9 @@ void report_put(Report *report, bool is_warning, Text file, unsigned line, const
 /* (report, file, line, format, ...) */
 #define report_error(report, ...) report_put((report), false, __VA_ARGS__)
 #define report_warning(report, ...) report_put((report), true, __VA_ARGS__)
+
+/* False after many problems: searching for "did you mean" in each of them would take quadratic time. */
+bool report_wants_suggestions(const Report *report);
 
 /* An error at an offset of a file's content, whose line is shown with a caret. */
 void report_at(Report *report, Text file, Text content, size_t offset, Text message);

@@ -51,6 +51,7 @@ typedef struct FieldTable {
                 FieldType type;
                 bool has_scale; /* in some source */
         } fields[FIELDS_MAX];
+        const struct Roster *roster; /* territories are read in its spelling; NULL: as they are written */
 } FieldTable;
 
 /* A name that the program itself understands; any other is known to rules and routes only. */

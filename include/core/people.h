@@ -80,6 +80,7 @@ Text roster_resolve(const Roster *roster, Text written);
 bool roster_is_ambiguous(const Roster *roster, Text written);
 /* The same, but returns what was written if there is no unique match. */
 Text roster_canonical_id(const Roster *roster, Text written);
+Text roster_canonical_territory(const Roster *roster, Text written); /* wildcards do not count */
 Text roster_canonical_unit(const Roster *roster, Text written);
 
 int person_order(const void *a, const void *b); /* by id in byte order, then from */

@@ -12,6 +12,8 @@
 
 static const CsvColumn COLUMNS[] = { { "id", true, "" }, { "name", false, "" }, { "note", false, "" } };
 
+static const CsvLayout LAYOUT = { "things", COLUMNS, COUNT_OF(COLUMNS) };
+
 static Arena *arena;
 static Report *report;
 
@@ -32,7 +34,7 @@ static int teardown(void **state UNUSED)
 static CsvTable read(Text content)
 {
         CsvTable table = { 0 };
-        assert_int_equal(csv_read(arena, TEXT("x.csv"), content, COLUMNS, COUNT_OF(COLUMNS), report, &table), 0);
+        assert_int_equal(csv_read(arena, TEXT("x.csv"), content, &LAYOUT, NULL, report, &table), 0);
         assert_int_equal(report->count, 0);
         return table;
 }
@@ -41,7 +43,7 @@ static void refuse(Text content, unsigned line, const char *message)
 {
         CsvTable table;
         size_t before = report->count;
-        assert_int_equal(csv_read(arena, TEXT("x.csv"), content, COLUMNS, COUNT_OF(COLUMNS), report, &table), -EINVAL);
+        assert_int_equal(csv_read(arena, TEXT("x.csv"), content, &LAYOUT, NULL, report, &table), -EINVAL);
         assert_int_equal(report->count, before + 1);
         assert_int_equal(report->problems[before].line, line);
         assert_true(text_is(report->problems[before].message, message));
@@ -95,13 +97,31 @@ TEST(files, that_end_early_are_refused_where_they_begin)
         refuse(TEXT("id\n\""), 2, "the quote that opens here is not closed");
 }
 
-TEST(rows, of_another_width_are_refused_and_the_next_are_read)
+TEST(rows, that_are_too_wide_or_truncated_are_refused)
 {
-        refuse(TEXT("id,name\n1\n2,b\n"), 2,
-               "1 cells stand here, where the first row names 2 columns; an empty cell keeps its separator");
+        refuse(TEXT("id,name\n1,a\n2"), 3,
+               "the last row has 1 of 2 cells and no line end; the file seems to be truncated");
+        refuse(TEXT("id,name\n1,a\n\n2"), 4,
+               "the last row has 1 of 2 cells and no line end; the file seems to be truncated");
         refuse(TEXT("id,name\n1,a,x\n"), 2,
-               "3 cells stand here, where the first row names 2 columns; a cell that holds a separator stands in "
-               "quotes");
+               "this row has 3 cells but the header has 2; put cells that contain the separator in quotes");
+}
+
+TEST(rows, around_the_table_are_skipped)
+{
+        static const char *const files[] = {
+                "Staff, by name\n\nID;Name\n1;a\n2\n\nConfidential\nExample, Ltd",
+                "id|name\n--|----\n1|a\n2|NULL\n(2 rows)\n",
+                "id,name\n# new in May\n1, \"a\" \nid,name\n2,\nTotal,2\n",
+                "id,name\n1,a\n\n2,\n",
+        };
+        for (size_t i = 0; i < COUNT_OF(files); i++) {
+                CsvTable table = read(text_from(files[i]));
+                assert_int_equal(table.count, 2);
+                assert_cell(table, 0, 1, "a");
+                assert_cell(table, 1, 0, "2");
+                assert_cell(table, 1, 1, "");
+        }
 }
 
 /* Past the last column that is kept, only what is empty may stand. */
@@ -113,8 +133,7 @@ TEST(rows, of_great_width_are_counted_not_kept)
                 buffer_put_literal(&b, ",");
         buffer_put_literal(&b, "x\n");
         refuse(buffer_text(&b), 2,
-               "33 cells stand here, where the first row names 2 columns; a cell that holds a separator stands in "
-               "quotes");
+               "this row has 202 cells but the header has 2; put cells that contain the separator in quotes");
 }
 
 #define CASE(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
@@ -127,7 +146,8 @@ int main(void)
                 CASE(lines_end_as_any_system_ends_them),
                 CASE(rows_that_a_spreadsheet_adds_are_left_out),
                 CASE(files_that_end_early_are_refused_where_they_begin),
-                CASE(rows_of_another_width_are_refused_and_the_next_are_read),
+                CASE(rows_that_are_too_wide_or_truncated_are_refused),
+                CASE(rows_around_the_table_are_skipped),
                 CASE(rows_of_great_width_are_counted_not_kept),
         };
         return cmocka_run_group_tests_name("csv", tests, NULL, NULL);

@@ -1,0 +1,102 @@
+#include "config/absence_table.h"
+
+#include "config/csv.h"
+#include "config/date.h"
+#include "core/spelling.h"
+
+enum {
+        AWAY_PERSON,
+        AWAY_FROM,
+        AWAY_UNTIL,
+        AWAY_DELEGATE,
+        AWAY_NOTE,
+        AWAY_STATUS,
+        AWAY_COLUMNS
+};
+
+static const CsvColumn AWAY_CSV[AWAY_COLUMNS] = {
+        { "person", true, .aliases = "email|work email|employee|employee name|name|employee id" },
+        { "from", true, .aliases = "start|start date|first day" },
+        { "until", true, .aliases = "to|end|end date|last day" },
+        { "delegate", .aliases = "substitute|deputy" },
+        { "note" },
+        { "status", .aliases = "approval status" },
+};
+
+typedef struct AbsenceRow {
+        Loader *l;
+        Text file;
+        unsigned line;
+        const Text *cells;
+        DateOrder date_order;
+} AbsenceRow;
+
+/* A whole day, of which the last is included, or an instant. Unset after reporting. */
+static WallTime cell_time(const AbsenceRow *row, int column, const Zone *zone)
+{
+        Loader *l = row->l;
+        DateTime t;
+        const char *fault = date_read(row->cells[column], row->date_order, l->scratch, &t);
+        if (fault) {
+                report_error(l->report, row->file, row->line, "%s %s %s", AWAY_CSV[column].name,
+                             quoted(l, row->cells[column]), fault);
+                return WALL_NONE;
+        }
+        if (column == AWAY_UNTIL)
+                date_fix_open_end(&t);
+        bool is_day = date_is_whole_day(&t) &&
+                      (t.civil.hour == 0 ? t.offset_seconds == 0 : column == AWAY_UNTIL && !t.has_offset);
+        if (is_day || t.civil.year <= 1970)
+                return zone_day_begins(zone, MAX_OF(datetime_day(&t), INT64_C(2)) + (column == AWAY_UNTIL));
+        return datetime_instant(&t, zone);
+}
+
+/* Only a warning: an export that drops a person must not be refused because of their planned leave. */
+static Text cell_party(const AbsenceRow *row, int column)
+{
+        Loader *l = row->l;
+        Text written = row->cells[column], id = roster_resolve(&l->config->roster, written);
+        Suggestion nearest = suggestion_for(written);
+        if (id.data && (column == AWAY_DELEGATE || roster_knows_person(l, id)))
+                return id;
+        parties_offer(l, &nearest, false);
+        if (roster_is_ambiguous(&l->config->roster, written))
+                report_warning(l->report, row->file, row->line, "%s %s matches several people; use the exact id",
+                               AWAY_CSV[column].name, quoted(l, written));
+        else if (!l->people_are_incomplete)
+                report_warning(l->report, row->file, row->line, "%s %s is nobody in people.csv and does not count%s",
+                               AWAY_CSV[column].name, quoted(l, written), suggestion_text(&nearest, l->scratch));
+        return TEXT_NONE;
+}
+
+static void row_read(const AbsenceRow *row, WallTime since)
+{
+        Loader *l = row->l;
+        const Roster *roster = &l->config->roster;
+        const Person *p = roster_person_last(roster, roster_canonical_id(roster, row->cells[AWAY_PERSON]), l->now);
+        Absence a = { .origin = row->file };
+        a.from = cell_time(row, AWAY_FROM, p ? p->zone : l->zone);
+        a.until = cell_time(row, AWAY_UNTIL, p ? p->zone : l->zone);
+        if (wall_is_set(a.until) && !wall_before(a.from, a.until))
+                report_error(l->report, row->file, row->line, "until is before from");
+        a.person = wall_before(a.until, since) ? TEXT_NONE : cell_party(row, AWAY_PERSON);
+        if (!a.person.data)
+                return;
+        if (row->cells[AWAY_DELEGATE].len > 0)
+                a.delegate = cell_party(row, AWAY_DELEGATE);
+        absences_add(&l->config->absences, &a, l->arena);
+}
+
+void absence_table_read(Loader *l, Text file, Text content, WallTime since)
+{
+        static const CsvLayout layout = { "absences", AWAY_CSV, AWAY_COLUMNS, 1u << AWAY_FROM | 1u << AWAY_UNTIL };
+        static const char not_taken[] = "cancelled|canceled|rejected|denied|declined|withdrawn|abgelehnt|storniert|"
+                                        "annule|refuse|cancelado|rechazado|rejeitado";
+        CsvTable table;
+        if (csv_read(l->scratch, file, content, &layout, l->tree->main, l->report, &table) < 0)
+                return;
+        for (size_t i = 0; i < table.count; i++)
+                if (!spelling_is_one_of(table.rows[i].cells[AWAY_STATUS], not_taken))
+                        row_read(&(AbsenceRow){ l, file, table.rows[i].line, table.rows[i].cells, table.date_order },
+                                 since);
+}

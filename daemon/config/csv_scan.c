@@ -1,0 +1,185 @@
+#include "config/csv_scan.h"
+
+#include "base/buffer.h"
+#include "core/name_index.h"
+#include "core/number.h"
+#include "core/spelling.h"
+
+static bool line_end_take(CsvScanner *s)
+{
+        s->has_line_end = text_scan(&s->rest, "\r\n") || text_scan(&s->rest, "\n") || text_scan(&s->rest, "\r");
+        s->line += s->has_line_end;
+        return s->has_line_end;
+}
+
+static Text plain_cell(CsvScanner *s)
+{
+        Text cell = { s->rest.data, 0 };
+        while (cell.len < s->rest.len && cell.data[cell.len] != s->separator && cell.data[cell.len] != '\r' &&
+               cell.data[cell.len] != '\n')
+                cell.len++;
+        s->rest = text_from_offset(s->rest, cell.len);
+        return cell;
+}
+
+/* After the opening quote. */
+static Text quoted_cell(CsvScanner *s)
+{
+        Buffer b = buffer_in(s->arena);
+        unsigned lines = 0;
+        for (size_t i = 0; i < s->rest.len; i++) {
+                if (s->rest.data[i] == '"' && (++i == s->rest.len || s->rest.data[i] != '"')) {
+                        s->rest = text_from_offset(s->rest, i);
+                        s->line += lines;
+                        return buffer_text(&b);
+                }
+                lines += s->rest.data[i] == '\n';
+                buffer_put_char(&b, s->rest.data[i]);
+        }
+        s->fault = "the quote that opens here is not closed";
+        return TEXT("");
+}
+
+static Text cell_take(CsvScanner *s)
+{
+        while (s->separator != ' ' && text_starts(s->rest, TEXT(" ")))
+                s->rest = text_from_offset(s->rest, 1);
+        const char *start = s->rest.data;
+        if (!text_scan(&s->rest, "\"") && !text_scan(&s->rest, "=\""))
+                return plain_cell(s);
+        Text cell = quoted_cell(s);
+        if (s->fault || text_trim(plain_cell(s)).len == 0)
+                return cell;
+        /* The quotes of "Joe" Marsh were typed. If they enclose a separator, a closing quote is missing instead. */
+        if (memchr(cell.data, s->separator, cell.len) || text_has_control(cell))
+                s->fault = "text stands behind the closing quote of a cell; within one, a quote is written twice";
+        return (Text){ start, (size_t)(s->rest.data - start) };
+}
+
+/* With plain spaces for those of other kinds. */
+static Text spaces_plain(Arena *arena, Text cell)
+{
+        size_t at = 0;
+        while (at < cell.len && ((unsigned char)cell.data[at] < 0x80 || text_blank_bytes(cell, at) == 0))
+                at++;
+        if (at == cell.len)
+                return cell;
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0, bytes; i < cell.len; i += MAX_OF(bytes, 1u)) {
+                bytes = text_blank_bytes(cell, i);
+                buffer_put_char(&b, bytes > 1 ? ' ' : cell.data[i]);
+        }
+        return text_trim(buffer_text(&b));
+}
+
+/* Without what else keeps a spreadsheet from taking a text for a number or a formula: "=""0049""", '+49. */
+static Text cell_clean(Arena *arena, Text written)
+{
+        Text cell = spaces_plain(arena, text_trim(written));
+        if (cell.len > 3 && text_starts(cell, TEXT("=\"")) && cell.data[cell.len - 1] == '"')
+                return (Text){ cell.data + 2, cell.len - 3 };
+        if (cell.len > 2 && cell.data[0] == '"' && memchr(cell.data + 1, '"', cell.len - 1) == cell.data + cell.len - 1)
+                return (Text){ cell.data + 1, cell.len - 2 }; /* quoted twice */
+        if (cell.len > 1 && cell.data[0] == '\'' && strchr("+-=@0123456789", cell.data[1]))
+                return text_from_offset(cell, 1);
+        return cell;
+}
+
+static void row_take(CsvScanner *s)
+{
+        s->count = s->used = 0;
+        s->row_line = s->line;
+        for (;; s->rest = text_from_offset(s->rest, 1)) {
+                Text cell = cell_clean(s->arena, cell_take(s));
+                s->cells = arena_grow(s->arena, s->cells, s->count, &s->capacity, sizeof(Text));
+                s->cells[s->count++] = cell;
+                if (cell.len > 0)
+                        s->used = s->count;
+                if (s->fault || line_end_take(s) || s->rest.len == 0)
+                        return;
+        }
+}
+
+bool csv_scan_row(CsvScanner *s)
+{
+        for (s->follows_gap = false; s->rest.len > 0 && !s->fault; s->follows_gap = true) {
+                row_take(s);
+                if (s->used > 0 && !s->fault)
+                        return true;
+        }
+        return false;
+}
+
+typedef struct HeaderChoice {
+        CsvScanner at;
+        size_t known, width;
+} HeaderChoice;
+
+static void header_search(CsvScanner s, CsvIsHeading *is_heading, const void *userdata, HeaderChoice *best)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        CsvScanner before = s;
+        s.arena = scratch;
+        for (int row = 0; row <= CSV_TITLE_ROWS_MAX && csv_scan_row(&s); row++) {
+                size_t known = 0;
+                for (size_t i = 0; i < s.used; i++)
+                        known += s.cells[i].len > 0 && is_heading(userdata, s.cells[i]);
+                if (known > best->known || (known == best->known && row == 0 && s.count > best->width))
+                        *best = (HeaderChoice){ before, known, s.count };
+                /* Such a row is no title. A later row with more headings would be a second header row. */
+                if (known >= 3)
+                        break;
+                before.rest = s.rest;
+                before.line = s.line;
+        }
+}
+
+CsvScanner csv_scan_begin(Arena *arena, Text content, CsvIsHeading *is_heading, const void *userdata)
+{
+        CsvScanner s = { .arena = arena, .rest = content, .line = 1 };
+        Text separators = TEXT(",;\t|");
+        s.rest.len -= text_ends(content, TEXT("\x1a"));     /* the DOS end-of-file mark */
+        if (s.rest.len > 4 && text_scan(&s.rest, "sep=")) { /* Excel's way to name the separator */
+                separators = (Text){ s.rest.data, 1 };
+                s.rest = text_from_offset(s.rest, 1);
+                (void)line_end_take(&s);
+        }
+        s.separator = separators.data[0];
+        HeaderChoice best = { .at = s, .width = 1 };
+        for (size_t i = 0; i < separators.len; i++) {
+                s.separator = separators.data[i];
+                header_search(s, is_heading, userdata, &best);
+        }
+        return best.at;
+}
+
+static Text skip_punctuation(Text text)
+{
+        while (text.len > 0 && strchr(" _-.:*#\r\n", text.data[0]))
+                text = text_from_offset(text, 1);
+        return text;
+}
+
+bool csv_heading_equal(Text a, Text b)
+{
+        Text x = skip_punctuation(a), y = skip_punctuation(b);
+        while (x.len > 0 && y.len > 0 && char_lower(x.data[0]) == char_lower(y.data[0])) {
+                x = skip_punctuation(text_from_offset(x, 1));
+                y = skip_punctuation(text_from_offset(y, 1));
+        }
+        if (x.len == 0 || y.len == 0)
+                return x.len == y.len;
+        return ((x.data[0] | y.data[0]) & 0x80) && names_match(a, b);
+}
+
+bool csv_row_is_total(const CsvScanner *s)
+{
+        Number n;
+        Text first = { s->cells[0].data, s->cells[0].len - text_ends(s->cells[0], TEXT(":")) };
+        if (!spelling_is_one_of(first, "total|totals|grand total|sum|count|summe|gesamt"))
+                return false;
+        for (size_t i = 1; i < s->used; i++)
+                if (s->cells[i].len > 0 && !number_parse(s->cells[i], &n))
+                        return false;
+        return true;
+}

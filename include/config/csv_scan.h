@@ -1,0 +1,36 @@
+/* csv_scan.h - splits UTF-8 text into rows and cells: RFC 4180, with any line end and with , ; | or a tab as separator.
+ * Cells are trimmed, and spreadsheet escapes (="0049", '+49) are removed. Empty rows are skipped.
+ * Owns:    nothing; cells point into the text or the arena. The array of cells is reused for each row.
+ * Errors:  broken quoting ends the scan and sets `fault`. */
+#pragma once
+
+#include "base/arena.h"
+
+enum {
+        CSV_TITLE_ROWS_MAX = 50
+};
+
+typedef struct CsvScanner {
+        Arena *arena;
+        Text rest;
+        char separator;
+        unsigned line;
+        const char *fault; /* about `line` */
+        /* The current row. */
+        Text *cells;
+        size_t count, capacity;
+        size_t used; /* count without the empty cells at the end */
+        unsigned row_line;
+        bool follows_gap, has_line_end;
+} CsvScanner;
+
+typedef bool CsvIsHeading(const void *userdata, Text cell);
+
+/* Finds the separator and skips title rows: the next row is the header, the first row with the most known headings. If
+ * none has any, it is the first row. */
+CsvScanner csv_scan_begin(Arena *arena, Text content, CsvIsHeading *is_heading, const void *userdata);
+bool csv_scan_row(CsvScanner *s);
+bool csv_row_is_total(const CsvScanner *s); /* "Total", followed only by numbers */
+
+/* Ignores case, spaces and punctuation: "E-Mail" is "email". */
+bool csv_heading_equal(Text a, Text b);
