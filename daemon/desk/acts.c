@@ -3,7 +3,10 @@
 
 #include "answers.h"
 #include "base/clock.h"
+#include "core/datetime.h"
+#include "core/number.h"
 #include "core/timestamp.h"
+#include "names.h"
 
 /* What a contact has not settled: they have answered again since, or its result does not count as one. */
 static void still_open_write(JsonWriter *w, const Act *act)
@@ -31,6 +34,18 @@ static void done_write(JsonWriter *w, const Act *act)
         json_object(w, J_INTEGER("event", act->stands), J_TEXT("caller", act->stands_by));
 }
 
+/* "1.200" stays 1.2 here, because scripts may rely on it. The page reads it as 1200. */
+static void amount_warning_write(Ask *q, const Act *act)
+{
+        Text written = ask_option(q, "amount");
+        Number n;
+        if (!number_parse(written, &n) || n.decimal == n.grouped)
+                return;
+        json_field_text(&q->json, "warning",
+                        arena_textf(q->arena, "the amount \"" TEXT_F "\" was read as %.15g, not as %.15g",
+                                    TEXT_ARG(written), act->amount, act->amount == n.decimal ? n.grouped : n.decimal));
+}
+
 static void act_answer(void *userdata, Act *act)
 {
         Ask *q = userdata;
@@ -48,6 +63,7 @@ static void act_answer(void *userdata, Act *act)
         else
                 json_field_bool(w, "can_reopen",
                                 act->after.state == CASE_CLOSED && !can_go_on && !case_is_forgotten(&act->after));
+        amount_warning_write(q, act);
         json_field_text(w, "customer", act->customer);
         json_key(w, "case");
         if (is_known)
@@ -63,9 +79,11 @@ static bool take_time(Ask *q, const char *option, bool is_ahead, WallTime *ret)
         Text at = ask_option(q, option);
         WallTime now = wall_is_set(q->told_at) ? q->told_at : clock_wall();
         const Person *by = roster_person(&(*q->desk->config)->roster, ask_option(q, "by"), now);
-        bool has_zone;
-        if (!at.data || (wall_parse(at, ret, &has_zone) && has_zone) ||
-            (by && timestamp_said(at, by->zone, now, is_ahead, ret)))
+        DateTime t;
+        const Zone *zone = by                                                           ? by->zone
+                           : datetime_parse(at, DATE_ORDER_UNKNOWN, &t) && t.has_offset ? &ZONE_UTC
+                                                                                        : NULL;
+        if (!at.data || (zone && timestamp_said(at, zone, now, is_ahead, ret)))
                 return true;
         return ask_fail(q, EX_USAGE,
                         "--%s takes a time such as 15:10, \"Fri 15:10\", \"2026-11-20 15:10\" or, with its zone, "
@@ -85,7 +103,7 @@ static bool take_amount(Ask *q, Act *act)
 {
         Text amount = ask_option(q, "amount");
         act->has_amount = amount.data != NULL;
-        return !amount.data || text_number(amount, &act->amount) ||
+        return !amount.data || text_number(amount, &act->amount) || amount_parse(amount, &act->amount) ||
                ask_fail(q, EX_USAGE, "--amount takes a number, not \"" TEXT_F "\"", TEXT_ARG(amount));
 }
 
@@ -146,6 +164,7 @@ static bool has_needed(Ask *q, EventKind kind)
 
 bool act_take(Ask *q, EventKind kind)
 {
+        ask_resolve_names(q, &(*q->desk->config)->roster);
         Act *act = &q->act;
         Text by = ask_option(q, "by"), event = ask_option(q, "event"), what = ask_option(q, "what");
         *act = (Act){

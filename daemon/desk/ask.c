@@ -2,9 +2,11 @@
 
 #include <stdarg.h>
 #include <sysexits.h>
+#include <time.h>
 
 #include "base/clock.h"
 #include "config/date.h"
+#include "core/timestamp.h"
 
 void ask_init(Ask *q, const Desk *desk, Arena *arena)
 {
@@ -131,6 +133,15 @@ bool ask_number(Ask *q, Text text, int64_t *ret)
         return ask_fail(q, EX_USAGE, "\"" TEXT_F "\" is not a number from 1 on", TEXT_ARG(text));
 }
 
+/* By the machine's clock: commands also run where no configuration is at hand. */
+static int64_t local_today(void)
+{
+        const time_t now = clock_wall().us / SPAN_SECOND.us;
+        struct tm t;
+        must(localtime_r(&now, &t) != NULL);
+        return civil_days(t.tm_year + 1900, t.tm_mon + 1, t.tm_mday);
+}
+
 /* Without a zone it is the first place on earth where it was that time: to read more than was asked for does no harm.
  */
 bool ask_since(Ask *q, WallTime *ret)
@@ -138,7 +149,8 @@ bool ask_since(Ask *q, WallTime *ret)
         static const Span FIRST_ZONE = { 14 * 3600 * INT64_C(1000000) };
         Text since = ask_option(q, "since");
         Delay ago;
-        bool has_zone;
+        DateTime t = { 0 };
+        int64_t day;
         *ret = WALL_NONE;
         if (!since.data)
                 return true;
@@ -146,20 +158,20 @@ bool ask_since(Ask *q, WallTime *ret)
                 *ret = wall_sub(clock_wall(), ago.span);
                 return true;
         }
-        if (since.len == 10)
-                since = arena_textf(q->arena, TEXT_F " 00:00", TEXT_ARG(since));
-        if (!wall_parse(since, ret, &has_zone))
+        if (day_said(since, local_today(), false, &day))
+                t.civil = civil_from_days(day);
+        else if (!datetime_parse(since, DATE_ORDER_UNKNOWN, &t) || t.civil.year < 1970)
                 return ask_fail(q, EX_USAGE,
                                 "--since takes a time, such as \"2026-11-20 15:10\" or \"2 days\", not \"" TEXT_F "\"",
                                 TEXT_ARG(since));
-        if (!has_zone)
-                *ret = wall_sub(*ret, FIRST_ZONE);
+        *ret = wall_sub(datetime_instant(&t, &ZONE_UTC), t.has_offset ? SPAN_ZERO : FIRST_ZONE);
         return true;
 }
 
 bool ask_day(Ask *q, const char *name, int64_t *ret)
 {
         Text given = ask_option(q, name);
-        const char *fault = given.data ? date_parse(given, q->arena, ret) : NULL;
+        const char *fault =
+                given.data && !day_said(given, local_today(), false, ret) ? date_parse(given, q->arena, ret) : NULL;
         return !fault || ask_fail(q, EX_USAGE, "--%s \"" TEXT_F "\" %s", name, TEXT_ARG(given), fault);
 }

@@ -3,6 +3,8 @@
 #include <sysexits.h>
 
 #include "answers.h"
+#include "config/date.h"
+#include "core/spelling.h"
 #include "core/timestamp.h"
 
 /* ---- working time ----------------------------------------------------------------------------------------------- */
@@ -95,16 +97,18 @@ void absences_write(Ask *q, Turn *turn, Text person, const Language *language, W
 static bool day_take(Ask *q, const char *option, const Zone *zone, WallTime now, WallTime since, WallTime *ret)
 {
         Text said = ask_option(q, option);
-        WallTime noon = text_is(said, "tomorrow") ? zone_day_begins(zone, zone_day(zone, now) + 1) : now;
-        if (!said.data || (memchr(said.data, ':', said.len) && timestamp_said(said, zone, since, true, ret)))
+        int64_t day;
+        if (!said.data || timestamp_said(said, zone, since, true, ret))
                 return true;
-        if (!text_is(said, "today") && !text_is(said, "tomorrow") &&
-            (said.len == 0 || !timestamp_said(arena_join(q->arena, said, TEXT(" 12:00")), zone,
-                                              zone_day_begins(zone, zone_day(zone, since)), true, &noon)))
-                return ask_fail(q, EX_USAGE,
-                                "--%s takes a day such as Monday or 2026-12-31, or a time such as \"Fri 12:00\"",
-                                option);
-        *ret = zone_day_begins(zone, zone_day(zone, noon) + (strcmp(option, "until") == 0));
+        const int64_t today = zone_day(zone, weekday_parse(said, 0) >= 0 ? since : now);
+        const char *fault = day_said(said, today, true, &day) ? NULL : date_parse(said, q->arena, &day);
+        if (fault)
+                return ask_fail(
+                        q, EX_USAGE,
+                        "--%s takes a day such as Monday or 2026-12-31, or a time such as \"Fri 12:00\"; \"" TEXT_F
+                        "\" %s",
+                        option, TEXT_ARG(said), fault);
+        *ret = zone_day_begins(zone, MAX_OF(day, INT64_C(2)) + (strcmp(option, "until") == 0));
         return true;
 }
 
@@ -130,7 +134,7 @@ static bool absence_take(Ask *q, const Roster *roster, WallTime now, Absence *a)
 static void away_run(Ask *q, Turn *turn, WallTime now)
 {
         const Roster *roster = &turn_config(turn)->roster;
-        Absence a = { .person = q->operand_count > 0 ? q->operands[0] : TEXT_NONE,
+        Absence a = { .person = q->operand_count > 0 ? roster_canonical_id(roster, q->operands[0]) : TEXT_NONE,
                       .from = now,
                       .delegate = ask_option(q, "delegate") };
         if (a.person.data && !roster_person(roster, a.person, now)) {
