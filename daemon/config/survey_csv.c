@@ -1,0 +1,385 @@
+#include "config/survey_csv.h"
+
+#include "config/csv.h"
+#include "config/csv_scan.h"
+#include "config/field_guess.h"
+#include "config/loader.h"
+#include "core/spelling.h"
+#include "core/timestamp.h"
+
+enum {
+        HEADER_ROWS_MAX = 3,
+        SURVEY_COLUMNS_MAX = 16384, /* as in Excel */
+        /* How well a heading fits; field_guess() ranks below these. */
+        RANK_FIELD_NAME = 1000,
+        RANK_PATH_PART,
+        RANK_PATH,
+        RANK_EXACT,
+};
+
+typedef struct SurveyColumn {
+        Text headings[HEADER_ROWS_MAX];
+        const Zone *zone; /* NULL: the source's */
+        bool is_used;
+} SurveyColumn;
+
+/* The shape of the JSON document that each row fills. */
+typedef struct ShapeNode {
+        Segment segment;
+        struct ShapeNode *first, *next;
+        const SurveyColumn *column; /* of a leaf; NULL: `constant`, or without that the line number */
+        Text constant;
+        bool is_time, is_list;
+} ShapeNode;
+
+typedef struct SurveyReader {
+        Arena *arena;
+        const Config *config;
+        const Source *source;
+        CsvScanner scan;
+        SurveyColumn *columns;
+        size_t width;
+        ShapeNode root;
+        DateOrder date_order;
+        const char *fault;
+} SurveyReader;
+
+bool survey_is_csv(Text text)
+{
+        Text start = text_trim(text_cut(text, 1 << 20));
+        bool has_separator = false, has_rows = false;
+        for (size_t i = 0; i < start.len; i++) {
+                has_separator |= strchr(",;\t|", start.data[i]) != NULL;
+                has_rows |= start.data[i] == '\n' || start.data[i] == '\r';
+                /* JSON after a tool's messages. Qualtrics' third header row may be unquoted JSON too. */
+                if (text_starts(text_from_offset(start, i), TEXT("\n{\"")) &&
+                    !text_starts(text_from_offset(start, i), TEXT("\n{\"ImportId")))
+                        return false;
+        }
+        return has_separator && has_rows && !strchr("{[<", start.data[0]);
+}
+
+/* ---- Finding the columns ---- */
+
+/* "nps" in answers.nps, answers[ref='nps'].number and nps.values[0]. */
+static Text path_name(const Path *path)
+{
+        size_t last = path->count - 1;
+        for (size_t i = last; i > 0; i--)
+                if (path->segments[i].kind == SEGMENT_SEARCH)
+                        return path->segments[i].wanted;
+        while (last > 0 && (path->segments[last].kind == SEGMENT_INDEX ||
+                            spelling_is_one_of(path->segments[last].key, "value|values")))
+                last--;
+        return path->segments[last].key;
+}
+
+static int heading_rank(const SurveyReader *r, const FieldPlace *place, const Path *path, Text heading)
+{
+        Text name = path_name(path);
+        if (text_is_empty(heading))
+                return 0;
+        if (path->count == 1 && text_equal(heading, name))
+                return RANK_EXACT;
+        if (csv_heading_equal(heading, path->count == 1 ? name : path->text))
+                return RANK_PATH;
+        /* A column "id" is not customer.id, nor is "name" account.name. */
+        if (csv_heading_equal(heading, name) && !spelling_is_one_of(name, "id|name"))
+                return RANK_PATH_PART;
+        if (csv_heading_equal(heading, r->config->fields.fields[place->field].name))
+                return RANK_FIELD_NAME;
+        return field_guess(place->field, heading);
+}
+
+static bool is_heading(const void *userdata, Text cell)
+{
+        const SurveyReader *r = userdata;
+        for (size_t i = 0; r->source && i < r->source->place_count; i++)
+                if (heading_rank(r, &r->source->places[i], r->source->places[i].paths, cell) >= RANK_FIELD_NAME)
+                        return true;
+        for (FieldId field = 0; field < FIELD_KNOWN_MAX; field++)
+                if (field_guess(field, cell) > 1)
+                        return true;
+        return false;
+}
+
+/* NULL if none fits, or if two fit equally well. An earlier header row wins over a later one. */
+static SurveyColumn *column_find(const SurveyReader *r, const FieldPlace *place, const Path *path, int rank_min)
+{
+        SurveyColumn *found = NULL;
+        int best = 0;
+        for (SurveyColumn *column = r->columns; column < r->columns + r->width; column++) {
+                for (int row = 0; row < HEADER_ROWS_MAX; row++) {
+                        int rank = heading_rank(r, place, path, column->headings[row]),
+                            weight = rank * HEADER_ROWS_MAX - row;
+                        if (rank < rank_min || weight < best || (column->is_used && rank < RANK_FIELD_NAME))
+                                continue;
+                        found = weight > best ? column : NULL;
+                        best = weight;
+                }
+        }
+        return found;
+}
+
+/* ---- Header rows ---- */
+
+/* Qualtrics: {"ImportId":"recordedDate","timeZone":"America/Denver"}. */
+static bool import_ids_take(SurveyReader *r)
+{
+        ZoneCache *zones = zone_cache_new(r->arena, NULL);
+        if (!text_starts(r->scan.cells[0], TEXT("{\"ImportId\"")) &&
+            !text_starts(r->scan.cells[0], TEXT("{'ImportId'")))
+                return false;
+        for (size_t i = 0; i < MIN_OF(r->width, r->scan.count); i++) {
+                const JsonValue *root = NULL;
+                (void)json_read_in(r->arena, r->scan.cells[i], &root);
+                Text zone = json_text(json_get(root, TEXT("timeZone")));
+                r->columns[i].headings[2] = json_text(json_get(root, TEXT("ImportId")));
+                if (zone.data && zone_find(zones, text_is(zone, "Z") ? TEXT("UTC") : zone, &r->columns[i].zone) < 0)
+                        r->fault = "unknown time zone in the header";
+        }
+        return true;
+}
+
+static bool is_subheading_word(Text cell)
+{
+        return spelling_is_one_of(cell, "response|open-ended response");
+}
+
+static bool is_second_header(const SurveyReader *r)
+{
+        const CsvScanner *s = &r->scan;
+        bool is_monkey = csv_heading_equal(r->columns[0].headings[0], TEXT("respondent id"));
+        for (size_t i = 0; i < MIN_OF(r->width, s->used); i++)
+                if (text_is_empty(s->cells[0])
+                            ? is_monkey || is_subheading_word(s->cells[i])
+                            : spelling_is_one_of(s->cells[i], "response id|responseid|start date|recorded date"))
+                        return true;
+        return text_starts(s->rest, TEXT("\"{\"\"ImportId"));
+}
+
+/* Qualtrics has the text of each question here. SurveyMonkey has its parts, and the question only above the first. */
+static void subheadings_take(SurveyReader *r)
+{
+        Text question = TEXT("");
+        for (size_t i = 0; i < MIN_OF(r->width, r->scan.count); i++) {
+                Text *headings = r->columns[i].headings, part = r->scan.cells[i];
+                question = headings[0].len > 0 ? headings[0] : question;
+                if (text_is_empty(part) || is_subheading_word(part))
+                        continue;
+                headings[1] = part;
+                headings[headings[0].len > 0 ? 2 : 0] = arena_join(r->arena, question, TEXT(" - "), part);
+        }
+}
+
+/* Stops at the first response; false if there is none. */
+static bool header_read(SurveyReader *r)
+{
+        if (!csv_scan_row(&r->scan))
+                return false;
+        if (r->scan.count > SURVEY_COLUMNS_MAX) {
+                r->fault = "too many columns (limit: 16384)";
+                return false;
+        }
+        r->width = r->scan.count;
+        r->columns = arena_array(r->arena, SurveyColumn, r->width);
+        for (size_t i = 0; i < r->width; i++)
+                r->columns[i].headings[0] = r->scan.cells[i];
+        bool has_row = csv_scan_row(&r->scan);
+        if (has_row && is_second_header(r)) {
+                subheadings_take(r);
+                has_row = csv_scan_row(&r->scan);
+        }
+        return has_row && (!import_ids_take(r) || csv_scan_row(&r->scan));
+}
+
+/* ---- The shape of the document ---- */
+
+static ShapeNode *shape_child(SurveyReader *r, ShapeNode *parent, Segment segment)
+{
+        ShapeNode **link = &parent->first;
+        for (; *link; link = &(*link)->next) {
+                const Segment *s = &(*link)->segment;
+                if (s->kind == segment.kind && s->index == segment.index && text_equal(s->key, segment.key) &&
+                    text_equal(s->wanted, segment.wanted))
+                        return *link;
+                if (segment.kind == SEGMENT_INDEX && (s->kind != SEGMENT_INDEX || s->index > segment.index))
+                        break;
+        }
+        ShapeNode *node = arena_new_of(r->arena, ShapeNode);
+        *node = (ShapeNode){ .segment = segment, .next = *link };
+        *link = node;
+        if (segment.kind == SEGMENT_SEARCH) {
+                ShapeNode *member = shape_child(r, node, (Segment){ .key = segment.key });
+                for (size_t i = 0; i < segment.inner_count; i++)
+                        member = shape_child(r, member, (Segment){ .key = segment.inner[i] });
+                member->constant = segment.wanted;
+        }
+        return node;
+}
+
+static void date_order_infer(SurveyReader *r, size_t column)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        CsvScanner ahead = { .arena = scratch, .rest = r->scan.rest, .separator = r->scan.separator };
+        r->date_order = csv_configured_date_order(r->config->tree->main);
+        if (r->date_order != DATE_ORDER_UNKNOWN)
+                return;
+        r->date_order = datetime_order(column < r->scan.count ? r->scan.cells[column] : TEXT_NONE);
+        while (csv_scan_row(&ahead))
+                if (column < ahead.count)
+                        r->date_order |= datetime_order(ahead.cells[column]);
+}
+
+static void shape_add(SurveyReader *r, const FieldPlace *place, const Path *path, SurveyColumn *column)
+{
+        ShapeNode *node = &r->root;
+        for (size_t i = 0; i < path->count; i++)
+                node = shape_child(r, node, path->segments[i]);
+        if (!column)
+                return;
+        node->column = column;
+        node->is_time = place->field == FIELD_SUBMITTED;
+        node->is_list = r->config->fields.fields[place->field].type == FIELD_TYPE_LIST;
+        column->is_used = true;
+        if (node->is_time)
+                date_order_infer(r, (size_t)(column - r->columns));
+}
+
+/* Columns that a path names come first; the remaining fields guess among the remaining columns. */
+static void fields_place(SurveyReader *r)
+{
+        const FieldPlace *end = r->source->places + r->source->place_count;
+        bool is_placed[FIELDS_MAX] = { 0 };
+        for (const FieldPlace *place = r->source->places; place < end; place++) {
+                for (const Path *path = place->paths; path < place->paths + place->path_count; path++) {
+                        SurveyColumn *column = column_find(r, place, path, RANK_PATH_PART);
+                        if (column)
+                                shape_add(r, place, path, column);
+                        is_placed[place->field] |= column != NULL;
+                }
+        }
+        for (const FieldPlace *place = r->source->places; place < end; place++) {
+                if (is_placed[place->field])
+                        continue;
+                SurveyColumn *column = column_find(r, place, place->paths, 1);
+                if (column || place->field == FIELD_ID)
+                        shape_add(r, place, place->paths, column);
+        }
+}
+
+/* Under their headings, so that `map test` can list them. */
+static void other_columns_place(SurveyReader *r)
+{
+        for (SurveyColumn *column = r->columns; column < r->columns + r->width; column++) {
+                if (column->is_used || text_is_empty(column->headings[0]))
+                        continue;
+                ShapeNode *node = shape_child(r, &r->root, (Segment){ .key = column->headings[0] });
+                if (!node->column)
+                        node->column = column;
+        }
+}
+
+/* ---- Rows ---- */
+
+/* A row has no record time to fall back on, so a date without a time counts as noon. */
+static Text time_text(SurveyReader *r, const SurveyColumn *column, Text cell, char buffer[static ISO8601_BYTES])
+{
+        const Source *source = r->source;
+        const Zone *zone = column->zone ? column->zone : source->zone ? source->zone : &ZONE_UTC;
+        WallTime at;
+        DateTime t;
+        if (source->timestamp_format == TIMESTAMP_PATTERN &&
+            timestamp_pattern_read(source->timestamp_pattern, zone, cell, &at))
+                return wall_format(at, buffer);
+        if (datetime_parse(cell, r->date_order, &t)) {
+                if (!t.has_time)
+                        t.civil.hour = 12;
+                return wall_format(datetime_instant(&t, zone), buffer);
+        }
+        if (datetime_parse(cell, DATE_ORDER_DAY_FIRST, &t) || datetime_parse(cell, DATE_ORDER_MONTH_FIRST, &t))
+                r->fault = arena_join(r->arena, TEXT("the order of day and month in \""), cell,
+                                      TEXT("\" is ambiguous; set date_order to \"day-first\" or \"month-first\""))
+                                   .data;
+        return cell;
+}
+
+static void leaf_write(SurveyReader *r, const ShapeNode *node, JsonWriter *w)
+{
+        char time[ISO8601_BYTES];
+        size_t at = (size_t)(node->column - r->columns);
+        Text cell = at < r->scan.count && !text_means_null(r->scan.cells[at]) ? r->scan.cells[at] : TEXT(""), item;
+        if (!node->is_list) {
+                json_put_text(w, node->is_time ? time_text(r, node->column, cell, time) : cell);
+                return;
+        }
+        char separator = memchr(cell.data, ';', cell.len) ? ';' : ',';
+        json_open(w, '[');
+        while (text_split(&cell, separator, &item))
+                json_put_text(w, item);
+        json_close(w, ']');
+}
+
+static void shape_write(SurveyReader *r, const ShapeNode *node, JsonWriter *w)
+{
+        if (!node->first) {
+                if (node->column)
+                        leaf_write(r, node, w);
+                else if (node->constant.data)
+                        json_put_text(w, node->constant);
+                else
+                        json_put_integer(w, r->scan.row_line);
+                return;
+        }
+        const bool is_object = node->first->segment.kind == SEGMENT_KEY;
+        size_t index = 0;
+        json_open(w, is_object ? '{' : '[');
+        for (const ShapeNode *child = node->first; child; child = child->next, index++) {
+                if (is_object != (child->segment.kind == SEGMENT_KEY))
+                        continue;
+                for (; index < child->segment.index; index++)
+                        json_put_null(w);
+                if (is_object)
+                        json_key_text(w, child->segment.key);
+                shape_write(r, child, w);
+        }
+        json_close(w, is_object ? '}' : ']');
+}
+
+static void row_write(SurveyReader *r, Buffer *b)
+{
+        const CsvScanner *s = &r->scan;
+        JsonWriter w = json_writer(b);
+        if (s->used > r->width) {
+                r->fault = "the row has more cells than the header; put cells that contain the separator in quotes";
+        } else if (s->count < r->width && !s->has_line_end) {
+                r->fault = "the last row is incomplete; the file seems to be truncated";
+        } else {
+                shape_write(r, &r->root, &w);
+                buffer_put_char(b, '\n');
+        }
+}
+
+const char *survey_csv_convert(const Config *config, const Source *source, Text text, Arena *arena, Text *ret_json)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
+        SurveyReader r = { scratch, config, source };
+        Buffer b = buffer_in(arena);
+        r.scan = csv_scan_begin(scratch, text, is_heading, &r);
+        bool has_row = header_read(&r);
+        if (has_row && source)
+                fields_place(&r);
+        if (has_row)
+                other_columns_place(&r);
+        for (bool is_footer = false; has_row && !r.fault; has_row = !r.fault && csv_scan_row(&r.scan)) {
+                is_footer = r.scan.used == 1 && r.width > 1 && (is_footer || r.scan.follows_gap);
+                if (!is_footer && !csv_row_is_total(&r.scan))
+                        row_write(&r, &b);
+        }
+        if (r.fault || r.scan.fault || b.len == 0) {
+                const char *why = r.fault ? r.fault : r.scan.fault ? r.scan.fault : "no responses after the header";
+                return arena_textf(arena, "line %u: %s", r.scan.row_line, why).data;
+        }
+        *ret_json = buffer_text(&b);
+        return NULL;
+}
