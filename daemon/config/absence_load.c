@@ -1,8 +1,7 @@
 /* Who is away, from tables and calendars; and how much one person is given. */
 #include <string.h>
 
-#include "config/csv.h"
-#include "config/date.h"
+#include "config/absence_table.h"
 #include "config/file.h"
 #include "config/ics.h"
 #include "config/loader.h"
@@ -92,77 +91,16 @@ static void calendar_read(Loader *l, Text file, Text content)
                                "events that name nobody of people.csv, by name or mail address: %zu", strangers);
 }
 
-/* ---- tables ----------------------------------------------------------------------------------------------------- */
-
-enum {
-        AWAY_PERSON,
-        AWAY_FROM,
-        AWAY_UNTIL,
-        AWAY_DELEGATE,
-        AWAY_NOTE,
-        AWAY_COLUMNS
-};
-static const CsvColumn AWAY_CSV[AWAY_COLUMNS] = {
-        { "person", true }, { "from", true }, { "until", true }, { "delegate" }, { "note" }
-};
-
-/* A day, of which the last is included; or a day and a time. Unset after reporting. */
-static WallTime cell_time(Loader *l, Text file, const CsvRow *row, int column, const Zone *zone)
-{
-        int64_t day;
-        WallTime t;
-        bool has_zone;
-        const char *fault = date_parse(row->cells[column], l->scratch, &day);
-        if (!fault)
-                return zone_day_begins(zone, MAX_OF(day, INT64_C(2)) + (column == AWAY_UNTIL));
-        if (wall_parse(row->cells[column], &t, &has_zone))
-                return ics_instant((IcsTime){ t.us, !has_zone }, zone);
-        report_error(l->report, file, row->line, "%s %s %s", AWAY_CSV[column].name, quoted(l, row->cells[column]),
-                     fault);
-        return WALL_NONE;
-}
-
-/* No error: an export that drops somebody must not be refused for the leave that they had planned. */
-static bool cell_is_known(Loader *l, Text file, const CsvRow *row, int column)
-{
-        Text id = row->cells[column];
-        Suggestion nearest = suggestion_for(id);
-        if (roster_knows_person(l, id) || (column == AWAY_DELEGATE && roster_group(&l->config->roster, id)))
-                return true;
-        parties_offer(l, &nearest, false);
-        if (!l->people_are_incomplete)
-                report_warning(l->report, file, row->line, "%s %s is nobody in people.csv and does not count%s",
-                               AWAY_CSV[column].name, quoted(l, id), suggestion_text(&nearest, l->scratch));
-        return false;
-}
-
-static void row_read(Loader *l, Text file, const CsvRow *row)
-{
-        const Person *p = roster_person_last(&l->config->roster, row->cells[AWAY_PERSON], l->now);
-        Absence a = { .person = row->cells[AWAY_PERSON], .origin = file };
-        a.from = cell_time(l, file, row, AWAY_FROM, p ? p->zone : l->zone);
-        a.until = cell_time(l, file, row, AWAY_UNTIL, p ? p->zone : l->zone);
-        if (wall_is_set(a.until) && !wall_before(a.from, a.until))
-                report_error(l->report, file, row->line, "until is before from");
-        if (wall_before(a.until, known_since(l->config, l->now)) || !cell_is_known(l, file, row, AWAY_PERSON))
-                return;
-        if (row->cells[AWAY_DELEGATE].len > 0 && cell_is_known(l, file, row, AWAY_DELEGATE))
-                a.delegate = row->cells[AWAY_DELEGATE];
-        absences_add(&l->config->absences, &a, l->arena);
-}
-
 static void file_take(Loader *l, const Setting *item)
 {
         Text content;
-        CsvTable table;
         int r = loader_read(l, l->scratch, item->text, ICS_BYTES_MAX, &content);
         if (r < 0)
                 setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text), strerror(-r));
         else if (text_ends(item->text, TEXT(".ics")))
                 calendar_read(l, item->text, content);
-        else if (csv_read(l->scratch, item->text, content, AWAY_CSV, AWAY_COLUMNS, l->report, &table) >= 0)
-                for (size_t i = 0; i < table.count; i++)
-                        row_read(l, item->text, &table.rows[i]);
+        else
+                absence_table_read(l, item->text, content, known_since(l->config, l->now));
 }
 
 /* ---- the settings ----------------------------------------------------------------------------------------------- */
