@@ -3,44 +3,138 @@
 #include <curl/curl.h>
 
 #include "deliver/answer.h"
+#include "deliver/oauth.h"
+#include "deliver/receiver.h"
 
 typedef struct Probe {
         const Channel *channel;
         Arena *arena;
-        Text words;
-        bool is_over, is_reached;
+        bool is_done;
+        Diagnosis diagnosis;
 } Probe;
 
-static void on_answer(void *userdata, Exchange *x, const Reply *answer)
+/* The identity provider issues a token for any valid scope; only the service would notice that it is another's. */
+static const struct {
+        const char *host, *resource, *advice;
+} SCOPES[] = {
+        { "graph.microsoft.com", "graph.microsoft.com", "Set scope to https://graph.microsoft.com/.default." },
+        { "smtp.office365.com", "outlook.office", "Set scope to https://outlook.office365.com/.default." },
+        { "smtp.gmail.com", "mail.google.com", "Set scope to https://mail.google.com/." },
+};
+
+static const char *scope_advice(const Channel *channel)
+{
+        const OAuthClient *client = channel->oauth;
+        if (!client || client->grant == OAUTH_TOKEN_FILE || client->grant == OAUTH_REFRESH_TOKEN)
+                return NULL;
+        const char *scope = client->scope.data ? client->scope.data : "";
+        if (channel->type == CHANNEL_TEAMS && !strstr(scope, "service.flow."))
+                return "A Teams workflow needs a token with the scope https://service.flow.microsoft.com//.default.";
+        for (size_t i = 0; i < COUNT_OF(SCOPES); i++)
+                if (strstr(channel->target.data, SCOPES[i].host) && !strstr(scope, SCOPES[i].resource))
+                        return SCOPES[i].advice;
+        return NULL;
+}
+
+static const char *fault_advice(const Channel *channel, const Reply *reply, const Fate *fate)
+{
+        if (reply->fault == FAULT_PROXY)
+                return "Correct the proxy setting, or list the host in proxy.no_proxy.";
+        if (reply->fault == FAULT_TOKEN)
+                return "Fix the OAuth client first.";
+        if (!fate->is_blocking)
+                return "Check the address, the firewall and ca_file. To send a message, run closedloopctl notify test "
+                       "CHANNEL PERSON.";
+        if (scope_advice(channel))
+                return scope_advice(channel);
+        if (channel->is_graph)
+                return "The mailbox must exist, and the application needs the permission Mail.Send with administrator "
+                       "consent.";
+        if (channel->type == CHANNEL_SLACK_APP)
+                return "The bot token needs the scopes chat:write, users:read and users:read.email.";
+        if (channel->oauth && channel_is_smtp(channel))
+                return "The application needs access to this mailbox: SMTP.SendAsApp in Microsoft 365, domain-wide "
+                       "delegation in Google Workspace.";
+        return "Correct the secret, then reload; a systemd credential needs a restart.";
+}
+
+static bool has_login_check(const Channel *channel)
+{
+        return channel->is_graph || channel->type == CHANNEL_SLACK_APP || channel->type == CHANNEL_TELEGRAM;
+}
+
+/* A request that needs the channel's permission and delivers nothing, if the service has one. */
+static void request_make(const Channel *channel, Exchange *x)
+{
+        x->url = channel->target;
+        if (channel->is_graph) { /* invalid base64 is refused with 400, after the permission check */
+                x->url = arena_join(x->arena, channel->url, TEXT("/sendMail"));
+                x->headers = TEXT("content-type: text/plain\r\n");
+                x->body = TEXT("!");
+        } else if (channel->type == CHANNEL_SLACK_APP) {
+                x->url = receiver_method(channel, channel->to.data ? "auth.test" : "users.lookupByEmail", x->arena);
+                x->body = channel->to.data ? TEXT("") : TEXT("email=nobody%40example.invalid");
+        } else if (channel->type == CHANNEL_TELEGRAM) {
+                x->url = receiver_method(channel, "getMe", x->arena);
+                x->headers = TEXT("content-type: application/json\r\n");
+                x->body = TEXT("{}");
+        } else if (text_starts(x->url, TEXT("http:")) && proxy_for(channel->proxy, x->url)) {
+                x->method = TEXT("OPTIONS"); /* without a tunnel, only a request logs in to the proxy */
+        } else {
+                x->only_connects = true;
+        }
+}
+
+static Diagnosis reply_diagnose(const Channel *channel, const Reply *reply, Arena *arena)
+{
+        Fate fate;
+        answer_judge(reply, channel, WALL_NONE, arena, &fate);
+        bool is_refused = channel_is_smtp(channel) ? reply->status != 0 : fate.is_blocking || fate.is_of_host;
+        if (reply->fault != FAULT_NONE || is_refused)
+                return (Diagnosis){ true, arena_text(arena, text_from(fate.said[0] ? fate.said : fate.detail)),
+                                    fault_advice(channel, reply, &fate) };
+        if (channel_is_smtp(channel) && channel->user.data && !reply->was_logged_in)
+                return (Diagnosis){ false, TEXT("the mail server offers no login, so the credentials were not used"),
+                                    "Check the port and tls, or remove the login if the relay needs none." };
+        if (reply->was_logged_in || (has_login_check(channel) && (reply->status < 300 || reply->status == 400)))
+                return (Diagnosis){ .finding = TEXT(
+                                            "its receiver can be reached and accepts the login; nothing was sent") };
+        return (Diagnosis){ false, TEXT("its receiver can be reached; nothing was sent"), scope_advice(channel) };
+}
+
+static void on_reply(void *userdata, Exchange *x, const Reply *reply)
 {
         Probe *p = userdata;
-        Fate fate;
-        p->is_over = true;
-        p->is_reached = answer->fault == FAULT_NONE && answer->status == 0;
-        answer_judge(answer, p->channel, WALL_NONE, p->arena, &fate);
-        p->words = p->is_reached ? TEXT("") : arena_text(p->arena, text_from(fate.detail));
+        p->diagnosis = reply_diagnose(p->channel, reply, p->arena);
+        p->is_done = true;
         transport_close(x);
 }
 
-bool channel_probe(const Channel *channel, Span patience, Arena *arena, Text *ret_words)
+Diagnosis channel_probe(const Channel *channel, Arena *arena)
 {
-        Channel way = *channel;
-        Probe probe = { .channel = channel, .arena = arena, .words = TEXT("could not start connecting") };
+        Probe probe = { .channel = channel, .arena = arena, .diagnosis = { true, TEXT("could not start connecting") } };
         sd_event *event = NULL;
         Transport *transport = NULL;
-        way.timeout = patience;
-        if (sd_event_new(&event) >= 0 && transport_new(event, on_answer, &probe, &transport) >= 0) {
-                Exchange *x = transport_open(transport, &way);
-                x->url = way.target;
-                x->only_connects = true;
+        if (sd_event_new(&event) >= 0 && transport_new(event, on_reply, &probe, &transport) >= 0) {
+                Exchange *x = transport_open(transport, channel);
+                request_make(channel, x);
                 transport_start(x);
-                while (!probe.is_over && sd_event_run(event, UINT64_MAX) >= 0)
+                while (!probe.is_done && sd_event_run(event, UINT64_MAX) >= 0)
                         ;
         }
         (void)transport_free(transport);
         (void)sd_event_unref(event);
-        *ret_words = probe.words;
-        return probe.is_reached;
+        return probe.diagnosis;
+}
+
+Diagnosis oauth_probe(const OAuthClient *client, Arena *arena)
+{
+        OAuthToken token;
+        if (oauth_token(client, NULL, arena, &token) < 0)
+                return (Diagnosis){ true, token.error,
+                                    "Everything that uses this client waits until it gets a token." };
+        return (Diagnosis){ .finding = arena_textf(arena, "got a token for %lld seconds",
+                                                   (long long)(token.lifetime.us / SPAN_SECOND.us)) };
 }
 
 Text channel_library(Arena *arena)

@@ -1,12 +1,18 @@
-/* probe.h - connects to a channel's receiver and says nothing there: for `closedloopctl doctor`. With https the handshake
- * is made and the certificate checked; a mail server is greeted, not logged in to.
- * Errors:  false, with what is wrong.
- * Called:  by a command, never by the daemon: it blocks, at most for the patience. */
+/* probe.h - checks OAuth clients and channels for `closedloopctl doctor`. It connects and logs in as a delivery does,
+ * but sends no message.
+ * Called:  by a command, never by the daemon: it blocks. */
 #pragma once
 
-#include "config/config.h"
+#include "config/outbound.h"
 
-bool channel_probe(const Channel *channel, Span patience, Arena *arena, Text *ret_words);
+typedef struct Diagnosis {
+        bool is_fault;
+        Text finding;
+        const char *advice; /* NULL: nothing to do. Advice without a fault is a warning. */
+} Diagnosis;
+
+Diagnosis oauth_probe(const OAuthClient *client, Arena *arena);
+Diagnosis channel_probe(const Channel *channel, Arena *arena);
 
 /* "libcurl 7.88.1 OpenSSL/3.0.17", in the arena. */
 Text channel_library(Arena *arena);
