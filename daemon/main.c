@@ -140,6 +140,9 @@ static int printed(void)
 static int config_check(const Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Buffer warnings = buffer_in(arena);
+        channel_warnings_write(config, &warnings);
+        fputs(buffer_text(&warnings).data, stderr);
         int code = config_compare(config);
         Text refusal = stories_play(config->path.data, arena).refusal;
         if (!refusal.data)

@@ -17,6 +17,7 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "config/config.h"
+#include "deliver/oauth.h"
 #include "deliver/probe.h"
 #include "desk/view.h"
 #include "intake/probe.h"
@@ -200,6 +201,12 @@ static void secrets_look(Doctor *d)
         size_t good = 0;
         int faults = d->counts[LEVEL_FAULT];
         secret_look(d, &d->config->kafka.password, &good);
+        if (d->config->proxy)
+                secret_look(d, &d->config->proxy->password, &good);
+        for (size_t i = 0; i < d->config->oauth_client_count; i++) {
+                secret_look(d, &d->config->oauth_clients[i].client_secret, &good);
+                secret_look(d, &d->config->oauth_clients[i].refresh_token, &good);
+        }
         for (size_t i = 0; i < d->config->channel_count; i++) {
                 const Channel *channel = &d->config->channels[i];
                 secret_look(d, &channel->url_secret, &good);
@@ -408,20 +415,21 @@ static void kafka_look(Doctor *d)
                 topic_say(d, topics[i], &findings[i]);
 }
 
+static void diagnosis_say(Doctor *d, const char *kind, Text name, Diagnosis diagnosis)
+{
+        Level level = diagnosis.is_fault ? LEVEL_FAULT : diagnosis.advice ? LEVEL_WARNING : LEVEL_OK;
+        find(d, level, arena_textf(d->arena, "%s \"" TEXT_F "\"", kind, TEXT_ARG(name)).data, diagnosis.advice, TEXT_F,
+             TEXT_ARG(diagnosis.finding));
+}
+
 static void channels_look(Doctor *d)
 {
-        for (size_t i = 0; i < d->config->channel_count; i++) {
-                const Channel *channel = &d->config->channels[i];
-                Text words;
-                const char *name = arena_textf(d->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name)).data;
-                if (channel_probe(channel, PATIENCE, d->arena, &words))
-                        find(d, LEVEL_OK, name, NULL, "its receiver can be reached; nothing was sent");
-                else
-                        find(d, LEVEL_FAULT, name,
-                             "Is the address right, is the way open, is the certificate trusted? A message is sent by "
-                             "closedloopctl notify test CHANNEL PERSON.",
-                             TEXT_F, TEXT_ARG(words));
-        }
+        const Config *config = d->config;
+        for (size_t i = 0; i < config->oauth_client_count; i++)
+                diagnosis_say(d, "oauth", config->oauth_clients[i].name,
+                              oauth_probe(&config->oauth_clients[i], d->arena));
+        for (size_t i = 0; i < config->channel_count; i++)
+                diagnosis_say(d, "channel", config->channels[i].name, channel_probe(&config->channels[i], d->arena));
 }
 
 /* Faults of library versions that matter here; what is worked around in any version is not named. */
@@ -514,6 +522,7 @@ int doctor_run(int argc, char **argv, const char *socket, bool wants_json, Arena
         json_open(&d.json, '{');
         json_field_open(&d.json, "findings", '[');
         all_look(&d, path);
+        oauth_shutdown();
         json_close(&d.json, ']');
         json_members(&d.json, J_BOOL("good", d.counts[LEVEL_FAULT] == 0), J_INTEGER("faults", d.counts[LEVEL_FAULT]),
                      J_INTEGER("warnings", d.counts[LEVEL_WARNING]));

@@ -41,7 +41,7 @@ static void fetch_run(void *userdata)
         const AbsenceFeed *feed = &s->config->absence_feeds[s->index];
         Text calendar = TEXT_NONE;
         s->absences = (AbsenceList){ 0 };
-        s->fault = download(feed->url, ICS_BYTES_MAX, &s->is_ended, s->arena, &calendar);
+        s->fault = download(feed->url, s->config->proxy, ICS_BYTES_MAX, &s->is_ended, s->arena, &calendar);
         if (!s->fault)
                 s->fault = config_absences_read(s->config, feed->name, calendar, clock_wall(), s->arena, &s->absences,
                                                 &s->strangers);

@@ -2,6 +2,7 @@
  * to do. The words are those of the table of messages, so that status, journal and documentation say the same. */
 #include "base/clock.h"
 #include "base/memory.h"
+#include "deliver/oauth.h"
 #include "parts.h"
 
 enum {
@@ -90,6 +91,16 @@ static void source_look(const Service *s, size_t source, Arena *arena, Troubles 
         }
 }
 
+static void oauth_look(const Config *config, Arena *arena, Troubles *troubles)
+{
+        for (size_t i = 0; i < config->oauth_client_count; i++) {
+                Text error = oauth_error(&config->oauth_clients[i], arena);
+                if (error.data)
+                        trouble_add(troubles, NOTICE_OAUTH_FAILED, "the identity provider, or the oauth settings",
+                                    error, WALL_NONE);
+        }
+}
+
 /* The worst first: without the store nothing goes on, without Kafka nothing comes in. */
 static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
 {
@@ -101,6 +112,7 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
                             words, WALL_NONE);
         if (s->descriptor_ticks > 0)
                 trouble_add(troubles, NOTICE_DESCRIPTORS_OUT, "this process, or its limit", TEXT_NONE, WALL_NONE);
+        oauth_look(s->config, arena, troubles);
         KafkaHealth health = intake_health(feed_intake(s->feed), &words);
         if (health != KAFKA_OK && KAFKA_HEALTHS[health].notice != NOTICE_MAX)
                 trouble_add(troubles, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);

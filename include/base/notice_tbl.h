@@ -436,6 +436,11 @@
           "channel is disabled for this person and their next channel is used.", \
           "Configure a new webhook URL or correct the address in people.csv. closedloopctl reload enables the " \
           "channel again.") \
+        X(OAUTH_FAILED, ERR, "4b54fbb59fd7467d8a6cfd50dd8ce575", \
+          "an OAuth token could not be obtained", \
+          "The identity provider is unavailable or refuses the client. The previous token is used until it expires; " \
+          "then everything that needs it waits.", \
+          "Run closedloopctl doctor. After changing a secret, reload; a systemd credential needs a restart.") \
         X(DEAD_LETTER_KEPT, WARNING, "bcebc0e6035d4ddebedfb3cf8ab8efda", \
           "a dead letter stays in the store", \
           "The dead-letter topic permanently rejects the record because of its size or headers.", \
