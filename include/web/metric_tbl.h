@@ -13,6 +13,8 @@
           "Cases in the store, by state.") \
         X(CASES_OVERDUE, "cases_overdue", GAUGE, NULL, NULL, NULL, \
           "Open cases whose response window has passed.") \
+        X(INCONSISTENCIES, "inconsistencies", GAUGE, "kind", NULL, NULL, \
+          "Stranded work found in the database: cases_without_step, steps_overdue, deliveries_without_attempt.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
           "Time from the customer's answer to the first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
