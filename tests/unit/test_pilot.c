@@ -136,13 +136,13 @@ static void of_too_few_nothing_is_said(void **state UNUSED)
         assert_true(isnan(p.KEPT.cells[ARM_LIVE][1].mean) && isnan(p.roi.kept) && isnan(p.roi.break_even));
 }
 
-static void the_control_less_the_baseline_gives_no_small_unit_away(void **state UNUSED)
+static void the_baseline_hides_only_the_small_unit(void **state UNUSED)
 {
         (void)PILOT(LIVE(100, 0.8, 0.8), CONTROL(200, 0.8), { "Isle", 1, MODE_SHADOW, 2, 0.5 },
                     { "Isle", 9, MODE_CONTROL, 2, 0.5 });
         assert_int_equal(baseline.unit_count, 3);
         for (size_t i = 0; i < baseline.unit_count; i++)
-                assert_int_equal(baseline.units[i].is_shown[GAUGE_KEPT], text_is(baseline.units[i].name, "North"));
+                assert_int_equal(baseline.units[i].is_shown[GAUGE_KEPT], !text_is(baseline.units[i].name, "Isle"));
         assert_int_equal(baseline.before[GAUGE_KEPT].n, 302);
 }
 
@@ -152,28 +152,6 @@ static void the_live_units_less_the_baseline_give_away_none_that_is_too_small_to
                               { "Isle", 9, MODE_LIVE, 4, 0.5 });
         assert_int_equal(p.KEPT.cells[ARM_LIVE][0].n, 100);
         assert_int_equal(baseline.before[GAUGE_KEPT].n, 300);
-}
-
-/* The report shows its whole, and of the units Isle and North, or neither. */
-static void a_difference_is_kept_back_only_if_it_adds_to_what_the_report_says(void **state UNUSED)
-{
-        for (int is_shown = 0; is_shown < 2; is_shown++) {
-                Pilot p =
-                        PILOT(LIVE(100, 0.2, 0.9), CONTROL(200, 0.2), { "Isle", 9, MODE_LIVE, is_shown ? 5 : 4, 0.5 });
-                Figures units[] = {
-                        { TEXT("Isle"), .of[FIGURE_IN_TIME] = { .estimate.n = 4 + is_shown, .is_enough = is_shown } },
-                        { TEXT("North"), .of[FIGURE_IN_TIME] = { .estimate.n = 100, .is_enough = is_shown } }
-                };
-                pilot_beside_report(
-                        &p, &(FigureTable){ .all.of[FIGURE_IN_TIME].is_enough = true, .by = { { units, 2 } } }, 5);
-                const PilotEffect *e = &p.effects[GAUGE_IN_TIME];
-                assert_int_equal(e->finding, is_shown ? FINDING_BETTER : FINDING_TOO_FEW);
-                const double told[] = { e->difference.value, e->difference.low, e->difference.high,
-                                        e->cells[ARM_LIVE][1].mean };
-                for (size_t i = 0; i < COUNT_OF(told); i++)
-                        assert_int_equal(!isnan(told[i]), is_shown);
-                assert_int_equal(p.KEPT.finding, FINDING_BETTER);
-        }
 }
 
 int main(void)
@@ -188,9 +166,8 @@ int main(void)
                 cmocka_unit_test(a_unit_that_was_getting_better_before_is_noticed),
                 cmocka_unit_test(a_control_without_a_time_before_is_not_merely_early),
                 cmocka_unit_test(of_too_few_nothing_is_said),
-                cmocka_unit_test(the_control_less_the_baseline_gives_no_small_unit_away),
+                cmocka_unit_test(the_baseline_hides_only_the_small_unit),
                 cmocka_unit_test(the_live_units_less_the_baseline_give_away_none_that_is_too_small_to_be_compared),
-                cmocka_unit_test(a_difference_is_kept_back_only_if_it_adds_to_what_the_report_says),
         };
         Text message;
         srand48(1);

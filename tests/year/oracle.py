@@ -95,9 +95,10 @@ class Views:
 
     def figures(self, f: pd.DataFrame) -> Json:
         reached, excused, delayed = self.kinds(f)
+        withheld = ("kept", "lost", "cost") if 0 < len(self.samples(f)["recovery"][1]) < self.at_least else ()
         return {"cases": len(f), "excused": excused.sum(), "delayed": delayed.sum(),
                 "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
-                **{key: how(x) if len(x) >= self.least(key) else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
+                **{key: how(x) if len(x) >= self.least(key) and key not in withheld else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
 
     def groups(self, f: pd.DataFrame, by: str) -> list[Json]:
         groups = [{"name": None if name == "~" else name, **self.figures(rows)} for name, rows in f.groupby(f[by].fillna("~"))]
