@@ -160,6 +160,8 @@ static void collect_reports(CrossCheck *c)
         ReportPlan *plan = &c->l->config->reports;
         plan->readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "readers",
                                         "they get links to reports", &plan->reader_count);
+        plan->feedback_readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "feedback_readers",
+                                                 "they get links to the feedback page", &plan->feedback_reader_count);
 }
 
 /* ---- digests ---------------------------------------------------------------------------------------------------- */

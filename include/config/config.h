@@ -218,6 +218,8 @@ typedef struct PilotPlan {
 typedef struct ReportPlan {
         const Text *readers; /* ids of persons who see all, as operators do */
         size_t reader_count;
+        const Text *feedback_readers; /* ids of persons who read all comments, masked */
+        size_t feedback_reader_count;
         const Text *unnamed; /* ids of persons who want no praise by name: see turn/credit.h */
         size_t unnamed_count;
         const Text *rooms; /* shared channels that hear of every win */
