@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "classify/score_counter.h"
+
 struct Judge {
         Arena *scratch;   /* of one record: its document, and what is worked out of it */
         Fit *fits;        /* of each source; the caller's */
@@ -9,7 +11,9 @@ struct Judge {
         bool leaves_no_trail;
         int looks; /* left */
         TallySet tallies;
-        Arena *tally_memory; /* NULL: it does not count */
+        Arena *tally_memory;  /* NULL: it does not count */
+        ScoreCounter *scores; /* likewise */
+        bool skips_scores;
 };
 
 enum {
@@ -31,6 +35,7 @@ Judge *judge_free(Judge *judge)
         if (judge) {
                 (void)arena_free(judge->scratch);
                 (void)arena_free(judge->tally_memory);
+                (void)score_counter_free(judge->scores);
                 free(judge);
         }
         return NULL;
@@ -173,6 +178,12 @@ static void fit_watch(Judge *judge, const Config *config, const Source *source, 
 void judge_count(Judge *judge)
 {
         judge->tally_memory = arena_new(4096);
+        judge->scores = score_counter_new();
+}
+
+void judge_skip_scores(Judge *judge, bool skips)
+{
+        judge->skips_scores = skips;
 }
 
 void judge_tallies_move(Judge *judge, Batch *batch)
@@ -182,11 +193,15 @@ void judge_tallies_move(Judge *judge, Batch *batch)
                         tally_set_add(&batch->tallies, &judge->tallies.slots[i], batch->arena);
         judge->tallies = (TallySet){ 0 };
         arena_reset(judge->tally_memory);
+        if (batch)
+                score_counter_move(judge->scores, &batch->scores, batch->arena);
+        else
+                score_counter_discard(judge->scores);
 }
 
 bool judge_is_full(const Judge *judge)
 {
-        return judge->tallies.count >= TALLIES_MAX;
+        return judge->tallies.count >= TALLIES_MAX || score_counter_is_full(judge->scores);
 }
 
 /* By the day on which it came: where a survey is exported once a week, the days on which it was given would look silent. */
@@ -282,6 +297,8 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
         if (may_change(judge, &response, verdict.kind, now) || is_awaited || is_for_turn(config, &response, &verdict))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
         ret_answer->may_be_second = is_awaited;
+        if (judge->scores && !judge->skips_scores)
+                score_counter_add(judge->scores, config, &response, now);
         if (config->signals.reader_count > 0 && judge->tally_memory)
                 answer_tally(judge, config, &verdict, &response, now, ret_answer);
         return judged_of(verdict.kind);

@@ -178,12 +178,14 @@ static bool record_take(Feed *f, Bookmark *b, const Record *record)
                 return true;
         }
         mark_set(f->mark, &record->place);
+        judge_skip_scores(f->judge, offset_was_counted(&b->at, record->place.offset));
         if (record->source == f->config->acts)
                 act_read(f, record);
         else if (is_of_drill(record))
                 committer_add(f->committer, INPUT_DRILL)->dead = record_letter(record, committer_arena(f->committer));
         else
                 record_judge(f, record);
+        judge_skip_scores(f->judge, false);
         mark_clear(f->mark);
         return true;
 }

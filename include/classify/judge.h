@@ -34,6 +34,7 @@ void judge_follow(Judge *judge, Growing *growing);
 /* From now on it counts by the day, where signals are configured. An answer for a turn takes its counts along; the others are
  * added up, until they are moved to the batch that has their offsets. NULL: they are forgotten. */
 void judge_count(Judge *judge);
+void judge_skip_scores(Judge *judge, bool skips); /* while it is given records whose scores were counted before */
 void judge_tallies_move(Judge *judge, Batch *batch);
 bool judge_is_full(const Judge *judge); /* of as many as one turn should store */
 
