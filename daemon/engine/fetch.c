@@ -57,7 +57,8 @@ static int errand_wake(Txn *tx, const Errand *errand)
 static int errand_try(Txn *tx, const Errand *errand)
 {
         Delivery row;
-        int r = store_delivery_tried(tx->store, errand->channel, tx->arena, &row);
+        int r = (errand->wants_oldest ? store_delivery_first_tried : store_delivery_tried)(tx->store, errand->channel,
+                                                                                           tx->arena, &row);
         size_t count = r >= 0;
         if (count > 0 && !outbox_is_in_flight(tx, row.row)) /* the table hears of a result before the store does */
                 r = dispatch_row(tx, &row);

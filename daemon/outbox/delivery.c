@@ -592,12 +592,23 @@ static int result_gone(Txn *tx, Delivery *row, bool has_ended)
         return outbox_fail(tx, row, false, has_ended);
 }
 
+/* An expired credential or an exhausted quota: waiting for the channel is pointless. */
+static bool is_blocked(const Txn *tx, const Delivery *row)
+{
+        return row->fate.is_blocking || channels_is_blocked(tx->channels, row->channel);
+}
+
 /* Patience is at its end: the next channel is asked as well, while this one goes on being tried. */
 static int patience_lost(Txn *tx, Delivery *row, bool is_of_target, Span tried)
 {
         Text words = trouble_words(tx, row);
         int r = fall_over(tx, row);
-        if (r >= 0)
+        if (r >= 0 && is_blocked(tx, row))
+                r = channel_trouble(tx, row->channel,
+                                    arena_textf(tx->arena,
+                                                "channel \"" TEXT_F "\" is blocked, its messages stay queued: " TEXT_F,
+                                                TEXT_ARG(row->channel), TEXT_ARG(words)));
+        else if (r >= 0)
                 r = trouble(tx, row, is_of_target,
                             arena_textf(tx->arena, "channel \"" TEXT_F "\" has not worked for %lld minutes: " TEXT_F,
                                         TEXT_ARG(row->channel), (long long)(tried.us / 60000000), TEXT_ARG(words)));
@@ -609,7 +620,7 @@ static int delivery_wait(Txn *tx, Delivery *row, const Channel *channel, bool is
 {
         row->first_tried_at = wall_earlier(row->first_tried_at, tx->now); /* not by a clock that ran ahead */
         Span tried = wall_since(tx->now, row->first_tried_at);
-        bool loses_patience = tried.us >= channel->patience.us && !row->fell_over;
+        bool loses_patience = (tried.us >= channel->patience.us || is_blocked(tx, row)) && !row->fell_over;
         row->next_at = wall_add(tx->now, delay);
         if (!row->fell_over && !loses_patience)
                 row->next_at = wall_earlier(row->next_at, wall_add(row->first_tried_at, channel->patience));
@@ -655,7 +666,7 @@ int outbox_defer(Txn *tx, Delivery *row)
 }
 
 /* It was dropped while it was with a transport, or there is nothing more to say. */
-static int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
+int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
 {
         Case c;
         *ret = row->state != DELIVERY_PENDING;
@@ -825,7 +836,7 @@ int outbox_reply(Session *session, int64_t case_number, Text person, ChannelType
 }
 
 /* The newest mail that has left for them. */
-static int bounce_take(Txn *tx, int64_t case_number, Text person, Text detail)
+static int bounce_take(Txn *tx, int64_t case_number, Text person, FateKind kind, Text detail)
 {
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = case_number, .limit = 64 };
@@ -841,21 +852,24 @@ static int bounce_take(Txn *tx, int64_t case_number, Text person, Text detail)
                         continue;
                 Case c;
                 int r = store_case_load(tx->store, case_number, tx->arena, &c);
-                row->fate.kind = FATE_GONE;
+                row->fate.kind = kind;
                 row->detail = detail;
                 delivery_end(row, DELIVERY_FAILED, tx->now);
                 if (r >= 0)
                         r = store_delivery_come_back(tx->store, row);
-                return r < 0 ? r : result_gone(tx, row, outbox_is_obsolete(tx, &c, row));
+                if (r < 0)
+                        return r;
+                const bool has_ended = outbox_is_obsolete(tx, &c, row);
+                return kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
         }
         return MIN_OF(count, 0);
 }
 
-int outbox_bounce(Session *session, int64_t case_number, Text person, Text detail, WallTime now)
+int outbox_bounce(Session *session, int64_t case_number, Text person, FateKind kind, Text detail, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         if (r >= 0)
-                r = bounce_take(&tx, case_number, person, detail);
+                r = bounce_take(&tx, case_number, person, kind, detail);
         return cluster_end(&tx, r);
 }

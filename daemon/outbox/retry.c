@@ -4,6 +4,7 @@
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
 #include "outbox/lists.h"
+#include "outbox/outbox.h"
 
 enum {
         PAGE_ROWS = 256
@@ -41,5 +42,51 @@ int outbox_retry(Session *session, int64_t delivery, WallTime now)
                 r = store_delivery_load(tx.store, delivery, tx.arena, &row);
         if (r >= 0)
                 r = row.state == DELIVERY_FAILED ? row_requeue(&tx, &row) : -EINVAL;
+        return cluster_end(&tx, r);
+}
+
+/* The same notification on another channel. */
+static bool is_sibling(const Delivery *a, const Delivery *b)
+{
+        return a->case_number == b->case_number && a->epoch == b->epoch && a->rung == b->rung &&
+               a->occurrence == b->occurrence && text_equal(a->recipient, b->recipient);
+}
+
+/* Later pages need no sibling check: the query leaves out rows that have a pending one. */
+static int page_requeue(Txn *tx, Delivery *rows, int count, RetryCounts *counts)
+{
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++) {
+                Delivery pending = rows[i];
+                pending.state = DELIVERY_PENDING;
+                if (pending.list > 0) /* it follows its list */
+                        continue;
+                bool skips = !config_channel(tx->config, pending.channel);
+                for (int j = 0; j < i; j++)
+                        skips |= rows[j].state == DELIVERY_PENDING && is_sibling(&rows[j], &pending);
+                if (!skips)
+                        r = delivery_has_ended(tx, &pending, &skips);
+                counts->skipped += skips;
+                if (r < 0 || skips)
+                        continue;
+                counts->queued++;
+                channels_probe_now(tx->channels, pending.channel);
+                r = row_requeue(tx, &rows[i]);
+        }
+        return r;
+}
+
+int outbox_retry_failed(Session *session, Text channel, WallTime now, RetryCounts *ret)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx), count = PAGE_ROWS;
+        *ret = (RetryCounts){ 0 };
+        for (int64_t after = 0; r >= 0 && count == PAGE_ROWS; arena_reset(tx.arena)) {
+                Delivery *rows;
+                count = store_deliveries_retryable(tx.store, channel, after, PAGE_ROWS, tx.arena, &rows);
+                r = page_requeue(&tx, rows, count, ret);
+                if (count > 0)
+                        after = rows[count - 1].row;
+        }
         return cluster_end(&tx, r);
 }

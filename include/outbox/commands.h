@@ -5,12 +5,17 @@
 
 /* Queues a failed delivery again. -ENOENT; -EINVAL if it has not failed. */
 int outbox_retry(Session *session, int64_t delivery, WallTime now) MUST_CHECK;
+/* The same for all failed deliveries that are still relevant. channel absent: on every channel. */
+typedef struct RetryCounts {
+        int64_t queued, skipped;
+} RetryCounts;
+int outbox_retry_failed(Session *session, Text channel, WallTime now, RetryCounts *ret) MUST_CHECK;
 /* Enables addresses that a permanent error has disabled. recipient absent: all. */
 int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_CHECK;
 /* Sends a person the link to their pages, at most once in ten minutes. */
 int outbox_send_link(Session *session, Text person, WallTime now) MUST_CHECK;
 /* Answers a person's reply on the type of channel it came by, once per key. */
 int outbox_reply(Session *session, int64_t case_number, Text person, ChannelType type, Text key, Text words, WallTime now) MUST_CHECK;
-/* Records a bounce: the address is disabled until a reload, and the next channel is used.
+/* Records a bounce: the next channel is used. FATE_GONE also disables the address until a reload; FATE_PERMANENT does not.
  * -EAGAIN: the result of sending is not stored yet. */
-int outbox_bounce(Session *session, int64_t case_number, Text person, Text detail, WallTime now) MUST_CHECK;
+int outbox_bounce(Session *session, int64_t case_number, Text person, FateKind kind, Text detail, WallTime now) MUST_CHECK;

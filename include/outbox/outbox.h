@@ -25,6 +25,7 @@ void outbox_send(Txn *tx, const Subject *s, const Case *c, const Delivery *row);
 int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended) MUST_CHECK;
 /* Nothing more to say: the customer was reached, the case opened again or changed hands since it was decided. */
 bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row);
+int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret) MUST_CHECK; /* obsolete, or no longer pending */
 /* Not tried, because its channel does not work: its patience runs. */
 int outbox_defer(Txn *tx, Delivery *row) MUST_CHECK;
 /* Its channel is no longer in the configuration. */

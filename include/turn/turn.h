@@ -36,7 +36,7 @@ typedef BatchCounts TurnFigures;
 #define turn_digest_send digest_request
 #define turn_send_link outbox_send_link
 #define turn_answer outbox_reply
-#define turn_bounce outbox_bounce
+#define turn_bounce(turn, number, person, ...) outbox_bounce(turn, number, person, FATE_GONE, __VA_ARGS__)
 #define turn_enable_channel outbox_enable_channel
 #define turn_letters_find erasure_find_letters
 #define turn_forgotten_at erasure_requested_at
