@@ -5,6 +5,7 @@
 
 #include "base/base64.h"
 #include "cluster/cluster.h"
+#include "core/customer_id.h"
 #include "store/id.h"
 #include "txn/scheduler.h"
 
@@ -19,10 +20,14 @@ static Text customer_mark(Text key, Text customer, Arena *arena)
         return id_mark(key, TEXT(""), customer, arena);
 }
 
+/* Earlier versions stored the mark of the id as it was written. */
 int erasure_requested_at(Session *session, Text customer, Arena *arena, WallTime *ret)
 {
-        return store_forgotten_at(session_store(session), customer_mark(session_reply_key(session), customer, arena),
-                                  ret);
+        const Text secret = session_reply_key(session), key = customer_key(arena, customer);
+        int r = store_forgotten_at(session_store(session), customer_mark(secret, key, arena), ret);
+        if (r < 0 || wall_is_set(*ret) || text_equal(key, customer))
+                return r;
+        return store_forgotten_at(session_store(session), customer_mark(secret, customer, arena), ret);
 }
 
 /* ---- whose a dead letter is ------------------------------------------------------------------------------------- */
@@ -90,7 +95,7 @@ static int letter_look(const Txn *tx, DeadLetterRow row, Text customer, Arena *a
 {
         Case about;
         int r = letter_read(tx, &row, &about);
-        bool is_theirs = text_equal(about.customer, customer);
+        bool is_theirs = customer_equal(about.customer, customer);
         Text value = json_unframed(row.value);
         bool is_text = value.len == 0 || !memchr(value.data, '\0', value.len);
         found->up_to = row.row;
@@ -140,8 +145,9 @@ int erasure_request(Session *session, Text customer, WallTime now, Arena *arena,
         for (size_t i = 0; i < letters->count && r >= 0; i++)
                 r = store_dead_letter_erase(session_store(session), letters->items[i].row.row);
         if (r >= 0)
-                r = store_customer_forget(session_store(session), customer,
-                                          customer_mark(session_reply_key(session), customer, arena), now);
+                r = store_customer_forget(
+                        session_store(session), customer,
+                        customer_mark(session_reply_key(session), customer_key(arena, customer), arena), now);
         r = cluster_end(&tx, r);
         if (r < 0)
                 return r;
@@ -158,7 +164,7 @@ static int is_forgotten(const Txn *tx, Text customer, WallTime since)
         WallTime at;
         if (customer.len == 0 || since.us > session_erasures(tx->session).asked_at.us)
                 return 0;
-        int r = store_forgotten_at(tx->store, customer_mark(session_reply_key(tx->session), customer, tx->arena), &at);
+        int r = erasure_requested_at(tx->session, customer, tx->arena, &at);
         return r < 0 ? r : wall_is_set(at) && since.us <= at.us;
 }
 
@@ -177,16 +183,16 @@ int response_is_erased(const Txn *tx, Response *r)
 }
 
 /* Only marks are left to compare with: what stands between two quotes is tried, and each word. */
-static int bytes_are_forgotten(const Txn *tx, Text bytes, WallTime since)
+static int bytes_are_forgotten(const Txn *tx, Text bytes)
 {
         int r = 0, tried = 0;
         for (size_t i = 0, quoted = 0, word = 0; i <= bytes.len && r == 0 && tried < IDS_TRIED_MAX; i++) {
                 if (i < bytes.len && is_of_id(bytes.data[i]))
                         continue;
-                r = is_forgotten(tx, (Text){ bytes.data + word, i - word }, since);
+                r = is_forgotten(tx, (Text){ bytes.data + word, i - word }, WALL_NONE);
                 tried += i > word;
                 if (r == 0 && (i == bytes.len || bytes.data[i] == '"')) {
-                        r = quoted < word ? is_forgotten(tx, (Text){ bytes.data + quoted, i - quoted }, since) : 0;
+                        r = quoted < word ? is_forgotten(tx, (Text){ bytes.data + quoted, i - quoted }, WALL_NONE) : 0;
                         tried += quoted < word;
                         quoted = i + 1;
                 }
@@ -195,21 +201,23 @@ static int bytes_are_forgotten(const Txn *tx, Text bytes, WallTime since)
         return r;
 }
 
+/* The Kafka timestamp is ignored: an old record that is produced again gets a new one. */
 int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
 {
         const Source *source = config_source_of(tx->config, row->place.topic);
-        WallTime since = row->place.record_time;
-        bool is_from_before = since.us <= session_erasures(tx->session).asked_at.us;
+        const bool has_requests = wall_is_set(session_erasures(tx->session).asked_at);
         Case about;
         if (source && source->is_confidential)
                 return 1;
-        if (!txn_has_erasures(tx) || (!is_from_before && source != tx->config->acts))
+        if (!txn_has_erasures(tx) || (!has_requests && source != tx->config->acts))
                 return 0;
         int r = letter_read(tx, row, &about);
         if (r < 0 || about.number > 0)
                 return r < 0 ? r : case_is_forgotten(&about);
-        return about.customer.data ? is_forgotten(tx, about.customer, since)
-                                   : bytes_are_forgotten(tx, letter_bytes(row, tx->arena), since);
+        if (!has_requests)
+                return 0;
+        return about.customer.data ? is_forgotten(tx, about.customer, WALL_NONE)
+                                   : bytes_are_forgotten(tx, letter_bytes(row, tx->arena));
 }
 
 /* A case without a source is about no customer. */

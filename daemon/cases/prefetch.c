@@ -58,6 +58,8 @@ static void inputs_foresee(Txn *tx)
                         answer_foresee(tx, &input->answer);
                 else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
                         result_foresee(tx, input->sent);
+                else if (input->kind == INPUT_DEAD)
+                        (void)!dead_letter_is_erased(tx, &input->dead);
                 else if (input->kind == INPUT_ACT)
                         case_foresee(tx, input->act->case_number, true);
         }

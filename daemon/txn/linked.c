@@ -1,5 +1,6 @@
 /* linked.c - who else is in touch with a customer, or with their account. Nothing of it is stored with a case: it is
  * looked up when it is said, and is true then. */
+#include "core/customer_id.h"
 #include "txn/subject.h"
 
 enum {
@@ -50,7 +51,7 @@ int linked_find(Txn *tx, const Case *c, Linked **ret)
                 if (own[i].number != c->number)
                         linked_add(tx, &own[i], true, *ret, count++);
         for (int i = 0; i < more; i++)
-                if (others[i].customer.data && !text_equal(others[i].customer, c->customer))
+                if (others[i].customer.data && !customer_equal(others[i].customer, c->customer))
                         linked_add(tx, &others[i], false, *ret, count++);
         return count;
 }
