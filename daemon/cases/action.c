@@ -367,25 +367,33 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         return r;
 }
 
-/* The very same act again, by all that is said of it now. */
-static bool is_same_act(const CaseEvent *a, const CaseEvent *b, Text to)
+/* Everything that the repetition states must agree with the recorded event. It may leave fields out. */
+static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
 {
-        const Text pairs[][2] = { { a->by, b->by },
-                                  { a->channel, b->channel },
-                                  { a->result, b->result },
-                                  { text_is(b->note, WORDS_ERASED) ? b->note : a->note, b->note },
-                                  { a->reference, b->reference },
-                                  { a->credit, b->credit },
-                                  { a->cause, b->cause },
-                                  { to, b->kind == EVENT_REFER ? b->keeper : b->owner } };
-        size_t count = COUNT_OF(pairs) - !to.data; /* else it is not said who gets it */
-        for (size_t i = 0; i < count; i++)
-                if (!text_equal(pairs[i][0], pairs[i][1]))
+        const Text pairs[][2] = {
+                { text_is(act->by, "administrator") ? TEXT_NONE : act->by, known->by },
+                { act->omits_channel ? TEXT_NONE : act->channel, known->channel },
+                { act->omits_result ? TEXT_NONE : act->result, known->result },
+                { text_is(known->note, WORDS_ERASED) ? TEXT_NONE : act->note, known->note },
+                { act->reference, known->reference },
+                { act->credit, known->credit },
+                { act->cause, known->cause },
+                { act->to, known->kind == EVENT_REFER ? known->keeper : known->owner },
+        };
+        for (size_t i = 0; i < COUNT_OF(pairs); i++)
+                if (pairs[i][0].len > 0 && !text_equal(pairs[i][0], pairs[i][1]))
                         return false;
-        bool is_then = !wall_is_set(a->happened_at) || a->happened_at.us == b->happened_at.us;
-        return is_then && a->kind == b->kind && a->due_at.us == b->due_at.us && a->outcome == b->outcome &&
-               a->has_amount == b->has_amount && !(a->amount < b->amount || a->amount > b->amount) &&
-               a->minutes == b->minutes && a->may_quote == b->may_quote && (a->undoes == 0 || a->undoes == b->undoes);
+        const int64_t numbers[][2] = {
+                { act->at.us, known->happened_at.us }, { act->due.us, known->due_at.us },
+                { act->minutes, known->minutes },      { act->may_quote, known->may_quote },
+                { act->event, known->undoes },
+        };
+        for (size_t i = 0; i < COUNT_OF(numbers); i++)
+                if (numbers[i][0] != 0 && numbers[i][0] != numbers[i][1])
+                        return false;
+        if (act->has_amount && (!known->has_amount || act->amount < known->amount || act->amount > known->amount))
+                return false;
+        return (kind == known->kind || act->kind == known->kind) && act->outcome == known->outcome;
 }
 
 /* Who sends an act again, because its answer was lost, gives it the same key: it is done once. */
@@ -397,7 +405,7 @@ static int key_look(Txn *tx, const CaseEvent *event, Act *act)
         int r = store_event_of_key(tx->store, act->key, act->case_number, tx->arena, &known);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        if (known.case_number == act->case_number && is_same_act(event, &known.event, act->to)) {
+        if (known.case_number == act->case_number && is_same_act(act, event->kind, &known.event)) {
                 act->is_done = act->is_repeated = true;
                 return 0;
         }

@@ -41,6 +41,7 @@ struct Act {
         Text by;           /* whose act it is */
         Text door, caller; /* over which way it was told, and who told it there, as that way knows them */
         Text key, channel, result, note;
+        bool omits_channel, omits_result; /* the value is only the default */
         Text to;       /* ASSIGN, REFER; of ASSIGN absent: whoever is next ("not mine") */
         int64_t event; /* UNDO, KEPT: the sequence of the act that is meant; 0: their last one, the only one that is open */
         WallTime due;  /* PLAN, APPOINTMENT, COMMIT, REFER: when it is to be */
