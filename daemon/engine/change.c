@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "change_details.h"
 #include "engine/in_force.h"
 
 enum {
@@ -249,6 +250,8 @@ static Config config_before(const Config *next, const InForce *files, WallTime n
 int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret)
 {
         int r = change_find(session_config(session), next, session_store(session), NULL, now, arena, ret);
+        if (r >= 0)
+                r = change_details_find(session, next, now, arena, ret);
         return r < 0 ? r : roster_plan(session, next, now, arena, &ret->open_cases);
 }
 
@@ -384,6 +387,8 @@ void change_put(const Change *change, Buffer *b)
                 if (words.len > 0)
                         line_put(b, KINDS[kind].name, &words);
         }
+        for (size_t i = 0; i < change->detail_count; i++)
+                line_put(b, change->details[i].kind, &change->details[i].text);
         Buffer words = buffer_in(b->arena);
         const char *least = change->open_cases.is_more ? "at least " : "";
         if (change->cases > 0)
@@ -408,5 +413,10 @@ void change_write(const Change *change, JsonWriter *w)
         }
         json_members(w, J_INTEGER("cases", change->cases), J_INTEGER("retimed", change->open_cases.retimed),
                      J_BOOL("needs_yes", change->is_large));
+        json_field_open(w, "details", '[');
+        for (size_t i = 0; i < change->detail_count; i++)
+                json_object(w, J_WORD("kind", change->details[i].kind),
+                            J_TEXT("text", buffer_text(&change->details[i].text)));
+        json_close(w, ']');
         json_close(w, '}');
 }

@@ -26,7 +26,14 @@ typedef struct ChangeCount {
         Text gone_names; /* the first of them */
 } ChangeCount;
 
+typedef struct ChangeDetail {
+        const char *kind; /* "route", "channel", "recipients", "source" */
+        Buffer text;
+} ChangeDetail;
+
 typedef struct Change {
+        ChangeDetail *details;
+        size_t detail_count, detail_capacity;
         ChangeCount counts[CHANGE_KIND_MAX];
         int64_t cases;   /* open ones that would go to others, because whose they are is gone */
         Text owners;     /* "5 of ana, 2 of ben" */

@@ -1,0 +1,152 @@
+#include "change_details.h"
+
+enum {
+        NAMED_MAX = 5, /* people or cases in one line */
+        CASES_AT_ONCE = 1024
+};
+
+static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
+{
+        change->details = arena_grow(arena, change->details, change->detail_count, &change->detail_capacity,
+                                     sizeof(ChangeDetail));
+        ChangeDetail *detail = &change->details[change->detail_count++];
+        *detail = (ChangeDetail){ kind, buffer_in(arena) };
+        return &detail->text;
+}
+
+static const char *route_mode(const Route *route)
+{
+        return route->is_control ? "control" : route->is_shadow ? "shadow" : "live";
+}
+
+static Text route_owner(const Route *route, Arena *arena)
+{
+        if (route->owner_kind == ROUTE_OWNER_TERRITORY)
+                return TEXT("territory");
+        return route->owner_kind == ROUTE_OWNER_FIELD ? arena_join(arena, TEXT("field:"), route->owner) : route->owner;
+}
+
+static Buffer *route_detail(const Route *route, Arena *arena, Change *change)
+{
+        Buffer *b = detail_add(change, "route", arena);
+        buffer_putf(b, TEXT_F ": ", TEXT_ARG(route->when_text.data ? route->when_text : TEXT("catch-all")));
+        return b;
+}
+
+/* Routes have no names, so they are matched by their condition. Removing or overtaking a shadow route also makes its
+ * responses live. */
+static void routes_compare(const RouteTable *before, const RouteTable *next, Arena *arena, Change *change)
+{
+        bool *is_kept = arena_array(arena, bool, before->count);
+        size_t furthest = 0;
+        for (const Route *is = next->routes; is < next->routes + next->count; is++) {
+                size_t i = 0;
+                while (i < before->count && (is_kept[i] || !text_equal(before->routes[i].when_text, is->when_text)))
+                        i++;
+                const Text owner = route_owner(is, arena);
+                if (i == before->count) {
+                        buffer_putf(route_detail(is, arena, change), "added (%s, owner " TEXT_F ")", route_mode(is),
+                                    TEXT_ARG(owner));
+                        continue;
+                }
+                const Route *was = &before->routes[i];
+                const Text former = route_owner(was, arena);
+                if (strcmp(route_mode(was), route_mode(is)) != 0)
+                        buffer_putf(route_detail(is, arena, change), "%s to %s", route_mode(was), route_mode(is));
+                if (!text_equal(former, owner))
+                        buffer_putf(route_detail(is, arena, change), "owner " TEXT_F " to " TEXT_F, TEXT_ARG(former),
+                                    TEXT_ARG(owner));
+                if (i < furthest)
+                        buffer_putf(route_detail(is, arena, change), "moved down (%s)", route_mode(is));
+                furthest = MAX_OF(furthest, i);
+                is_kept[i] = true;
+        }
+        for (size_t i = 0; i < before->count; i++)
+                if (!is_kept[i])
+                        buffer_putf(route_detail(&before->routes[i], arena, change), "removed (was %s)",
+                                    route_mode(&before->routes[i]));
+}
+
+/* Only scheme, host and port are shown: a webhook's path or an ntfy topic is a secret. */
+static void channel_compare(const Channel *was, const Channel *is, Arena *arena, Change *change)
+{
+        const bool has_moved = !text_equal(was->target, is->target);
+        const struct {
+                bool differs;
+                const char *text;
+        } edits[] = {
+                { !has_moved && !text_equal(was->url, is->url), "address changed (same host, different URL)" },
+                { !text_equal(was->to, is->to), "address changed (different chat, room or topic)" },
+                { !text_equal(was->from_address, is->from_address), "sender address changed" },
+                { was->type != is->type, "type changed" },
+                { was->is_shared != is->is_shared, is->is_shared ? "now shared" : "no longer shared" },
+        };
+        if (has_moved)
+                buffer_putf(detail_add(change, "channel", arena), TEXT_F ": address changed from " TEXT_F " to " TEXT_F,
+                            TEXT_ARG(is->name), TEXT_ARG(was->target), TEXT_ARG(is->target));
+        for (size_t i = 0; i < COUNT_OF(edits); i++)
+                if (edits[i].differs)
+                        buffer_putf(detail_add(change, "channel", arena), TEXT_F ": %s", TEXT_ARG(is->name),
+                                    edits[i].text);
+}
+
+static void people_compare(const Roster *before, const Roster *next, WallTime now, Arena *arena, Change *change)
+{
+        Buffer names = buffer_in(arena);
+        size_t count = 0;
+        for (const Person *is = next->persons; is < next->persons + next->person_count; is++) {
+                const Person *was = roster_person(before, is->id, now);
+                if (!was || roster_person(next, is->id, now) != is)
+                        continue;
+                bool is_same = text_equal(was->email, is->email) && text_equal(was->phone, is->phone) &&
+                               was->channel_count == is->channel_count;
+                for (size_t i = 0; is_same && i < is->channel_count; i++)
+                        is_same = text_equal(was->channels[i], is->channels[i]);
+                if (!is_same && ++count <= NAMED_MAX)
+                        buffer_putf(&names, "%s" TEXT_F, count > 1 ? ", " : "", TEXT_ARG(is->id));
+        }
+        if (count > 0)
+                buffer_putf(detail_add(change, "recipients", arena),
+                            "%zu with a changed address or channel: " TEXT_F "%s", count, TEXT_ARG(buffer_text(&names)),
+                            count > NAMED_MAX ? ", ..." : "");
+}
+
+/* A response joins only a case of its own source, so after a rename these customers would get a second case. */
+static int source_cases_find(Session *session, Text source, Arena *arena, Change *change)
+{
+        CaseFilter filter = { .only_open = true, .limit = CASES_AT_ONCE };
+        Buffer numbers = buffer_in(arena);
+        int found = 0, count;
+        do {
+                Case *cases;
+                count = store_cases(session_store(session), &filter, session_scratch(session), &cases);
+                for (int i = 0; i < count; i++) {
+                        filter.before = cases[i].number;
+                        if (text_equal(cases[i].source, source) && !cases[i].is_drill && ++found <= NAMED_MAX)
+                                buffer_putf(&numbers, "%s#%lld", found > 1 ? ", " : "", (long long)cases[i].number);
+                }
+        } while (count == CASES_AT_ONCE);
+        if (count < 0 || found == 0)
+                return MIN_OF(count, 0);
+        Buffer *b = detail_add(change, "source", arena);
+        buffer_putf(b, TEXT_F ": removed or renamed; new responses will not join its ", TEXT_ARG(source));
+        buffer_put_count(b, found, "open case");
+        buffer_putf(b, ": " TEXT_F "%s", TEXT_ARG(buffer_text(&numbers)), found > NAMED_MAX ? ", ..." : "");
+        change->is_large = true;
+        return 0;
+}
+
+int change_details_find(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)
+{
+        const Config *before = session_config(session);
+        int r = 0;
+        routes_compare(&before->routes, &next->routes, arena, change);
+        for (const Channel *is = next->channels; is < next->channels + next->channel_count; is++)
+                if (config_channel(before, is->name))
+                        channel_compare(config_channel(before, is->name), is, arena, change);
+        people_compare(&before->roster, &next->roster, now, arena, change);
+        for (size_t i = 0; i < before->source_count && r >= 0; i++)
+                if (!config_source(next, before->sources[i].name))
+                        r = source_cases_find(session, before->sources[i].name, arena, change);
+        return r;
+}

@@ -1,0 +1,7 @@
+/* change_details.h - the edits in a reload that decide whether and where notifications go. */
+#pragma once
+
+#include "engine/change.h"
+
+/* Fills change->details, which never contain a secret. Sets is_large if a source with open cases is removed. */
+int change_details_find(Session *session, const Config *next, WallTime now, Arena *arena, Change *change) MUST_CHECK;
