@@ -7,6 +7,7 @@
 #include "core/fold.h"
 #include "core/outside.h"
 #include "outbox/state.h"
+#include "txn/reassignment.h"
 
 /* Whoever acts is a person of the roster, or the administrator at the machine. */
 static bool by_is_known(const Txn *tx, Text by)
@@ -26,6 +27,7 @@ static CaseEvent act_event(const Txn *tx, const Subject *s, const Act *act)
         event.channel = act->channel;
         event.result = act->result;
         event.note = act->note;
+        event.choice = act->is_bulk ? TEXT(CHOICE_BULK) : TEXT_NONE;
         event.outcome = act->outcome;
         event.cause = act->cause;
         event.reference = act->reference;
@@ -251,6 +253,8 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
                 event_steps(event, ladder_retarget(&s->scene, &s->c, true, tx->arena));
                 event->tells = steps_without(tells, party_id(owner));
+        } else if (act->is_bulk && s->c.mode == MODE_LIVE && s->c.state == CASE_CONTACTED) {
+                follow_up_outcome(&s->scene, &s->c, tx->arena, event);
         } else if (s->c.mode == MODE_UNIT) {
                 s->note = act->note;
                 event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, tx->arena), act->by);
@@ -266,7 +270,12 @@ static bool cause_is_known(const Txn *tx, Text cause)
 
 static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        event->attempts_needed = s->policy->unreachable_after;
+        const bool has_dead_number =
+                text_is(s->c.last_attempt_result, "bounced") && text_is(s->c.last_attempt_channel, "phone");
+        event->attempts_needed = has_dead_number ? 0 : s->policy->unreachable_after;
+        if (act->kind == EVENT_CLOSE && s->policy->requires_cause && s->c.state == CASE_CONTACTED &&
+            act->outcome <= OUTCOME_LOST && text_trim(act->cause).len == 0)
+                return act_refuse(tx->batch, act, PHRASE("a root cause is required to close this case"));
         if (!cause_is_known(tx, act->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (s->c.mode != MODE_LIVE)
@@ -442,6 +451,24 @@ static bool is_about_a_call(EventKind kind)
                kind == EVENT_ESCALATE;
 }
 
+/* Submitting a selection twice is harmless, and reminders sent since it was made are no conflict. */
+static int bulk_check(Txn *tx, const Case *c, Act *act)
+{
+        enum {
+                EVENTS_MAX = 256
+        };
+        EventRow *events;
+        act->is_done = act->is_repeated = text_equal(c->owner, act->to);
+        act->is_outdated &= !act->is_done;
+        if (!act->is_outdated)
+                return 0;
+        int count = store_events_after(tx->store, c->number, act->expected, EVENTS_MAX, tx->arena, &events);
+        act->is_outdated = count != c->sequence - act->expected;
+        for (int i = 0; i < count; i++)
+                act->is_outdated |= events[i].event.kind != EVENT_DUE;
+        return MIN_OF(count, 0);
+}
+
 static int act_perform(Txn *tx, Subject *s, Act *act)
 {
         CaseEvent event = act_event(tx, s, act);
@@ -451,6 +478,9 @@ static int act_perform(Txn *tx, Subject *s, Act *act)
         if (r < 0 || act->is_done || act->reason)
                 return r;
         act->is_outdated = act->expected != 0 && act->expected != s->c.sequence;
+        r = act->is_bulk ? bulk_check(tx, &s->c, act) : 0;
+        if (r < 0 || act->is_done)
+                return r;
         if (act->is_outdated)
                 return act_refuse(tx->batch, act, "the case has changed since");
         if (!by_is_known(tx, act->by))

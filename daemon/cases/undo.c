@@ -31,7 +31,7 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 static bool is_of_a_person(const CaseEvent *e)
 {
         return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE &&
-               !text_is(e->by, "roster");
+               !text_is(e->by, "roster") && !text_is(e->by, "policy");
 }
 
 /* The undo that has taken it back; 0: it stands. */

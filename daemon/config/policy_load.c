@@ -20,6 +20,19 @@ static bool rung_recipients(Loader *l, const Setting *group, Rung *rung)
         return l->report->errors == errors_before;
 }
 
+static void reassign_check(const Loader *l, const Setting *setting, const Rung *rung)
+{
+        const RecipientKind kind = rung->tell[0].kind;
+        if (rung->tell_count != 1 || kind == RECIPIENT_OWNER || kind == RECIPIENT_INFORM || kind == RECIPIENT_CHANNEL)
+                setting_error(l, setting,
+                              "reassign needs exactly one new owner in tell, such as \"manager\" or \"group:ID\"; "
+                              "notify others in a separate step");
+        if (rung->repeats || rung->message == MESSAGE_ALERT)
+                setting_error(l, setting,
+                              "a step with reassign cannot repeat or have message \"alert\"; use \"help-needed\", "
+                              "which is sent if the case cannot be reassigned");
+}
+
 static bool rung_read(Loader *l, const Setting *group, Rung *ret)
 {
         Rung rung = {
@@ -27,6 +40,7 @@ static bool rung_read(Loader *l, const Setting *group, Rung *ret)
                 .any_time = text_is(setting_text(group, "at"), "any time"),
                 .repeats = setting_get(group, "repeat") != NULL,
                 .repeat = setting_delay(group, "repeat"),
+                .reassigns = setting_flag(group, "reassign"),
         };
         const Setting *repeat = setting_child(group, "repeat");
         if (rung.repeats && rung.repeat.kind != DELAY_WORKING_DAYS && rung.repeat.span.us < SPAN_HOUR.us)
@@ -35,6 +49,8 @@ static bool rung_read(Loader *l, const Setting *group, Rung *ret)
                                 delay_text(l->arena, rung.repeat).data);
         bool is_good = rung_recipients(l, group, &rung) && !(repeat && repeat->is_bad);
         is_good &= message_parse(setting_text(group, "message"), &rung.message);
+        if (is_good && rung.reassigns)
+                reassign_check(l, setting_get(group, "reassign"), &rung);
         *ret = rung;
         return is_good;
 }
@@ -161,6 +177,7 @@ bool policy_read(Loader *l, Setting *group, Policy *ret)
                 .reopens = setting_span(group, "reopens"),
                 .returns = text_is(setting_text(group, "after_absence"), "return"),
                 .unreachable_after = (int)setting_integer(group, "unreachable_after"),
+                .requires_cause = setting_flag(group, "requires_cause"),
         };
         Buffer text = buffer_in(l->arena);
         setting_write(group, false, 0, &text);

@@ -502,6 +502,7 @@ static void verb_give(CaseWork *w)
         }
         bool goes_on = w->c->state == CASE_OPEN && w->event->has_steps;
         owner_change(w);
+        w->next.level += text_is(w->event->by, "policy"); /* an escalation step */
         w->next.epoch += goes_on; /* its messages are new ones, also to somebody who had the case before */
         tells_of_event(w);
         if (!goes_on)

@@ -1,5 +1,6 @@
 /* desk.c - who answers which verb, and where that runs. */
 #include "answers.h"
+#include "desk/reassign.h"
 
 /* One of these. */
 typedef struct Answerer {
@@ -34,7 +35,9 @@ static bool act_start(Ask *q, EventKind kind)
 void desk_answer(Ask *q)
 {
         const Answerer *answerer = &ANSWERERS[q->verb - VERBS];
-        if (answerer->look)
+        if (q->verb == &VERBS[VERB_ASSIGN] && q->operand_count == 0)
+                desk_reassign_owner(q);
+        else if (answerer->look)
                 ask_look(q, answerer->look);
         else if (answerer->work)
                 ask_work(q, answerer->work);

@@ -10,6 +10,7 @@
 #include "outbox/state.h"
 #include "store/due.h"
 #include "store/id.h"
+#include "txn/reassignment.h"
 #include "txn/scheduler.h"
 
 /* What waits for a broken channel looks at its patience, and at its end, at least so often. */
@@ -91,6 +92,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         about->policy = policy;
         about->linked = s->linked;
         about->credit = s->credit;
+        about->handover = s->handover;
         about->owner_name = party_name(s->scene.owner);
         about->manager_name = manager_name(tx, &s->scene);
         about->told_at = c->told_at;
@@ -450,6 +452,8 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
                 r = subject_link(tx, s, c);
         if (r >= 0)
                 r = subject_credit(tx, s, c, &row);
+        if (r >= 0)
+                r = reassignment_describe(tx, s, c, &row);
         if (r >= 0)
                 outbox_send(tx, s, c, &row);
         return r;

@@ -1,6 +1,7 @@
 /* gate.c - does a message go now, or does it wait on a list? Each reader has a gate on each channel for each kind of list:
  * it knows when the last message went through, and which list gathers behind it. list.c has what becomes of that. */
 #include "outbox/lists.h"
+#include "txn/reassignment.h"
 
 /* Above its owner's budget: it has waited for their morning, where not even the first goes by itself. */
 static bool is_put_by(const Case *c, const Delivery *row)
@@ -10,11 +11,11 @@ static bool is_put_by(const Case *c, const Delivery *row)
 }
 
 /* A system and a pager keep a ticket or an incident for each case, which a list would neither open nor end. */
-static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row)
+static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row, bool is_bulk)
 {
         ListKind kind = list_kind(row, s->policy);
         if (row->hold != HOLD_UNASKED || row->attempts > 0 ||
-            !(list_is_of_morning(kind) || is_put_by(c, row) || quiet_is_on(&tx->config->quiet)))
+            !(list_is_of_morning(kind) || is_bulk || is_put_by(c, row) || quiet_is_on(&tx->config->quiet)))
                 return LIST_KIND_MAX;
         const Channel *channel = config_channel(tx->config, row->channel);
         if (!roster_person(&tx->config->roster, row->recipient, tx->now))
@@ -125,7 +126,7 @@ static WallTime morning_next(const Txn *tx, const GateRow *gate, const ListSight
                             wall_later(row->due_at, (WallTime){ had.us + 1 }));
 }
 
-static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row)
+static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row, bool is_bulk)
 {
         ListSight last;
         WallTime at = tx->now;
@@ -137,10 +138,12 @@ static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery 
                 r = gate_opens(tx, gate, &at, &hold);
         if (r < 0)
                 return r;
+        if (is_bulk && at.us <= tx->now.us)
+                hold = HOLD_STORM;
         if (is_put_by(c, row))
                 hold = HOLD_MORNING;
         bool gathers = last.state == DELIVERY_PENDING && !last.is_out;
-        if (!gathers && hold != HOLD_MORNING && at.us <= tx->now.us)
+        if (!gathers && !is_bulk && hold != HOLD_MORNING && at.us <= tx->now.us)
                 return gate_pass(tx, gate, row);
         WallTime there = recipient_available_at(tx, row, s->policy, at);
         r = gathers ? list_hurry(tx, last.first, there) : list_begin(tx, gate, row, at, there);
@@ -154,11 +157,14 @@ static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery 
 int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row)
 {
         GateRow gate;
-        ListKind kind = gate_kind(tx, s, c, row);
+        const int bulk = reassignment_is_bulk(tx, c, row);
+        if (bulk < 0)
+                return bulk;
+        ListKind kind = gate_kind(tx, s, c, row, bulk > 0);
         if (kind == LIST_KIND_MAX || (c && c->is_drill)) /* which is timed, and must keep no real alert waiting */
                 return 0;
         int r = gate_load(tx, row, kind, &gate);
-        return r < 0 ? r : gate_ask(tx, &gate, s, c, row);
+        return r < 0 ? r : gate_ask(tx, &gate, s, c, row, bulk > 0);
 }
 
 int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Case *now)

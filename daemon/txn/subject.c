@@ -3,6 +3,8 @@
 
 #include <errno.h>
 
+#include "txn/reassignment.h"
+
 Party txn_catch_all(Txn *tx)
 {
         const RouteTable *routes = &tx->config->routes;
@@ -163,6 +165,8 @@ int subject_of_message(Txn *tx, const Delivery *row, Arena *memory, Subject *ret
         int r = subject_read(tx, row->case_number, !tx->batch->is_played, memory, ret);
         if (r >= 0)
                 r = subject_credit(tx, ret, &ret->c, row);
+        if (r >= 0)
+                r = reassignment_describe(tx, ret, &ret->c, row);
         return r < 0 ? r : subject_link(tx, ret, &ret->c);
 }
 

@@ -124,6 +124,7 @@ typedef struct Rung {
         bool any_time; /* at = "any time" */
         bool repeats;
         Delay repeat;
+        bool reassigns; /* its only recipient becomes the owner; the message is sent only if that is impossible */
 } Rung;
 
 enum { RUNGS_MAX = 32 };
@@ -146,6 +147,7 @@ typedef struct Policy {
         Span reopens; /* 0: never */
         int unreachable_after; /* attempts before `unreachable` closes */
         bool returns;          /* what is still open, to who is back from an absence */
+        bool requires_cause;   /* for closing as recovered, partly or lost */
 } Policy;
 
 bool policy_counts_as_reached(const Policy *policy, Text result);

@@ -50,6 +50,7 @@ struct Act {
         Text cause, reference, credit;
         double amount;
         bool has_amount, may_quote;
+        bool is_bulk; /* ASSIGN: one of several whose notifications are grouped */
         int32_t expected; /* the case's sequence, as whoever acts has seen it; 0: they do not say */
         WallTime at;                            /* when it was done; unset: when it was told */
         WallTime told_at;                       /* unset: now */

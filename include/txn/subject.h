@@ -19,6 +19,7 @@ typedef struct Subject {
         const Linked *linked;     /* see subject_link() */
         Credit *credit;           /* see subject_credit() */
         const AboutList *list;    /* of a list, which has nothing else but its memory */
+        Text handover;            /* see reassignment_describe() */
 } Subject;
 
 /* NULL: it is a promoter. */
