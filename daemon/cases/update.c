@@ -199,7 +199,8 @@ static bool is_older(const Txn *tx, const ResponseRow *row, Response *known, Res
         bool is_same_log =
                 text_equal(had->topic, has->topic) && had->partition == has->partition && had->log == has->log;
         WallTime given = row->submitted_note == SUBMITTED_GIVEN ? row->submitted_at : WALL_NONE;
-        return (is_same_log && has->offset <= had->offset) || wall_before(has->record_time, had->record_time) ||
+        return (is_same_log && (has->offset != had->offset ? has->offset < had->offset : has->item <= had->item)) ||
+               wall_before(has->record_time, had->record_time) ||
                (r->submitted_note == SUBMITTED_GIVEN &&
                 wall_before(r->submitted, wall_later(given, row->changed_at))) ||
                (answer_is_complete(known, tx->arena) == TRUTH_TRUE && answer_is_complete(r, tx->arena) == TRUTH_FALSE);
