@@ -140,6 +140,8 @@ static const char *case_try(const Hours *hours, const Zone *zone, int from)
         int64_t us = 0;
         for (size_t i = hours_spans(hours, zone, instant(from), instant(until), spans, COUNT_OF(spans)); i-- > 0;)
                 us += spans[i].closure ? 0 : wall_since(spans[i].until, spans[i].from).us;
+        if (hours_between(hours, zone, instant(from), instant(until)).us != us)
+                return "the sum of the work between two instants";
         return us == (watch.worked[until] - before) * SPAN_MINUTE.us ? NULL : "the work between two instants";
 }
 

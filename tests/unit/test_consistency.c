@@ -1,0 +1,61 @@
+/* The consistency check finds what is planted behind the engine's back, and nothing in healthy data. */
+#include "query/consistency.h"
+#include "turn_sample.h"
+
+static int scene_begin(void **state)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Store *store;
+        assert_int_equal(store_open(":memory:", arena, &store, &(Text){ 0 }), 0);
+        *state = scene_on(store);
+        return 0;
+}
+
+static void findings_expect(Scene *s, WallTime now, const char *expected)
+{
+        const Consistency result = consistency_check(s->turn, now, (Consistency){ 0 });
+        assert_true(result.next_at.us != 0);
+        assert_string_equal(arena_textf(s->arena, TEXT_F, TEXT_ARG(consistency_text(&result.found, s->arena))).data,
+                            expected);
+}
+
+static void planted_inconsistencies_are_counted(void **state)
+{
+        Scene *s = *state;
+        Store *store = session_store(s->turn);
+        CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
+        for (int i = 0; i < 3; i++)
+                batch_answer(s, batch, TUESDAY);
+        turn_run(s->turn, batch);
+        assert_int_equal(count_of(batch, MESSAGE_ALERT), 3);
+        findings_expect(s, TUESDAY, "");
+        (void)batch_free(answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10));
+        findings_expect(s, wall_add(TUESDAY, SPAN_DAY), "3 cases with an overdue step");
+
+        assert_int_equal(store_begin(store), 0);
+        for (int64_t number = 1; number <= 2; number++) {
+                Case c;
+                assert_int_equal(store_case_load(store, number, s->arena, &c), 0);
+                Case stuck = c;
+                stuck.due_at = WALL_NONE;
+                stuck.is_held = number == 2; /* for an alert that has already arrived */
+                stuck.sequence++;
+                assert_int_equal(store_case_save(store, &c, &stuck), 0);
+        }
+        Delivery row;
+        assert_int_equal(store_delivery_load(store, 3, s->arena, &row), 0);
+        row.state = DELIVERY_PENDING;
+        row.row = 0;
+        row.occurrence++;
+        assert_int_equal(store_delivery_add(store, &row), 1);
+        assert_int_equal(store_commit(store), 0);
+        findings_expect(s, TUESDAY, "2 open cases with no next step; 1 pending notification with no next attempt");
+}
+
+int main(void)
+{
+        const struct CMUnitTest tests[] = {
+                cmocka_unit_test_setup_teardown(planted_inconsistencies_are_counted, scene_begin, scene_end),
+        };
+        return cmocka_run_group_tests(tests, NULL, NULL);
+}
