@@ -35,6 +35,14 @@ groups:
           summary: "The clocks of {{ $labels.instance }} and of the database are {{ $value | humanizeDuration }} apart"
           description: "All instances go by the database's, so see first that this one is right: timedatectl on both machines."
 
+      - alert: ClosedloopInconsistent
+        expr: closedloop_inconsistencies > 0
+        for: 10m
+        labels: { severity: page }
+        annotations:
+          summary: "The consistency check on {{ $labels.instance }} counts {{ $value }} {{ $labels.kind }}"
+          description: "Cases are not being escalated, or notifications are not being sent. Run closedloopctl status."
+
       - alert: ClosedloopStoreNotWritable
         expr: closedloop_store_up == 0
         for: 2m

@@ -717,6 +717,16 @@ tests:
         eval_time: 150m
         exp_samples:
           - { labels: '{alertname="ClosedloopDrillFailed"}', value: 1 }
+  - name: "ClosedloopInconsistent"
+    interval: 1m
+    input_series:
+      - { series: 'up{instance="a",job="closedloopd"}', values: '1x180' }
+      - { series: 'closedloop_inconsistencies{kind="steps_overdue",instance="a",job="closedloopd"}', values: '1x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples:
+          - { labels: '{alertname="ClosedloopInconsistent"}', value: 1 }
   - name: "ClosedloopEventsWait"
     interval: 1m
     input_series:
