@@ -1,6 +1,8 @@
 /* promise.c - the promises S1 to S5, L1, L2 and the manners, checked after each turn. */
 #include "venue.h"
 
+#include "query/consistency.h"
+
 /* ---- promises --------------------------------------------------------------------------------------------------- */
 
 static void same_number(const char **found, const char *field, int64_t a, int64_t b)
@@ -264,6 +266,12 @@ void promise_lists(World *w)
         Store *store = turn_store(w->stage.turn);
         Delivery *rows, *ways;
         int count = store_deliveries(store, &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
+        Consistency consistency = consistency_check(w->stage.turn, w->stage.now, (Consistency){ 0 });
+        if (w->in_doubt || w->stage.is_busy)
+                consistency.found.steps_overdue = 0;
+        const Text stranded = consistency_text(&consistency.found, arena);
+        if (stranded.len > 0)
+                fail(w, "the consistency check finds " TEXT_F, TEXT_ARG(stranded));
         check(w, MIN_OF(count, 0), "list messages");
         for (int i = 0; i < count; i++) {
                 const Delivery *row = &rows[i];

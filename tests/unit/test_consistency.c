@@ -46,8 +46,12 @@ static void planted_inconsistencies_are_counted(void **state)
         assert_int_equal(store_delivery_load(store, 3, s->arena, &row), 0);
         row.state = DELIVERY_PENDING;
         row.row = 0;
+        row.next_at = TUESDAY;
         row.occurrence++;
         assert_int_equal(store_delivery_add(store, &row), 1);
+        row.next_at = WALL_NONE;
+        row.list = 99; /* which does not exist */
+        assert_int_equal(store_delivery_save(store, &row), 0);
         assert_int_equal(store_commit(store), 0);
         findings_expect(s, TUESDAY, "2 open cases with no next step; 1 pending notification with no next attempt");
 }
