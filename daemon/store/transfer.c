@@ -28,6 +28,7 @@ typedef struct Walk {
         size_t queued_bytes;
         Arena *scratch; /* of a row */
         TableProof found;
+        Transfer *transfer;
 } Walk;
 
 /* Of the running instances, and gone with them. */
@@ -125,6 +126,8 @@ static int row_take(Walk *w, const BoundValue *row)
         Text bytes = row_bytes(row, w->scratch);
         must(SHA256((const unsigned char *)bytes.data, bytes.len, (unsigned char *)hash));
         w->found.rows++;
+        if (w->to && w->transfer->progress)
+                w->transfer->progress(++w->transfer->rows_copied, 0);
         w->found.digest += hash[0]; /* in whatever order they come */
         int r = w->to ? row_put(w, row, bytes.len) : 0;
         arena_reset(w->scratch);
@@ -186,27 +189,27 @@ static int pgsql_walk(Walk *w)
         return r;
 }
 
-static int table_walk(Shape *shape, Store *from, Store *to, TableProof *ret)
+static int table_walk(Transfer *t, Shape *shape, Store *from, Store *to, TableProof *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
         CLEANUP(statement_freep) sqlite3_stmt *insert = NULL;
         int r = to && !to->db->is_shared ? prepare(to, shape->insert.sql, &insert) : 0;
-        Walk w = { shape, from, to, insert, .scratch = scratch, .found.table = shape->name };
+        Walk w = { shape, from, to, insert, .scratch = scratch, .found.table = shape->name, .transfer = t };
         if (r >= 0)
                 r = from->db->is_shared ? pgsql_walk(&w) : sqlite_walk(&w);
         *ret = w.found;
         return r;
 }
 
-static int table_copy(Store *from, Store *to, const char *name, Arena *arena, TableProof *ret)
+static int table_copy(Transfer *t, Store *from, Store *to, const char *name, Arena *arena, TableProof *ret)
 {
         Shape *shape = arena_new_of(arena, Shape); /* requests that are queued point here */
         TableProof back;
         int r = shape_read(from->db->is_shared ? to : from, name, arena, shape);
         if (r >= 0)
-                r = table_walk(shape, from, to, ret);
+                r = table_walk(t, shape, from, to, ret);
         if (r >= 0)
-                r = table_walk(shape, to, NULL, &back);
+                r = table_walk(t, shape, to, NULL, &back);
         if (r >= 0 && (back.rows != ret->rows || back.digest != ret->digest))
                 return db_refuse(to->db, -EUCLEAN,
                                  "the table %s reads back other than it was written (%lld rows of %lld)", name,
@@ -264,7 +267,7 @@ static int tables_copy(Transfer *t, Store *file, Store *shared, Arena *arena)
         t->tables = arena_array(arena, TableProof, (size_t)count);
         for (int i = 0; i < count && r >= 0; i++)
                 if (is_copied(names[i]))
-                        r = table_copy(from, to, names[i].data, arena, &t->tables[t->table_count++]);
+                        r = table_copy(t, from, to, names[i].data, arena, &t->tables[t->table_count++]);
         shared->db->pgsql->has_written = !t->is_back;
         if (r >= 0)
                 r = to->db->driver->commit(

@@ -16,6 +16,8 @@ typedef struct Transfer {
         TableProof *tables; /* as they were read from the source, and again from the target before it committed */
         size_t table_count;
         Text message; /* of a failure */
+        void (*progress)(int64_t rows, int64_t total); /* for each row copied; the total is not known, and 0. NULL: none */
+        int64_t rows_copied;
 } Transfer;
 /* All or nothing; afterwards `shared` is only good for store_doubt() and store_free(). -EBUSY: either is in use; -EEXIST: the
  * target is not empty; -EUCLEAN: the proof has failed. */
