@@ -1,0 +1,130 @@
+#include "format/record_file.h"
+
+#include "frame.h"
+
+enum {
+        SNIFFED_BYTES = 256
+};
+
+/* Where the first value of the text ends; 0: it does not, or a line ends in the middle of a string. */
+static size_t value_end(Text text)
+{
+        static const bool MATTERS[256] = {
+                ['\n'] = 1, ['\\'] = 1, ['"'] = 1, ['{'] = 1, ['}'] = 1, ['['] = 1, [']'] = 1
+        };
+        size_t depth = 0;
+        bool is_string = false;
+        for (size_t i = 0; i < text.len; i++) {
+                char c = text.data[i];
+                if (!MATTERS[(uint8_t)c])
+                        continue;
+                if (is_string && c == '\n')
+                        return 0;
+                if (is_string && c == '\\')
+                        i++;
+                else if (c == '"')
+                        is_string = !is_string;
+                else if (!is_string && (c == '{' || c == '['))
+                        depth++;
+                else if (!is_string && (c == '}' || c == ']') && --depth == 0)
+                        return i + 1;
+        }
+        return 0;
+}
+
+/* A message that is broken goes on to where a line begins with the next. */
+bool messages_next(Text *rest, Text *ret)
+{
+        while (rest->len > 0 && strchr(" \t\r\n,]", rest->data[0]))
+                *rest = text_from_offset(*rest, 1);
+        if (rest->len == 0)
+                return false;
+        bool is_value = rest->data[0] == '{' || rest->data[0] == '[';
+        size_t bytes = is_value ? value_end(*rest) : 0;
+        if (bytes == 0) {
+                const char *next = memmem(rest->data, rest->len, is_value ? "\n{" : "\n", is_value ? 2 : 1);
+                bytes = next ? (size_t)(next - rest->data) : rest->len;
+        }
+        *ret = text_trim((Text){ rest->data, bytes });
+        *rest = text_from_offset(*rest, bytes);
+        return true;
+}
+
+Text messages_begin(Text input)
+{
+        input = text_without_bom(input);
+        Text inner = text_trim(input);
+        return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
+}
+
+/* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip have those, too. */
+bool record_file_is_binary(Text bytes)
+{
+        static const char *const OTHER_STARTS[] = { "{", "[", "\xff\xfe", "\xfe\xff", "\xef\xbb\xbf", "\x1f\x8b" };
+        for (size_t i = 0; i < COUNT_OF(OTHER_STARTS); i++)
+                if (text_starts(bytes, text_from(OTHER_STARTS[i])))
+                        return false;
+        for (size_t i = 0; i < MIN_OF(bytes.len, (size_t)SNIFFED_BYTES); i++)
+                if ((uint8_t)bytes.data[i] < ' ' && !memchr("\t\r\n", bytes.data[i], 3))
+                        return true;
+        return false;
+}
+
+/* kcat gives a tombstone the length -1. Zero is refused, because Confluent's prefix begins like that. */
+static bool sized_next(Text *rest, Text *ret)
+{
+        ByteCursor in = { *rest };
+        const uint64_t length = cursor_big_endian(&in, 4);
+        const Text value = length == UINT32_MAX ? TEXT_NONE : cursor_bytes(&in, length);
+        if (in.error || length == 0)
+                return false;
+        *ret = value;
+        *rest = in.rest;
+        return true;
+}
+
+static bool prefixed_json_next(Text *rest, Text *ret)
+{
+        const Text json = json_unframed(*rest);
+        const size_t length = json.len < rest->len ? value_end(json) : 0;
+        if (length == 0)
+                return false;
+        *ret = (Text){ rest->data, ID_PREFIX_BYTES + length };
+        *rest = text_trim(text_from_offset(json, length));
+        return true;
+}
+
+static bool consists_of(Text bytes, bool (*next)(Text *rest, Text *ret))
+{
+        for (Text value; bytes.len > 0;)
+                if (!next(&bytes, &value))
+                        return false;
+        return true;
+}
+
+RecordFile record_file_open(const Source *source, Text bytes)
+{
+        const RecordFormat *format = source->format;
+        const bool has_schema = format && format->schema,
+                   is_array = format && format->split && format->split->count == 0;
+        if (!record_file_is_binary(bytes) && (!has_schema || begins_like_json(text_without_bom(bytes))))
+                return (RecordFile){ RECORD_FILE_JSON, is_array ? text_without_bom(bytes) : messages_begin(bytes) };
+        if (consists_of(bytes, prefixed_json_next))
+                return (RecordFile){ RECORD_FILE_PREFIXED_JSON, bytes };
+        return (RecordFile){ consists_of(bytes, sized_next) ? RECORD_FILE_LENGTHS : RECORD_FILE_SINGLE, bytes };
+}
+
+bool record_file_next(RecordFile *file, Text *ret_value)
+{
+        if (file->rest.len == 0)
+                return false;
+        if (file->layout == RECORD_FILE_JSON)
+                return messages_next(&file->rest, ret_value);
+        if (file->layout == RECORD_FILE_PREFIXED_JSON)
+                return prefixed_json_next(&file->rest, ret_value);
+        if (file->layout == RECORD_FILE_LENGTHS)
+                return sized_next(&file->rest, ret_value);
+        *ret_value = file->rest;
+        file->rest.len = 0;
+        return true;
+}

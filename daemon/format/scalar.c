@@ -1,0 +1,140 @@
+#include "scalar.h"
+
+#include <float.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/base64.h"
+
+enum {
+        DAY_SECONDS = 86400,
+        FIRST_DAY = -719162, /* 0001-01-01 */
+        LAST_DAY = 2932896,  /* 9999-12-31 */
+        DECIMAL_BYTES_MAX = 64,
+        DECIMAL_DIGITS_MAX = 160,
+};
+
+void scalar_put_bytes(JsonWriter *w, Text bytes)
+{
+        if (!text_is_utf8(bytes)) {
+                Buffer encoded = buffer_in(w->buffer->arena);
+                base64_put(&encoded, bytes);
+                bytes = buffer_text(&encoded);
+        }
+        json_put_text(w, bytes);
+}
+
+/* The shortest decimal form: a rating of 3.7 must not compare as 3.7000000477. */
+void scalar_put_float(JsonWriter *w, uint32_t bits)
+{
+        float value;
+        memcpy(&value, &bits, sizeof(value));
+        for (int precision = FLT_DIG; precision <= FLT_DECIMAL_DIG; precision++) {
+                char digits[32];
+                (void)snprintf(digits, sizeof(digits), "%.*g", precision, (double)value);
+                const double rounded = strtod(digits, NULL);
+                if ((float)rounded == value) {
+                        json_put_number(w, rounded);
+                        return;
+                }
+        }
+        json_put_null(w);
+}
+
+void scalar_put_double(JsonWriter *w, uint64_t bits)
+{
+        double value;
+        memcpy(&value, &bits, sizeof(value));
+        json_put_number(w, value);
+}
+
+/* digits = digits * factor + carry, least significant digit first. Returns the new count. */
+static size_t digits_multiply_add(uint8_t *digits, size_t count, unsigned factor, unsigned carry)
+{
+        size_t i = 0;
+        for (; i < count || carry > 0; i++) {
+                carry += digits[i] * factor;
+                digits[i] = (uint8_t)(carry % 10);
+                carry /= 10;
+        }
+        return i;
+}
+
+/* Exact, because database connectors write integer keys as decimals. */
+void scalar_put_decimal(JsonWriter *w, Text unscaled, int64_t scale)
+{
+        if (unscaled.len > DECIMAL_BYTES_MAX || scale < -DECIMAL_DIGITS_MAX || scale > DECIMAL_DIGITS_MAX) {
+                json_put_null(w);
+                return;
+        }
+        const bool is_negative = unscaled.len > 0 && (uint8_t)unscaled.data[0] >= 0x80;
+        uint8_t digits[DECIMAL_DIGITS_MAX] = { 0 };
+        size_t count = 1;
+        for (size_t i = 0; i < unscaled.len; i++)
+                count = digits_multiply_add(digits, count, 256, (uint8_t)unscaled.data[i] ^ (is_negative ? 0xffU : 0));
+        count = digits_multiply_add(digits, count, 1, is_negative);
+
+        size_t lowest = 0;
+        for (; scale > 0 && lowest + 1 < count && digits[lowest] == 0; scale--)
+                lowest++;
+        json_put_raw(w, is_negative ? TEXT("-") : TEXT(""));
+        while (count > lowest)
+                buffer_put_char(w->buffer, (char)('0' + digits[--count]));
+        if (scale != 0)
+                buffer_putf(w->buffer, "e%d", (int)-scale);
+}
+
+static int64_t divide_down(int64_t value, int64_t divisor)
+{
+        return value / divisor - (value % divisor < 0);
+}
+
+/* "2026-12-21T09:01:07.250Z", or absent. Ticks are milliseconds or finer. */
+static Text instant_format(int64_t ticks, int64_t ticks_per_second, char buffer[static ISO8601_BYTES])
+{
+        const int64_t ms = divide_down(ticks, ticks_per_second / 1000), day = divide_down(ms, DAY_SECONDS * 1000);
+        return day < FIRST_DAY || day > LAST_DAY ? TEXT_NONE : wall_format((WallTime){ ms * 1000 }, buffer);
+}
+
+void scalar_put_date(JsonWriter *w, int64_t days)
+{
+        char buffer[ISO8601_BYTES];
+        if (days < FIRST_DAY || days > LAST_DAY)
+                json_put_null(w);
+        else
+                json_put_text(w,
+                              text_cut(instant_format(days * DAY_SECONDS * 1000, 1000, buffer), strlen("YYYY-MM-DD")));
+}
+
+void scalar_put_time(JsonWriter *w, int64_t ticks, int64_t ticks_per_second)
+{
+        char buffer[ISO8601_BYTES];
+        if (ticks < 0 || ticks >= DAY_SECONDS * ticks_per_second) {
+                json_put_null(w);
+                return;
+        }
+        const Text instant = instant_format(ticks, ticks_per_second, buffer);
+        json_put_text(w, (Text){ instant.data + strlen("YYYY-MM-DDT"), strlen("hh:mm:ss.sss") });
+}
+
+void scalar_put_timestamp(JsonWriter *w, int64_t ticks, int64_t ticks_per_second, bool is_utc)
+{
+        char buffer[ISO8601_BYTES];
+        Text instant = instant_format(ticks, ticks_per_second, buffer);
+        if (instant.data && !is_utc)
+                instant.len -= strlen("Z");
+        json_put_text(w, instant);
+}
+
+Text uuid_format(Text bytes, Arena *arena)
+{
+        static const char HEX[] = "0123456789abcdef";
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < bytes.len; i++) {
+                if (i == 4 || i == 6 || i == 8 || i == 10)
+                        buffer_put_char(&b, '-');
+                buffer_put_char(&b, HEX[(uint8_t)bytes.data[i] >> 4]);
+                buffer_put_char(&b, HEX[(uint8_t)bytes.data[i] & 15]);
+        }
+        return buffer_text(&b);
+}

@@ -1,0 +1,88 @@
+#include "split.h"
+
+enum {
+        ITEMS_MAX = 10000,              /* they all go into one transaction */
+        ENVELOPES_BYTES_MAX = 64 << 20, /* each item gets a copy */
+};
+
+static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *omitted);
+
+static void children_write(JsonWriter *w, const JsonValue *container, const JsonValue *omitted)
+{
+        for (JsonWalk child = json_walk(container); json_next(&child);) {
+                if (child.is_object)
+                        json_key_text(w, child.key);
+                value_write(w, child.value, omitted);
+        }
+}
+
+static void value_write(JsonWriter *w, const JsonValue *value, const JsonValue *omitted)
+{
+        const JsonType type = value == omitted ? JSON_NULL : json_type(value);
+        char digits[INTEGER_BYTES];
+        double number;
+        if (type == JSON_OBJECT || type == JSON_ARRAY) {
+                json_open(w, type == JSON_OBJECT ? '{' : '[');
+                children_write(w, value, omitted);
+                json_close(w, type == JSON_OBJECT ? '}' : ']');
+        } else if (type == JSON_TEXT) {
+                json_put_text(w, json_text(value));
+        } else if (type == JSON_INTEGER || type == JSON_HUGE) {
+                json_put_raw(w, type == JSON_HUGE ? json_text(value) : integer_text(value, digits));
+        } else if (type == JSON_BOOL) {
+                json_put_bool(w, json_is_true(value));
+        } else if (json_number(value, &number)) {
+                json_put_number(w, number);
+        } else {
+                json_put_null(w);
+        }
+}
+
+const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
+{
+        const RecordFormat *format = source->format;
+        const JsonValue *root;
+        const JsonFault fault = json_read(arena, d->json, source->limits, &root);
+        if (fault != JSON_FAULT_NONE)
+                return json_fault_text(fault);
+        const JsonValue *list = format->split->count > 0 ? path_find(format->split, root) : root;
+        if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)
+                return "no array of responses at the source's split path";
+        /* Some producers leave out the array around a single item. */
+        d->items = json_type(list) == JSON_ARRAY ? json_walk(list) : (JsonWalk){ .next = list, .left = 1 };
+        if (format->uses_envelope) {
+                Buffer envelope = buffer_in(arena);
+                JsonWriter w = json_writer(&envelope);
+                value_write(&w, root, list);
+                d->envelope = buffer_text(&envelope);
+        }
+        if (d->items.left > ITEMS_MAX || (uint64_t)d->items.left * d->envelope.len > ENVELOPES_BYTES_MAX)
+                return "too many responses in one record";
+        d->count = (int32_t)d->items.left;
+        d->response = buffer_in(arena);
+        return NULL;
+}
+
+static Text item_write(DecodedRecord *d, const JsonValue *item)
+{
+        JsonWriter w = json_writer(&d->response);
+        d->response.len = 0;
+        if (d->envelope.data && json_type(item) == JSON_OBJECT) {
+                json_open(&w, '{');
+                children_write(&w, item, NULL);
+                json_members(&w, J_RAW(ENVELOPE_KEY, d->envelope));
+                json_close(&w, '}');
+        } else {
+                value_write(&w, item, NULL);
+        }
+        return buffer_text(&d->response);
+}
+
+bool decoded_next(DecodedRecord *d, Text *ret_json)
+{
+        if (d->error || d->item + 1 >= d->count)
+                return false;
+        d->item++;
+        *ret_json = json_next(&d->items) ? item_write(d, d->items.value) : d->json;
+        return true;
+}

@@ -1,0 +1,249 @@
+/* Avro, Protobuf, prefixes, split records and sample files. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <zlib.h>
+
+#include <cmocka.h>
+
+#include "base/base64.h"
+#include "config/file.h"
+#include "format/record_file.h"
+#include "format/schema_cache.h"
+
+#define RECORD(type) TEXT("{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"v\",\"type\":" type "}]}")
+#define UUID "0123456789abcdef"
+/* syntax = "proto3"; message Z { int32 z = 1; } message A { A a = 1; } */
+#define DESCRIPTORS                                                                                                   \
+        TEXT("\x0a\x25\x22\x0c\x0a\x01Z\x12\x07\x0a\x01z\x18\x01\x28\x05\x22\x0d\x0a\x01\x41\x12\x08\x0a\x01\x61\x18" \
+             "\x01\x32\x01\x41\x62\x06proto3")
+
+static Arena *arena;
+static RecordFormat format;
+static const Source source = { .format = &format, .limits = { 256 * 1024, 64 } };
+
+static int setup(void **state UNUSED)
+{
+        arena = arena_new(4096);
+        format = (RecordFormat){ 0 };
+        return 0;
+}
+
+static int teardown(void **state UNUSED)
+{
+        arena = arena_free(arena);
+        return 0;
+}
+
+static void schema_use(Text file)
+{
+        const char *error = NULL;
+        format.schema = schema_from_files(&file, 1, arena, &error);
+        if (!format.schema)
+                fail_msg("%s", error);
+}
+
+/* The responses, separated by spaces, or the error. */
+static const char *decoded_with(Text value, SchemaHeader header)
+{
+        DecodedRecord d = record_decode(&source, value, header, arena);
+        Buffer b = buffer_in(arena);
+        for (Text json; decoded_next(&d, &json);)
+                buffer_putf(&b, "%s" TEXT_F, d.item > 0 ? " " : "", TEXT_ARG(json));
+        return d.error ? d.error : buffer_text(&b).data;
+}
+
+static const char *decoded(Text value)
+{
+        return decoded_with(value, (SchemaHeader){ 0 });
+}
+
+#define assert_decodes(bytes, expected) assert_string_equal(decoded(TEXT(bytes)), expected)
+
+static bool is_same(const JsonValue *a, const JsonValue *b)
+{
+        char first[INTEGER_BYTES], second[INTEGER_BYTES];
+        double x, y;
+        if (json_type(a) == JSON_INTEGER && json_type(b) == JSON_INTEGER)
+                return text_equal(integer_text(a, first), integer_text(b, second));
+        if (json_number(a, &x) && json_number(b, &y))
+                return x == y;
+        size_t i = 0;
+        for (JsonWalk w = json_walk(a); json_next(&w); i++)
+                if (!is_same(w.value, w.is_object ? json_get(b, w.key) : json_at(b, i)))
+                        return false;
+        return json_type(a) == json_type(b) && i == json_count(b) && json_is_true(a) == json_is_true(b) &&
+               text_equal(json_text(a), json_text(b));
+}
+
+static const JsonValue *parsed(Text json)
+{
+        const JsonValue *root = NULL;
+        if (json_read_in(arena, json, &root) != JSON_FAULT_NONE)
+                fail_msg("not JSON: " TEXT_F, TEXT_ARG(json));
+        return root;
+}
+
+static void results_equal_those_of_the_official_libraries(void **state UNUSED)
+{
+        const char *path = getenv("ORACLE");
+        Text rest, line;
+        size_t lines = 0;
+        assert_true(file_read(arena, path ? path : "tests/formats/oracle.jsonl", 1 << 28, &rest) >= 0);
+        format.framing = FRAMING_NONE;
+        for (const ArenaMark mark = arena_mark(arena); text_split(&rest, '\n', &line) && line.len > 0; lines++) {
+                const JsonValue *test = parsed(line);
+                schema_use(base64_read(json_text(json_get(test, TEXT("schema"))), arena));
+                for (JsonWalk w = json_walk(json_get(test, TEXT("records"))); json_next(&w);) {
+                        const Text value = base64_read(json_text(json_at(w.value, 0)), arena);
+                        if (!is_same(parsed(text_from(decoded(value))), json_at(w.value, 1)))
+                                fail_msg("line %zu gives %s", lines + 1, decoded(value));
+                        assert_int_not_equal(decoded((Text){ value.data, value.len - 1 })[0], '{');
+                }
+                arena_rewind(arena, mark);
+        }
+        assert_true(lines >= 80);
+}
+
+static void avro_that_the_python_library_does_not_write_is_read(void **state UNUSED)
+{
+        schema_use(RECORD("{\"type\":\"array\",\"items\":\"int\"}"));
+        assert_decodes("\x03\x04\x02\x04\x02\x06\x00", "{\"v\":[1,2,3]}");
+        schema_use(RECORD("{\"type\":\"long\",\"logicalType\":\"local-timestamp-nanos\"}"));
+        assert_decodes("\x01", "{\"v\":\"1969-12-31T23:59:59.999\"}");
+        schema_use(RECORD("{\"type\":\"fixed\",\"name\":\"F\",\"size\":16,\"logicalType\":\"uuid\"}"));
+        assert_decodes(UUID, "{\"v\":\"30313233-3435-3637-3839-616263646566\"}");
+        schema_use(RECORD("{\"type\":\"fixed\",\"name\":\"F\",\"size\":9,\"logicalType\":\"decimal\"}"));
+        assert_decodes("\xff\0\0\0\0\0\0\0\0", "{\"v\":-18446744073709551616}");
+        schema_use(RECORD("\"float\""));
+        assert_decodes("\xcd\xcc\x6c\x40", "{\"v\":3.7}");
+}
+
+static void work_is_bounded_and_corruption_is_named(void **state UNUSED)
+{
+        schema_use(RECORD("[\"null\",\"R\"]"));
+        assert_string_equal(decoded((Text){ memset(arena_alloc(arena, 200000), 2, 200000), 200000 }),
+                            "nested too deep");
+        assert_decodes("\x04", "corrupt Avro record: union index out of range");
+        assert_decodes("\x00\x00", "corrupt Avro record: data continues after the value");
+        schema_use(RECORD("\"R\""));
+        assert_decodes("x", "nested too deep");
+        schema_use(RECORD("{\"type\":\"array\",\"items\":\"null\"}"));
+        assert_decodes("\xfe\xff\xff\xff\xff\xff\x7f", "too long");
+        schema_use(RECORD("\"string\""));
+        assert_decodes("\x01x", "corrupt Avro record: unexpected end of data");
+        schema_use(DESCRIPTORS);
+        assert_decodes("\x0a\x01x", "corrupt Protobuf record: a field's type differs from the schema");
+        assert_decodes("\0\0\0\0\1\x02\x04", "corrupt Protobuf record: message type is not in the schema");
+}
+
+static Text glue_compressed(Text payload)
+{
+        char packed[4096];
+        uLongf length = sizeof(packed);
+        assert_int_equal(compress((Bytef *)packed, &length, (const Bytef *)payload.data, payload.len), Z_OK);
+        return arena_join(arena, TEXT("\3\5" UUID), (Text){ packed, length });
+}
+
+static void every_prefix_works_with_a_schema_file(void **state UNUSED)
+{
+        const Text values[] = { TEXT("\6"),
+                                TEXT("\0\0\0\0\7\6"),
+                                TEXT("\0\0\0\0\0\0\0\0\7\6"),
+                                TEXT("\3\0" UUID "\6"),
+                                glue_compressed(TEXT("\6")),
+                                TEXT("\xc3\1--------\6"),
+                                TEXT("{\"v\":3}") };
+        schema_use(RECORD("\"int\""));
+        for (size_t i = 0; i < COUNT_OF(values); i++)
+                assert_string_equal(decoded(values[i]), "{\"v\":3}");
+        assert_string_equal(decoded(glue_compressed((Text){ arena_alloc(arena, 1 << 20), 1 << 20 })), "too long");
+        schema_use(RECORD("\"double\""));
+        assert_decodes("\0\0\0\0\0\0\x08\x40", "{\"v\":3}"); /* only looks like a prefix */
+
+        schema_use(DESCRIPTORS);
+        assert_decodes("\x08\x03", "{\"z\":3}");
+        assert_decodes("\0\0\0\0\7\0", "{\"z\":0}");
+        assert_decodes("\0\0\0\0\7\2\2", "{\"a\":null}");
+        assert_decodes("\0\0\0\0\7\3\x0a\1A", "{\"a\":null}");
+        assert_decodes("\3\0" UUID "\1\x08\x03", "{\"z\":3}");
+        format.message_type = TEXT("A");
+        assert_decodes("\x0a\0", "{\"a\":{\"a\":null}}");
+}
+
+static void without_a_schema_json_is_read_and_the_option_is_named(void **state UNUSED)
+{
+        assert_decodes("\0\0\0\0\n{}", "{}");
+        assert_decodes("\0\0\0\0\0{\"a\":1}", "{\"a\":1}");
+        assert_string_equal(decoded(glue_compressed(TEXT("{}"))), "{}");
+        assert_decodes("\0\0\0\0\7\6", "looks like Avro or Protobuf; set kafka.schema_registry");
+        assert_non_null(strstr(decoded(TEXT("\3\0" UUID "\6")), "schema_file"));
+}
+
+static void the_registry_decides_the_format_and_headers_come_first(void **state UNUSED)
+{
+        const Text url = TEXT("http://r/schemas/ids/7"), value = TEXT("\0\0\0\0\7{");
+        format.registry_url = TEXT("http://r");
+        assert_true(text_equal(record_missing_schema(&source, value, (SchemaHeader){ 0 }, arena), url));
+        schema_cache_fail(url, SCHEMA_UNKNOWN, SCHEMA_EVER);
+        assert_string_equal(decoded(value), "unknown schema id 7");
+        assert_true(schema_cache_put(url, TEXT("{\"type\":\"AVRO\",\"schemas\":[\"\\\"int\\\"\"]}"), SCHEMA_EVER));
+        for (int i = 0; i < 1000; i++)
+                schema_cache_fail(arena_textf(arena, "http://r/schemas/ids/%d", i), SCHEMA_UNKNOWN, SCHEMA_EVER);
+        assert_string_equal(decoded(value), "-62");
+        assert_decodes("\0\0\0\0\0\0\0\0\7\6", "3");
+        assert_string_equal(decoded_with(TEXT("\0"), (SchemaHeader){ .confluent = TEXT("\0\0\0\0\7") }), "0");
+        assert_string_equal(decoded_with(TEXT("\6"), (SchemaHeader){ .apicurio = TEXT("\0\0\0\0\0\0\0\7") }), "3");
+        assert_string_equal(decoded_with(value, (SchemaHeader){ .confluent = TEXT("\1\2") }),
+                            "corrupt __value_schema_id header");
+}
+
+static void an_array_is_split_into_responses(void **state UNUSED)
+{
+        Path path = { 0 };
+        TextFault fault;
+        format.split = &path;
+        assert_decodes("[{\"a\":18446744073709551615},{\"a\":[0.1,true]}]",
+                       "{\"a\":18446744073709551615} {\"a\":[0.1,true]}");
+        assert_int_equal(path_parse(arena, TEXT("r"), &path, &fault), 0);
+        assert_decodes("{\"r\":[]}", "");
+        assert_decodes("{\"r\":{\"a\":1}}", "{\"a\":1}");
+        assert_decodes("{}", "no array of responses at the source's split path");
+        format.uses_envelope = true;
+        assert_decodes("{\"s\":1,\"r\":[{},2]}", "{\"_record\":{\"s\":1,\"r\":null}} 2");
+}
+
+static size_t records_in(Text bytes)
+{
+        RecordFile file = record_file_open(&source, bytes);
+        size_t count = 0;
+        for (Text value; record_file_next(&file, &value);)
+                count++;
+        return count;
+}
+
+static void binary_sample_files_are_not_cut_into_lines(void **state UNUSED)
+{
+        assert_int_equal(records_in(TEXT("[{},\n{}]")), 2);
+        assert_int_equal(records_in(TEXT("\0\0\0\0\n{\n}\n\0\0\0\0\n{}\0\0\0\0\n{}\n")), 3);
+        assert_int_equal(records_in(TEXT("\0\0\0\0\n\nab\nc")), 1);
+        assert_int_equal(records_in(TEXT("\0\0\0\2\n\n\xff\xff\xff\xff\0\0\0\1x")), 3);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
+
+int main(void)
+{
+        const struct CMUnitTest tests[] = {
+                TEST(results_equal_those_of_the_official_libraries),
+                TEST(avro_that_the_python_library_does_not_write_is_read),
+                TEST(work_is_bounded_and_corruption_is_named),
+                TEST(every_prefix_works_with_a_schema_file),
+                TEST(without_a_schema_json_is_read_and_the_option_is_named),
+                TEST(the_registry_decides_the_format_and_headers_come_first),
+                TEST(an_array_is_split_into_responses),
+                TEST(binary_sample_files_are_not_cut_into_lines),
+        };
+        return cmocka_run_group_tests(tests, NULL, NULL);
+}
