@@ -3,6 +3,8 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "core/customer_id.h"
+
 enum {
         PLACE_BITS = 19,
         PROBES = 3
@@ -61,6 +63,13 @@ void growing_add_until(Growing *g, const Source *source, Text id, WallTime until
 
 uint32_t growing_mark(const Source *source, Text id)
 {
+        char lower[256];
+        if (customer_is_address(id)) {
+                id.len = MIN_OF(id.len, sizeof(lower));
+                for (size_t i = 0; i < id.len; i++)
+                        lower[i] = char_lower(id.data[i]);
+                id.data = lower;
+        }
         uint64_t hash = text_hash(source->name) + text_hash(id);
         return (uint32_t)(hash ^ hash >> 32);
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "classify/score_counter.h"
+#include "core/customer_id.h"
 
 struct Judge {
         Arena *scratch;   /* of one record: its document, and what is worked out of it */
@@ -168,11 +169,13 @@ static void fit_watch(Judge *judge, const Config *config, const Source *source, 
 {
         Fit *fit = &judge->fits[source - config->sources];
         judge->looks--;
-        if (reason)
+        if (reason) {
                 fit_look_unreadable(fit, text_is(text_from(reason), "no id") ? r : NULL, reason, place->record_time,
                                     judge->scratch);
-        else if (kind != VERDICT_UNJUDGEABLE || answer_is_complete(r, judge->scratch) != TRUTH_FALSE)
+        } else if (kind != VERDICT_UNJUDGEABLE || answer_is_complete(r, judge->scratch) != TRUTH_FALSE) {
                 fit_look(fit, r, kind, judge->scratch);
+                fit_look_territory(fit, &config->roster, r, place->record_time, judge->scratch);
+        }
 }
 
 void judge_count(Judge *judge)
@@ -293,6 +296,9 @@ Judged judge_record(Judge *judge, const Config *config, const Source *source, co
                           *ret_reason);
         if (*ret_reason)
                 return JUDGED_DEAD;
+        if (judge->fits && verdict.kind == VERDICT_UNJUDGEABLE)
+                fit_look_score(&judge->fits[source - config->sources], &config->rules, &verdict, &response,
+                               judge->scratch);
         const bool is_awaited = may_be_second(judge, config, &response, verdict.kind, now);
         if (may_change(judge, &response, verdict.kind, now) || is_awaited || is_for_turn(config, &response, &verdict))
                 answer_keep(judge, config, &verdict, &response, now, ret_answer);
@@ -347,9 +353,10 @@ bool judge_is_about(Judge *judge, const Config *config, const Source *source, co
                     FieldId field, Text wanted, Arena *arena, Text *ret_id)
 {
         Response r;
-        bool is_by_place = field == FIELD_ID && !source->place_of[FIELD_ID];
+        const FieldPlace *id = source->place_of[FIELD_ID];
+        bool is_verbatim = field == FIELD_ID ? id && !id->join.data : !customer_is_address(wanted);
         bool is_there = wanted.len > 0 && bytes_have(value, wanted);
-        if (!is_by_place && !is_there)
+        if (is_verbatim && !is_there)
                 return false;
         arena_reset(judge->scratch);
         *ret_id = TEXT_NONE;
@@ -357,7 +364,7 @@ bool judge_is_about(Judge *judge, const Config *config, const Source *source, co
                 return is_there;
         Text found = field == FIELD_ID ? r.id : response_text(&r, field);
         *ret_id = arena_text(arena, r.id);
-        return found.data ? text_equal(found, wanted) : is_there;
+        return !found.data ? is_there : field == FIELD_ID ? text_equal(found, wanted) : customer_equal(found, wanted);
 }
 
 /* The keys that are there instead, each list of them once, however many fields were looked for among them. */
@@ -456,9 +463,14 @@ static const char *verdict_write(Judge *judge, const Config *config, const Sourc
         json_field_bool(w, "too_old", is_too_old);
         json_key(w, "rules");
         rules_write_trail(&config->rules, &verdict, r, judge->scratch, w);
-        if (verdict.kind == VERDICT_CALL && !answer_is_anonymous(r))
+        if (verdict.kind == VERDICT_CALL)
                 routes_write(&routed, w);
         return verdict_kind_text(verdict.kind);
+}
+
+void judge_explain_undecodable(const Source *source, const char *reason, JsonWriter *w)
+{
+        json_object(w, J_TEXT("source", source->name), J_BOOL("readable", false), J_WORD("reason", reason));
 }
 
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
@@ -472,8 +484,10 @@ const char *judge_explain(Judge *judge, const Config *config, const Source *sour
         json_field_bool(w, "readable", reason == NULL);
         if (reason) {
                 json_field_text(w, "reason", text_from(reason));
-                if (text_is(TEXT("no id"), reason))
+                if (text_is(TEXT("no id"), reason)) {
                         id_places_write(source, w);
+                        nearest_write(&r, w);
+                }
                 json_close(w, '}');
                 return NULL;
         }

@@ -11,6 +11,7 @@
 #include "desk/sheet.h"
 #include "desk/view.h"
 #include "intake/history.h"
+#include "intake/registry.h"
 #include "rehearsal/findings.h"
 
 const Verb REHEARSE = {
@@ -57,10 +58,11 @@ typedef struct Lane {
         Judge *judge;
         WallTime first, last; /* of the answers that were found */
         int64_t undated;
-        const Source *source; /* of the file */
-        Text rest;            /* of it ... */
-        int64_t end;          /* ... which ends with this byte ... */
-        size_t kept;          /* ... and of which so much may be the beginning of a message */
+        char registry_error[512]; /* "": none */
+        const Source *source;     /* of the file */
+        Text rest;                /* of it ... */
+        int64_t end;              /* ... which ends with this byte ... */
+        size_t kept;              /* ... and of which so much may be the beginning of a message */
 } Lane;
 
 typedef struct Rehearsing {
@@ -131,6 +133,30 @@ static bool plays_load(Rehearsing *x, const char *where)
 
 /* ---- the answers ------------------------------------------------------------------------------------------------ */
 
+static DecodedRecord lane_decode(Lane *lane, const Config *config, const Source *source, const Record *record,
+                                 Arena *arena)
+{
+        if (lane->registry_error[0])
+                return (DecodedRecord){ .error = lane->registry_error };
+        const DecodedRecord d = registry_decode(config, source, record->value, record_schema_header(record), arena);
+        if (decoded_needs_lookup(&d, SCHEMA_EVER))
+                (void)snprintf(lane->registry_error, sizeof(lane->registry_error), "%s", d.error);
+        return d;
+}
+
+static void responses_add(Lane *lane, Rehearsal *play, const Source *source, const Record *record)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Config *config = play->stage.config;
+        PastAnswers *past = &play->past[lane->number];
+        Place place = record->place;
+        DecodedRecord d = lane_decode(lane, config, source, record, arena);
+        if (d.error)
+                past_add(past, source, &place, record->value, (Sifted){ JUDGED_DEAD });
+        for (Text json; decoded_next(&d, &json); place.item++)
+                past_add(past, source, &place, json, judge_sift(lane->judge, config, source, &place, json));
+}
+
 /* sifted: what the new configuration has made of it; NULL: it has not seen it. */
 static void record_add(Lane *lane, const Record *record, const Sifted *sifted)
 {
@@ -148,10 +174,12 @@ static void record_add(Lane *lane, const Record *record, const Sifted *sifted)
                 const Source *source = config_source_of(config, place.topic);
                 if (!source && record->source) /* of a file */
                         source = config_source(config, record->source->name);
-                if (source && source != config->acts && source != config->reports.confirm.source)
-                        past_add(&x->plays[i]->past[lane->number], source, &place, record->value,
-                                 sifted && i == 0 ? *sifted
-                                                  : judge_sift(lane->judge, config, source, &place, record->value));
+                if (!source || source == config->acts || source == config->reports.confirm.source)
+                        continue;
+                if (sifted && i == 0)
+                        past_add(&x->plays[i]->past[lane->number], source, &place, record->value, *sifted);
+                else
+                        responses_add(lane, x->plays[i], source, record);
         }
 }
 
@@ -219,6 +247,35 @@ static size_t seam_find(Text text, size_t from)
         return 0;
 }
 
+/* A record of a file dates from its latest response. */
+static void encoded_add(Lane *lane, Record record)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const Record undated = record;
+        DecodedRecord d = lane_decode(lane, lane->x->config, record.source, &record, arena);
+        for (Record item = undated; decoded_next(&d, &item.value); item = undated) {
+                record_date(lane->x, &item);
+                if (!item.place.is_undated &&
+                    (record.place.is_undated || wall_before(record.place.record_time, item.place.record_time)))
+                        record.place = item.place;
+        }
+        record_add(lane, &record, NULL);
+}
+
+/* Binary and split records: the whole file at once. */
+static void encoded_read(Rehearsing *x, const Source *source, Text start, FILE *file)
+{
+        CLEANUP(arena_freep) Arena *memory = arena_new(4096);
+        Buffer all = buffer_in(memory);
+        buffer_put(&all, start);
+        for (size_t got; (got = fread(buffer_room(&all, BUFSIZ), 1, BUFSIZ, file)) > 0;)
+                all.len += got;
+        Record record = { source, { source->topic, .record_time = wall_add(x->now, SPAN_DAY), .is_undated = true } };
+        for (RecordFile records = record_file_open(source, buffer_text(&all));
+             record_file_next(&records, &record.value); record.place.offset++)
+                encoded_add(x->lanes, record);
+}
+
 /* Piece by piece: it may be a pipe, and larger than the memory. */
 static void messages_read(Rehearsing *x, const Source *source, FILE *file)
 {
@@ -231,6 +288,10 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
                 memmove(bytes, back->rest.data, back->rest.len);
                 const size_t got = fread(bytes + back->rest.len, 1, PIECE_BYTES - back->rest.len, file);
                 const Text all = { bytes, back->rest.len + got }, piece = back->end == 0 ? messages_begin(all) : all;
+                if (back->end == 0 && (record_file_is_binary(all) || (source->format && source->format->split))) {
+                        encoded_read(x, source, all, file);
+                        return;
+                }
                 back->end += (int64_t)got;
                 back->kept = all.len < PIECE_BYTES ? 0 : MESSAGE_BYTES_MAX;
                 const size_t seam = seam_find(piece, piece.len > back->kept ? (piece.len - back->kept) / 2 : 0);
@@ -303,6 +364,8 @@ static bool plays_run(Rehearsing *x)
         const Zone *zone = x->config->zone;
         const WallTime first = wall_earlier(x->lanes[0].first, x->lanes[1].first),
                        last = wall_later(x->lanes[0].last, x->lanes[1].last);
+        if (x->lanes[0].registry_error[0])
+                return ask_fail(&x->q, EX_UNAVAILABLE, "%s", x->lanes[0].registry_error);
         if (!wall_is_set(last))
                 return ask_fail(&x->q, EX_DATAERR, "there is no answer of that time%s",
                                 undated_count(x) > 0

@@ -1,59 +1,14 @@
 /* map_test.c - messages, and what a configuration makes of them. */
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <sysexits.h>
 
+#include "answers.h"
+#include "base/clock.h"
+#include "config/encoding.h"
+#include "config/survey_csv.h"
 #include "desk/map_test.h"
-
-/* Where the first value of the text ends; 0: it does not, or a line ends in the middle of a string. */
-static size_t value_end(Text text)
-{
-        static const bool MATTERS[256] = {
-                ['\n'] = 1, ['\\'] = 1, ['"'] = 1, ['{'] = 1, ['}'] = 1, ['['] = 1, [']'] = 1
-        };
-        size_t depth = 0;
-        bool is_string = false;
-        for (size_t i = 0; i < text.len; i++) {
-                char c = text.data[i];
-                if (!MATTERS[(uint8_t)c])
-                        continue;
-                if (is_string && c == '\n')
-                        return 0;
-                if (is_string && c == '\\')
-                        i++;
-                else if (c == '"')
-                        is_string = !is_string;
-                else if (!is_string && (c == '{' || c == '['))
-                        depth++;
-                else if (!is_string && (c == '}' || c == ']') && --depth == 0)
-                        return i + 1;
-        }
-        return 0;
-}
-
-/* A message that is broken goes on to where a line begins with the next. */
-bool messages_next(Text *rest, Text *ret)
-{
-        while (rest->len > 0 && strchr(" \t\r\n,]", rest->data[0]))
-                *rest = text_from_offset(*rest, 1);
-        if (rest->len == 0)
-                return false;
-        bool is_value = rest->data[0] == '{' || rest->data[0] == '[';
-        size_t bytes = is_value ? value_end(*rest) : 0;
-        if (bytes == 0) {
-                const char *next = memmem(rest->data, rest->len, is_value ? "\n{" : "\n", is_value ? 2 : 1);
-                bytes = next ? (size_t)(next - rest->data) : rest->len;
-        }
-        *ret = text_trim((Text){ rest->data, bytes });
-        *rest = text_from_offset(*rest, bytes);
-        return true;
-}
-
-Text messages_begin(Text input)
-{
-        input = text_without_bom(input);
-        Text inner = text_trim(input);
-        return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
-}
+#include "intake/registry.h"
 
 typedef struct VerdictCount {
         const char *verdict;
@@ -93,34 +48,161 @@ const Source *ask_source(Ask *q, const Config *config, Text name)
         return source;
 }
 
-void map_test(Ask *q, const Config *config, WallTime now)
+typedef struct MapTest {
+        Ask *q;
+        const Config *config;
+        const Source *source;
+        SchemaHeader header;
+        RecordFile file, unchecked; /* all records; those whose schemas may still be missing */
+        bool is_csv;                /* converted to finished responses */
+        SchemaRecheck recheck;
+        VerdictCount counts[VERDICT_MAX];
+        int64_t count, unreadable;
+} MapTest;
+
+static bool header_read(Ask *q, SchemaHeader *header)
 {
-        Text rest = messages_begin(q->input.data ? q->input : TEXT("")), message = q->input, second;
-        VerdictCount counts[VERDICT_MAX] = { 0 };
-        int64_t count = 0, unreadable = 0;
-        const Source *source = ask_source(q, config, q->operands[0]);
-        if (!source)
-                return;
-        CLEANUP(judge_freep) Judge *judge = judge_new();
-        Place place = { .topic = source->topic, .record_time = now };
-        bool is_list = messages_next(&rest, &message);
-        Text after = rest;
-        is_list = is_list && messages_next(&after, &second);
-        if (is_list)
-                json_open(&q->json, '[');
-        do {
-                const char *verdict = judge_explain(judge, config, source, &place, message, now, &q->json);
+        Text name, hex = ask_option(q, "header");
+        if (!hex.data)
+                return true;
+        Buffer value = buffer_in(q->arena);
+        if (text_split(&hex, '=', &name) && hex.len > 0 && hex.len % 2 == 0 &&
+            strspn(arena_lower(q->arena, hex).data, "0123456789abcdef") == hex.len) {
+                for (size_t i = 0; i < hex.len; i += 2)
+                        buffer_put_char(&value,
+                                        (char)strtoul((char[]){ hex.data[i], hex.data[i + 1], '\0' }, NULL, 16));
+                schema_header_add(header, name, buffer_text(&value));
+        }
+        return header->confluent.data || header->apicurio.data ||
+               ask_fail(q, EX_USAGE, "--header takes __value_schema_id=HEX or apicurio.value.globalId=HEX");
+}
+
+static bool test_begin(MapTest *t, const Config *config)
+{
+        t->config = config;
+        t->source = ask_source(t->q, config, t->q->operands[0]);
+        if (!t->source || !header_read(t->q, &t->header))
+                return false;
+        Text input = t->q->input.data ? t->q->input : TEXT("");
+        if (!ask_option(t->q, "header").data && !record_file_is_binary(input)) {
+                input = text_decode(t->q->arena, input);
+                t->is_csv = survey_is_csv(input);
+        }
+        const char *fault = t->is_csv ? survey_csv_convert(config, t->source, input, t->q->arena, &input) : NULL;
+        if (fault)
+                return ask_fail(t->q, EX_DATAERR, "cannot read the CSV file: %s", fault);
+        t->file = t->unchecked = ask_option(t->q, "header").data ? (RecordFile){ RECORD_FILE_SINGLE, input }
+                                                                 : record_file_open(t->source, input);
+        return true;
+}
+
+static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
+{
+        if (t->is_csv)
+                return record_decode(&(Source){ .limits = t->source->limits }, value, t->header, arena);
+        const DecodedRecord d = t->q->desk ? record_decode(t->source, value, t->header, arena)
+                                           : registry_decode(t->config, t->source, value, t->header, arena);
+        if (!d.error || t->file.layout != RECORD_FILE_SINGLE || !text_ends(value, TEXT("\n")))
+                return d;
+        value.len--; /* kcat ends a record with a line feed */
+        const DecodedRecord shorter = record_decode(t->source, value, t->header, arena);
+        return shorter.error ? d : shorter;
+}
+
+static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime now)
+{
+        Place place = { .topic = t->source->topic, .record_time = now };
+        if (d->error)
+                judge_explain_undecodable(t->source, d->error, &t->q->json);
+        t->unreadable += d->error != NULL;
+        t->count += d->count;
+        for (Text json; decoded_next(d, &json); place.item++) {
+                const char *verdict = judge_explain(judge, t->config, t->source, &place, json, now, &t->q->json);
                 if (verdict)
-                        verdict_count(counts, verdict);
+                        verdict_count(t->counts, verdict);
                 else
-                        unreadable++;
-                count++;
-        } while (is_list && messages_next(&rest, &message));
+                        t->unreadable++;
+        }
+}
+
+static void test_run(MapTest *t, WallTime now)
+{
+        Ask *q = t->q;
+        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
+        Text value = q->input;
+        (void)record_file_next(&t->file, &value);
+        bool is_list = false;
+        for (bool has_more = true; has_more; arena_reset(scratch)) {
+                DecodedRecord d = sample_decode(t, value, scratch);
+                if (decoded_needs_lookup(&d, SCHEMA_EVER)) {
+                        q->data.len = 0;
+                        ask_fail(q, EX_UNAVAILABLE, "%s", d.error);
+                        return;
+                }
+                has_more = record_file_next(&t->file, &value);
+                if (!is_list && (has_more || d.count != 1)) {
+                        json_open(&q->json, '[');
+                        is_list = true;
+                }
+                record_explain(t, judge, &d, now);
+        }
         if (is_list)
                 json_close(&q->json, ']');
         JsonWriter about = json_writer(&q->about);
-        counts_write(counts, unreadable, &about);
-        q->exit = unreadable == count ? EX_DATAERR : 0;
+        counts_write(t->counts, t->unreadable, &about);
+        q->exit = t->unreadable == t->count ? EX_DATAERR : 0;
+}
+
+void map_test(Ask *q, const Config *config, WallTime now)
+{
+        MapTest t = { q };
+        if (test_begin(&t, config))
+                test_run(&t, now);
+}
+
+/* ---- in the daemon: schemas are looked up first, off the loop --------------------------------------------------- */
+
+static void schema_found(void *userdata, const char *error);
+
+/* False: the test is over. */
+static bool test_continue(MapTest *t)
+{
+        const Config *config = *t->q->desk->config;
+        const RecordFile unchecked = t->unchecked;
+        if (!test_begin(t, config)) /* again, because a reload may have come between */
+                return false;
+        if (unchecked.rest.data)
+                t->unchecked = unchecked;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
+        Text value;
+        for (RecordFile rest = t->unchecked; config->kafka.registry && record_file_next(&rest, &value);
+             t->unchecked = rest) {
+                arena_reset(scratch);
+                const DecodedRecord d = sample_decode(t, value, scratch);
+                if (recheck_is_due(&t->recheck, &d)) {
+                        feed_schema_lookup(t->q->desk->feed, d.schema_url, schema_found, t);
+                        return true;
+                }
+        }
+        test_run(t, clock_wall());
+        return false;
+}
+
+static void schema_found(void *userdata, const char *error)
+{
+        MapTest *t = userdata;
+        if (error)
+                ask_fail(t->q, EX_UNAVAILABLE, "%s", error);
+        if (error || !test_continue(t))
+                ask_end(t->q);
+}
+
+bool desk_map_test(Ask *q)
+{
+        MapTest *t = arena_new_of(q->arena, MapTest);
+        *t = (MapTest){ q, .recheck = { clock_wall() } };
+        return test_continue(t);
 }
 
 Text config_main_path(const char *where, Arena *arena)

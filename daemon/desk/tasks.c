@@ -98,12 +98,6 @@ bool desk_backup(Ask *q)
                ask_fail(q, EX_TEMPFAIL, "no backup was made: %s", reason);
 }
 
-bool desk_map_test(Ask *q)
-{
-        map_test(q, *q->desk->config, clock_wall());
-        return false;
-}
-
 static void partition_fail(Ask *q, const Placement *p)
 {
         if (p->error == -EAGAIN)

@@ -113,27 +113,29 @@ static void traces_done(void *userdata)
 
 /* ---- what Kafka has --------------------------------------------------------------------------------------------- */
 
-static bool on_record(Reread *reread, const Record *record)
+static void on_record(Reread *reread, const Record *record, const char *error)
 {
         Trace *t = reread->userdata;
         const Config *config = *t->q->desk->config;
         Text id = TEXT_NONE;
         if (!judge_is_about(t->judge, config, record->source, &record->place, record->value, t->field, t->wanted,
                             t->q->arena, &id))
-                return true;
+                return;
         if (t->found_count == FOUND_MAX) {
                 t->more++;
-                return true;
+                return;
         }
         Buffer explained = buffer_in(t->q->arena);
         JsonWriter w = json_writer(&explained);
-        judge_explain(t->judge, config, record->source, &record->place, record->value, clock_wall(), &w);
+        if (error)
+                judge_explain_undecodable(record->source, error, &w);
+        else
+                judge_explain(t->judge, config, record->source, &record->place, record->value, clock_wall(), &w);
         t->found[t->found_count++] = (Found){
                 .row = { .id = id, .source = arena_text(t->q->arena, record->source->name), .place = record->place },
                 .explained = buffer_text(&explained),
         };
         t->found[t->found_count - 1].row.place.topic = arena_text(t->q->arena, record->place.topic);
-        return true;
 }
 
 static void source_look(Trace *t);

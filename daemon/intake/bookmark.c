@@ -35,6 +35,7 @@ void bookmark_resume(Feed *f, Bookmark *b)
         int r = intake_resume(f->intake, at->topic, at->partition, at->next_offset,
                               (Anchor){ at->anchor_offset, at->anchor_hash });
         b->is_held = false;
+        b->awaits = NULL;
         if (r < 0)
                 notice_log(NOTICE_PARTITION_REFUSED, about_partition(at->topic, at->partition),
                            "\"" TEXT_F "\" partition %d: %s", TEXT_ARG(at->topic), at->partition, strerror(-r));

@@ -43,7 +43,7 @@ void inbox_close(Inbox *inbox)
 
 static void *end_run(void *client)
 {
-        rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+        client_free(client);
         return NULL;
 }
 

@@ -21,6 +21,14 @@ rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char rete
 /* Of the group; all its events come on the consumer's queue. ret_session: how long the group waits for a sign of it. */
 rd_kafka_t *client_new_member(const KafkaConfig *kafka, Span *ret_session, char reterr[static ERROR_TEXT_BYTES]);
 
+/* login.c: every client is made and freed by these two. client_create() takes conf over; it may be NULL after an error. */
+rd_kafka_t *client_create(rd_kafka_type_t type, rd_kafka_conf_t *conf, const KafkaConfig *kafka,
+                          char reterr[static ERROR_TEXT_BYTES]);
+void client_free(rd_kafka_t *client);    /* may block; see client_destroy() */
+void login_refresh(rd_kafka_t *client);  /* passes on a new OAuth token, if there is one; accepts NULL */
+void login_rejected(rd_kafka_t *client); /* a broker has refused its token */
+void login_set_password(rd_kafka_t *client, Text password); /* for future connections; accepts NULL */
+
 /* A client's queue. The loop reads it when it is no longer empty. */
 typedef struct Inbox {
         rd_kafka_queue_t *queue;

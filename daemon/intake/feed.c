@@ -6,7 +6,9 @@
 #include "base/notice.h"
 #include "feeding.h"
 
-static const Span LOOKUP_PATIENCE = { 500 * 1000 };
+enum {
+        COMMIT_TICKS = 3 /* between commits to the consumer group */
+};
 
 /* ---- where a new topic starts ----------------------------------------------------------------------------------- */
 
@@ -32,8 +34,8 @@ static OffsetRow start_row(const StartLookup *l, int32_t i)
 static void starts_find(void *userdata)
 {
         StartLookup *l = userdata;
-        l->error = intake_find_starts(l->feed->intake, &l->source, l->first, l->count, l->is_new_topic, LOOKUP_PATIENCE,
-                                      l->offsets);
+        l->error = intake_find_starts(l->feed->intake, &l->source, l->first, l->count, l->is_new_topic,
+                                      KAFKA_REQUEST_TIMEOUT, l->offsets);
 }
 
 static void starts_store(void *userdata, Turn *turn, WallTime now UNUSED)
@@ -90,6 +92,21 @@ static void starts_found(void *userdata)
                 committer_call(l->feed->committer, (Call){ .run = starts_store, .done = starts_done, .userdata = l });
 }
 
+static void start_time_read(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        StartLookup *l = userdata;
+        l->error = start_time_get(turn_store(turn), l->source.topic, l->source.start_time, &l->source.start_time);
+}
+
+static void starts_ask(void *userdata)
+{
+        StartLookup *l = userdata;
+        if (l->error < 0)
+                starts_done(l);
+        else
+                job_thread_add(l->feed->worker, (Job){ starts_find, starts_found, l });
+}
+
 static bool topic_is_known(const Feed *f, Text topic)
 {
         for (size_t i = 0; i < f->bookmark_count; i++)
@@ -111,7 +128,13 @@ static void starts_look_up(Feed *f, const Source *source, int32_t partition, int
         l->count = partition_count - l->first;
         l->offsets = arena_array(arena, int64_t, (size_t)l->count);
         f->lookups = l;
-        job_thread_add(f->worker, (Job){ starts_find, starts_found, l });
+        if (!l->is_new_topic || source->start != START_LATEST) {
+                starts_ask(l);
+                return;
+        }
+        l->source.start = START_TIME;
+        l->source.start_time = f->config->loaded_at;
+        committer_call(f->committer, (Call){ .run = start_time_read, .done = starts_ask, .userdata = l });
 }
 
 static bool is_looked_up(const Feed *f, Text topic)
@@ -147,25 +170,84 @@ static void dead_add(Feed *f, const Record *record, const char *reason)
                            (long long)at->offset, reason);
         Input *input = committer_add(f->committer, INPUT_DEAD);
         input->dead = record_letter(record, committer_arena(f->committer));
-        input->dead.reason = text_from(reason);
+        input->dead.reason = arena_text(committer_arena(f->committer), text_from(reason));
 }
 
-static void record_judge(Feed *f, const Record *record)
+/* NULL, or why it is unreadable. */
+static const char *response_judge(Feed *f, const Record *record, const Place *place, Text json)
 {
         Answer answer;
         const char *reason;
-        Judged judged = judge_record(f->judge, f->config, record->source, &record->place, record->value, f->now,
-                                     &answer, &reason);
+        Judged judged = judge_record(f->judge, f->config, record->source, place, json, f->now, &answer, &reason);
+        if (judged == JUDGED_DEAD)
+                return reason;
         f->judged[record->source - f->config->sources][judged]++;
         if (answer.memory) {
                 answer_trace(&answer, record_header(record, "traceparent"));
                 committer_add(f->committer, INPUT_ANSWER)->answer = answer;
-        } else if (judged == JUDGED_DEAD) {
+        }
+        return NULL;
+}
+
+/* One unreadable response makes the record a dead letter; its other responses count all the same. */
+static void record_judge(Feed *f, const Record *record, DecodedRecord *d)
+{
+        const char *reason = d->error;
+        bool has_readable = false;
+        Place place = record->place;
+        for (Text json; decoded_next(d, &json); place.item++) {
+                const char *own = response_judge(f, record, &place, json);
+                reason = reason ? reason : own;
+                has_readable |= !own;
+        }
+        if (reason && has_readable)
+                reason = arena_join(f->decoding, text_from(reason), TEXT(PARTLY_READ)).data;
+        f->answers += d->count - 1; /* on_record() counts one */
+        source_health_count(f, record->source, has_readable ? NULL : reason);
+        if (reason) {
+                f->judged[record->source - f->config->sources][JUDGED_DEAD]++;
                 dead_add(f, record, reason);
         }
 }
 
-/* False: it comes again, once it has been tried. What kills the process is not even looked at. */
+static void drill_add(Feed *f, const Record *record, DecodedRecord *d)
+{
+        Record decoded = *record;
+        (void)decoded_next(d, &decoded.value);
+        committer_add(f->committer, INPUT_DRILL)->dead = record_letter(&decoded, committer_arena(f->committer));
+}
+
+/* How recent the registry's last answer must be to reject a record. An unknown id may have been registered before the
+ * record was written; a known one only changes if the registry is rebuilt. */
+static WallTime lookup_needed_since(const Feed *f, const Record *record, const DecodedRecord *d)
+{
+        if (d->has_schema)
+                return wall_sub(f->now, span_times(SPAN_MINUTE, 5));
+        const bool is_dated = wall_before(record->place.record_time, f->now) && !record->place.is_undated;
+        return wall_later(is_dated ? record->place.record_time : WALL_NONE,
+                          wall_sub(f->now, span_times(SPAN_SECOND, 10)));
+}
+
+static bool survey_record_take(Feed *f, Bookmark *b, const Record *record)
+{
+        SchemaHeader header = { 0 };
+        if (!record_is_plain_json(record->source, record->value)) {
+                header = record_schema_header(record);
+                arena_reset(f->decoding);
+        }
+        DecodedRecord d = record_decode(record->source, record->value, header, f->decoding);
+        b->has_looked_up = d.error && decoded_needs_lookup(&d, b->has_looked_up ? SCHEMA_EVER
+                                                                                : lookup_needed_since(f, record, &d));
+        if (b->has_looked_up)
+                schema_await(f, b, d.schema_url);
+        else if (is_of_drill(record))
+                drill_add(f, record, &d);
+        else
+                record_judge(f, record, &d);
+        return !b->has_looked_up;
+}
+
+/* False: it comes again, once it has been tried or has its schema. What kills the process is not even looked at. */
 static bool record_take(Feed *f, Bookmark *b, const Record *record)
 {
         const Suspect *suspect = suspect_find(f, &record->place);
@@ -179,15 +261,14 @@ static bool record_take(Feed *f, Bookmark *b, const Record *record)
         }
         mark_set(f->mark, &record->place);
         judge_skip_scores(f->judge, offset_was_counted(&b->at, record->place.offset));
+        bool is_taken = true;
         if (record->source == f->config->acts)
                 act_read(f, record);
-        else if (is_of_drill(record))
-                committer_add(f->committer, INPUT_DRILL)->dead = record_letter(record, committer_arena(f->committer));
         else
-                record_judge(f, record);
+                is_taken = survey_record_take(f, b, record);
         judge_skip_scores(f->judge, false);
         mark_clear(f->mark);
-        return true;
+        return is_taken;
 }
 
 static void on_record(void *userdata, Record *record)
@@ -295,6 +376,14 @@ static const IntakeOps INTAKE_OPS = {
 
 /* ---- its life --------------------------------------------------------------------------------------------------- */
 
+static bool has_new_latest_source(const Feed *f)
+{
+        for (size_t i = 0; i < f->config->source_count; i++)
+                if (f->config->sources[i].start == START_LATEST && !topic_is_known(f, f->config->sources[i].topic))
+                        return true;
+        return false;
+}
+
 int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdata, Feed **ret)
 {
         Store *store = turn_store(turn);
@@ -305,6 +394,7 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         };
         f->config = config_ref(config);
         f->bookmark_memory = arena_new(4096);
+        f->decoding = arena_new(64 * 1024);
         f->judge = judge_new();
         judge_count(f->judge);
         f->growing = turn_growing(turn);
@@ -312,11 +402,14 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
         fits_renew(f, NULL);
         passed_load(f, store);
+        source_health_load(f, store);
         int r = places_load(f, store);
         if (r >= 0)
                 r = death_load(f, store);
         if (r >= 0)
                 r = bookmarks_load(f, turn);
+        if (r >= 0 && has_new_latest_source(f))
+                start_times_record(store, config);
         if (r < 0)
                 (void)feed_free(f, false);
         else
@@ -341,6 +434,9 @@ void feed_reconfigure(Feed *f, const Config *config)
         f->config = config_ref(config);
         mark_forget(f->mark);
         fits_renew(f, before);
+        source_health_renew(f, before);
+        if (has_new_latest_source(f))
+                start_times_record_later(f);
         (void)config_unref(before);
 }
 
@@ -353,6 +449,7 @@ static void leave_done(void *userdata)
 void feed_stop(Feed *f)
 {
         f->is_stopping = true;
+        intake_cancel_lookups(f->intake);
         if (f->is_shared)
                 committer_add(f->committer, INPUT_CALL)->call = (Call){ .done = leave_done, .userdata = f };
 }
@@ -382,9 +479,31 @@ static bool has_caught_up(Feed *f)
         return true;
 }
 
+/* With nothing left to store, the client's position is used: it lies beyond transaction markers, so the lag reaches 0. */
+static void offsets_display(Feed *f)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        PartitionView *offsets = arena_array(arena, PartitionView, f->bookmark_count);
+        size_t count = 0;
+        const bool is_wanted = f->config->kafka.commits_offsets && !f->is_stopping && can_store(f);
+        for (PartitionView view = { 0 }; is_wanted && intake_partition_next(f->intake, &view);) {
+                const Bookmark *b = bookmark_find(f, view.topic, view.partition);
+                if (!b)
+                        continue;
+                if (view.next_offset < 0 || b->at.next_offset != b->stored_offset)
+                        view.next_offset = b->stored_offset;
+                offsets[count++] = view;
+        }
+        intake_commit(f->intake, offsets, count);
+}
+
 void feed_tick(Feed *f)
 {
         fits_tick(f);
+        source_health_tick(f);
+        schema_lookups_tick(f);
+        if (++f->ticks % COMMIT_TICKS == 0)
+                offsets_display(f);
         letters_tick(f);
         events_tick(f);
         deaths_tick(f);
@@ -416,8 +535,11 @@ Feed *feed_free(Feed *f, bool is_good_end)
         number_set_done(&f->suspect_offsets);
         free(f->fits);
         free(f->judged);
+        source_health_free(f);
+        (void)arena_free(f->decoding);
         (void)config_unref(f->config);
-        free(f);
+        if (schema_lookups_stop(f))
+                free(f);
         return NULL;
 }
 

@@ -1,6 +1,8 @@
 /* feeding.h - a Feed, and what its files tell each other about it. */
 #pragma once
 
+#include <stdatomic.h>
+
 #include "intake/feed.h"
 #include "lookback.h"
 #include "mark.h"
@@ -12,13 +14,19 @@ enum {
         ACTS_MAX = 64,     /* among them: each takes as long as many answers */
 };
 
+typedef struct SchemaLookup SchemaLookup;
+typedef struct SourceHealth SourceHealth;
+typedef struct DuplicateBatch DuplicateBatch;
+
 /* How far one partition has been read, and how far the store knows of it. */
 typedef struct Bookmark {
         OffsetRow at;           /* behind the last record judged; its topic is in bookmark_memory */
         int64_t stored_offset;  /* as of the last batch that was submitted */
         bool is_new_log;        /* it is not the one that was read before */
-        bool is_held;           /* while the next record is tried */
+        bool is_held;           /* while the next record is tried, or its schema is looked up */
         bool is_gone;           /* it is not in the log: where that begins and ends is being asked */
+        const SchemaLookup *awaits;
+        bool has_looked_up; /* the schema of the next record */
 } Bookmark;
 
 typedef enum SuspectState {
@@ -121,6 +129,9 @@ typedef struct GroupCensus {
         int64_t members; /* of the group, likewise */
 } GroupCensus;
 
+/* Ends the reason of a dead letter whose other responses were processed. */
+#define PARTLY_READ " in some of its responses"
+
 /* Rows of the store's meta table. */
 #define CLUSTER_KEY "kafka_cluster"
 #define PASSED_KEY "passed_over"
@@ -135,6 +146,17 @@ struct Feed {
         void *userdata;
         Intake *intake;
         Judge *judge;
+        Arena *decoding; /* of one record */
+        struct {
+                SchemaLookup *lookups;
+                JobThread *thread; /* NULL until the registry is needed */
+                atomic_bool is_cancelled;
+        } schemas;
+        struct {
+                SourceHealth *sources; /* in the configuration's order */
+                DuplicateBatch *collecting, *comparing;
+        } health;
+        unsigned ticks;
 
         bool is_stopping;
         bool is_continued; /* the bookmarks are those of the store */
@@ -178,6 +200,8 @@ struct Feed {
         size_t passed_count;
         Reread *reread; /* under way, until all of it is committed */
         bool reread_waits; /* for a census: how far the others have read */
+        bool reread_needs_schema;
+        SchemaRecheck reread_recheck;
         LookBack *back; /* which reads it */
         Judge *reread_judge; /* its own: these answers say nothing of how well a source fits today's messages */
 };
@@ -190,6 +214,23 @@ void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on fro
 void bookmark_follow(Feed *f, const OffsetRow *row);             /* of another instance's partition */
 /* A row of the store's meta table, with the next batch. What cannot be written now is with the next change. */
 void feed_keep(Feed *f, const char *key, Text value);
+/* schema_lookup.c */
+void schema_await(Feed *f, Bookmark *b, Text schema_url); /* holds the partition; its next record then comes again */
+void schema_lookups_tick(Feed *f);
+bool schema_lookups_stop(Feed *f); /* false: the thread still runs and uses the feed */
+/* source_health.c */
+void source_health_load(Feed *f, Store *store);
+void source_health_renew(Feed *f, const Config *before);
+void source_health_free(Feed *f);
+void source_health_tick(Feed *f);
+void source_health_count(Feed *f, const Source *source, const char *dead_reason); /* NULL: the record was readable */
+void source_health_replayed(Feed *f, const Source *source);
+void source_health_duplicate(Feed *f, Response *r);
+Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena); /* absent: no such problem */
+/* start_time.c: the stored time; configured_at is stored if there is none. */
+int start_time_get(Store *store, Text topic, WallTime configured_at, WallTime *ret) MUST_CHECK;
+void start_times_record(Store *store, const Config *config);
+void start_times_record_later(Feed *f); /* with the next batch */
 /* sharing.c */
 bool can_store(void *userdata);
 bool others_can_read(void *userdata);
@@ -219,7 +260,8 @@ void suspect_try(Feed *f, Bookmark *b, const Record *record);
 void poison_note(Feed *f, const Place *at);
 void deaths_tick(Feed *f);
 /* trial.c */
-void trial_start(Feed *f, const Source *source, const Place *place, Text value, TrialDone done, void *userdata);
+void trial_start(Feed *f, const Source *source, const Place *place, Text value, SchemaHeader header, TrialDone done,
+                 void *userdata);
 void trials_forget(Feed *f);
 /* fit_watch.c */
 void fits_renew(Feed *f, const Config *before); /* NULL: at the start */

@@ -14,6 +14,9 @@ enum {
 /* How long a topic may have no partitions, once a broker has answered, before that is worth a word. */
 static const Span topic_grace = { 500000 };
 
+/* How long connecting, or finding a partition's first offset, may take before it counts as a fault. */
+static const Span start_grace = { 10 * INT64_C(1000000) };
+
 const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX] = {
         [KAFKA_OK] = { "ok", NOTICE_KAFKA_AGAIN, "Kafka" },
         [KAFKA_CONNECTING] = { "connecting", NOTICE_MAX, "Kafka" },
@@ -29,8 +32,11 @@ const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX] = {
         [KAFKA_STUCK] = { "stuck", NOTICE_KAFKA_STUCK, "the Kafka client, or something between it and the broker" },
         [KAFKA_UNREADABLE] = { "unreadable", NOTICE_KAFKA_UNREADABLE, "Kafka" },
         [KAFKA_NO_GROUP] = { "no-group", NOTICE_KAFKA_NO_GROUP, "Kafka's group coordinator, or its permissions" },
+        [KAFKA_NOT_STARTED] = { "not-started", NOTICE_KAFKA_NOT_STARTED, "Kafka, or the network" },
+        [KAFKA_REGISTRY] = { "schema-registry", NOTICE_SCHEMA_REGISTRY, "the registry, or kafka.schema_registry" },
+        [KAFKA_TRANSACTION] = { "open-transaction", NOTICE_KAFKA_TRANSACTION, "a producer" },
 };
-_Static_assert(COUNT_OF(KAFKA_HEALTHS) == KAFKA_NO_GROUP + 1, "nothing is said of a state of Kafka");
+_Static_assert(COUNT_OF(KAFKA_HEALTHS) == KAFKA_TRANSACTION + 1, "nothing is said of a state of Kafka");
 
 /* ---- causes ----------------------------------------------------------------------------------------------------- */
 
@@ -137,11 +143,13 @@ static bool cause_is_news(const Intake *intake, KafkaHealth cause, const char *t
         return broker_is_same(text, intake->cause_text) && (cause != KAFKA_UNREACHABLE || strstr(text, "Connect to "));
 }
 
-static const char *hint_of(KafkaHealth cause, const char *text)
+const char *health_hint(KafkaHealth cause, const char *text)
 {
         if (cause == KAFKA_AUTH && strstr(text, "mechanism SCRAM") && rd_kafka_version() < SCRAM_VERSION)
                 return "; this may also be said of the right password: Kafka 3.8.0 and 4.x refuse SCRAM from this "
                        "machine's librdkafka, which is older than 2.6.1";
+        if (cause == KAFKA_AUTH && (strstr(text, "invalid_token") || strstr(text, "insufficient_scope")))
+                return "; the broker rejects the token of kafka.oauth: check its scope, audience and issuer";
         return cause == words_find(text)->health ? words_find(text)->hint : "";
 }
 
@@ -153,10 +161,12 @@ void health_connection_failed(Intake *intake, rd_kafka_resp_err_t error, const c
                 return;
         }
         KafkaHealth cause = health_of_connection_error(error, text, intake->has_met);
+        if (cause == KAFKA_AUTH && strstr(text, "authentication error"))
+                login_rejected(intake->consumer);
         if (!cause_is_news(intake, cause, text))
                 return;
         char line[HEALTH_TEXT_BYTES];
-        snprintf(line, sizeof line, "%.*s%s", CAUSE_BYTES_MAX, text, hint_of(cause, text));
+        snprintf(line, sizeof line, "%.*s%s", CAUSE_BYTES_MAX, text, health_hint(cause, text));
         intake->cause = cause;
         intake->cause_at = intake_now(intake);
         line_copy(intake->cause_text, sizeof intake->cause_text, line);
@@ -201,28 +211,52 @@ static int trouble_rank(KafkaHealth trouble)
                                                                                : 1;
 }
 
-static void partition_look(const Partition *p, Finding *f)
+/* Problems for which the client reports no error. */
+static KafkaHealth partition_progress(const Intake *intake, const Partition *p, char why[static TROUBLE_BYTES])
 {
-        char text[HEALTH_TEXT_BYTES * 2];
-        if (p->trouble == KAFKA_OK)
+        const MonoTime now = intake_now(intake);
+        const Span allowed = intake->config->kafka.blocked_after;
+        if (p->state <= PARTITION_ASKED && p->unstarted_since.us != 0 &&
+            mono_since(now, p->unstarted_since).us > start_grace.us) {
+                snprintf(why, TROUBLE_BYTES, "no reply to the lookup of its start offset");
+                return KAFKA_NOT_STARTED;
+        }
+        /* While records before the transaction are left to read, the client's view of the log may be old. */
+        if (p->state == PARTITION_READING && p->held_back > 0 && !intake->is_blocked && allowed.us > 0 &&
+            MAX_OF(p->next_offset, p->nothing_to) >= p->end_offset &&
+            mono_since(now, p->held_back_since).us >= allowed.us) {
+                snprintf(why, TROUBLE_BYTES, "%" PRId64 " records wait behind an open transaction at offset %" PRId64,
+                         p->held_back, p->end_offset);
+                return KAFKA_TRANSACTION;
+        }
+        return KAFKA_OK;
+}
+
+static void partition_look(const Intake *intake, const Partition *p, Finding *f)
+{
+        char text[HEALTH_TEXT_BYTES * 2], why[TROUBLE_BYTES];
+        const KafkaHealth health = p->trouble != KAFKA_OK ? p->trouble : partition_progress(intake, p, why);
+        if (health == KAFKA_OK)
                 return;
         snprintf(text, sizeof text, "partition %d of topic \"" TEXT_F "\": %s", p->number, TEXT_ARG(p->topic->name),
-                 p->why);
-        finding_add(f, p->trouble, trouble_rank(p->trouble), text);
+                 p->trouble != KAFKA_OK ? p->why : why);
+        finding_add(f, health, trouble_rank(health), text);
 }
 
 /* Soon after the first broker has answered, it may just not have been asked yet. */
 static bool topic_is_awaited(const Intake *intake, const Topic *topic)
 {
         MonoTime since = mono_before(intake->met_at, topic->listed_at) ? topic->listed_at : intake->met_at;
-        return mono_before(intake_now(intake), mono_add(since, topic_grace));
+        /* The time it took to connect stands in for the round trip. */
+        const Span latency = { MIN_OF(mono_since(intake->met_at, intake->opened_at).us, 3 * SPAN_SECOND.us) };
+        return mono_before(intake_now(intake), mono_add(mono_add(since, topic_grace), latency));
 }
 
 static void topic_look(const Intake *intake, const Topic *topic, Finding *f)
 {
         char text[HEALTH_TEXT_BYTES];
         for (size_t i = 0; i < topic->count; i++)
-                partition_look(&topic->partitions[i], f);
+                partition_look(intake, &topic->partitions[i], f);
         if (topic->known_count > 0 || !intake->has_met)
                 return;
         bool is_awaited = topic_is_awaited(intake, topic);
@@ -240,17 +274,20 @@ static void member_look(const Intake *intake, Finding *f)
         KafkaHealth health = member_health(intake, &why);
         if (health == KAFKA_OK || f->health != KAFKA_OK)
                 return;
-        snprintf(text, sizeof text, "group \"" TEXT_F "\": %s", TEXT_ARG(intake->member.started_with->kafka.group),
-                 why);
+        snprintf(text, sizeof text, "group \"" TEXT_F "\": %s", TEXT_ARG(intake->started_with->kafka.group), why);
         finding_add(f, health, 1, text);
 }
 
 static void connection_look(const Intake *intake, Finding *f)
 {
         bool has_cause = intake->cause != KAFKA_OK;
+        const bool is_late = mono_since(intake_now(intake), intake->opened_at).us > start_grace.us;
         if (!intake->has_met)
-                finding_add(f, has_cause ? intake->cause : KAFKA_CONNECTING, CONNECTION_RANK,
-                            has_cause ? intake->cause_text : "no broker has answered yet");
+                finding_add(f,
+                            has_cause ? intake->cause
+                            : is_late ? KAFKA_UNREACHABLE
+                                      : KAFKA_CONNECTING,
+                            CONNECTION_RANK, has_cause ? intake->cause_text : "no broker has answered yet");
         else if (intake->is_down)
                 finding_add(f, has_cause ? intake->cause : KAFKA_UNREACHABLE, CONNECTION_RANK,
                             has_cause ? intake->cause_text : "no broker is reachable that leads a partition we read");

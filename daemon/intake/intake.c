@@ -1,11 +1,13 @@
 #include <errno.h>
 #include <stdlib.h>
+#include <syslog.h>
 
 #include "base/clock.h"
 #include "reading.h"
 
 enum {
         RECORDS_PER_TURN = 500, /* then other sources of the loop have theirs */
+        BYTES_PER_TURN = 1 << 20,
         REPORTS_PER_TURN = 100,
         TICK_US = 900000,
         TROUBLED_TICK_US = 100000,   /* while anything is wrong */
@@ -55,6 +57,7 @@ static void record_hand_out(Intake *intake, const rd_kafka_message_t *message)
         }
         p->next_offset = message->offset + 1;
         intake->has_handed_out = true;
+        intake->run_bytes += message->len;
         Record record = record_of(message, topic->name, intake->arrives_at);
         record.source = topic->source;
         intake->ops->record(intake->userdata, &record);
@@ -142,7 +145,8 @@ static void fetchers_wake(Intake *intake)
 /* True: there may be more. */
 static bool inbox_drain(Intake *intake, const Inbox *inbox)
 {
-        for (int i = 0; i < RECORDS_PER_TURN; i++) {
+        intake->run_bytes = 0;
+        for (int i = 0; i < RECORDS_PER_TURN && intake->run_bytes < BYTES_PER_TURN; i++) {
                 bool has_room = intake->ops->has_room(intake->userdata, inbox == &intake->acts);
                 rd_kafka_event_t *event = has_room ? rd_kafka_queue_poll(inbox->queue, 0) : NULL;
                 intake->is_blocked |= !has_room;
@@ -167,8 +171,7 @@ static void records_drain(void *userdata)
         /* A queue writes to its descriptor only when it was empty before: nobody else would wake us. */
         if (has_more)
                 intake_again(intake);
-        else
-                records_end(intake);
+        records_end(intake); /* an alert does not wait for the rest of a backlog */
 }
 
 void intake_continue(Intake *intake)
@@ -183,7 +186,11 @@ static void log_look(Intake *intake, rd_kafka_event_t *event)
 {
         const char *facility, *text;
         int level;
-        if (rd_kafka_event_log(event, &facility, &text, &level) < 0 || strcmp(facility, "FAIL") != 0)
+        if (rd_kafka_event_log(event, &facility, &text, &level) < 0)
+                return;
+        if (level < LOG_DEBUG) /* its own debug output can contain credentials */
+                notice_debug("librdkafka %s: %s", facility, text);
+        if (strcmp(facility, "FAIL") != 0)
                 return;
         /* "[thrd:NAME]: " */
         const char *words = strncmp(text, "[thrd:", 6) == 0 ? strstr(text, "]: ") : NULL;
@@ -233,7 +240,7 @@ static bool has_hurry(const Intake *intake)
 
 static void client_renew(Intake *intake);
 
-static int again_ready(sd_event_source *source UNUSED, void *userdata)
+static int again_ready(sd_event_source *source UNUSED, uint64_t due_us UNUSED, void *userdata)
 {
         Intake *intake = userdata;
         reports_drain(intake);
@@ -246,10 +253,21 @@ static int again_ready(sd_event_source *source UNUSED, void *userdata)
         return 0;
 }
 
-static int tick_ready(sd_event_source *source, uint64_t due_us UNUSED, void *userdata)
+static void logins_update(Intake *intake, Text new_password)
+{
+        rd_kafka_t *const clients[] = { intake->consumer, intake->producer, intake->member.client,
+                                        intake->group_offsets.client };
+        for (size_t i = 0; i < COUNT_OF(clients); i++) {
+                login_refresh(clients[i]);
+                login_set_password(clients[i], new_password);
+        }
+}
+
+static int tick_ready(sd_event_source *source, uint64_t due_us, void *userdata)
 {
         Intake *intake = userdata;
-        (void)again_ready(source, intake);
+        (void)again_ready(source, due_us, intake);
+        logins_update(intake, TEXT_NONE);
         producer_renew(intake);
         tick_within(intake, has_hurry(intake) ? HURRY_US : intake->health != KAFKA_OK ? TROUBLED_TICK_US : TICK_US);
         return 0;
@@ -298,6 +316,8 @@ void intake_reconfigure(Intake *intake, const Config *config)
         topics_list(intake, config);
         topics_drop(intake, config);
         Config *old = intake->config;
+        if (!text_equal(old->kafka.password.value, config->kafka.password.value))
+                logins_update(intake, config->kafka.password.value);
         intake->config = config_ref(config);
         config_unref(old);
         tick_within(intake, HURRY_US);
@@ -319,6 +339,7 @@ static int client_open(Intake *intake)
                 return -EINVAL;
         inboxes_close(intake);
         intake->consumer = consumer;
+        intake->opened_at = clock_mono();
         int r = inbox_open(&intake->records, intake->event, rd_kafka_queue_get_consumer(consumer), records_drain,
                            intake);
         int s = inbox_open(&intake->acts, intake->event, rd_kafka_queue_new(consumer), records_drain, intake);
@@ -329,7 +350,9 @@ static int client_open(Intake *intake)
 
 static int timers_join(Intake *intake)
 {
-        int r = sd_event_add_defer(intake->event, &intake->again_source, again_ready, intake);
+        /* A timer that is always due. A deferred source would keep its place at the head of sd-event's queue, and
+         * starve deliveries, pages and timers for as long as there is a backlog. */
+        int r = sd_event_add_time(intake->event, &intake->again_source, CLOCK_MONOTONIC, 0, 1, again_ready, intake);
         if (r >= 0)
                 r = sd_event_source_set_enabled(intake->again_source, SD_EVENT_OFF);
         if (r >= 0)
@@ -347,6 +370,7 @@ int intake_new(sd_event *event, JobThread *worker, const Config *config, const I
                 .event = sd_event_ref(event),
                 .worker = worker,
                 .config = config_ref(config),
+                .started_with = config_ref(config),
                 .ops = ops,
                 .userdata = userdata,
                 .health = KAFKA_CONNECTING,
@@ -368,6 +392,9 @@ Intake *intake_free(Intake *intake)
 {
         if (!intake)
                 return NULL;
+        ClientEnding committing = { 0 };
+        if (intake->group_offsets.client)
+                committing = client_end(intake->group_offsets.client, false);
         member_close(intake);
         producer_close(intake);
         sd_event_source_disable_unref(intake->again_source);
@@ -379,13 +406,16 @@ Intake *intake_free(Intake *intake)
         }
         if (intake->consumer) {
                 inboxes_close(intake);
-                (void)client_destroy(intake->consumer, INTAKE_CLOSE_SECONDS);
+                if (offsets_finish(intake))
+                        (void)client_destroy(intake->consumer, INTAKE_CLOSE_SECONDS);
         }
+        (void)client_await(&committing, 1);
         if (intake->ends)
                 rd_kafka_topic_partition_list_destroy(intake->ends);
         sd_event_unref(intake->event);
         pthread_mutex_destroy(&intake->in_use);
         config_unref(intake->config);
+        config_unref(intake->started_with);
         free(intake);
         return NULL;
 }
@@ -410,7 +440,8 @@ static int client_replace(Intake *intake)
 
 static void client_renew(Intake *intake)
 {
-        if (!intake->wants_renewal || mono_since(intake_now(intake), intake->renewed_at).us < RENEWAL_PAUSE_US ||
+        if (!intake->wants_renewal || atomic_load(&intake->cancels_lookups) ||
+            mono_since(intake_now(intake), intake->renewed_at).us < RENEWAL_PAUSE_US ||
             pthread_mutex_trylock(&intake->in_use) != 0)
                 return;
         intake->wants_renewal = false;

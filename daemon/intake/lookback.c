@@ -20,6 +20,7 @@ struct LookBack {
         void *userdata;
         bool is_ready; /* the loop's alone */
 
+        Config *config;
         rd_kafka_conf_t *conf; /* NULL: the client has it */
         rd_kafka_t *client;
         const char *topic;
@@ -78,12 +79,11 @@ static void range_begin(LookBack *b)
 static void client_start(LookBack *b)
 {
         char why[ERROR_TEXT_BYTES];
-        b->client = rd_kafka_new(RD_KAFKA_CONSUMER, b->conf, why, sizeof(why));
+        b->client = client_create(RD_KAFKA_CONSUMER, steal(b->conf), &b->config->kafka, why);
         if (!b->client) {
                 back_fail(b, -EIO, why);
                 return;
         }
-        b->conf = NULL;
         (void)rd_kafka_poll_set_consumer(b->client);
         range_begin(b);
 }
@@ -155,6 +155,12 @@ bool lookback_next(LookBack *b, Record *ret)
         return true;
 }
 
+void lookback_unread(LookBack *b)
+{
+        must(b->portion_at > 0);
+        b->portion_at--;
+}
+
 static void portion_free(LookBack *b)
 {
         while (b->portion_count > 0)
@@ -178,16 +184,17 @@ int lookback_error(const LookBack *b, Text *ret_words)
         return b->error;
 }
 
-int lookback_new(sd_event *event, const KafkaConfig *kafka, Text topic, const LookRange *ranges, size_t count,
+int lookback_new(sd_event *event, const Config *config, Text topic, const LookRange *ranges, size_t count,
                  WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret)
 {
         char why[ERROR_TEXT_BYTES];
-        rd_kafka_conf_t *conf = client_settings_to_look(kafka, "1000", "4096", why); /* nobody is in a hurry */
+        rd_kafka_conf_t *conf = client_settings_to_look(&config->kafka, "1000", "4096", why); /* nobody is in a hurry */
         if (!conf)
                 return -EINVAL;
         Arena *arena = arena_new(sizeof(LookBack) + 1024);
         LookBack *b = arena_new_of(arena, LookBack);
         *b = (LookBack){ .arena = arena, .ready = ready, .userdata = userdata, .conf = conf, .since = since };
+        b->config = config_ref(config);
         b->topic = arena_text(arena, topic).data;
         b->range = arena_array(arena, LookRange, count);
         b->end = b->range + count;
@@ -212,6 +219,7 @@ LookBack *lookback_free(LookBack *b)
                 (void)client_destroy(b->client, 0);
         if (b->conf)
                 rd_kafka_conf_destroy(b->conf);
+        (void)config_unref(b->config);
         (void)arena_free(b->arena);
         return NULL;
 }

@@ -21,11 +21,12 @@ enum {
 };
 
 /* ready: a portion has come, or the end. Fetches the first one. */
-int lookback_new(sd_event *event, const KafkaConfig *kafka, Text topic, const LookRange *ranges, size_t count,
+int lookback_new(sd_event *event, const Config *config, Text topic, const LookRange *ranges, size_t count,
                  WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret) MUST_CHECK;
 bool lookback_is_ready(const LookBack *back);
 /* Of the portion that is ready; its source is NULL. Valid until the next portion is fetched. False: that was the last. */
 bool lookback_next(LookBack *back, Record *ret);
+void lookback_unread(LookBack *back); /* lookback_next() returns its last record again */
 /* The next portion. False: there is none. */
 bool lookback_fetch(LookBack *back);
 /* 0, or -ETIMEDOUT, -EIO with words for an operator. */

@@ -193,7 +193,8 @@ static void client_open(Intake *intake)
         Membership *m = &intake->member;
         char why[ERROR_TEXT_BYTES];
         m->joins_at = mono_add(intake_now(intake), SPAN_SECOND);
-        m->client = client_new_member(&m->started_with->kafka, &m->session, why);
+        const KafkaConfig kafka = intake_kafka(intake);
+        m->client = client_new_member(&kafka, &m->session, why);
         if (!m->client) {
                 (void)snprintf(m->refusal, sizeof(m->refusal), "%.*s", TROUBLE_BYTES - 1, why);
                 return;
@@ -303,7 +304,7 @@ void member_open(Intake *intake)
 {
         if (intake->config->kafka.lease.us > 0)
                 intake->member = (Membership){ .state = MEMBER_OUT,
-                                               .started_with = config_ref(intake->config),
+
                                                .session = intake->config->kafka.lease,
                                                .waits_since = intake_now(intake) };
 }
@@ -312,5 +313,4 @@ void member_close(Intake *intake)
 {
         intake_leave(intake);
         (void)client_await(&intake->member.ending, INTAKE_CLOSE_SECONDS);
-        (void)config_unref(intake->member.started_with);
 }

@@ -80,6 +80,7 @@ static void partition_forget(Partition *p)
         p->check.offset = -1;
         p->next_offset = -1;
         p->end_offset = -1;
+        p->held_back = 0;
         p->nothing_to = 0;
 }
 
@@ -206,6 +207,11 @@ static void partition_sort_out(Intake *intake, Partition *p)
 {
         MonoTime now = intake_now(intake);
         bool is_known = p->number < p->topic->known_count;
+        if (p->state > PARTITION_ASKED || !is_known || !partition_is_ours(intake, p) || intake->is_blocked ||
+            intake->is_down)
+                p->unstarted_since.us = 0;
+        else if (p->unstarted_since.us == 0)
+                p->unstarted_since = now;
         if (p->state == PARTITION_READING) {
                 partition_check_end(intake, p);
                 acts_forward(intake, p);
@@ -356,6 +362,15 @@ void intake_hold(Intake *intake, Text topic, int32_t partition, int64_t offset)
         partition_leave(intake, p, PARTITION_STOPPED);
         p->next_offset = offset;
         p->nothing_to = 0;
+}
+
+void intake_await_schema(Intake *intake, Text topic, int32_t partition, const char *why)
+{
+        Partition *p = partition_find(intake, topic, partition);
+        if (!p || p->state != PARTITION_STOPPED)
+                return;
+        partition_blame(p, KAFKA_REGISTRY, why);
+        health_update(intake);
 }
 
 int intake_resume(Intake *intake, Text topic_name, int32_t partition, int64_t offset, Anchor anchor)

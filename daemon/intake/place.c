@@ -8,9 +8,6 @@
 #include "base/notice.h"
 #include "feeding.h"
 
-static const Span ENDS_PATIENCE = { 500 * 1000 }; /* nobody waits for it, and the worker has to end in time */
-static const Span PLACE_PATIENCE = { 2000 * 1000 };
-
 /* ---- which cluster ---------------------------------------------------------------------------------------------- */
 
 int places_load(Feed *f, Store *store)
@@ -101,8 +98,7 @@ static int new_log_find(Placement *p, Store *store)
 static void place_choose(void *userdata)
 {
         Placement *p = userdata;
-        p->error = intake_find_ends(p->feed->intake, p->topic, p->partition, p->done ? PLACE_PATIENCE : ENDS_PATIENCE,
-                                    &p->begin, &p->end);
+        p->error = intake_find_ends(p->feed->intake, p->topic, p->partition, KAFKA_REQUEST_TIMEOUT, &p->begin, &p->end);
         p->to = p->where == PLACE_BEGINNING ? p->begin : p->where == PLACE_END ? p->end : p->offset;
         if (p->error == 0 && (p->to < p->begin || p->to > p->end))
                 p->error = -ERANGE;

@@ -3,6 +3,8 @@
 #include "base/clock.h"
 #include "reading.h"
 
+static const char SILENCE[] = "timed out waiting for a broker";
+
 /* The last thing that the client has to say about its brokers. */
 static void cause_find(rd_kafka_t *client, Arena *arena, KafkaFinding *finding)
 {
@@ -13,8 +15,11 @@ static void cause_find(rd_kafka_t *client, Arena *arena, KafkaFinding *finding)
                 bool is_cause = rd_kafka_event_type(event) == RD_KAFKA_EVENT_ERROR &&
                                 rd_kafka_event_error(event) != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN;
                 if (is_cause && words) {
-                        finding->health = health_of_connection_error(rd_kafka_event_error(event), words, false);
-                        finding->words = arena_text(arena, text_from(words));
+                        const KafkaHealth health =
+                                health_of_connection_error(rd_kafka_event_error(event), words, false);
+                        if (health >= finding->health) /* a refused login explains the disconnect after it */
+                                *finding = (KafkaFinding){ health, .words = arena_textf(arena, "%s%s", words,
+                                                                                        health_hint(health, words)) };
                 }
                 rd_kafka_event_destroy(event);
         }
@@ -35,7 +40,7 @@ static void topic_look(const struct rd_kafka_metadata *metadata, Arena *arena, K
 }
 
 /* False: no broker answered, and asking for the next topic would only take as long again. */
-static bool topic_ask(rd_kafka_t *client, Text name, Span patience, Arena *arena, KafkaFinding *ret)
+static bool topic_ask_once(rd_kafka_t *client, Text name, Span patience, Arena *arena, KafkaFinding *ret)
 {
         const struct rd_kafka_metadata *metadata;
         rd_kafka_topic_t *topic = rd_kafka_topic_new(client, arena_text(arena, name).data, NULL);
@@ -47,10 +52,16 @@ static bool topic_ask(rd_kafka_t *client, Text name, Span patience, Arena *arena
                 rd_kafka_metadata_destroy(metadata);
                 return true;
         }
-        *ret = (KafkaFinding){ .health = KAFKA_UNREACHABLE,
-                               .words = arena_text(arena, text_from(rd_kafka_err2str(error))) };
+        *ret = (KafkaFinding){ .health = KAFKA_UNREACHABLE, .words = text_from(SILENCE) };
         cause_find(client, arena, ret);
         return false;
+}
+
+/* Silence without an error may be a slow login over a WAN: that gets a second try. */
+static bool topic_ask(rd_kafka_t *client, Text name, Span patience, Arena *arena, KafkaFinding *ret)
+{
+        return topic_ask_once(client, name, patience, arena, ret) ||
+               (text_is(ret->words, SILENCE) && topic_ask_once(client, name, patience, arena, ret));
 }
 
 void intake_probe(const KafkaConfig *kafka, const Text *topics, size_t count, Span patience, Arena *arena,

@@ -5,7 +5,6 @@
 
 #include "reading.h"
 
-static const Span ask_patience = { 500 * 1000 };
 static const Span step_max = { 20 * INT64_C(1000000) }; /* time that being assigned again has to help */
 
 void partition_moved(Intake *intake, Partition *p)
@@ -68,7 +67,7 @@ static void end_note(Intake *intake, const rd_kafka_topic_partition_t *end)
 static void ends_find(void *userdata)
 {
         Intake *intake = userdata;
-        (void)!offsets_ask(intake, intake->ends, ask_patience);
+        (void)!offsets_ask(intake, intake->ends, KAFKA_REQUEST_TIMEOUT);
 }
 
 static void ends_found(void *userdata)

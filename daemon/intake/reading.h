@@ -3,6 +3,7 @@
 #pragma once
 
 #include <pthread.h>
+#include <stdatomic.h>
 
 #include "client.h"
 #include "topic.h"
@@ -18,7 +19,6 @@ typedef enum MemberState {
 typedef struct Membership {
         MemberState state;
         MonoTime since;
-        Config *started_with; /* no reload takes it into another group */
         rd_kafka_t *client;   /* NULL: it is alone, or out */
         Inbox inbox;
         ClientEnding ending; /* of the client before */
@@ -36,10 +36,17 @@ typedef struct Membership {
         char refusal[TROUBLE_BYTES]; /* the group's; "": none */
 } Membership;
 
+typedef struct GroupOffsets {
+        rd_kafka_t *client; /* NULL in a group, and before the first commit */
+        uint64_t hash;      /* of the offsets last sent */
+        MonoTime sent_at;
+} GroupOffsets;
+
 struct Intake {
         sd_event *event;
         JobThread *worker;
         Config *config;
+        Config *started_with; /* no reload changes the brokers or the group */
         const IntakeOps *ops;
         void *userdata;
 
@@ -50,6 +57,7 @@ struct Intake {
         sd_event_source *again_source, *tick_source;
 
         Membership member;
+        GroupOffsets group_offsets;
         Topic *topics;
         Topic *last_topic;      /* of the last record */
         bool is_blocked;        /* has_room() said no */
@@ -57,17 +65,20 @@ struct Intake {
         pthread_mutex_t in_use; /* the consumer, by the turn thread: it may not be replaced */
         bool wants_renewal;     /* of the consumer */
         MonoTime renewed_at;
+        atomic_bool cancels_lookups;
+        struct OffsetRequest *abandoned; /* still running, and using the consumer */
 
         rd_kafka_topic_partition_list_t *ends; /* of logs that are asked for; NULL: none */
 
         WallTime arrives_at; /* what is being handed out: sampled for each run of records */
+        size_t run_bytes;    /* handed out in this run */
         size_t queue_peak;   /* records that waited, at most since the fetcher was woken */
         MonoTime woken_at;
 
         /* Of the connection */
         bool has_asked_cluster, is_foreign; /* cluster */
         bool has_met;                       /* some broker's metadata has come */
-        MonoTime met_at;
+        MonoTime opened_at, met_at;
         bool is_down;                       /* no broker is up, or not the ones that lead what we read */
         KafkaHealth cause;                  /* of the last failure; KAFKA_OK: none heard of */
         char cause_text[HEALTH_TEXT_BYTES]; /* begins with the broker's name */
@@ -87,7 +98,16 @@ static inline MonoTime intake_now(const Intake *intake)
         return (MonoTime){ (int64_t)us };
 }
 
-/* Comes round again at once, in a turn of the loop of its own. */
+/* The settings for a new client. */
+static inline KafkaConfig intake_kafka(const Intake *intake)
+{
+        KafkaConfig kafka = intake->started_with->kafka;
+        if (intake->config->kafka.password.value.data)
+                kafka.password = intake->config->kafka.password;
+        return kafka;
+}
+
+/* Comes round again as soon as all other events that are ready have been handled. */
 static inline void intake_again(Intake *intake)
 {
         must(sd_event_source_set_enabled(intake->again_source, SD_EVENT_ONESHOT) >= 0);
@@ -134,6 +154,9 @@ void question_add(rd_kafka_topic_partition_list_t *list, Text topic, int32_t par
 /* Blocks. 0, or -EAGAIN if not all have an answer. */
 int offsets_ask(Intake *intake, rd_kafka_topic_partition_list_t *list, Span patience) MUST_CHECK;
 
+/* False: a cancelled request still uses the consumer. */
+bool offsets_finish(Intake *intake);
+
 /* progress.c: watches over partitions that stand still: one is assigned again, then the client is made anew; its health
  * says so meanwhile. */
 void progress_watch(Intake *intake);
@@ -148,6 +171,7 @@ void health_connection_works(Intake *intake);
 void health_connection_failed(Intake *intake, rd_kafka_resp_err_t error, const char *text);
 KafkaHealth health_of_partition_error(rd_kafka_resp_err_t error);
 KafkaHealth health_of_connection_error(rd_kafka_resp_err_t error, const char *text, bool has_worked);
+const char *health_hint(KafkaHealth cause, const char *text); /* to append to librdkafka's text; may be "" */
 /* Looks at everything and tells ops->health if something else is to be said than before. */
 void health_update(Intake *intake);
 

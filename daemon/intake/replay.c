@@ -17,29 +17,59 @@ static bool is_suspect(const Feed *f, const DeadLetterRow *row)
         return text_is(row->reason, DEAD_LETTER_POISON) || suspect_find(f, &row->place);
 }
 
+static DecodedRecord letter_decode(Feed *f, const Source *source, const DeadLetterRow *row)
+{
+        Place place = row->place;
+        place.topic = source->topic;
+        arena_reset(f->decoding);
+        mark_set(f->mark, &place);
+        DecodedRecord d =
+                record_decode(source, row->value, schema_header_of_letter(row->headers, f->decoding), f->decoding);
+        mark_clear(f->mark);
+        return d;
+}
+
+static bool is_all_readable(Feed *f, const Source *source, Place place, DecodedRecord d)
+{
+        for (Text json; decoded_next(&d, &json);)
+                if (judge_sift(f->judge, f->config, source, &place, json).judged == JUDGED_DEAD)
+                        return false;
+        return !d.error;
+}
+
+/* While one response of a split record is unreadable, the others are processed and the dead letter stays. */
 static void letter_judge(Replay *replay, const Source *source, const DeadLetterRow *row)
 {
         Feed *f = replay->feed;
-        Answer answer;
-        const char *reason;
+        DecodedRecord d = letter_decode(f, source, row);
         Place place = row->place;
         place.topic = source->topic;
+        place.item = 0;
         mark_set(f->mark, &place);
-        Judged judged = judge_record(f->judge, f->config, source, &place, row->value, clock_wall(), &answer, &reason);
-        mark_clear(f->mark);
-        if (judged == JUDGED_DEAD) {
-                replay->unreadable++;
-                return;
-        }
-        f->judged[source - f->config->sources][judged]++;
-        replay->replayed++;
-        replay->flagged += judged == JUDGED_FLAGGED;
-        if (answer.memory) {
-                answer.dead_letter = row->row;
+        const bool is_readable = is_all_readable(f, source, place, d);
+        judge_skip_scores(f->judge, !is_readable || text_ends(row->reason, TEXT(PARTLY_READ))); /* none counts twice */
+        bool has_answer = false;
+        for (Text json; decoded_next(&d, &json); place.item++) {
+                Answer answer;
+                const char *reason;
+                Judged judged = judge_record(f->judge, f->config, source, &place, json, clock_wall(), &answer, &reason);
+                f->judged[source - f->config->sources][judged] += is_readable;
+                replay->flagged += is_readable && judged == JUDGED_FLAGGED;
+                if (!answer.memory)
+                        continue;
+                answer.dead_letter = is_readable ? row->row : 0;
+                answer.is_again = !is_readable;
                 committer_add(f->committer, INPUT_ANSWER)->answer = answer;
-                return;
+                has_answer = true;
         }
-        letter_decide(f, row->row, DEAD_LETTER_REPLAYED);
+        judge_skip_scores(f->judge, false);
+        mark_clear(f->mark);
+        replay->unreadable += !is_readable;
+        replay->replayed += is_readable;
+        if (is_readable)
+                source_health_replayed(f, source);
+        if (is_readable && !has_answer)
+                letter_decide(f, row->row, DEAD_LETTER_REPLAYED);
 }
 
 static void replay_run(void *userdata, Turn *turn, WallTime now UNUSED)
@@ -81,6 +111,28 @@ static void letter_tried(void *userdata, const Place *place UNUSED, bool kills)
         letters_take(replay);
 }
 
+static void schema_found(void *userdata, const char *error)
+{
+        Replay *replay = userdata;
+        replay->recheck.is_unavailable = error != NULL;
+        if (error)
+                notice_log(NOTICE_SCHEMA_REGISTRY, ABOUT_NOTHING, "during a replay: %s", error);
+        letters_take(replay);
+}
+
+/* Absent: no lookup is needed. */
+static Text schema_needed(Replay *replay, const Source *source, const DeadLetterRow *row)
+{
+        Feed *f = replay->feed;
+        if (!source || !source->format || replay->recheck.is_unavailable)
+                return TEXT_NONE;
+        if (is_suspect(f, row))
+                return record_missing_schema(source, row->value, schema_header_of_letter(row->headers, f->decoding),
+                                             f->decoding);
+        const DecodedRecord d = letter_decode(f, source, row);
+        return recheck_is_due(&replay->recheck, &d) ? d.schema_url : TEXT_NONE;
+}
+
 static void replay_done(void *userdata);
 
 /* What has to be tried goes on with letter_tried(). */
@@ -93,9 +145,15 @@ static void letters_take(Replay *replay)
                 replay->after = row->row;
                 if (!is_wanted(replay, row))
                         continue;
+                const Text schema_url = schema_needed(replay, source, row);
+                if (schema_url.data) {
+                        feed_schema_lookup(f, schema_url, schema_found, replay);
+                        return;
+                }
                 replay->found++;
                 if (source && is_suspect(f, row)) {
-                        trial_start(f, source, &row->place, row->value, letter_tried, replay);
+                        trial_start(f, source, &row->place, row->value,
+                                    schema_header_of_letter(row->headers, f->decoding), letter_tried, replay);
                         return;
                 }
                 letter_take(replay, row, false);
@@ -116,6 +174,7 @@ static void replay_done(void *userdata)
 void feed_replay(Feed *f, Replay *replay)
 {
         replay->feed = f;
+        replay->recheck = (SchemaRecheck){ clock_wall() };
         replay->list.arena = arena_new(4096);
         replay->after = replay->number > 0 ? replay->number - 1 : 0;
         committer_call(f->committer, (Call){ .run = replay_run, .done = replay_done, .userdata = replay });

@@ -34,6 +34,37 @@ static void record_judge(Feed *f, const Record *record)
         committer_add(f->committer, INPUT_ANSWER)->answer = answer;
 }
 
+static void schema_found(void *userdata, const char *error)
+{
+        Feed *f = userdata;
+        f->reread_needs_schema = false;
+        f->reread_recheck.is_unavailable = error != NULL;
+        if (error)
+                f->reread->words = arena_text(f->reread->arena, text_from(error));
+        reread_continue(f);
+}
+
+static void responses_take(Feed *f, Record *record)
+{
+        Reread *reread = f->reread;
+        arena_reset(f->decoding);
+        DecodedRecord d = record_decode(record->source, record->value, record_schema_header(record), f->decoding);
+        if (recheck_is_due(&f->reread_recheck, &d)) {
+                f->reread_needs_schema = true;
+                lookback_unread(f->back);
+                feed_schema_lookup(f, d.schema_url, schema_found, f);
+                return;
+        }
+        reread->judged[JUDGED_DEAD] += d.error != NULL;
+        if (d.error && reread->look)
+                reread->look(reread, record, d.error);
+        for (; decoded_next(&d, &record->value); record->place.item++)
+                if (reread->look)
+                        reread->look(reread, record, NULL);
+                else
+                        record_judge(f, record);
+}
+
 /* False: no more of them are wanted. */
 static bool record_take(Feed *f, Record *record)
 {
@@ -44,17 +75,14 @@ static bool record_take(Feed *f, Record *record)
                 return false; /* a reload has taken it away */
         record->place.topic = record->source->topic;
         record->place.log = b->at.log;
-        reread->read++;
         const Suspect *suspect = suspect_find(f, &record->place);
-        if (suspect && suspect->state != SUSPECT_INNOCENT) { /* it may kill the process */
-                reread->judged[JUDGED_DEAD]++;
-                return true;
-        }
-        if (reread->look)
-                return reread->look(reread, record);
         mark_set(f->mark, &record->place);
-        record_judge(f, record);
+        if (suspect && suspect->state != SUSPECT_INNOCENT) /* it may kill the process */
+                reread->judged[JUDGED_DEAD]++;
+        else
+                responses_take(f, record);
         mark_clear(f->mark);
+        reread->read += !f->reread_needs_schema;
         return true;
 }
 
@@ -79,12 +107,15 @@ void reread_continue(Feed *f)
         if (!lookback_is_ready(f->back) || !has_room(f))
                 return;
         bool goes_on = true;
-        while (goes_on && lookback_next(f->back, &record))
+        while (goes_on && !f->reread_needs_schema && lookback_next(f->back, &record))
                 goes_on = record_take(f, &record);
-        if (goes_on && lookback_fetch(f->back))
+        if (f->reread_needs_schema || (goes_on && lookback_fetch(f->back)))
                 return;
         f->reread->error = lookback_error(f->back, &words);
-        f->reread->words = arena_text(f->reread->arena, words);
+        if (f->reread_recheck.is_unavailable)
+                f->reread->error = -EIO;
+        else
+                f->reread->words = arena_text(f->reread->arena, words);
         reread_forget(f);
         /* Behind the last answers: the end comes when all are committed. */
         committer_call(f->committer, (Call){ .done = committed_done, .userdata = f });
@@ -120,10 +151,10 @@ static const char *look_start(Feed *f, Reread *reread)
         size_t count = ranges_find(f, source, reread, &ranges);
         if (count == 0)
                 return "nothing of it has been read yet";
-        if (lookback_new(f->event, &f->config->kafka, source->topic, ranges, count, reread->since, on_ready, f,
-                         &f->back) < 0)
+        if (lookback_new(f->event, f->config, source->topic, ranges, count, reread->since, on_ready, f, &f->back) < 0)
                 return "the Kafka client refuses its settings";
         f->reread = reread;
+        f->reread_recheck = (SchemaRecheck){ clock_wall() };
         f->reread_judge = judge_new();
         judge_follow(f->reread_judge, f->growing);
         reread->became = (AgainCounts){ 0 };
@@ -163,6 +194,8 @@ void reread_forget(Feed *f)
 
 void feed_note_again(Feed *f, const Answer *answer)
 {
+        if (answer->is_repeated)
+                source_health_duplicate(f, answer->response);
         if (!f->reread || !answer->is_again)
                 return;
         AgainCounts *became = &f->reread->became;

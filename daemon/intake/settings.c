@@ -113,6 +113,9 @@ static bool property_put(rd_kafka_conf_t *conf, Arena *arena, Text property, cha
 
 static bool properties_put(rd_kafka_conf_t *conf, const KafkaConfig *kafka, Arena *arena, char *reterr)
 {
+        if (kafka->oauth && !(setting_put(conf, "security.protocol", "SASL_SSL", reterr) &&
+                              setting_put(conf, "sasl.mechanism", "OAUTHBEARER", reterr)))
+                return false;
         for (size_t i = 0; i < kafka->property_count; i++)
                 if (!property_put(conf, arena, kafka->properties[i], reterr))
                         return false;
@@ -204,17 +207,9 @@ rd_kafka_conf_t *client_settings_to_look(const KafkaConfig *kafka, const char *r
         return conf;
 }
 
-static rd_kafka_t *client_of(rd_kafka_type_t type, rd_kafka_conf_t *conf, char *reterr)
-{
-        rd_kafka_t *client = conf ? rd_kafka_new(type, conf, reterr, ERROR_TEXT_BYTES) : NULL;
-        if (conf && !client)
-                rd_kafka_conf_destroy(conf);
-        return client;
-}
-
 rd_kafka_t *client_new(rd_kafka_type_t type, const KafkaConfig *kafka, char reterr[static ERROR_TEXT_BYTES])
 {
-        return client_of(type, client_settings(type, kafka, reterr), reterr);
+        return client_create(type, client_settings(type, kafka, reterr), kafka, reterr);
 }
 
 rd_kafka_t *client_new_member(const KafkaConfig *kafka, Span *ret_session, char reterr[static ERROR_TEXT_BYTES])
@@ -233,7 +228,7 @@ rd_kafka_t *client_new_member(const KafkaConfig *kafka, Span *ret_session, char 
         rd_kafka_conf_set_events(conf, RD_KAFKA_EVENT_REBALANCE | RD_KAFKA_EVENT_ERROR);
         rd_kafka_conf_set_log_cb(conf, NULL);
         Span session = { setting_number(conf, "session.timeout.ms") * 1000 };
-        rd_kafka_t *client = client_of(RD_KAFKA_CONSUMER, conf, reterr);
+        rd_kafka_t *client = client_create(RD_KAFKA_CONSUMER, conf, kafka, reterr);
         if (!client)
                 return NULL;
         (void)rd_kafka_poll_set_consumer(client);

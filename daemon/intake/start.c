@@ -1,6 +1,8 @@
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 
+#include "base/clock.h"
 #include "reading.h"
 
 /* What to ask for: a time in milliseconds, or RD_KAFKA_OFFSET_END or _BEGINNING. */
@@ -11,17 +13,89 @@ void question_add(rd_kafka_topic_partition_list_t *list, Text topic, int32_t par
         rd_kafka_topic_partition_list_add(list, name, partition)->offset = what;
 }
 
+/* librdkafka's call cannot be interrupted, so it runs on a thread that a shutdown can leave behind. */
+typedef struct OffsetRequest {
+        pthread_t thread;
+        rd_kafka_t *client;
+        rd_kafka_topic_partition_list_t *list;
+        int timeout_ms;
+        rd_kafka_resp_err_t error;
+} OffsetRequest;
+
+static void *request_run(void *userdata)
+{
+        OffsetRequest *request = userdata;
+        request->error = rd_kafka_offsets_for_times(request->client, request->list, request->timeout_ms);
+        return NULL;
+}
+
+/* Waits for 0.1 s at most. */
+static bool request_join(const OffsetRequest *request)
+{
+        const int64_t us = clock_mono().us + SPAN_SECOND.us / 10;
+        const struct timespec until = { us / SPAN_SECOND.us, us % SPAN_SECOND.us * 1000 };
+        return pthread_clockjoin_np(request->thread, NULL, CLOCK_MONOTONIC, &until) == 0;
+}
+
+static void request_free(OffsetRequest *request)
+{
+        rd_kafka_topic_partition_list_destroy(request->list);
+        free(request);
+}
+
+static rd_kafka_resp_err_t request_send(Intake *intake, rd_kafka_topic_partition_list_t *list, Span timeout)
+{
+        OffsetRequest *request = malloc(sizeof(*request));
+        must(request != NULL);
+        *request = (OffsetRequest){ .client = intake->consumer,
+                                    .list = rd_kafka_topic_partition_list_copy(list),
+                                    .timeout_ms = (int)MAX_OF(timeout.us / 1000, 1),
+                                    .error = RD_KAFKA_RESP_ERR__FAIL };
+        const bool is_running = !atomic_load(&intake->cancels_lookups) &&
+                                pthread_create(&request->thread, NULL, request_run, request) == 0;
+        while (is_running && !request_join(request))
+                if (atomic_load(&intake->cancels_lookups)) {
+                        intake->abandoned = request;
+                        return RD_KAFKA_RESP_ERR__INTR;
+                }
+        for (int i = 0; i < list->cnt; i++) {
+                list->elems[i].offset = request->list->elems[i].offset;
+                list->elems[i].err = request->list->elems[i].err;
+        }
+        const rd_kafka_resp_err_t error = request->error;
+        request_free(request);
+        return error;
+}
+
 /* All at once. The time-limited call of librdkafka; its call for both ends of a log waits longer than it was told in
  * 2.0.2. */
 int offsets_ask(Intake *intake, rd_kafka_topic_partition_list_t *list, Span patience)
 {
         pthread_mutex_lock(&intake->in_use);
-        rd_kafka_resp_err_t error =
-                rd_kafka_offsets_for_times(intake->consumer, list, (int)MAX_OF(patience.us / 1000, 1));
+        rd_kafka_resp_err_t error = request_send(intake, list, patience);
         pthread_mutex_unlock(&intake->in_use);
         for (int i = 0; i < list->cnt; i++)
                 error = list->elems[i].err ? list->elems[i].err : error;
+        if (error)
+                notice_debug("Kafka offset lookup failed: %s", rd_kafka_err2str(error));
         return error == RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION ? -ENOENT : error ? -EAGAIN : 0;
+}
+
+void intake_cancel_lookups(Intake *intake)
+{
+        if (intake)
+                atomic_store(&intake->cancels_lookups, true);
+}
+
+bool offsets_finish(Intake *intake)
+{
+        if (intake->abandoned && !request_join(intake->abandoned)) {
+                pthread_detach(intake->abandoned->thread);
+                return false;
+        }
+        if (intake->abandoned)
+                request_free(steal(intake->abandoned));
+        return true;
 }
 
 static int64_t start_wanted(const Source *source, bool is_new_topic)
@@ -31,47 +105,39 @@ static int64_t start_wanted(const Source *source, bool is_new_topic)
         return source->start == START_LATEST ? RD_KAFKA_OFFSET_END : MAX_OF(source->start_time.us / 1000, 0);
 }
 
-/* In partitions where no record is as late as the time that was asked for, what comes next will be. */
-static int ends_fill(Intake *intake, rd_kafka_topic_partition_list_t *list, Span patience)
+/* Offsets of partitions that have no such record stay as they are. */
+static int offsets_find(Intake *intake, Text topic, int32_t first, int32_t count, int64_t what, Span timeout,
+                        int64_t *offsets)
 {
-        rd_kafka_topic_partition_list_t *late = rd_kafka_topic_partition_list_new(list->cnt);
-        for (int i = 0; i < list->cnt; i++)
-                if (list->elems[i].offset < 0)
-                        question_add(late, text_from(list->elems[i].topic), list->elems[i].partition,
-                                     RD_KAFKA_OFFSET_END);
-        int r = late->cnt > 0 ? offsets_ask(intake, late, patience) : 0;
-        for (int i = 0, j = 0; r == 0 && i < list->cnt; i++)
-                if (list->elems[i].offset < 0)
-                        list->elems[i].offset = late->elems[j++].offset;
-        rd_kafka_topic_partition_list_destroy(late);
+        rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(count);
+        for (int32_t i = 0; i < count; i++)
+                question_add(list, topic, first + i, what);
+        int r = offsets_ask(intake, list, timeout);
+        for (int32_t i = 0; r == 0 && i < count; i++)
+                if (list->elems[i].offset >= 0)
+                        offsets[i] = list->elems[i].offset;
+                else if (what < 0)
+                        r = -EAGAIN;
+        rd_kafka_topic_partition_list_destroy(list);
         return r;
 }
 
 int intake_find_starts(Intake *intake, const Source *source, int32_t first, int32_t count, bool is_new_topic,
                        Span patience, int64_t *ret_offsets)
 {
-        /* Two questions at most, each with half of the time. */
-        Span half = { patience.us / 2 };
-        rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(count);
-        for (int32_t i = 0; i < count; i++)
-                question_add(list, source->topic, first + i, start_wanted(source, is_new_topic));
-        int r = offsets_ask(intake, list, half);
-        if (r == 0)
-                r = ends_fill(intake, list, half);
-        for (int i = 0; r == 0 && i < list->cnt; i++)
-                if (list->elems[i].offset < 0)
-                        r = -EAGAIN;
-        for (int i = 0; r == 0 && i < list->cnt; i++)
-                ret_offsets[i] = list->elems[i].offset;
-        rd_kafka_topic_partition_list_destroy(list);
-        return r;
+        const int64_t wanted = start_wanted(source, is_new_topic);
+        /* A partition without a record that late starts at its end. The ends are asked for first: a record written
+         * between the two requests would otherwise be skipped. */
+        int r = wanted >= 0
+                        ? offsets_find(intake, source->topic, first, count, RD_KAFKA_OFFSET_END, patience, ret_offsets)
+                        : 0;
+        return r < 0 ? r : offsets_find(intake, source->topic, first, count, wanted, patience, ret_offsets);
 }
 
 int intake_find_ends(Intake *intake, Text topic, int32_t partition, Span patience, int64_t *ret_begin, int64_t *ret_end)
 {
         Source whole = { .topic = topic, .start = START_EARLIEST };
         int64_t begin = -1, end = -1;
-        /* One question each, which takes half of the time. */
         int r = intake_find_starts(intake, &whole, partition, 1, true, patience, &begin);
         whole.start = START_LATEST;
         if (r == 0)

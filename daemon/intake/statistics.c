@@ -33,6 +33,9 @@ static void partition_update(Intake *intake, Topic *topic, const JsonValue *stat
                 return;
         Partition *p = &topic->partitions[number];
         p->leader = integer_of(statistics, "leader", -1);
+        if (end != p->end_offset || p->held_back == 0)
+                p->held_back_since = intake_now(intake);
+        p->held_back = end >= 0 ? MAX_OF(integer_of(statistics, "hi_offset", -1) - end, INT64_C(0)) : 0;
         if (end >= 0)
                 p->end_offset = end;
         if (end >= 0 && p->check.offset < 0 && integer_of(statistics, "fetchq_cnt", -1) == 0 &&

@@ -18,7 +18,7 @@ typedef enum PartitionState {
 } PartitionState;
 
 enum {
-        TROUBLE_BYTES = 192,
+        TROUBLE_BYTES = 384,
         HEALTH_TEXT_BYTES = 512,
         CAUSE_BYTES_MAX = 320, /* of librdkafka's words */
 };
@@ -46,6 +46,9 @@ typedef struct Partition {
         int64_t moved_to;        /* next_offset then */
         MonoTime asked_at;       /* for its log's end, because nothing came */
         int stalls;              /* how often it was found to stand still though its log goes on, in a row */
+        MonoTime unstarted_since; /* it has been ours without an offset to read from; 0: not so */
+        int64_t held_back;        /* records behind an open transaction that began at end_offset ... */
+        MonoTime held_back_since; /* ... and when that was first seen */
         char why[TROUBLE_BYTES]; /* trouble, for people; without the names of topic and partition */
 } Partition;
 

@@ -37,6 +37,7 @@ struct Trial {
         const Source *source;
         Place place;
         Text value;
+        SchemaHeader header;
         sd_event_source *timer;
         pid_t child; /* 0: none */
         int deaths, kills, refusals;
@@ -67,11 +68,22 @@ static size_t bytes_mapped(void)
         return pages * (size_t)sysconf(_SC_PAGESIZE);
 }
 
+static void responses_judge(const Trial *t)
+{
+        judge_watch(t->feed->judge, NULL, 0); /* its fits may be those of a newer configuration */
+        DecodedRecord d = record_decode(t->source, t->value, t->header, t->arena);
+        for (Text json; decoded_next(&d, &json);) {
+                Answer answer;
+                const char *reason;
+                (void)judge_record(t->feed->judge, t->config, t->source, &t->place, json, clock_wall(), &answer,
+                                   &reason);
+                (void)arena_free(answer.memory);
+        }
+}
+
 static _Noreturn void child_run(const Trial *t)
 {
         Act act;
-        Answer answer;
-        const char *reason;
         (void)close_range(STDERR_FILENO + 1, ~0U, 0); /* neither the store nor a connection is its own */
         size_t mapped = bytes_mapped();
         limit_set(RLIMIT_CPU, CHILD_SECONDS_MAX);
@@ -81,8 +93,7 @@ static _Noreturn void child_run(const Trial *t)
                 (void)t->feed->ops->act(t->feed->userdata, &(DeadLetterRow){ .place = t->place, .value = t->value },
                                         t->arena, &act);
         else
-                (void)judge_record(t->feed->judge, t->config, t->source, &t->place, t->value, clock_wall(), &answer,
-                                   &reason);
+                responses_judge(t);
         _exit(0);
 }
 
@@ -173,7 +184,8 @@ static int on_timer(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *
         return 0;
 }
 
-void trial_start(Feed *f, const Source *source, const Place *place, Text value, TrialDone done, void *userdata)
+void trial_start(Feed *f, const Source *source, const Place *place, Text value, SchemaHeader header, TrialDone done,
+                 void *userdata)
 {
         Arena *arena = arena_new(1024);
         Trial *t = arena_new_of(arena, Trial);
@@ -185,6 +197,7 @@ void trial_start(Feed *f, const Source *source, const Place *place, Text value, 
                 .source = source,
                 .place = *place,
                 .value = arena_text(arena, value),
+                .header = { arena_text(arena, header.confluent), arena_text(arena, header.apicurio) },
                 .done = done,
                 .userdata = userdata,
         };

@@ -1,4 +1,4 @@
-/* judge.h - from a record's bytes to a verdict: decode, fields, rules. No store, no clock but the one handed in.
+/* judge.h - classifies one response in JSON (see format/decode.h): fields, then rules. No store, no clock of its own.
  * Owns:    a JSON reader and a scratch arena that are used again for each record.
  * Called:  from one thread (the loop). */
 #pragma once
@@ -75,3 +75,4 @@ bool judge_is_about(Judge *judge, const Config *config, const Source *source, co
  * called; NULL: it cannot be read. */
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                    WallTime now, JsonWriter *w);
+void judge_explain_undecodable(const Source *source, const char *reason, JsonWriter *w); /* in the same form */

@@ -48,7 +48,7 @@ void feed_letters_budget(Feed *feed, int64_t bytes, int64_t dropped);
 void feed_events_write(Feed *feed, int64_t waiting);
 /* What a turn has to say of a drill. */
 void feed_drill(Feed *feed, const TurnFigures *figures);
-/* What became of answers that were read again. */
+/* What became of a flagged answer, once it is committed. */
 void feed_note_again(Feed *feed, const Answer *answer);
 /* What became of an act that was read from a record. */
 void feed_note_act(const Act *act);
@@ -108,6 +108,24 @@ struct Placement {
         OffsetRow row;   /* as it was stored; topic absent: it was not */
 };
 
+/* Puts a registry schema into the schema cache, or the fact that there is none. done runs later, on the loop; error is NULL
+ * unless the registry is unavailable. */
+typedef void (*SchemaLookupDone)(void *userdata, const char *error);
+void feed_schema_lookup(Feed *feed, Text schema_url, SchemaLookupDone done, void *userdata);
+
+/* A command that decodes records asks the registry again about schemas that failed before the command began. */
+typedef struct SchemaRecheck {
+        WallTime since;
+        bool is_done; /* for the current record; guarantees progress if the clock steps */
+        bool is_unavailable;
+} SchemaRecheck;
+
+static inline bool recheck_is_due(SchemaRecheck *recheck, const DecodedRecord *d)
+{
+        recheck->is_done = !recheck->is_unavailable && decoded_needs_lookup(d, recheck->is_done ? SCHEMA_EVER : recheck->since);
+        return recheck->is_done;
+}
+
 typedef struct LetterList {
         Arena *arena; /* of the rows */
         DeadLetterRow *rows;
@@ -134,6 +152,7 @@ struct Replay {
         LetterList list;
         int at;        /* in the list: the one that is being judged */
         int64_t after; /* letters up to this number are done */
+        SchemaRecheck recheck;
 };
 
 /* What became of answers that were read again. */
@@ -151,7 +170,8 @@ struct Reread {
         int32_t partition;                                  /* -1: all */
         int64_t from, to;                                   /* offsets; -1: not given */
         WallTime since;                                     /* where `from` is not given; unset: the beginning */
-        bool (*look)(Reread *reread, const Record *record); /* instead of judging; false: enough; NULL: judged */
+        /* Instead of judging: gets each response as JSON, or the record as it is and why it cannot be decoded. */
+        void (*look)(Reread *reread, const Record *record, const char *error);
         void (*done)(Reread *reread);
         void *userdata;
 

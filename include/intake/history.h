@@ -9,3 +9,6 @@
 /* take: each partition's in their order. A record has no source, and is good for the time of that call. */
 int history_read(const KafkaConfig *kafka, Text topic, WallTime since, void (*take)(void *userdata, const Record *record),
                  void *userdata, Arena *arena, Text *reterr_words) MUST_CHECK;
+/* The same for the last records of each partition. */
+int history_sample(const KafkaConfig *kafka, Text topic, int per_partition, void (*take)(void *userdata, const Record *record),
+                   void *userdata, Arena *arena, Text *reterr_words) MUST_CHECK;

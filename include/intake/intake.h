@@ -13,6 +13,7 @@
 
 #include "base/notice.h"
 #include "config/config.h"
+#include "format/decode.h"
 #include "store/store.h"
 #include "turn/job_thread.h"
 
@@ -33,6 +34,7 @@ uint64_t record_hash(const Record *record);
 
 /* The last header of that name; absent if there is none. */
 Text record_header(const Record *record, const char *name);
+SchemaHeader record_schema_header(const Record *record);
 /* JSON array of [name, base64 value or null], in order, for a dead letter; "[]" without headers. A name that is not
  * UTF-8 loses the bytes that are not. */
 Text record_headers_write(const Record *record, Arena *arena);
@@ -54,6 +56,9 @@ typedef enum KafkaHealth {
         KAFKA_STUCK,      /* a partition stands still, nobody knows why: it is assigned again, the client made anew */
         KAFKA_UNREADABLE, /* a partition stands still: a checksum is wrong, or a record too large; it is tried again */
         KAFKA_NO_GROUP,   /* the consumer group refuses this instance, or does not answer */
+        KAFKA_NOT_STARTED, /* a partition has had no offset to read from for too long */
+        KAFKA_REGISTRY,    /* a partition waits for a schema */
+        KAFKA_TRANSACTION, /* records wait behind an open transaction */
         KAFKA_HEALTH_MAX,
 } KafkaHealth;
 
@@ -67,7 +72,7 @@ extern const KafkaHealthRow KAFKA_HEALTHS[KAFKA_HEALTH_MAX];
 typedef struct IntakeOps {
         /* The next record, in the order of its partition. Must not keep any of it. */
         void (*record)(void *userdata, Record *record);
-        /* Nothing more is queued for now, or there is no room for it: time to commit what was gathered. Only after at
+        /* A run of records has ended: time to commit what was gathered. Only after at
          * least one record. */
         void (*drained)(void *userdata);
         /* May more records come now, or (is_act) more of config->acts? Asked before each, also when none may be there;
@@ -139,6 +144,8 @@ void intake_ask_again(Intake *intake, Text topic);
 void intake_stand(Intake *intake, Text topic, int32_t partition, const char *why);
 /* Nothing more of this partition until it is assigned again; it stands before this offset. */
 void intake_hold(Intake *intake, Text topic, int32_t partition, int64_t offset);
+/* Reports why a held partition cannot get its schema, until it is assigned again. */
+void intake_await_schema(Intake *intake, Text topic, int32_t partition, const char *why);
 /* ops->cluster is asked once more, which has refused the cluster. */
 void intake_meet_again(Intake *intake);
 /* The first offset in the log and the one behind the last that may be read. Like intake_find_starts(), and -ENOENT: the
@@ -147,11 +154,16 @@ int intake_find_ends(Intake *intake, Text topic, int32_t partition, Span patienc
                      int64_t *ret_end) MUST_CHECK;
 
 /* Where partitions never seen start by their source's rule: the end, the beginning or the first record since a time;
- * `count` of them from `first` on, in one request to each broker. Blocks at most `patience`; -EAGAIN: no answer for
+ * `count` of them from `first` on, in one request to each broker. Each request blocks at most `patience`; -EAGAIN: no answer for
  * all, ask again later. Thread-safe. For later partitions of a topic that is known already the beginning is right,
  * whatever the rule: pass is_new_topic false. */
 int intake_find_starts(Intake *intake, const Source *source, int32_t first, int32_t count, bool is_new_topic,
                        Span patience, int64_t *ret_offsets) MUST_CHECK;
+
+/* For one request: enough to connect, log in and ask over a WAN. */
+#define KAFKA_REQUEST_TIMEOUT ((Span){ 6 * INT64_C(1000000) })
+/* At shutdown: running and future offset lookups return -EAGAIN at once. */
+void intake_cancel_lookups(Intake *intake);
 
 void intake_continue(Intake *intake);
 
@@ -173,7 +185,7 @@ typedef struct PartitionShare {
 PartitionShare intake_share(const Intake *intake);
 bool intake_reads(const Intake *intake, Text topic, int32_t partition); /* it is this instance's */
 
-/* New sources and topics. Brokers, group, properties and password wait for a restart of the daemon. */
+/* New sources, topics and password. Brokers, group and properties wait for a restart of the daemon. */
 void intake_reconfigure(Intake *intake, const Config *config);
 
 /* Writes original key, value, headers and time with both Connect's and Spring's headers to the dead-letter topic; the
@@ -196,4 +208,6 @@ typedef struct PartitionView {
 } PartitionView;
 /* Of this instance's: the one behind it, or the first if it is { 0 }. False: there are no more. */
 bool intake_partition_next(const Intake *intake, PartitionView *view);
+/* Commits each next_offset to the consumer group, for display only. Call every few seconds; failures are ignored. */
+void intake_commit(Intake *intake, const PartitionView *offsets, size_t count);
 KafkaHealth intake_health(const Intake *intake, Text *ret_text);

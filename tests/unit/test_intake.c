@@ -463,6 +463,31 @@ static void more_than_one_turn_can_take_is_read_without_another_wake_up(void **s
         assert_true(b->drained < 100);
 }
 
+static int on_other_event(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
+{
+        *(bool *)userdata = true;
+        return 0;
+}
+
+static void a_backlog_yields_to_other_events_and_is_committed_in_parts(void **state)
+{
+        Bench *b = *state;
+        bool has_run = false;
+        topic_make(b, "answers", 1);
+        produce_numbers(b, "answers", 0, 0, 3000);
+        b->room = 1;
+        intake_start(b, "answers");
+        until(b, b->seen_count == 1);
+        settle(b);
+        b->room = SEEN_MAX;
+        intake_continue(b->intake);
+        until(b, b->seen_count > 1);
+        assert_int_equal(b->seen_at_drained, b->seen_count);
+        assert_true(sd_event_add_time(b->event, NULL, CLOCK_MONOTONIC, 0, 1, on_other_event, &has_run) >= 0);
+        until(b, has_run);
+        assert_true(b->seen_count < 3000);
+}
+
 static void without_room_nothing_comes_and_nothing_is_lost(void **state)
 {
         Bench *b = *state;
@@ -1076,6 +1101,7 @@ int main(int argc, char **argv)
                 with_bench(the_starts_of_a_hundred_partitions_are_found_in_one_request),
                 with_bench(a_partition_says_how_far_it_is_read_and_how_far_it_reaches),
                 with_bench(more_than_one_turn_can_take_is_read_without_another_wake_up),
+                with_bench(a_backlog_yields_to_other_events_and_is_committed_in_parts),
                 with_bench(without_room_nothing_comes_and_nothing_is_lost),
                 with_bench(answers_do_not_wait_behind_a_flood_of_acts),
                 with_bench(null_and_empty_are_told_apart),

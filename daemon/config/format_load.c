@@ -1,0 +1,130 @@
+/* format_load.c - how a source's records are encoded and split, and defaults for fields that they omit. */
+#include "config/kafka_access.h"
+#include "config/loader.h"
+#include "format/decode.h"
+
+enum {
+        SCHEMA_FILE_BYTES_MAX = 4 << 20
+};
+
+static const RecordSchema *schema_read(Loader *l, const Setting *group)
+{
+        const Setting *where = setting_get(group, "schema_file");
+        size_t count;
+        const Text *names = setting_texts(l->arena, group, "schema_file", &count);
+        if (count == 0)
+                return NULL;
+        Text *files = arena_array(l->arena, Text, count);
+        for (size_t i = 0; i < count; i++) {
+                const int r = loader_read(l, l->arena, names[i], SCHEMA_FILE_BYTES_MAX, &files[i]);
+                if (r < 0) {
+                        setting_error(l, where, "could not read schema_file %s: %s", quoted(l, names[i]), strerror(-r));
+                        return NULL;
+                }
+        }
+        const char *error;
+        const RecordSchema *schema = schema_from_files(files, count, l->arena, &error);
+        if (!schema)
+                setting_error(l, where, "invalid schema_file: %s", error);
+        return schema;
+}
+
+static const Path *split_read(Loader *l, const Setting *split)
+{
+        Path *path = arena_new_of(l->arena, Path);
+        TextFault fault;
+        if (!text_is(split->text, ".") && path_parse(l->arena, split->text, path, &fault) < 0)
+                setting_error(l, split, "invalid split path: " TEXT_F "%s", TEXT_ARG(fault.message),
+                              report_caret(l->scratch, split->text, fault.offset));
+        return path;
+}
+
+static bool source_uses_envelope(const Source *source)
+{
+        for (const FieldPlace *place = source->places; place < source->places + source->place_count; place++)
+                for (size_t i = 0; i < place->path_count; i++)
+                        if (text_is(place->paths[i].segments[0].key, ENVELOPE_KEY))
+                                return true;
+        return false;
+}
+
+/* An id and a score in the same first item, as in "responses[0].id", show that the items are responses. */
+static void unsplit_array_check(Loader *l, const Setting *group, const Source *source)
+{
+        const FieldPlace *id = source->place_of[source->place_of[FIELD_ID] ? FIELD_ID : FIELD_CUSTOMER];
+        const Text path = id && id->path_count > 0 ? id->paths[0].text : TEXT("");
+        const char *index = memmem(path.data, path.len, "[0].", strlen("[0]."));
+        if (!index)
+                return;
+        const Text array = { path.data, (size_t)(index - path.data) }, item = { path.data, array.len + strlen("[0].") };
+        for (const FieldPlace *place = source->places; place < source->places + source->place_count; place++)
+                if (place->has_scale && place->path_count > 0 && text_starts(place->paths[0].text, item)) {
+                        setting_warning(l, group,
+                                        "only the first response of each record is read; set split = %s and make the "
+                                        "field paths relative to one item",
+                                        quoted(l, array));
+                        return;
+                }
+}
+
+void load_source_format(Loader *l, const Setting *group, Source *source)
+{
+        const RegistryConfig *registry = l->config->kafka.registry;
+        const Setting *split = setting_get(group, "split"), *message = setting_get(group, "message_type");
+        const Text framing = setting_text(group, "framing");
+        RecordFormat *format = arena_new_of(l->arena, RecordFormat);
+        *format = (RecordFormat){
+                .registry_url = registry ? registry->url : TEXT_NONE,
+                .schema = schema_read(l, group),
+                .message_type = setting_text(group, "message_type"),
+                .framing = text_is(framing, "none")     ? FRAMING_NONE
+                           : text_is(framing, "prefix") ? FRAMING_PREFIX
+                                                        : FRAMING_AUTO,
+                .uses_envelope = source_uses_envelope(source),
+        };
+        if (message && format->schema && !schema_has_message(format->schema, message->text))
+                setting_error(l, message, "schema_file has no Protobuf message %s", quoted(l, message->text));
+        if (split)
+                format->split = split_read(l, split);
+        else
+                unsplit_array_check(l, group, source);
+        if (registry || format->schema || split)
+                source->format = format;
+}
+
+/* Writes the value as JSON. False if the field cannot have it. */
+static bool default_write(const Setting *value, FieldType type, const FieldPlace *place, JsonWriter *w)
+{
+        double number = 0;
+        if (value->type == SETTING_FLAG) {
+                json_put_bool(w, value->flag);
+                return type == FIELD_TYPE_FLAG;
+        }
+        if (value->type == SETTING_TEXT && type != FIELD_TYPE_NUMBER) {
+                json_put_text(w, value->text);
+                return type != FIELD_TYPE_FLAG;
+        }
+        if (value->type == SETTING_INTEGER || value->type == SETTING_NUMBER)
+                number = setting_number(value);
+        else if (value->type != SETTING_TEXT || !text_number(value->text, &number))
+                return false;
+        json_put_number(w, number);
+        return type == FIELD_TYPE_NUMBER &&
+               (!place->has_scale || (number >= place->scale_min && number <= place->scale_max));
+}
+
+void load_field_default(Loader *l, const Setting *field, FieldType type, FieldPlace *place)
+{
+        const Setting *value = setting_get(field, "default");
+        Buffer json = buffer_in(l->arena);
+        JsonWriter w = json_writer(&json);
+        if (!value)
+                return;
+        if (place->field == FIELD_ID || place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER)
+                setting_error(l, value, "field %s cannot have a default", quoted(l, field->name));
+        else if (!default_write(value, type, place, &w))
+                setting_error(l, value, "field %s: the default must be a %s%s", quoted(l, field->name),
+                              field_type_text(type), place->has_scale ? " on its scale" : "");
+        else
+                must(json_read_in(l->arena, buffer_text(&json), &place->fallback) == JSON_FAULT_NONE);
+}

@@ -1,0 +1,78 @@
+/* kafka_access_load.c - the OAuth login to Kafka, and the Schema Registry. */
+#include "config/kafka_access.h"
+#include "config/loader.h"
+
+/* Splits "name=value" or "name: value". */
+static bool pair_is_valid(Text pair, char separator, const char *name_characters)
+{
+        Text name;
+        return !text_has_control(pair) && text_split(&pair, separator, &name) && name.len > 0 &&
+               text_is_word(name, name_characters) && pair.len > 0;
+}
+
+static Text url_read(Loader *l, const Setting *group)
+{
+        Text url = setting_text(group, "url");
+        while (text_ends(url, TEXT("/")))
+                url.len--;
+        url = arena_text(l->arena, url);
+        const bool is_http = text_starts(url, TEXT("http://")) || text_starts(url, TEXT("https://"));
+        if (url.data && (!is_http || text_has_control(url) || strpbrk(url.data, "@?#, ")))
+                setting_error(l, setting_get(group, "url"),
+                              "kafka.schema_registry.url must be one http or https URL, without a login or a query");
+        return url;
+}
+
+static Text headers_read(Loader *l, const Setting *group)
+{
+        size_t count;
+        const Text *lines = setting_texts(l->arena, group, "headers", &count);
+        Buffer b = buffer_in(l->arena);
+        buffer_put_literal(&b, "Accept: application/vnd.schemaregistry.v1+json, application/json\r\n");
+        for (size_t i = 0; i < count; i++) {
+                if (!pair_is_valid(lines[i], ':', "-_"))
+                        setting_error(l, setting_get(group, "headers"),
+                                      "kafka.schema_registry.headers must have the form \"Name: value\"");
+                buffer_putf(&b, TEXT_F "\r\n", TEXT_ARG(lines[i]));
+        }
+        return buffer_text(&b);
+}
+
+static Text path_read(Loader *l, const Setting *group, const char *key)
+{
+        const Text name = setting_text(group, key);
+        return name.data ? arena_text(l->arena, loader_path(l, name)) : TEXT_NONE;
+}
+
+static const RegistryConfig *registry_read(Loader *l, const Setting *group)
+{
+        RegistryConfig *registry = arena_new_of(l->arena, RegistryConfig);
+        registry->url = url_read(l, group);
+        registry->user = setting_text(group, "user");
+        (void)secret_read(l, group, "password", &registry->password);
+        registry->oauth = loader_oauth(l, group);
+        registry->proxy = loader_proxy(l, group);
+        registry->ca_file = path_read(l, group, "ca_file");
+        registry->certificate_file = path_read(l, group, "certificate");
+        registry->key_file = path_read(l, group, "private_key");
+        registry->headers = headers_read(l, group);
+        if (!setting_child(group, "user") != !setting_child(group, "password") ||
+            (registry->user.data && registry->oauth))
+                setting_error(l, group, "kafka.schema_registry logs in either with user and password or with oauth");
+        return registry;
+}
+
+void load_kafka_access(Loader *l, const Setting *kafka)
+{
+        KafkaConfig *config = &l->config->kafka;
+        const Setting *registry = setting_get(kafka, "schema_registry");
+        config->oauth = loader_oauth(l, kafka);
+        if (config->oauth && setting_child(kafka, "password"))
+                setting_error(l, kafka, "kafka.oauth and kafka.password exclude each other");
+        config->oauth_extensions = setting_texts(l->arena, kafka, "oauth_extensions", &config->oauth_extension_count);
+        for (size_t i = 0; i < config->oauth_extension_count; i++)
+                if (!pair_is_valid(config->oauth_extensions[i], '=', ""))
+                        setting_error(l, setting_get(kafka, "oauth_extensions"),
+                                      "kafka.oauth_extensions must have the form \"name=value\"");
+        config->registry = registry ? registry_read(l, registry) : NULL;
+}

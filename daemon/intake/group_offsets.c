@@ -1,0 +1,59 @@
+/* group_offsets.c - copies offsets to the consumer group, for lag monitors. They are never read back.
+ * Only a member may commit to a group that has members. Without a group, a client of its own commits: librdkafka delays
+ * assignments while a commit is pending and drops them after some errors, and reading must depend on neither. */
+#include "reading.h"
+
+static const Span REPEAT_INTERVAL = { 60 * INT64_C(1000000) }; /* of unchanged offsets: they expire, and commits fail */
+
+static void commit_done(rd_kafka_t *client UNUSED, rd_kafka_resp_err_t error,
+                        rd_kafka_topic_partition_list_t *offsets UNUSED, void *opaque UNUSED)
+{
+        if (error)
+                notice_debug("could not commit offsets for display: %s", rd_kafka_err2str(error));
+}
+
+static rd_kafka_t *own_client(Intake *intake)
+{
+        GroupOffsets *g = &intake->group_offsets;
+        if (g->client)
+                return g->client;
+        char error[ERROR_TEXT_BYTES];
+        const KafkaConfig kafka = intake_kafka(intake);
+        rd_kafka_conf_t *conf = client_settings_to_look(&kafka, "1", "1024", error);
+        if (conf)
+                rd_kafka_conf_set_offset_commit_cb(conf, commit_done);
+        g->client = client_create(RD_KAFKA_CONSUMER, conf, &kafka, error);
+        if (g->client)
+                (void)rd_kafka_poll_set_consumer(g->client);
+        return g->client;
+}
+
+static void commit_send(Intake *intake, const PartitionView *offsets, size_t count)
+{
+        rd_kafka_t *client = intake->member.state == MEMBER_ALONE ? own_client(intake) : intake->member.client;
+        if (!client)
+                return;
+        rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new((int)count);
+        for (size_t i = 0; i < count; i++)
+                question_add(list, offsets[i].topic, offsets[i].partition, offsets[i].next_offset);
+        (void)rd_kafka_commit(client, list, 1);
+        rd_kafka_topic_partition_list_destroy(list);
+}
+
+void intake_commit(Intake *intake, const PartitionView *offsets, size_t count)
+{
+        GroupOffsets *g = &intake->group_offsets;
+        for (rd_kafka_message_t *error; g->client && (error = rd_kafka_consumer_poll(g->client, 0));)
+                rd_kafka_message_destroy(error);
+        const bool may_commit = intake->member.state == MEMBER_ALONE || intake->member.state == MEMBER_SHARING;
+        if (count == 0 || !may_commit || !intake->has_met || intake->is_down || intake->is_foreign)
+                return;
+        uint64_t hash = (uint64_t)intake->member.since.us;
+        for (size_t i = 0; i < count; i++)
+                hash = hash * 31 + (uint64_t)offsets[i].next_offset + 1;
+        if (hash == g->hash && mono_since(intake_now(intake), g->sent_at).us < REPEAT_INTERVAL.us)
+                return;
+        g->hash = hash;
+        g->sent_at = intake_now(intake);
+        commit_send(intake, offsets, count);
+}

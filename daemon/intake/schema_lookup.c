@@ -1,0 +1,170 @@
+/* schema_lookup.c - finds schemas off the event loop: in the database first, then in the registry. Concurrent requests for
+ * one schema share a lookup. A partition whose next record needs a schema waits until a lookup has succeeded. */
+#include "base/clock.h"
+#include "classify/stored_schema.h"
+#include "feeding.h"
+#include "format/schema_cache.h"
+#include "intake/registry.h"
+
+static const Span RETRY_DELAY = { 2 * INT64_C(1000000) };
+
+typedef struct SchemaWaiter {
+        struct SchemaWaiter *next;
+        SchemaLookupDone done;
+        void *userdata;
+} SchemaWaiter;
+
+struct SchemaLookup {
+        SchemaLookup *next;
+        Arena *arena;   /* holds this and its waiters; used by the loop only */
+        Arena *results; /* used by the thread that runs the current step */
+        Feed *feed;
+        Config *config;
+        Text url, bundle, error;
+        bool is_stored;
+        MonoTime retry_at; /* 0: it is running */
+        SchemaWaiter *waiters;
+};
+
+static void lookup_free(SchemaLookup *l)
+{
+        SchemaLookup **link = &l->feed->schemas.lookups;
+        while (*link != l)
+                link = &(*link)->next;
+        *link = l->next;
+        (void)config_unref(l->config);
+        (void)arena_free(l->results);
+        (void)arena_free(l->arena);
+}
+
+/* Resumes the partitions that wait for it, or reports why they go on waiting. True if any still does. */
+static bool partitions_update(const SchemaLookup *l, const char *error)
+{
+        Feed *f = l->feed;
+        bool is_awaited = false;
+        for (size_t i = 0; i < f->bookmark_count; i++) {
+                Bookmark *b = &f->bookmarks[i];
+                if (b->awaits != l)
+                        continue;
+                if (!config_source_of(f->config, b->at.topic))
+                        b->awaits = NULL;
+                else if (error)
+                        intake_await_schema(f->intake, b->at.topic, b->at.partition, error);
+                else
+                        bookmark_resume(f, b);
+                is_awaited |= b->awaits != NULL;
+        }
+        return is_awaited;
+}
+
+static void lookup_finish(void *userdata)
+{
+        SchemaLookup *l = userdata;
+        CLEANUP(arena_freep) Arena *waiter_memory UNUSED = arena_ref(l->arena);
+        CLEANUP(arena_freep) Arena *results = steal(l->results);
+        const SchemaWaiter *waiter = steal(l->waiters);
+        const char *error = l->error.data;
+        if (l->bundle.data)
+                feed_keep(l->feed, stored_schema_key(l->url, results), l->bundle);
+        if (partitions_update(l, error))
+                l->retry_at = mono_add(clock_mono(), RETRY_DELAY);
+        else
+                lookup_free(l);
+        for (; waiter; waiter = waiter->next) /* last, because they may start lookups */
+                waiter->done(waiter->userdata, error);
+}
+
+static void registry_ask(void *userdata)
+{
+        SchemaLookup *l = userdata;
+        if (registry_fetch(l->config->kafka.registry, l->url, &l->feed->schemas.is_cancelled, l->results, &l->bundle,
+                           &l->error) < 0)
+                notice_debug(TEXT_F, TEXT_ARG(l->error));
+}
+
+/* A schema that is cached already has failed to decode a record; only the registry can tell whether it is outdated. */
+static void store_ask(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        SchemaLookup *l = userdata;
+        l->is_stored = !schema_cache_get(l->url, l->results).schema &&
+                       stored_schema_load(turn_store(turn), l->url, l->results) > 0;
+}
+
+static void store_answered(void *userdata)
+{
+        SchemaLookup *l = userdata;
+        Feed *f = l->feed;
+        if (!l->is_stored && !f->schemas.thread && job_thread_new(f->event, "registry", 0, &f->schemas.thread) < 0)
+                l->error = TEXT("could not start a thread for the Schema Registry");
+        if (l->is_stored || l->error.data)
+                lookup_finish(l);
+        else
+                job_thread_add(f->schemas.thread, (Job){ registry_ask, lookup_finish, l });
+}
+
+static void lookup_run(SchemaLookup *l)
+{
+        (void)config_unref(l->config);
+        l->config = config_ref(l->feed->config);
+        l->results = arena_new(16 * 1024);
+        l->bundle = l->error = TEXT_NONE;
+        l->retry_at.us = 0;
+        viewer_ask(l->feed->viewer, l->config, (Call){ .run = store_ask, .done = store_answered, .userdata = l });
+}
+
+static SchemaLookup *lookup_start(Feed *f, Text url)
+{
+        SchemaLookup *l = f->schemas.lookups;
+        while (l && !text_equal(l->url, url))
+                l = l->next;
+        if (!l) {
+                Arena *arena = arena_new(1024);
+                l = arena_new_of(arena, SchemaLookup);
+                *l = (SchemaLookup){
+                        .next = f->schemas.lookups, .arena = arena, .feed = f, .url = arena_text(arena, url)
+                };
+                f->schemas.lookups = l;
+        }
+        if (!l->results)
+                lookup_run(l);
+        return l;
+}
+
+void feed_schema_lookup(Feed *f, Text schema_url, SchemaLookupDone done, void *userdata)
+{
+        SchemaLookup *l = lookup_start(f, schema_url);
+        SchemaWaiter *waiter = arena_new_of(l->arena, SchemaWaiter);
+        *waiter = (SchemaWaiter){ l->waiters, done, userdata };
+        l->waiters = waiter;
+}
+
+void schema_await(Feed *f, Bookmark *b, Text schema_url)
+{
+        b->is_held = f->wants_hold = true;
+        b->awaits = lookup_start(f, schema_url);
+}
+
+void schema_lookups_tick(Feed *f)
+{
+        for (SchemaLookup *l = f->schemas.lookups, *next; l; l = next) {
+                next = l->next;
+                if (l->retry_at.us == 0 || f->is_stopping)
+                        continue;
+                if (l->config != f->config) { /* the record may now need another registry, or none */
+                        (void)partitions_update(l, NULL);
+                        lookup_free(l);
+                } else if (!mono_before(clock_mono(), l->retry_at)) {
+                        lookup_run(l);
+                }
+        }
+}
+
+bool schema_lookups_stop(Feed *f)
+{
+        atomic_store(&f->schemas.is_cancelled, true);
+        if (!job_thread_stop(f->schemas.thread, span_times(SPAN_SECOND, INTAKE_CLOSE_SECONDS)))
+                return false;
+        while (f->schemas.lookups)
+                lookup_free(f->schemas.lookups);
+        return true;
+}

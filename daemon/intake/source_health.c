@@ -1,0 +1,270 @@
+/* source_health.c - two signs that a source loses responses although Kafka works: most of its recent records are dead
+ * letters, or a duplicate id belongs to another customer. Both are stored, so that a restart does not hide them. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "core/customer_id.h"
+#include "feeding.h"
+
+enum {
+        WINDOW = 32, /* records */
+        DEAD_MIN = 5,
+        CONFLICT_DAYS = 7,     /* shown in status, unless the mapping changes */
+        DUPLICATES_MAX = 4096, /* waiting to be compared; more are a mass replay */
+};
+
+struct SourceHealth {
+        uint32_t dead; /* bit n: the nth last record was a dead letter */
+        int seen;      /* up to WINDOW */
+        bool is_reported, needs_saving;
+        char reason[160];   /* of the last dead letter */
+        char conflict[400]; /* the last one */
+        WallTime conflict_at;
+};
+
+typedef struct Duplicate {
+        struct Duplicate *next;
+        Text source, id, customer;
+        Place place;
+        Place first; /* set if the stored response is another customer's */
+} Duplicate;
+
+struct DuplicateBatch {
+        Arena *arena; /* holds this */
+        Duplicate *list;
+        size_t count;
+};
+
+static SourceHealth *health_of(const Feed *f, const Source *source)
+{
+        return &f->health.sources[source - f->config->sources];
+}
+
+static bool is_mostly_dead(const SourceHealth *h)
+{
+        const int dead = __builtin_popcount(h->dead);
+        return dead >= DEAD_MIN && dead * 2 > h->seen;
+}
+
+static bool has_conflict(const SourceHealth *h)
+{
+        return wall_since(clock_wall(), h->conflict_at).us < CONFLICT_DAYS * SPAN_DAY.us;
+}
+
+Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena)
+{
+        const SourceHealth *h = &f->health.sources[source];
+        if (id == NOTICE_ID_CONFLICT && has_conflict(h))
+                return arena_text(arena, text_from(h->conflict));
+        if (id == NOTICE_MOSTLY_UNREADABLE && is_mostly_dead(h))
+                return arena_textf(arena, "%d of the last %d records; latest reason: %s", __builtin_popcount(h->dead),
+                                   h->seen, h->reason);
+        return TEXT_NONE;
+}
+
+static void problem_report(Feed *f, const Source *source, NoticeId id, bool notifies)
+{
+        const NoticeRow *row = notice_row(id);
+        const Text text =
+                source_health_text(f, (size_t)(source - f->config->sources), id, committer_arena(f->committer));
+        notice_log(id, about_topic(source->topic), "source \"" TEXT_F "\": " TEXT_F, TEXT_ARG(source->name),
+                   TEXT_ARG(text));
+        if (notifies)
+                committer_tell(f->committer, "%s, source \"" TEXT_F "\": " TEXT_F ". %s", row->subject,
+                               TEXT_ARG(source->name), TEXT_ARG(text), row->cure);
+}
+
+/* ---- dead letters ----------------------------------------------------------------------------------------------- */
+
+void source_health_count(Feed *f, const Source *source, const char *dead_reason)
+{
+        SourceHealth *h = health_of(f, source);
+        h->dead = h->dead << 1 | (dead_reason != NULL);
+        h->seen += h->seen < WINDOW;
+        if (dead_reason)
+                (void)snprintf(h->reason, sizeof(h->reason), "%s", dead_reason);
+}
+
+void source_health_replayed(Feed *f, const Source *source)
+{
+        SourceHealth *h = health_of(f, source);
+        h->dead &= h->dead - 1;
+}
+
+/* ---- duplicate ids ---------------------------------------------------------------------------------------------- */
+
+void source_health_duplicate(Feed *f, Response *r)
+{
+        const Text customer = response_text(r, FIELD_CUSTOMER);
+        DuplicateBatch *batch = f->health.collecting;
+        if (!customer.data || (batch && batch->count == DUPLICATES_MAX))
+                return;
+        if (!batch) {
+                Arena *arena = arena_new(4096);
+                batch = f->health.collecting = arena_new_of(arena, DuplicateBatch);
+                batch->arena = arena;
+        }
+        Duplicate *d = arena_new_of(batch->arena, Duplicate);
+        *d = (Duplicate){ batch->list, arena_text(batch->arena, r->source->name), arena_text(batch->arena, r->id),
+                          arena_text(batch->arena, customer), r->place };
+        batch->list = d;
+        batch->count++;
+}
+
+static void duplicates_compare(void *userdata, Turn *turn, WallTime now UNUSED)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
+        for (Duplicate *d = ((Feed *)userdata)->health.comparing->list; d; d = d->next) {
+                ResponseRow row;
+                const JsonValue *fields;
+                arena_reset(scratch);
+                if (store_response_find(turn_store(turn), d->source, d->id, scratch, &row) < 0 ||
+                    json_read_in(scratch, row.fields, &fields) != JSON_FAULT_NONE)
+                        continue;
+                const Text customer = json_text(json_get(fields, TEXT("customer")));
+                const bool is_same_record = row.place.partition == d->place.partition &&
+                                            row.place.offset == d->place.offset && row.place.item == d->place.item;
+                if (customer.data && !is_same_record && !customer_equal(customer, d->customer))
+                        d->first = row.place;
+        }
+}
+
+/* The id is only quoted if it cannot be an address or free text. */
+static void conflict_report(Feed *f, const Source *source, const Duplicate *d)
+{
+        SourceHealth *h = health_of(f, source);
+        const bool is_first = !has_conflict(h);
+        const Text id = text_is_word(d->id, "-_./:") ? text_cut(d->id, 100) : TEXT("...");
+        (void)snprintf(h->conflict, sizeof(h->conflict),
+                       "id \"" TEXT_F
+                       "\" at partition %d, offset %lld, was used by another customer at partition %d, offset %lld",
+                       TEXT_ARG(id), d->place.partition, (long long)d->place.offset, d->first.partition,
+                       (long long)d->first.offset);
+        h->conflict_at = clock_wall();
+        h->needs_saving = true;
+        problem_report(f, source, NOTICE_ID_CONFLICT, is_first);
+        passed_note(f, source, d->place.record_time);
+}
+
+static DuplicateBatch *duplicates_free(DuplicateBatch *batch)
+{
+        (void)arena_free(batch ? batch->arena : NULL);
+        return NULL;
+}
+
+static void duplicates_compared(void *userdata)
+{
+        Feed *f = userdata;
+        for (const Duplicate *d = f->health.comparing->list; d; d = d->next) {
+                const Source *source = config_source(f->config, d->source);
+                if (source && wall_is_set(d->first.record_time))
+                        conflict_report(f, source, d);
+        }
+        f->health.comparing = duplicates_free(f->health.comparing);
+}
+
+/* ---- state ------------------------------------------------------------------------------------------------------ */
+
+static const char *state_key(const Source *source, Arena *arena)
+{
+        return arena_join(arena, TEXT("source_health "), source->name).data;
+}
+
+/* A conflict is resolved by mapping the id differently. */
+static int64_t id_mapping(const Source *source)
+{
+        const FieldPlace *id = source->place_of[FIELD_ID];
+        uint64_t hash = id ? text_hash(id->join) : 0;
+        for (size_t i = 0; id && i < id->path_count; i++)
+                hash += text_hash(id->paths[i].text);
+        return (int64_t)hash;
+}
+
+static void state_save(Feed *f, const Source *source, const SourceHealth *h)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        json_object(
+                &w, J_INTEGER("dead", h->is_reported ? h->dead : 0), J_INTEGER("seen", h->seen),
+                J_WORD("reason", h->reason),
+                J_WORD("conflict", strstr(h->conflict, "at partition")), /* without the id, which erasure would miss */
+                J_INTEGER("conflict_at", h->conflict_at.us), J_INTEGER("id_mapping", id_mapping(source)));
+        feed_keep(f, state_key(source, arena), buffer_text(&b));
+}
+
+static int64_t state_integer(const JsonValue *state, const char *key)
+{
+        int64_t value;
+        return json_integer(json_get(state, text_from(key)), &value) ? value : 0;
+}
+
+static void state_load(Store *store, const Source *source, SourceHealth *h)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Text stored = TEXT_NONE;
+        const JsonValue *state;
+        if (store_meta_get(store, state_key(source, arena), arena, &stored) < 0 || !stored.data ||
+            json_read_in(arena, stored, &state) != JSON_FAULT_NONE)
+                return;
+        const Text reason = json_text(json_get(state, TEXT("reason"))),
+                   conflict = json_text(json_get(state, TEXT("conflict")));
+        h->dead = (uint32_t)state_integer(state, "dead");
+        h->seen = (int)state_integer(state, "seen");
+        h->is_reported = is_mostly_dead(h);
+        (void)snprintf(h->reason, sizeof(h->reason), TEXT_F, TEXT_ARG(reason));
+        (void)snprintf(h->conflict, sizeof(h->conflict), "the id " TEXT_F, TEXT_ARG(conflict));
+        if (state_integer(state, "id_mapping") == id_mapping(source))
+                h->conflict_at.us = state_integer(state, "conflict_at");
+}
+
+void source_health_renew(Feed *f, const Config *before)
+{
+        SourceHealth *old = f->health.sources;
+        f->health.sources = calloc(f->config->source_count, sizeof(SourceHealth));
+        must(f->health.sources != NULL);
+        for (size_t i = 0; before && i < before->source_count; i++) {
+                const Source *source = config_source(f->config, before->sources[i].name);
+                if (!source || !text_equal(source->topic, before->sources[i].topic))
+                        continue;
+                if (id_mapping(source) != id_mapping(&before->sources[i]))
+                        old[i].conflict_at = WALL_NONE;
+                *health_of(f, source) = old[i];
+        }
+        free(old);
+}
+
+void source_health_load(Feed *f, Store *store)
+{
+        source_health_renew(f, NULL);
+        for (size_t i = 0; i < f->config->source_count; i++)
+                state_load(store, &f->config->sources[i], &f->health.sources[i]);
+}
+
+void source_health_tick(Feed *f)
+{
+        for (size_t i = 0; i < f->config->source_count; i++) {
+                SourceHealth *h = &f->health.sources[i];
+                const bool has_changed = h->is_reported != is_mostly_dead(h);
+                h->is_reported = is_mostly_dead(h);
+                if (has_changed && h->is_reported) /* operators have already heard of a mapping that does not fit */
+                        problem_report(f, &f->config->sources[i], NOTICE_MOSTLY_UNREADABLE,
+                                       f->fits[i].misfit_count == 0);
+                if (has_changed || h->needs_saving)
+                        state_save(f, &f->config->sources[i], h);
+                h->needs_saving = false;
+        }
+        if (f->health.comparing || !f->health.collecting)
+                return;
+        f->health.comparing = steal(f->health.collecting);
+        viewer_ask(f->viewer, f->config,
+                   (Call){ .run = duplicates_compare, .done = duplicates_compared, .userdata = f });
+}
+
+void source_health_free(Feed *f)
+{
+        (void)duplicates_free(f->health.collecting);
+        (void)duplicates_free(f->health.comparing);
+        free(f->health.sources);
+}

@@ -1,0 +1,15 @@
+/* stored_schema.h - registry schemas kept in the database, so that restarts, replay and erasure work without the registry.
+ * Called:  by the thread that owns the connection. */
+#pragma once
+
+#include "config/config.h"
+#include "format/decode.h"
+#include "store/store.h"
+
+const char *stored_schema_key(Text schema_url, Arena *arena); /* in the meta table; the value is the schema's bundle */
+
+/* Loads it into the schema cache. Returns 1 if it is stored, 0 if not, or the store's error. */
+int stored_schema_load(Store *store, Text schema_url, Arena *arena) MUST_CHECK;
+
+/* A dead letter's value as JSON, or unchanged if it cannot be decoded. */
+Text dead_letter_json(Store *store, const Config *config, const DeadLetterRow *row, Arena *arena);

@@ -1,0 +1,22 @@
+/* kafka_access.h - settings for the Schema Registry and for record formats.
+ * Owns:    nothing; all values live in their Config. */
+#pragma once
+
+#include "config/outbound.h"
+
+typedef struct RegistryConfig {
+        Text url; /* without a trailing slash */
+        Text user;
+        Secret password;
+        const OAuthClient *oauth;
+        const Proxy *proxy;
+        Text ca_file, certificate_file, key_file;
+        Text headers; /* "name: value\r\n" lines */
+} RegistryConfig;
+
+/* Reads kafka.oauth, kafka.oauth_extensions and kafka.schema_registry. Runs before the sources are loaded. */
+void load_kafka_access(struct Loader *l, const struct Setting *kafka);
+/* Reads schema_file, message_type, framing and split, after the source's fields. */
+void load_source_format(struct Loader *l, const struct Setting *group, Source *source);
+/* Reads a field's default, after its scale and labels. */
+void load_field_default(struct Loader *l, const struct Setting *field, FieldType type, FieldPlace *place);
