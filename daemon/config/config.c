@@ -114,9 +114,6 @@ Text config_restart_keys(const Config *running, const Config *next, Arena *arena
                 if (o->needs_restart && o->kind != OPTION_GROUP &&
                     !text_equal(written(running->tree->main, o, arena), written(next->tree->main, o, arena)))
                         buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", o->path);
-        const Secret *before = &running->kafka.password, *after = &next->kafka.password;
-        if (text_equal(before->name, after->name) && !text_equal(before->value, after->value)) /* rotated in place */
-                buffer_putf(&b, "%skafka.password", b.len > 0 ? ", " : "");
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
 }
 

@@ -4,6 +4,7 @@
 #include <syslog.h>
 
 #include "config/file.h"
+#include "config/kafka_access.h"
 #include "config/loader.h"
 
 /* ---- kafka ------------------------------------------------------------------------------------------------------ */
@@ -109,6 +110,7 @@ static void kafka_read(Loader *l)
         config->commits_offsets = setting_flag(kafka, "commit_offsets");
         config->events = topic_read(l, kafka, "events");
         acts_read(l, kafka);
+        load_kafka_access(l, kafka);
 }
 
 /* ---- store ------------------------------------------------------------------------------------------------------ */

@@ -1,4 +1,5 @@
 /* Sources: which topic, and where in its messages the fields are. */
+#include "config/kafka_access.h"
 #include "config/loader.h"
 #include "core/timestamp.h"
 
@@ -93,13 +94,13 @@ static void labels_read(Loader *l, const Setting *s, FieldType type, FieldPlace 
         }
 }
 
-/* What tells answers or customers apart stands in one place: with a part missing, strangers would be taken for one. */
+/* What tells customers apart stands in one place: with a part missing, strangers would be taken for one. */
 static void join_read(Loader *l, const Setting *s, FieldType type, FieldPlace *place)
 {
-        bool is_whole = place->field == FIELD_ID || place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER;
+        bool is_whole = place->field == FIELD_SUBMITTED || place->field == FIELD_CUSTOMER;
         place->join = setting_text(s, "join");
         if (place->join.data && (type != FIELD_TYPE_TEXT || is_whole))
-                setting_error(l, s, "field %s: join is for texts other than id, submitted and customer",
+                setting_error(l, s, "field %s: join is for texts other than submitted and customer",
                               quoted(l, s->name));
 }
 
@@ -136,6 +137,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         scale_read(l, s, type, &place);
         labels_read(l, s, type, &place);
         erased_with_read(l, s, type, &place);
+        load_field_default(l, s, type, &place);
         l->config->fields.fields[place.field].has_scale |= place.has_scale;
         *ret = place;
         return true;
@@ -347,6 +349,7 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         timestamp_format_read(l, group, ret);
         start_read(l, group, ret);
         growth_read(l, group, ret);
+        load_source_format(l, group, ret);
 }
 
 /* What holds over all of them. */

@@ -21,6 +21,7 @@
 #include "deliver/probe.h"
 #include "desk/view.h"
 #include "intake/probe.h"
+#include "intake/registry.h"
 #include "peer.h"
 #include "rehearsal/stories.h"
 #include "store/store.h"
@@ -394,6 +395,16 @@ static void topic_say(Doctor *d, Text topic, const KafkaFinding *f)
              "%s: topic \"" TEXT_F "\": " TEXT_F, row->subject, TEXT_ARG(topic), TEXT_ARG(f->words));
 }
 
+static void registry_look(Doctor *d, const RegistryConfig *registry)
+{
+        Text error;
+        if (registry_probe(registry, d->arena, &error) < 0)
+                find(d, LEVEL_FAULT, "registry", notice_row(NOTICE_SCHEMA_REGISTRY)->cure, TEXT_F, TEXT_ARG(error));
+        else
+                find(d, LEVEL_OK, "registry", NULL, "Schema Registry " TEXT_F " accepts our requests",
+                     TEXT_ARG(registry->url));
+}
+
 static void kafka_look(Doctor *d)
 {
         const Text written[] = { d->config->kafka.dead_letters, d->config->kafka.events };
@@ -413,6 +424,8 @@ static void kafka_look(Doctor *d)
                           findings[0].health == KAFKA_ACL;
         for (size_t i = 0; i < (is_reached ? all : 1); i++)
                 topic_say(d, topics[i], &findings[i]);
+        if (d->config->kafka.registry)
+                registry_look(d, d->config->kafka.registry);
 }
 
 static void diagnosis_say(Doctor *d, const char *kind, Text name, Diagnosis diagnosis)
