@@ -480,11 +480,18 @@ static void daemon_look(Doctor *d)
                      "it does not answer at \"" TEXT_F "\": %s", TEXT_ARG(socket), strerror(r < 0 ? -r : EPROTO));
                 return;
         }
-        if (json_is_true(json_get(json_get(root, TEXT("data")), TEXT("well"))))
-                find(d, LEVEL_OK, "daemon", NULL, "it runs, and says that all is well");
-        else
-                find(d, LEVEL_FAULT, "daemon", "closedloopctl status says what, whose fault it is and what to do.",
-                     "it runs, and says that something is wrong");
+        const JsonValue *status = json_get(root, TEXT("data"));
+        if (!json_get(status, TEXT("well")))
+                find(d, LEVEL_FAULT, "daemon", "closedloopctl status shows the error.",
+                     "running, but it refuses the status request");
+        else if (json_is_true(json_get(status, TEXT("well"))))
+                find(d, LEVEL_OK, "daemon", NULL, "running and healthy");
+        for (JsonWalk problem = json_walk(json_get(status, TEXT("troubles"))); json_next(&problem);) {
+                Text what = json_text(json_get(problem.value, TEXT("what"))),
+                     detail = json_text(json_get(problem.value, TEXT("words")));
+                find(d, LEVEL_FAULT, "daemon", "closedloopctl status shows the cause and what to do.", TEXT_F,
+                     TEXT_ARG(detail.len > 0 ? arena_join(d->arena, what, TEXT(": "), detail) : what));
+        }
 }
 
 /* ---- all of it -------------------------------------------------------------------------------------------------- */
