@@ -220,14 +220,56 @@ WallTime hours_add(const Hours *hours, const Zone *zone, WallTime t, Span work)
         return horizon;
 }
 
+/* Scheduled working time from an arbitrary origin up to a local time, ignoring closures. */
+static int64_t scheduled_before(const Hours *hours, int64_t local_us)
+{
+        if (hours->is_always)
+                return local_us;
+        const int64_t week_us = 7 * DAY_US, since_monday = local_us + 3 * DAY_US;
+        const int64_t weeks = floor_div(since_monday, week_us), rest = since_monday - weeks * week_us;
+        int64_t sum = 0;
+        for (int day = 0; day < 7; day++)
+                for (int i = 0; i < hours->span_count[day]; i++) {
+                        const DaySpan span = hours->spans[day][i];
+                        const int64_t length = (span.until_minute - span.from_minute) * MINUTE_US;
+                        const int64_t into = rest - day * DAY_US - span.from_minute * MINUTE_US;
+                        sum += weeks * length +
+                               (into >= 0 ? MIN_OF(into, length) : MIN_OF(into + week_us, length) - length);
+                }
+        return sum;
+}
+
+/* One step per change of the zone's offset. A repeated hour is open if the moment before the change was. */
+static int64_t scheduled_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
+{
+        int64_t sum = 0;
+        for (size_t i = change_at(zone, from); wall_before(from, until); i++) {
+                const WallTime end = i + 1 < zone->count ? wall_earlier(zone->changes[i + 1].at, until) : until;
+                const int64_t last = local_of(zone, i, end).us;
+                int64_t first = local_of(zone, i, from).us;
+                const int64_t shown = i > 0 ? local_of(zone, i - 1, zone->changes[i].at).us : first;
+                if (first < shown) {
+                        if (scheduled_before(hours, shown) > scheduled_before(hours, shown - 1))
+                                sum += MIN_OF(shown, last) - first;
+                        first = MIN_OF(shown, last);
+                }
+                sum += scheduled_before(hours, last) - scheduled_before(hours, first);
+                from = end;
+        }
+        return sum;
+}
+
 Span hours_between(const Hours *hours, const Zone *zone, WallTime from, WallTime until)
 {
-        Span sum = SPAN_ZERO;
         until = wall_earlier(wall_later(from, until), horizon_of(from));
         if (is_never_closed(hours))
                 return wall_since(until, from);
-        for (OpenWalk w = walk_from(hours, zone, from); walk_next_open(&w) && wall_before(w.found.from, until);)
-                sum.us += wall_since(wall_earlier(w.found.until, until), w.found.from).us;
+        Span sum = { scheduled_between(hours, zone, from, until) };
+        const Closure *closures = hours->closures;
+        for (size_t c = FIRST_INDEX(hours->closure_count, i, wall_before(from, closures[i].until));
+             c < hours->closure_count && wall_before(closures[c].from, until); c++)
+                sum.us -= scheduled_between(hours, zone, wall_later(from, closures[c].from),
+                                            wall_earlier(until, closures[c].until));
         return sum;
 }
 
