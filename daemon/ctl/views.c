@@ -168,7 +168,12 @@ static const char WHY[] =
 
 /* Who has mistyped a number sees whose case it was, and how to take it back. */
 static const char ACT[] =
-        "{*data}{?done}{?repeated}recorded before: {/}" CASE_NOW
+        "{*data}{?to}{*cases}{number:>6} {result:10} {customer:log}{?overdue} (overdue){/}"
+"{?result=changed,refused}: {reason}; its owner is {owner}{/}\n{/}"
+"{?only_planned}{planned:+case} would be{;}{reassigned:+case}{/} reassigned to {to}"
+"{?more}. There are more: repeat the command{/}"
+
+"{;}{?done}{?repeated}recorded before: {/}" CASE_NOW
         "{?answered_again_at}: they have answered again since, at {answered_again_at:time}{/}"
         "{?counts_as_attempt}: \"{counts_as_attempt}\" is an attempt by its policy (reached_by){/}"
         "{?pauses=no}; the ladder does not pause for it: its policy allows {pauses_used:+pause}{/}"
@@ -180,7 +185,7 @@ static const char ACT[] =
         "{;}{?put_off}not done: the store cannot be written to: {reason}. Nothing has changed; closedloopctl status says what "
         "is wrong, and when it can be tried again"
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
-        "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}\n{/}";
+        "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}{/}\n{/}";
 
 /* ---- silences, drills, signals ---------------------------------------------------------------------------------- */
 
@@ -481,7 +486,8 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_PILOT] = PILOT,
         [VERB_CHART] = CHART,
         [VERB_DELIVERIES] = DELIVERIES,
-        [VERB_RETRY] = "delivery {data.delivery} is tried again now\n",
+        [VERB_RETRY] = "{*data}{?delivery}delivery {delivery} is tried again now{;}{queued:+notification} queued again"
+"{?skipped}; {skipped} skipped as no longer needed{/}{/}\n{/}",
         [VERB_DEAD_LETTERS] = DEAD_LETTERS,
         [VERB_REPLAY] = REPLAY,
         [VERB_PARTITION] = PARTITION,

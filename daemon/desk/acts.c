@@ -157,6 +157,8 @@ static bool has_needed(Ask *q, EventKind kind)
                 [EVENT_REOPEN] = { "note", "--note says why it has to go on" },
         };
         const char *option = NEEDED[kind].option;
+        if (ask_option(q, "from-owner").data || ask_option(q, "plan").data)
+                return ask_misused(q, TEXT("--from-owner and --plan cannot be combined with a case number"));
         if (kind == EVENT_ASSIGN && verb_option(q->verb, TEXT("to")).data && !ask_option(q, "to").data)
                 return ask_misused(q, TEXT("--to says who has it from now on"));
         return !option || text_trim(ask_option(q, option)).len > 0 || ask_misused(q, text_from(NEEDED[kind].why));
@@ -181,6 +183,8 @@ bool act_take(Ask *q, EventKind kind)
                 .reference = ask_option(q, "reference"),
                 .credit = ask_option(q, "credit"),
                 .may_quote = ask_option(q, "may-quote").data != NULL,
+                .omits_channel = !ask_option(q, "channel").data,
+                .omits_result = !ask_option(q, "result").data,
                 .done = act_answer,
                 .userdata = q,
         };

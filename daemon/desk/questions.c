@@ -321,9 +321,25 @@ void desk_deliveries(Ask *q, Turn *turn, WallTime now UNUSED)
         (void)!store_answered(q, turn, deliveries_write(q, turn, &filter));
 }
 
+static void failed_retry(Ask *q, Turn *turn, WallTime now)
+{
+        const Text channel = ask_option(q, "channel");
+        RetryCounts counts;
+        if (q->operand_count > 0 || !ask_option(q, "failed").data)
+                ask_misused(q, TEXT("give either a delivery number or --failed"));
+        else if (channel.data && !config_channel(turn_config(turn), channel))
+                ask_fail(q, EX_DATAERR, "there is no channel \"" TEXT_F "\"", TEXT_ARG(channel));
+        else if (store_answered(q, turn, outbox_retry_failed(turn, channel, now, &counts)))
+                json_object(&q->json, J_INTEGER("queued", counts.queued), J_INTEGER("skipped", counts.skipped));
+}
+
 void desk_retry(Ask *q, Turn *turn, WallTime now)
 {
         int64_t delivery;
+        if (q->operand_count == 0 || q->option_count > 0) {
+                failed_retry(q, turn, now);
+                return;
+        }
         if (!ask_number(q, q->operands[0], &delivery))
                 return;
         int r = turn_retry(turn, delivery, now);

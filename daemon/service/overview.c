@@ -46,6 +46,7 @@ static void overview_run(void *userdata, Turn *turn, WallTime now)
         o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
         o->silences = turn_silence_count(turn);
         o->company = company_find(turn_store(turn), now, o->arena);
+        o->consistency = consistency_check(turn, now, s->overview.consistency);
         o->drill = drill_find(turn, o->arena);
         if (turn_config(turn)->reports.is_watched)
                 o->recent = recent_find(turn, &s->overview.recent, &o->counts, now, o->arena);
@@ -56,6 +57,8 @@ static void overview_done(void *userdata)
         Service *s = userdata;
         (void)arena_free(s->overview.arena);
         s->overview = s->overview_found;
+        if (s->clock.doubt.is_open) /* steps are held on purpose */
+                s->overview.consistency.found.steps_overdue = 0;
         s->overview_found.arena = NULL;
         s->overview_is_asked = false;
         feed_events_write(s->feed, s->overview.counts.events_out);

@@ -10,6 +10,7 @@
 #include "mail/door.h"
 #include "report/figures.h"
 #include "service/service.h"
+#include "query/consistency.h"
 #include "turn/viewer.h"
 #include "turn/subscriber.h"
 #include "web/metrics.h"
@@ -48,6 +49,7 @@ typedef struct Overview {
         size_t silences; /* in force */
         DrillRow drill;  /* the last one that has passed or failed; zeros: none */
         Recent recent;
+        Consistency consistency;
         Company company;
 } Overview;
 

@@ -310,7 +310,9 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         reload_if_asked(s);
         feed_tick(s->feed);
         sender_tick(s->sender);
-        if (!rests)
+        if (rests)
+                committer_poll(s->committer);
+        else
                 committer_probe(s->committer, probe_done, s);
         feed_continue(s->feed);
         service_notify(s, "");

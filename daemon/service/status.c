@@ -148,7 +148,7 @@ static void company_set(Service *s)
         static const MetricId OF_THE_STORE[] = { METRIC_CASES,          METRIC_CASES_OVERDUE, METRIC_OUTBOX_OLDEST,
                                                  METRIC_EVENTS_WAITING, METRIC_EVENTS_OLDEST, METRIC_RUNGS_HELD,
                                                  METRIC_POISON,         METRIC_DRILL_FAILED,  METRIC_FIGURE,
-                                                 METRIC_BACKUP_AGE,     METRIC_INSTANCES };
+                                                 METRIC_BACKUP_AGE,     METRIC_INSTANCES,     METRIC_INCONSISTENCIES };
         const Company *c = &s->overview.company;
         gauge_set(s, METRIC_INSTANCES, (double)c->count);
         gauge_set(s, METRIC_CONFIG_DIFFERS, service_files_differ(s));
@@ -165,6 +165,12 @@ static void gauges_set(Service *s)
         const StoreCounts *counts = &s->overview.counts;
         KafkaHealth kafka = kafka_health(s);
         bool is_late = s->overview.arena && counts->oldest_pending.us < now.us;
+        const Inconsistencies *found = &s->overview.consistency.found;
+        metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("cases_without_step"), TEXT_NONE,
+                    (double)found->cases_without_step);
+        metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("steps_overdue"), TEXT_NONE, (double)found->steps_overdue);
+        metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("deliveries_without_attempt"), TEXT_NONE,
+                    (double)found->deliveries_without_attempt);
         gauge_set(s, METRIC_CASES_OVERDUE, (double)counts->overdue);
         gauge_set(s, METRIC_OUTBOX_OLDEST, is_late ? (double)(now.us - counts->oldest_pending.us) / 1e6 : 0);
         gauge_set(s, METRIC_EVENTS_WAITING, (double)events_waiting(s));

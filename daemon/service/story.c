@@ -129,6 +129,9 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         for (size_t place = 0; channels_view(s->channels, &place, arena, &view);)
                 channel_look(s, &view, troubles);
         const StoreCounts *counts = &s->overview.counts;
+        words = consistency_text(&s->overview.consistency.found, arena);
+        if (words.len > 0)
+                trouble_add(troubles, NOTICE_INCONSISTENT, "this program, or a manual database edit", words, WALL_NONE);
         if (counts->poison > 0)
                 trouble_add(troubles, NOTICE_POISON, "this program",
                             arena_textf(arena, "%lld record%s waits for a decision", (long long)counts->poison,

@@ -450,6 +450,11 @@
           "dead letters cannot be written to their topic", \
           "The topic in kafka.dead_letters is missing or not writable, or Kafka is unreachable.", \
           "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.") \
+        X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
+          "the consistency check found stranded work", \
+          "These cases are not being escalated, or these notifications are not being sent.", \
+          "Overdue steps clear by themselves after an outage. Otherwise find the cases with closedloopctl cases " \
+          "--open and reassign them, which alerts the new owner and restarts their schedule.") \
         X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
           "a drill has failed", \
           "The synthetic response did not reach its owner, so real alerts may fail too.", \

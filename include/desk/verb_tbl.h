@@ -56,8 +56,9 @@
           "add a note to a case") \
         X(CLAIM, act, EVENT_CLAIM, 1, 1, "claim NUMBER --by PERSON [--note TEXT] [--key KEY]", \
           "take a case that belongs to your group") \
-        X(ASSIGN, act, EVENT_ASSIGN, 1, 1, "assign NUMBER --to PERSON [--by PERSON] [--note TEXT] [--key KEY]", \
-          "reassign a case") \
+        X(ASSIGN, act, EVENT_ASSIGN, 0, 1, \
+          "assign NUMBER | --from-owner ID [--plan]" GO_ON "--to PERSON [--by PERSON] [--note TEXT] [--key KEY]", \
+          "reassign a case, or all open cases of one owner. --plan only lists them") \
         X(NOT_MINE, act, EVENT_ASSIGN, 1, 1, "not-mine NUMBER --by PERSON [--note TEXT] [--key KEY]", \
           "pass a case to the next matching route or the catch-all") \
         X(CLOSE, act, EVENT_CLOSE, 1, 1, \
@@ -116,7 +117,7 @@
         X(DELIVERIES, look, desk_deliveries, 0, 0, \
           "deliveries [--failed] [--case NUMBER] [--list NUMBER] [--limit N]", \
           "list notifications and their delivery state") \
-        X(RETRY, work, desk_retry, 1, 1, "retry DELIVERY", \
+        X(RETRY, work, desk_retry, 0, 1, "retry DELIVERY | --failed [--channel NAME]", \
           "retry failed notifications now") \
         X(DEAD_LETTERS, task, desk_dead_letters, 0, 0, "dead-letters [--limit N | --leave NUMBER]", \
           "list unreadable records with the reason. --leave dismisses one") \
