@@ -58,6 +58,8 @@ static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_n
 
 Text feed_misfits(const Feed *f, size_t source, NoticeId id, Arena *arena)
 {
+        if (id == NOTICE_MOSTLY_UNREADABLE || id == NOTICE_ID_CONFLICT)
+                return source_health_text(f, source, id, arena);
         return id == NOTICE_PASSED_OVER ? passed_words(f, &f->config->sources[source], arena)
                                         : misfits_words(f, source, id, false, arena);
 }
