@@ -4,8 +4,10 @@
 #include <errno.h>
 
 #include "base/base64.h"
+#include "classify/stored_schema.h"
 #include "cluster/cluster.h"
 #include "core/customer_id.h"
+#include "format/record_file.h"
 #include "store/id.h"
 #include "txn/scheduler.h"
 
@@ -54,8 +56,9 @@ static bool bytes_name(Text bytes, bool is_text, Text id)
 }
 
 /* Key, the values of its headers, and value, with a quote between them. */
-static Text letter_bytes(const DeadLetterRow *row, Arena *arena)
+static Text letter_bytes(const Txn *tx, const DeadLetterRow *row)
 {
+        Arena *arena = tx->arena;
         const JsonValue *headers = NULL;
         Buffer b = buffer_in(arena);
         buffer_put(&b, row->key);
@@ -65,7 +68,7 @@ static Text letter_bytes(const DeadLetterRow *row, Arena *arena)
                         buffer_put(&b, base64_read(json_text(json_at(walk.value, 1)), arena));
                         buffer_put_char(&b, '"');
                 }
-        buffer_put(&b, row->value);
+        buffer_put(&b, dead_letter_json(tx->store, tx->config, row, arena));
         return buffer_text(&b);
 }
 
@@ -78,7 +81,7 @@ static int letter_read(const Txn *tx, const DeadLetterRow *row, Case *ret)
         int64_t number;
         *ret = (Case){ 0 };
         if (!source || row->value.len == 0 || text_is(row->reason, DEAD_LETTER_POISON) ||
-            json_read_in(tx->arena, json_unframed(row->value), &root) != JSON_FAULT_NONE)
+            json_read_in(tx->arena, dead_letter_json(tx->store, tx->config, row, tx->arena), &root) != JSON_FAULT_NONE)
                 return 0;
         if (source != tx->config->acts) {
                 ret->customer = response_customer(source, &tx->config->fields, root, tx->arena);
@@ -96,10 +99,10 @@ static int letter_look(const Txn *tx, DeadLetterRow row, Text customer, Arena *a
         Case about;
         int r = letter_read(tx, &row, &about);
         bool is_theirs = customer_equal(about.customer, customer);
-        Text value = json_unframed(row.value);
-        bool is_text = value.len == 0 || !memchr(value.data, '\0', value.len);
+        Text value = dead_letter_json(tx->store, tx->config, &row, tx->arena);
+        bool is_text = value.len == 0 || !(memchr(value.data, '\0', value.len) || record_file_is_binary(value));
         found->up_to = row.row;
-        if (r < 0 || (about.customer.data ? !is_theirs : !bytes_name(letter_bytes(&row, tx->arena), is_text, customer)))
+        if (r < 0 || (about.customer.data ? !is_theirs : !bytes_name(letter_bytes(tx, &row), is_text, customer)))
                 return r;
         if (!is_theirs)
                 dead_letter_erase(&row, tx->arena);
@@ -217,7 +220,7 @@ int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
         if (!has_requests)
                 return 0;
         return about.customer.data ? is_forgotten(tx, about.customer, WALL_NONE)
-                                   : bytes_are_forgotten(tx, letter_bytes(row, tx->arena));
+                                   : bytes_are_forgotten(tx, letter_bytes(tx, row));
 }
 
 /* A case without a source is about no customer. */
