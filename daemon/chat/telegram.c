@@ -154,6 +154,25 @@ static void answer_end(ChatAnswer *a, bool is_late)
                 bot_ask(bot);
 }
 
+/* Buttons below a question, signed like those of the message that was replied to. */
+static void choices_put(JsonWriter *w, const ChatAnswer *a)
+{
+        Text token = a->pressed, kind;
+        if (!a->reply.choices || !text_split(&token, '+', &kind))
+                return;
+        json_field_open(w, "reply_markup", '{');
+        json_field_open(w, "inline_keyboard", '[');
+        for (const ReplyKind *choice = a->reply.choices; *choice != REPLY_NOTE; choice++) {
+                const char *label = phrase(language_find(a->reply.person->language), reply_ready(*choice));
+                Text data = arena_join(a->arena, text_from(reply_kind_text(*choice)), TEXT("+"), token);
+                json_open(w, '[');
+                json_object(w, J_WORD("text", label), J_TEXT("callback_data", data));
+                json_close(w, ']');
+        }
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
 /* Where it was pressed, or below the words. Without words a button only stops to look pressed. */
 static void answer_say(ChatAnswer *a, Text words, bool is_refused)
 {
@@ -168,6 +187,7 @@ static void answer_say(ChatAnswer *a, Text words, bool is_refused)
                 json_members(&w, J_INTEGER("chat_id", a->chat), J_TEXT("text", said));
                 json_key(&w, "reply_parameters");
                 json_object(&w, J_INTEGER("message_id", a->message), J_BOOL("allow_sending_without_reply", true));
+                choices_put(&w, a);
         }
         json_close(&w, '}');
         bot_post(a->bot, a->query.data ? "answerCallbackQuery" : "sendMessage", &b, a->bot->channel->timeout, false);

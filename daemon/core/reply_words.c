@@ -1,14 +1,15 @@
 #include "reply_words.h"
 
 #include <unictype.h>
-#include <uninorm.h>
 
 #include "base/buffer.h"
 #include "core/fold.h"
+#include "core/unaccent.h"
 #include "reply_tbl.h"
 
 enum {
-        LINE_BYTES_MAX = 4096
+        LINE_BYTES_MAX = 4096,
+        SKIPS_MAX = 6, /* SMALL phrases within one pattern */
 };
 
 #define ROW(meaning, language, phrases) { meaning, language, phrases },
@@ -18,24 +19,6 @@ static const struct {
 } ROWS[] = { REPLY_WORDS(ROW) };
 
 /* --- words --- */
-
-/* Without case, accents and other marks; Arabic letters that many write for each other become one. */
-static Text plain(Text text, Arena *arena)
-{
-        Text folded = text_fold(arena, text);
-        size_t len = folded.len * FOLD_GROWTH + 1;
-        uint8_t *room = arena_alloc(arena, len);
-        Text rest = { (const char *)u8_normalize(UNINORM_NFD, (const uint8_t *)folded.data, folded.len, room, &len),
-                      len };
-        must(rest.data == (const char *)room);
-        Buffer b = buffer_in(arena);
-        while (rest.len > 0) {
-                uint32_t code = text_next(&rest).code;
-                if (uc_combining_class(code) == 0 && code != 0x640)
-                        buffer_put_character(&b, code == 0x649 ? 0x64a : code == 0x629 ? 0x647 : code);
-        }
-        return buffer_text(&b);
-}
 
 static bool is_apostrophe(uint32_t code)
 {
@@ -70,7 +53,10 @@ static Text word_at(Text line, Arena *arena, Text *ret_plain)
         }
         if (b.len == 0)
                 return TEXT_NONE;
-        *ret_plain = plain(buffer_text(&b), arena);
+        /* Without the umlaut these subjunctives would read as the past tense. */
+        static const char *const subjunctives[] = { "könnte", "könnten", "hätte", "hätten", "wären", "würde" };
+        Text folded = text_fold(arena, buffer_text(&b));
+        *ret_plain = text_is_one_of(folded, subjunctives) ? folded : text_unaccent(folded, arena);
         return (Text){ line.data, len };
 }
 
@@ -87,14 +73,18 @@ ReplyWords words_read(Text line, Arena *arena)
                         break;
                 }
                 if (word.data) {
-                        w.list[w.count++] = (ReplyWord){ as_plain, word, w.sign };
+                        Text after_and =
+                                text_starts(as_plain, TEXT("و")) ? text_from_offset(as_plain, strlen("و")) : TEXT_NONE;
+                        w.list[w.count++] = (ReplyWord){ as_plain, word, w.sign, after_and };
                         w.sign = 0;
                         line = text_from_offset(line, word.len);
                 } else {
                         Character c = text_next(&line);
                         bool is_hyphen = c.code == '-' && is_behind_word && !text_starts(line, TEXT(" "));
-                        bool is_sign = text_blank_bytes(c.bytes, 0) == 0 && !character_steers(c.code) &&
-                                       !is_apostrophe(c.code) && !is_hyphen;
+                        bool is_in_number = is_behind_word && char_is_digit(c.bytes.data[-1]) && line.len > 0 &&
+                                            char_is_digit(line.data[0]);
+                        bool is_sign = !is_in_number && text_blank_bytes(c.bytes, 0) == 0 &&
+                                       !character_steers(c.code) && !is_apostrophe(c.code) && !is_hyphen;
                         if (is_sign && (!sign_ends_sentence(w.sign) || sign_is_question(c.code)))
                                 w.sign = c.code;
                 }
@@ -106,10 +96,11 @@ ReplyWords words_read(Text line, Arena *arena)
 void names_mark(ReplyWords *w, Text names, Arena *arena)
 {
         const ReplyWords known = words_read(names, arena);
+        w->knows_name = known.count > 0;
         for (size_t i = 0; i < w->count; i++)
                 for (size_t j = 0; j < known.count; j++)
                         if (w->list[i].plain.len > 1 && text_equal(w->list[i].plain, known.list[j].plain))
-                                w->list[i].plain = TEXT("*");
+                                w->list[i].is_name = true;
 }
 
 /* --- phrases --- */
@@ -119,61 +110,97 @@ ReplyLanguage language_words(const char *tag, Arena *arena)
         ReplyLanguage l = { 0 };
         for (size_t i = 0; i < COUNT_OF(ROWS); i++)
                 if (strcmp(ROWS[i].language, tag) == 0)
-                        l.phrases[ROWS[i].meaning] = plain(text_from(ROWS[i].phrases), arena);
-        l.phrases[WHO] = arena_textf(arena, TEXT_F "|*|* *|* * *", TEXT_ARG(l.phrases[WHO])); /* see names_mark() */
+                        l.phrases[ROWS[i].meaning] = text_unaccent(text_from(ROWS[i].phrases), arena);
+        l.phrases[WHO] = arena_textf(arena, TEXT_F "|* *? *? *?", TEXT_ARG(l.phrases[WHO])); /* see names_mark() */
         return l;
 }
 
-static bool is_phrase(const ReplyLanguage *l, Meaning meaning, Text word)
+static bool has_accent(Text word)
 {
-        Text rest = l->phrases[meaning], phrase;
-        while (text_split(&rest, '|', &phrase))
-                if (text_equal(phrase, word))
-                        return true;
-        return false;
+        return text_characters(word) < word.len;
 }
 
-static size_t longest(const ReplyLanguage *l, Meaning meaning, const ReplyWords *w, size_t at);
-
-/* How many words the phrase takes from there on, with small ones that may stand between its own; 0: it is not there. */
-static size_t phrase_words(const ReplyLanguage *l, Text phrase_text, const ReplyWords *w, size_t at)
+/* "10", "3pm", "14h30", but not 0 or a year. */
+static bool is_small_number(Text word)
 {
-        size_t i = at;
-        Text want;
-        while (text_split(&phrase_text, ' ', &want)) {
-                size_t taken = 0;
-                for (; taken == 0; i++) {
-                        if (i >= w->count ||
-                            (i > at && w->list[i].sign != 0 && !(text_is(want, "~") && w->list[i].sign == '.')))
-                                return 0;
-                        taken = text_is(want, "@")   ? longest(l, WHO, w, i)
-                                : text_is(want, "~") ? 1
-                                                     : text_equal(want, w->list[i].plain);
-                        if (taken == 0 && (i == at || !is_phrase(l, SMALL, w->list[i].plain)))
-                                return 0;
-                }
-                i += taken - 1;
+        return word.len > 0 && char_is_digit(word.data[0]) && !text_is(word, "0") &&
+               !(word.len > 2 && char_is_digit(word.data[1]) && char_is_digit(word.data[2]));
+}
+
+static size_t choice_words(const ReplyScan *s, Text choice, size_t at)
+{
+        const ReplyWord *word = &s->words->list[at];
+        switch (choice.data[0]) {
+        case '@':
+                return s->who[at];
+        case '~':
+                return 1;
+        case '*':
+                return word->is_name;
+        case '%':
+                return word->is_name || !s->words->knows_name;
+        case '#':
+                return is_small_number(word->plain);
+        case '=':
+                return text_equal(text_from_offset(choice, 1), word->plain) && has_accent(word->source);
+        default:
+                return text_equal(choice, word->plain) || text_equal(choice, word->after_and);
         }
-        return i - at;
 }
 
-static size_t longest(const ReplyLanguage *l, Meaning meaning, const ReplyWords *w, size_t at)
+/* Matches the rest of a pattern that began at word `first`. Returns the index behind the match, or 0. */
+static size_t pattern_end(const ReplyScan *s, Text pattern, size_t first, size_t at, int skips)
 {
-        Text rest = l->phrases[meaning], phrase_text;
-        size_t best = 0;
-        while (text_split(&rest, '|', &phrase_text)) {
-                size_t count = phrase_words(l, phrase_text, w, at);
-                best = MAX_OF(best, count);
+        const ReplyWords *w = s->words;
+        Text rest = pattern, term, choice;
+        if (!text_split(&rest, ' ', &term))
+                return at;
+        uint32_t sign = at < w->count ? w->list[at].sign : 0;
+        bool is_after_title = sign == '.' && term.data[0] == '%'; /* "Mrs. Silva" */
+        bool is_clause_end = at == w->count || (at > first && sign != 0 && !is_after_title);
+        if (term.data[0] == '<')
+                return at == 0 ? pattern_end(s, rest, first, at, skips) : 0;
+        if (term.data[0] == '$' && is_clause_end)
+                return at;
+        bool is_optional = text_ends(term, TEXT("?"));
+        size_t end = 0;
+        term.len -= is_optional;
+        while (end == 0 && !is_clause_end && text_split(&term, '/', &choice)) {
+                size_t count = choice_words(s, choice, at);
+                end = count > 0 ? pattern_end(s, rest, first, at + count, skips) : 0;
         }
-        return best;
+        if (end == 0 && !is_clause_end && at > first && skips > 0 && s->small[at] > 0)
+                end = pattern_end(s, pattern, first, at + s->small[at], skips - 1);
+        return end == 0 && is_optional ? pattern_end(s, rest, first, at, skips) : end;
 }
 
-Meaning meaning_at(const ReplyLanguage *l, const ReplyWords *w, size_t at, size_t *ret_count)
+static size_t longest(const ReplyScan *s, Meaning meaning, size_t at)
+{
+        Text rest = s->language->phrases[meaning], pattern;
+        size_t best = at;
+        while (text_split(&rest, '|', &pattern)) {
+                size_t end = pattern_end(s, pattern, at, at, meaning == SMALL || meaning == WHO ? 0 : SKIPS_MAX);
+                best = MAX_OF(best, end);
+        }
+        return best - at;
+}
+
+ReplyScan reply_scan(const ReplyLanguage *l, const ReplyWords *w)
+{
+        ReplyScan s = { .language = l, .words = w };
+        for (size_t at = 0; at < w->count; at++) {
+                s.small[at] = (uint8_t)longest(&s, SMALL, at);
+                s.who[at] = (uint8_t)longest(&s, WHO, at);
+        }
+        return s;
+}
+
+Meaning meaning_at(const ReplyScan *s, size_t at, size_t *ret_count)
 {
         Meaning best = UNKNOWN;
         *ret_count = 1;
         for (Meaning m = UNKNOWN + 1; m < MEANING_MAX; m++) {
-                size_t count = longest(l, m, w, at);
+                size_t count = m == SMALL ? s->small[at] : m == WHO ? s->who[at] : longest(s, m, at);
                 if (count > *ret_count || (count == *ret_count && best == UNKNOWN)) {
                         best = m;
                         *ret_count = count;

@@ -14,12 +14,23 @@ typedef enum Meaning {
         NOT_MINE = REPLY_NOT_MINE,
         CLAIM = REPLY_CLAIM,
         UNDO = REPLY_UNDO,
-        CALLED = REPLY_SAID_MAX, /* says nothing of an answer; with FINE behind it, it was one */
-        FINE,
-        OPEN,  /* not yet, another person, once more: no contact, whatever else is said */
-        WHO,   /* the customer; where a clause begins with her, it says what she did */
+        CALLED = REPLY_SAID_MAX, /* a contact only with FINE, HEARD or TOLD behind it */
+        LIKELY,   /* "visited her": the same, but also a contact if nothing else is said */
+        FINE,     /* "all sorted" */
+        HEARD,    /* "she said", "we agreed" */
+        TOLD,     /* "explained" */
+        MISTAKE,  /* an undo if it is the whole reply */
+        CLOSE,
+        RECOVERED,
+        PARTLY,
+        LOST,
+        OPEN,     /* not yet, another person, long ago: its sentence reports no contact */
+        RETRACT,  /* "before the survey": the whole reply reports none */
+        ASIDE,    /* our own staff, writing, tomorrow: its clause is not about a conversation with the customer */
+        NEGATION,
         BREAK, /* another clause begins */
         SMALL, /* words that change nothing */
+        WHO,   /* the customer; where a clause begins with her, it says what she did */
         MEANING_MAX
 } Meaning;
 
@@ -30,6 +41,8 @@ enum {
 typedef struct ReplyWord {
         Text plain, source; /* plain: as words are compared */
         uint32_t sign;      /* what ends a clause before it; 0: nothing */
+        Text after_and;     /* plain without a leading Arabic "and", which is a prefix; absent: there is none */
+        bool is_name;       /* the customer's */
 } ReplyWord;
 
 typedef struct ReplyWords {
@@ -37,6 +50,7 @@ typedef struct ReplyWords {
         size_t count;
         uint32_t sign; /* behind the last */
         bool is_all;
+        bool knows_name;
 } ReplyWords;
 
 ReplyWords words_read(Text line, Arena *arena);
@@ -49,8 +63,17 @@ typedef struct ReplyLanguage {
 
 ReplyLanguage language_words(const char *tag, Arena *arena);
 
+/* Words prepared for matching in one language. */
+typedef struct ReplyScan {
+        const ReplyLanguage *language;
+        const ReplyWords *words;
+        uint8_t small[REPLY_WORDS_MAX], who[REPLY_WORDS_MAX]; /* length of such a phrase at each word, or 0 */
+} ReplyScan;
+
+ReplyScan reply_scan(const ReplyLanguage *l, const ReplyWords *w);
+
 /* What is said there, and in how many words: the longest phrase of all. */
-Meaning meaning_at(const ReplyLanguage *l, const ReplyWords *w, size_t at, size_t *ret_count);
+Meaning meaning_at(const ReplyScan *s, size_t at, size_t *ret_count);
 
 bool sign_is_question(uint32_t sign);
 bool sign_ends_sentence(uint32_t sign);

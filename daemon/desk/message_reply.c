@@ -24,6 +24,7 @@ static void on_case(Ask *q)
                 must(json_read_in(q->arena, (Text){ q->data.data, q->data.len }, &data) == JSON_FAULT_NONE);
                 (void)json_integer(json_get(data, TEXT("number")), &r->case_number);
                 r->customer = json_text(json_get(data, TEXT("customer")));
+                r->state = json_text(json_get(data, TEXT("state")));
                 r->is_theirs = json_is_true(json_get(data, TEXT("is_theirs")));
         }
         r->done(r);
@@ -61,14 +62,6 @@ static void say(MessageReply *r, const char *words)
         r->done(r);
 }
 
-static void on_act(Ask *q)
-{
-        MessageReply *r = q->userdata;
-        r->is_put_off = q->exit == EX_TEMPFAIL || q->exit == EX_IOERR;
-        r->is_refused = q->exit != 0;
-        say(r, q->exit ? ask_refusal(q).data : ACTS[r->kind].done);
-}
-
 bool message_reply_choose(MessageReply *r, Text pressed)
 {
         Text word = pressed, event = TEXT_NONE;
@@ -83,43 +76,116 @@ bool message_reply_choose(MessageReply *r, Text pressed)
         return true;
 }
 
-static void act_start(MessageReply *r, Text note)
+/* One reply can cause several actions; step keeps their idempotency keys apart. */
+static void act_start(MessageReply *r, ReplyKind kind, const char *value, Text note, const char *step,
+                      void (*then)(Ask *q))
 {
         enum {
                 WORDS_MAX = 16
         };
         Text words[WORDS_MAX];
         size_t count = 0;
-        words[count++] = text_from(ACTS[r->kind].verb);
+        words[count++] = text_from(ACTS[kind].verb);
         words[count++] = arena_textf(r->arena, "%lld", (long long)r->case_number);
         const struct {
                 const char *name;
                 Text value;
         } options[] = { { "--by", r->person->id },
-                        { "--key", r->key },
+                        { "--key",
+                          arena_textf(r->arena, TEXT_F " #%lld%s", TEXT_ARG(r->key), (long long)r->case_number, step) },
                         { "--event", r->event },
-                        { ACTS[r->kind].option, text_from(ACTS[r->kind].value) },
+                        { ACTS[kind].option, text_from(value) },
                         { "--note", text_cut(note, ASK_TEXT_BYTES_MAX) } };
         for (size_t i = 0; i < COUNT_OF(options); i++)
                 if (options[i].value.len > 0) {
                         words[count++] = text_from(options[i].name);
                         words[count++] = options[i].value;
                 }
-        ask_start(r, on_act);
+        ask_start(r, then);
         if (ask_read(&r->ask, words, count))
                 desk_answer(&r->ask);
         else
-                on_act(&r->ask);
+                then(&r->ask);
+}
+
+static bool is_temporary(const Ask *q)
+{
+        return q->exit == EX_TEMPFAIL || q->exit == EX_IOERR;
+}
+
+/* The reply became a note: asks the question that would move the case on. */
+static void ask_back(MessageReply *r)
+{
+        static const ReplyKind results[] = { REPLY_SPOKE, REPLY_VOICEMAIL, REPLY_NO_ANSWER, REPLY_NOTE };
+        static const ReplyKind outcomes[] = { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST, REPLY_NOTE };
+        const char *question = ACTS[REPLY_NOTE].done;
+        if (text_is(r->state, "open")) {
+                r->choices = results;
+                question = PHRASE("your words are with the case; did you reach them?");
+        } else if (text_is(r->state, "contacted")) {
+                r->choices = outcomes;
+                question = PHRASE("your words are with the case; how did it end?");
+        }
+        say(r, r->refusal ? r->refusal : question);
+}
+
+static void on_kept(Ask *q)
+{
+        MessageReply *r = q->userdata;
+        r->is_put_off = is_temporary(q);
+        ask_back(r);
+}
+
+/* The person's text is kept as a note even though the action that it asked for was refused. */
+static void act_failed(MessageReply *r)
+{
+        r->is_put_off = is_temporary(&r->ask);
+        r->is_refused = true;
+        r->refusal = ask_refusal(&r->ask).data;
+        if (!r->is_put_off && r->is_theirs && r->words.len > 0 && (r->kind != REPLY_NOTE || r->outcome))
+                act_start(r, REPLY_NOTE, NULL, r->words, " note", on_kept);
+        else
+                say(r, r->refusal);
+}
+
+static void on_closed(Ask *q)
+{
+        MessageReply *r = q->userdata;
+        if (q->exit != 0)
+                act_failed(r);
+        else
+                say(r, ACTS[strcmp(r->outcome, "recovered") == 0 ? REPLY_RECOVERED : REPLY_LOST].done);
+}
+
+static void close_start(MessageReply *r, Text note)
+{
+        act_start(r, REPLY_RECOVERED, r->outcome, note, " close", on_closed);
+}
+
+static void on_act(Ask *q)
+{
+        MessageReply *r = q->userdata;
+        if (q->exit != 0)
+                act_failed(r);
+        else if (r->outcome)
+                close_start(r, TEXT_NONE);
+        else if (r->kind == REPLY_NOTE)
+                ask_back(r);
+        else
+                say(r, ACTS[r->kind].done);
 }
 
 void message_reply_act(MessageReply *r)
 {
-        Text note = TEXT_NONE;
-        if (r->kind == REPLY_NOTE)
-                r->kind = reply_read(r->words, r->customer, r->arena, &note);
+        ReplyIntent intent = r->kind == REPLY_NOTE ? reply_intent(r->words, r->customer, r->arena)
+                                                   : (ReplyIntent){ .kind = r->kind };
+        r->kind = intent.kind;
+        r->outcome = intent.outcome;
         r->is_refused = !r->is_theirs && r->kind != REPLY_UNDO; /* of "not mine" */
-        if (!r->is_refused)
-                act_start(r, note);
-        else
+        if (r->is_refused)
                 say(r, PHRASE("somebody else has it now"));
+        else if (r->kind == REPLY_NOTE && r->outcome)
+                close_start(r, intent.note);
+        else
+                act_start(r, r->kind, ACTS[r->kind].value, intent.note, "", on_act);
 }

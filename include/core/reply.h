@@ -16,7 +16,7 @@ typedef enum ReplyKind {
         REPLY_CLAIM, /* I take it */
         REPLY_UNDO,
         REPLY_SAID_MAX,
-        /* These are chosen, never understood from words. */
+        /* Buttons only; a reply that closes a case has ReplyIntent.outcome. */
         REPLY_RECOVERED = REPLY_SAID_MAX,
         REPLY_PARTLY,
         REPLY_LOST,
@@ -27,6 +27,15 @@ typedef enum ReplyKind {
 /* text: as mail_read() gives it. Its first line decides, or the one behind a greeting. *ret_note: all that says more than
  * the ready reply does, or absent. customer: their name, by which people speak of them; or absent. */
 ReplyKind reply_read(Text text, Text customer, Arena *arena, Text *ret_note);
+
+typedef struct ReplyIntent {
+        ReplyKind kind;
+        Text note;
+        const char *outcome; /* the case is then to be closed as "recovered", "duplicate", ...; NULL: it is not */
+} ReplyIntent;
+
+/* Like reply_read(), and recognises a request to close the case. */
+ReplyIntent reply_intent(Text text, Text customer, Arena *arena);
 
 const char *reply_kind_text(ReplyKind kind); /* "spoke", "no-answer", ... */
 bool reply_kind_parse(Text text, ReplyKind *ret);

@@ -29,8 +29,12 @@ struct MessageReply {
         int64_t case_number; /* 0: it answers none of our messages to them */
         const char *said;    /* for the person, in their language */
         bool is_refused;     /* nothing was recorded, and that says why */
+        const ReplyKind *choices; /* answers to the question in said, up to REPLY_NOTE; NULL: it asks none */
 
         Text customer;
+        Text state;          /* of the case, before the reply */
+        const char *outcome; /* to close the case with; NULL: none */
+        const char *refusal;
         bool is_theirs;
         Ask ask;
 };

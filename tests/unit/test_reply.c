@@ -136,9 +136,9 @@ static void calls_that_failed_are_told_apart(void **state UNUSED)
 static void other_answers_are_known(void **state UNUSED)
 {
         all_are(REPLY_NOT_MINE,
-                "not mine|Not my customer|wrong person|Sorry, wrong person|Not mine, can you ask Eva?|Not mine - ask "
+                "not mine|Not my customer|Not mine, can you ask Eva?|Not mine - ask "
                 "Eva"
-                "|nicht meiner|Nicht mein Kunde|Dafür bin ich nicht zuständig|falsche Person|no es mío"
+                "|nicht meiner|Nicht mein Kunde|Dafür bin ich nicht zuständig|no es mío"
                 "|No es mi cliente|não é meu|Não é minha cliente|pas mon client|Ce n'est pas pour moi|ليس عميلي");
         all_are(REPLY_CLAIM,
                 "I take it|I'll take it|I'm on it|mine|Ich übernehme|übernehme ich|Ich kümmere mich darum|me encargo"
@@ -147,6 +147,7 @@ static void other_answers_are_known(void **state UNUSED)
                 "undo|Sorry, that was a mistake|Rückgängig machen|Das war ein Versehen|fue un error|foi engano"
                 "|c'était une erreur|Annuler|كان ذلك خطأ");
         all_are(REPLY_NOTE,
+                "wrong person|Sorry, wrong person|falsche Person|My mistake|Called, wrong person|"
                 "Her number is wrong, I need another one|Who is this?|Thanks|ok|👍|...|Is she not mine?|mine?"
                 "|She complained that nobody answers the phone in support and I have to agree with her"
                 "|She is undoing the contract|Ihre Nummer ist falsch|not a mistake|Das ist nicht mein Fehler"

@@ -1,0 +1,253 @@
+#include "reply_clauses.h"
+
+#define BIT(meaning) (1U << (meaning))
+
+enum {
+        FAILED = BIT(VOICEMAIL) | BIT(NO_ANSWER),
+        FILLER = BIT(SMALL) | BIT(BREAK) | BIT(WHO),
+        DOUBTS = FAILED | BIT(OPEN) | BIT(NOT_MINE),
+        /* These may reverse or redirect the rest of their clause. */
+        OBSCURE = BIT(UNKNOWN) | BIT(NEGATION) | BIT(ASIDE) | BIT(RETRACT) | BIT(OPEN),
+        OUTCOMES = BIT(RECOVERED) | BIT(PARTLY) | BIT(LOST),
+        ATTEMPT_UNKNOWN_MAX = 3, /* "no answer from the front desk" */
+};
+
+typedef struct Clause {
+        unsigned all;     /* meanings, as bits */
+        unsigned leading; /* those with nothing obscure before them */
+        size_t phrases;   /* other than filler */
+        size_t unknown;
+        size_t sentence;
+        uint32_t end_sign;
+        bool is_theirs; /* its subject is the customer */
+        bool is_question;
+} Clause;
+
+typedef struct Clauses {
+        Clause list[REPLY_WORDS_MAX + 1];
+        size_t count;
+        size_t line_count;  /* of the first line */
+        unsigned line;      /* all its meanings */
+        size_t after_close; /* the word behind a CLOSE phrase; 0: none */
+        bool is_truncated;
+} Clauses;
+
+/* A question mark reaches back to the previous punctuation: "spoken to her and all fine?" */
+static void questions_mark(Clauses *cs)
+{
+        bool is_question = false;
+        for (size_t i = cs->count; i-- > 0;) {
+                if (cs->list[i].end_sign != 0)
+                        is_question = sign_is_question(cs->list[i].end_sign);
+                cs->list[i].is_question = is_question;
+        }
+}
+
+static void clauses_split(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t contact_words,
+                          Clauses *cs)
+{
+        const ReplyScan scan = reply_scan(l, w);
+        Clause *c = cs->list;
+        *cs = (Clauses){ .count = 1, .is_truncated = !w->is_all };
+        for (size_t at = 0, count = contact_words; at < w->count; at += count) {
+                Meaning meaning = at < contact_words ? SPOKE : meaning_at(&scan, at, &count);
+                const ReplyWord *word = &w->list[at];
+                /* "Will leave her a voicemail" stays one clause. */
+                bool is_subject = meaning == WHO && !(c->all & OBSCURE);
+                if (at > 0 && (word->sign != 0 || word->after_and.data || is_subject || meaning == BREAK)) {
+                        c->end_sign = word->sign;
+                        c[1].sentence = c->sentence + (sign_ends_sentence(word->sign) || at == line_words);
+                        c = &cs->list[cs->count++];
+                }
+                c->is_theirs |= meaning == WHO && c->phrases == 0;
+                c->leading |= c->all & OBSCURE ? 0 : BIT(meaning);
+                c->all |= BIT(meaning);
+                c->phrases += !(BIT(meaning) & FILLER);
+                c->unknown += meaning == UNKNOWN;
+                if (at >= line_words)
+                        continue;
+                cs->line |= BIT(meaning);
+                cs->line_count = cs->count;
+                if (meaning == CLOSE)
+                        cs->after_close = at + count;
+        }
+        c->end_sign = w->sign;
+        questions_mark(cs);
+}
+
+static bool is_plain(const Clause *c)
+{
+        return !(c->all & OBSCURE) && !c->is_question;
+}
+
+/* The first clause in which the writer states this. Every word up to its end must be understood: in "rang Eva, spoke to
+ * her" it is not the customer who was reached. */
+static const Clause *statement_find(const Clauses *cs, Meaning meaning)
+{
+        for (const Clause *c = cs->list; c < cs->list + cs->line_count && is_plain(c); c++)
+                if (c->all & BIT(meaning) && !c->is_theirs)
+                        return c;
+        return NULL;
+}
+
+/* ---- contacts ---------------------------------------------------------------------------------------------------- */
+
+/* A closing quotation mark, a cross, an empty check box or a thumb down. */
+static bool sign_casts_doubt(uint32_t sign)
+{
+        return sign == '"' || sign == 0xbb || sign == 0x201c || sign == 0x201d || sign == 0x274c || sign == 0x2717 ||
+               sign == 0x2610 || sign == 0x1f44e;
+}
+
+/* Any doubt counts in the contact's own sentence. Later it must stand alone, so that "Spoke to her. That was last year"
+ * is contradicted and "Spoke to her. Sales has to call back" is not. Later lines may be a signature. */
+static bool is_contradicted(const Clauses *cs, const Clause *contact)
+{
+        const Clause *end = cs->list + cs->count, *line_end = cs->list + cs->line_count, *next = contact + 1;
+        if (cs->is_truncated && end[-1].sentence == contact->sentence)
+                return true;
+        if (sign_casts_doubt(contact->end_sign) && (next < line_end || contact->end_sign > 0x2600))
+                return true;
+        /* A form with a value that we do not know: "Reached customer: n" */
+        if ((contact->end_sign == ':' || contact->end_sign == '=') &&
+            (next == end || (next->phrases == 1 && next->unknown == 1 && !next->is_theirs)))
+                return true;
+        for (const Clause *c = cs->list; c < end; c++) {
+                unsigned doubts = BIT(RETRACT) | (c->sentence <= contact->sentence ? DOUBTS : 0);
+                if (c->phrases == 1 && c <= line_end)
+                        doubts |= DOUBTS | BIT(NEGATION) | (c < line_end ? BIT(ASIDE) : 0);
+                if (c->all & doubts)
+                        return true;
+        }
+        return false;
+}
+
+static bool shows_conversation(const Clause *c)
+{
+        return !c->is_question &&
+               (c->leading & BIT(HEARD) || (c->leading & BIT(TOLD) && !(c->all & (BIT(ASIDE) | BIT(NEGATION)))) ||
+                (c->leading & BIT(FINE) && (is_plain(c) || (c->is_theirs && !(c->all & BIT(NEGATION))))));
+}
+
+/* A call or a visit is a contact if what follows shows a conversation and nothing anywhere suggests otherwise. */
+static bool is_confirmed(const Clauses *cs, const Clause *call)
+{
+        const Clause *end = cs->list + cs->count, *c = call;
+        for (const Clause *any = cs->list; any < end; any++)
+                if (any->all & DOUBTS)
+                        return false;
+        while (c < end && is_plain(c) && !shows_conversation(c))
+                c++;
+        return c < end && shows_conversation(c);
+}
+
+/* Nothing follows but understood words, or a name on a line of its own. */
+static bool stands_alone(const Clauses *cs)
+{
+        const Clause *below = &cs->list[cs->line_count];
+        return !(cs->line & (OBSCURE | DOUBTS)) && below->unknown <= 2 &&
+               !(below->all & (DOUBTS | BIT(NEGATION) | BIT(ASIDE)));
+}
+
+static bool reports_contact(const Clauses *cs)
+{
+        const Clause *spoke = statement_find(cs, SPOKE), *likely = statement_find(cs, LIKELY);
+        const Clause *call = likely ? likely : statement_find(cs, CALLED);
+        if (spoke)
+                return !is_contradicted(cs, spoke);
+        return call && !is_contradicted(cs, call) && (is_confirmed(cs, call) || (likely && stands_alone(cs)));
+}
+
+/* ---- other reports ----------------------------------------------------------------------------------------------- */
+
+/* Not "haven't tried", "asked billing, no reply" or "no answer at first, then we spoke". */
+static unsigned attempts_reported(const Clauses *cs)
+{
+        unsigned found = 0, before = 0;
+        for (const Clause *c = cs->list; c < cs->list + cs->line_count; c++) {
+                if (c->all & BIT(SPOKE) || c->leading & BIT(HEARD))
+                        return 0;
+                before |= c->all;
+                if (!c->is_question && !(before & BIT(ASIDE)) && c->unknown <= ATTEMPT_UNKNOWN_MAX)
+                        found |= c->leading & FAILED;
+        }
+        return found & BIT(VOICEMAIL) ? BIT(VOICEMAIL) : found;
+}
+
+static ReplyKind kind_of(const Clauses *cs)
+{
+        unsigned said = reports_contact(cs) ? BIT(SPOKE) : attempts_reported(cs);
+        bool is_only_mistake =
+                statement_find(cs, MISTAKE) && !(cs->line & ~(BIT(MISTAKE) | BIT(SMALL))) && stands_alone(cs);
+        if (statement_find(cs, UNDO) || is_only_mistake)
+                said |= BIT(UNDO);
+        if (statement_find(cs, NOT_MINE) && !(cs->line & BIT(SPOKE)))
+                said |= BIT(NOT_MINE);
+        if (said == 0 && statement_find(cs, CLAIM) && !(cs->line & (BIT(SPOKE) | BIT(OPEN))))
+                return REPLY_CLAIM;
+        for (ReplyKind kind = REPLY_SPOKE; kind < REPLY_SAID_MAX; kind++)
+                if (said == BIT(kind))
+                        return kind;
+        return REPLY_NOTE;
+}
+
+/* ---- closing ----------------------------------------------------------------------------------------------------- */
+
+/* "close: duplicate". Outcomes that need no contact are only taken by their exact names, at the end of a sentence. */
+static const char *outcome_named(const ReplyWords *w, size_t from)
+{
+        static const char *const names[] = { "declined",  "wrong-person",    "already-handled",
+                                             "duplicate", "not-a-complaint", "unreachable" };
+        for (size_t i = 0; i < COUNT_OF(names); i++) {
+                Text rest = text_from(names[i]), word;
+                size_t at = from;
+                bool matches = true;
+                for (; matches && text_split(&rest, '-', &word); at++)
+                        matches = at < w->count && text_equal(w->list[at].plain, word);
+                uint32_t sign = at < w->count ? w->list[at].sign : w->sign;
+                if (matches && !sign_is_question(sign) && (at == w->count || sign_ends_sentence(sign)))
+                        return names[i];
+        }
+        return NULL;
+}
+
+/* The whole sentence of the request must be understood: "if she agrees, close as recovered" closes nothing. */
+static const char *outcome_stated(const Clauses *cs)
+{
+        const Clause *end = cs->list + cs->line_count, *request = cs->list;
+        unsigned said = 0;
+        while (!(request->all & BIT(CLOSE)))
+                request++;
+        for (const Clause *c = cs->list; c < end; c++) {
+                if (c->sentence == request->sentence && !is_plain(c))
+                        return NULL;
+                if (!c->is_question && (c->sentence == request->sentence || !(cs->line & OBSCURE)))
+                        said |= c->all;
+        }
+        said = (said & OUTCOMES) | (said & BIT(FINE) ? BIT(RECOVERED) : 0);
+        return said == BIT(RECOVERED) ? "recovered"
+               : said == BIT(PARTLY)  ? "partly"
+               : said == BIT(LOST)    ? "lost"
+                                      : NULL;
+}
+
+ReplyReading reply_clauses_read(const ReplyLanguage *l, const ReplyWords *w, size_t line_words, size_t contact_words)
+{
+        Clauses cs;
+        clauses_split(l, w, line_words, contact_words, &cs);
+        ReplyReading reading = { .intent.kind = kind_of(&cs), .is_empty = !(cs.line & ~(FILLER | BIT(UNKNOWN))) };
+        ReplyKind kind = reading.intent.kind;
+        /* "Closed, unreachable" may describe a shop. */
+        bool is_command = cs.list[0].leading & BIT(CLOSE) && cs.after_close < w->count &&
+                          (w->list[cs.after_close].sign == ':' || w->list[cs.after_close].sign == 0);
+        const char *named = is_command ? outcome_named(w, cs.after_close) : NULL;
+        if (named)
+                return (ReplyReading){ .intent.outcome = named };
+        if (cs.after_close > 0 && (kind == REPLY_NOTE || kind == REPLY_SPOKE))
+                reading.intent.outcome = outcome_stated(&cs);
+        for (size_t i = 0; i < cs.line_count; i++)
+                reading.unknown += cs.list[i].unknown;
+        unsigned implied = FILLER | BIT(kind) | BIT(CALLED) | BIT(MISTAKE) | (BIT(kind) & FAILED ? FAILED : 0);
+        reading.is_all_said = kind != REPLY_NOTE && !(cs.line & ~implied);
+        return reading;
+}
