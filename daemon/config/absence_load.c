@@ -4,91 +4,35 @@
 #include "config/absence_table.h"
 #include "config/file.h"
 #include "config/ics.h"
+#include "config/leave_calendar.h"
 #include "config/loader.h"
 #include "config/syntax.h"
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
 
-/* Where a name stands in a title, and not as a part of another; SIZE_MAX: nowhere. Both end with a NUL. */
-static size_t name_place(Text title, Text name)
-{
-        for (const char *at = title.data; at && name.len > 0 && (at = strcasestr(at, name.data)); at++)
-                if ((at == title.data || !character_is_of_word(at - 1)) && !character_is_of_word(at + name.len))
-                        return (size_t)(at - title.data);
-        return SIZE_MAX;
-}
-
-/* "ana", "Ana: leave", "ana (ill)"; but Ana Souza, who is not in people.csv, is not she. */
-static bool begins_with_id(Text title, Text id)
-{
-        if (name_place(title, id) != 0)
-                return false;
-        Text rest = text_trim(text_from_offset(title, id.len));
-        return rest.len == 0 || rest.data[0] == ':' || (title.data[id.len] == ' ' && !character_is_capital(rest.data));
-}
-
-/* Whom its title names first, and most fully; else who has entered it, else its only attendee.
- * NULL: nobody, or two who are called alike. */
-static const Person *event_person(const Roster *roster, const IcsEvent *e, WallTime at)
-{
-        const Person *best = NULL;
-        size_t best_rank = SIZE_MAX;
-        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
-                if (wall_before(at, p->from) || !wall_before(at, p->until))
-                        continue;
-                size_t named = name_place(e->summary, p->name);
-                size_t place = begins_with_id(e->summary, p->id) ? 0 : MIN_OF(named, name_place(e->summary, p->email));
-                size_t unsaid = e->summary.len - (named == place && named != SIZE_MAX ? p->name.len : 0);
-                size_t by_address = p->email.len == 0                                  ? 2
-                                    : text_is_in_any_case(e->organizer, p->email.data) ? 0
-                                    : text_is_in_any_case(e->attendee, p->email.data)  ? 1
-                                                                                       : 2;
-                size_t rank = (MIN_OF(place, e->summary.len) * (e->summary.len + 1) + unsaid) * 3 + by_address;
-                if ((place == SIZE_MAX && by_address == 2) || rank > best_rank)
-                        continue;
-                best = rank < best_rank ? p : NULL;
-                best_rank = rank;
-        }
-        return best;
-}
-
-static WallTime known_since(const Config *config, WallTime now)
-{
-        return wall_sub(wall_sub(now, config->reaches_back), span_times(SPAN_DAY, 7));
-}
-
 const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
                                  AbsenceList *list, size_t *ret_strangers)
 {
-        const Span least = span_times(SPAN_HOUR, 4); /* nobody's cases are handed over for a visit to the dentist */
-        IcsEvents events = { 0 };
-        const char *fault =
-                ics_read(calendar, known_since(config, now), wall_add(now, span_times(SPAN_DAY, 366)), arena, &events);
-        *ret_strangers = 0;
-        for (size_t i = 0; i < events.count; i++) {
-                const IcsEvent *e = &events.items[i];
-                const Person *p = event_person(
-                        &config->roster, e, wall_later(wall_sub(now, config->reaches_back), (WallTime){ e->from.us }));
-                *ret_strangers += !p;
-                if (p && e->from.us > SPAN_DAY.us && e->until.us - e->from.us >= least.us)
-                        absences_add(list,
-                                     &(Absence){ p->id, ics_instant(e->from, p->zone), ics_instant(e->until, p->zone),
-                                                 TEXT_NONE, origin },
-                                     arena);
-        }
+        LeaveCalendar leave;
+        const char *fault = leave_calendar_read(config, origin, calendar, now, arena, &leave);
+        *list = leave.absences;
+        *ret_strangers = leave.strangers;
         return fault;
 }
 
 static void calendar_read(Loader *l, Text file, Text content)
 {
-        size_t strangers;
-        const char *fault =
-                config_absences_read(l->config, file, content, l->now, l->arena, &l->config->absences, &strangers);
+        LeaveCalendar leave;
+        const char *fault = leave_calendar_read(l->config, file, content, l->now, l->scratch, &leave);
+        for (size_t i = 0; i < leave.absences.count; i++)
+                absences_add(&l->config->absences, &leave.absences.items[i], l->arena);
+        for (size_t i = 0; i < leave.warning_count; i++)
+                report_warning(l->report, file, 0, "%s", leave.warnings[i].data);
         if (fault)
                 report_error(l->report, file, 0, "%s", fault);
-        else if (strangers > 0 && !l->people_are_incomplete)
+        else if (leave.strangers > 0 && !l->people_are_incomplete)
                 report_warning(l->report, file, 0,
-                               "events that name nobody of people.csv, by name or mail address: %zu", strangers);
+                               "events that name nobody of people.csv, by name or mail address: %zu", leave.strangers);
 }
 
 static void file_take(Loader *l, const Setting *item)
@@ -96,11 +40,12 @@ static void file_take(Loader *l, const Setting *item)
         Text content;
         int r = loader_read(l, l->scratch, item->text, ICS_BYTES_MAX, &content);
         if (r < 0)
-                setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text), strerror(-r));
-        else if (text_ends(item->text, TEXT(".ics")))
+                setting_error(l, item, "absences: %s could not be read: %s", quoted(l, item->text),
+                              file_error_text(l->scratch, r, ICS_BYTES_MAX));
+        else if (text_ends(arena_lower(l->scratch, item->text), TEXT(".ics")))
                 calendar_read(l, item->text, content);
         else
-                absence_table_read(l, item->text, content, known_since(l->config, l->now));
+                absence_table_read(l, item->text, content, leave_horizon(l->config, l->now));
 }
 
 /* ---- the settings ----------------------------------------------------------------------------------------------- */

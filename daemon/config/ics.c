@@ -4,30 +4,36 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "base/buffer.h"
 #include "base/clock.h"
 #include "config/zones.h"
+#include "event_title.h"
+#include "ics_text.h"
 
 /* The library has no bounds of its own, and cannot be interrupted: it is given nothing on which one call takes long. */
 enum {
         SECONDS_MAX = 5, /* of the processor, for all calls */
-        DATES_MAX = 20000,
-        DEPTH_MAX = 8,
-        PIECES_MAX = 500000, /* lines, values and parameters */
-        VALUES_OF_EVENT_MAX = 2000,
-        VALUES_OF_LINE_MAX = 500, /* it drops the others without a word */
-        LINE_BYTES_MAX = 10000,
+        DATES_MAX = 100000,
+        DATES_OF_EVENT_MAX = 20000,
+        WARNINGS_MAX = 10,
         TITLE_BYTES_MAX = 256,
-        ZONES_MAX = 500,
         RULES_OF_ZONE_MAX = 16,
 };
-static const char NOT_WHOLE[] = "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR";
 
 /* A date that is taken out of the series with this UID. */
 typedef struct IcsException {
         Text uid;
         IcsTime at;
 } IcsException;
+
+/* A VEVENT as one version of an event, or of one occurrence of it. */
+typedef struct IcsVersion {
+        icalcomponent *event;
+        Text identity; /* UID and RECURRENCE-ID */
+        int sequence;
+        icaltimetype changed_at;
+        bool is_cancelled;
+        bool is_dropped; /* superseded or unreadable */
+} IcsVersion;
 
 typedef struct IcsReader {
         Arena *arena;
@@ -38,7 +44,11 @@ typedef struct IcsReader {
         IcsException *exceptions;
         size_t exception_count, exception_capacity;
         Span worked_before;
-        const char *fault;
+        IcsVersion *versions; /* in the order of the file */
+        size_t version_count, skipped;
+        size_t dates_before; /* the current event */
+        const char *fault;   /* of the current event */
+        bool is_exhausted;   /* the fault concerns the whole calendar */
 } IcsReader;
 
 /* One VEVENT. */
@@ -70,8 +80,12 @@ static Civil civil_of(IcsReader *r, icaltimetype t)
 
 static bool goes_on(IcsReader *r)
 {
-        if (r->events.count > DATES_MAX || clock_worked().us - r->worked_before.us > SECONDS_MAX * SPAN_SECOND.us)
-                r->fault = "this calendar gives too many dates";
+        r->is_exhausted =
+                r->events.count > DATES_MAX || clock_worked().us - r->worked_before.us > SECONDS_MAX * SPAN_SECOND.us;
+        if (r->is_exhausted)
+                r->fault = "it gives more than 100000 dates or takes more than 5 seconds to expand";
+        else if (r->events.count - r->dates_before > DATES_OF_EVENT_MAX)
+                r->fault = "it gives more than 20000 dates";
         return !r->fault;
 }
 
@@ -103,7 +117,16 @@ static bool is_plain_zone(icalcomponent *zone)
                             !has_at_most(rule.by_year_day, 7))
                                 return false;
                 }
-        return true;
+        return icalcomponent_count_components(zone, ICAL_ANY_COMPONENT) > 0;
+}
+
+/* A Windows name, or an IANA name behind a vendor's prefix: "/example.org/2024/Europe/Berlin". */
+static bool zone_guess(IcsReader *r, Text name, const Zone **ret)
+{
+        for (Text prefix; name.len > 0; (void)text_split(&name, '/', &prefix))
+                if (zone_find(r->zones, name, ret) >= 0)
+                        return true;
+        return false;
 }
 
 /* In the zone that the property names: the system's of that name, else the calendar's own, as Outlook writes them. */
@@ -119,6 +142,8 @@ static IcsTime time_of(IcsReader *r, icalproperty *p, icaltimetype t)
                 return (IcsTime){ zone_instant(zone, &local).us, false };
         icaltimezone *own = icalcomponent_get_timezone(r->calendar, name);
         if (!own || !is_plain_zone(icaltimezone_get_component(own))) {
+                if (zone_guess(r, text_cut(text_from(name), TITLE_BYTES_MAX), &zone))
+                        return (IcsTime){ zone_instant(zone, &local).us, false };
                 r->fault = "its time zone is not known";
                 return (IcsTime){ 0 };
         }
@@ -150,8 +175,9 @@ static void exception_add(IcsReader *r, Text uid, IcsTime at)
 }
 
 /* Also as it is written: some name the day of a series of whole days as its midnight in a zone. */
-static void exceptions_read(IcsReader *r, icalcomponent *event)
+static void exceptions_read(IcsReader *r, const IcsVersion *version)
 {
+        icalcomponent *event = version->event;
         EACH_PROPERTY (p, event, ICAL_ANY_PROPERTY) {
                 if (icalproperty_isa(p) != ICAL_EXDATE_PROPERTY && icalproperty_isa(p) != ICAL_RECURRENCEID_PROPERTY)
                         continue;
@@ -253,23 +279,51 @@ static int64_t length_of(IcsReader *r, icalcomponent *event, icalproperty *start
         int64_t us = end     ? value_of(r, end).us - value_of(r, start).us
                      : lasts ? icaldurationtype_as_int(icalproperty_get_duration(lasts)) * SPAN_SECOND.us
                              : 0;
-        if (us < 0)
+        if (us < 0 && !r->fault)
                 r->fault = "it ends before it begins";
         return us == 0 && icalproperty_get_dtstart(start).is_date ? SPAN_DAY.us : us;
 }
 
-static void event_read(IcsReader *r, icalcomponent *event)
+static const char *extension_of(icalcomponent *event, const char *name)
 {
+        EACH_PROPERTY (p, event, ICAL_X_PROPERTY)
+                if (text_is_in_any_case(text_from(icalproperty_get_x_name(p)), name))
+                        return icalproperty_get_x(p);
+        return NULL;
+}
+
+static Text label_of(IcsReader *r, const char *text)
+{
+        return arena_text(r->arena, text_cut(text_from(text), TITLE_BYTES_MAX));
+}
+
+static IcsEvent event_describe(IcsReader *r, icalcomponent *event)
+{
+        icalproperty *category = icalcomponent_get_first_property(event, ICAL_CATEGORIES_PROPERTY);
+        icalproperty *attendee = icalcomponent_get_first_property(event, ICAL_ATTENDEE_PROPERTY);
+        icalparameter *name = attendee ? icalproperty_get_first_parameter(attendee, ICAL_CN_PARAMETER) : NULL;
+        IcsEvent e = { .summary = label_of(r, icalcomponent_get_summary(event)) };
+        e.category = category ? label_of(r, icalproperty_get_categories(category)) : TEXT_NONE;
+        e.organizer = address_of(r, event, ICAL_ORGANIZER_PROPERTY);
+        e.attendee = address_of(r, event, ICAL_ATTENDEE_PROPERTY);
+        e.attendee_name = name && e.attendee.data ? label_of(r, icalparameter_get_cn(name)) : TEXT_NONE;
+        e.is_working_elsewhere =
+                text_is_in_any_case(text_from(extension_of(event, ICS_BUSY_STATUS)), "WORKINGELSEWHERE");
+        return e;
+}
+
+static void event_read(IcsReader *r, const IcsVersion *version)
+{
+        icalcomponent *event = version->event;
         IcsSeries s = { .start = icalcomponent_get_first_property(event, ICAL_DTSTART_PROPERTY) };
-        if (icalcomponent_get_status(event) == ICAL_STATUS_CANCELLED)
+        r->fault = extension_of(event, ICS_OVERSIZED);
+        if (r->fault || version->is_cancelled)
                 return;
         if (!s.start || has_lost_a_time(event)) {
                 r->fault = "a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225";
                 return;
         }
-        s.event.summary = arena_text(r->arena, text_cut(text_from(icalcomponent_get_summary(event)), TITLE_BYTES_MAX));
-        s.event.organizer = address_of(r, event, ICAL_ORGANIZER_PROPERTY);
-        s.event.attendee = address_of(r, event, ICAL_ATTENDEE_PROPERTY);
+        s.event = event_describe(r, event);
         s.uid = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY) ? TEXT_NONE : uid_of(r, event);
         s.lasts_us = length_of(r, event, s.start);
         occurrence_add(r, &s, value_of(r, s.start), s.lasts_us);
@@ -280,88 +334,105 @@ static void event_read(IcsReader *r, icalcomponent *event)
                 date_follow(r, &s, p);
 }
 
-/* By its place, not its words: those may say why somebody is away. */
-static void events_walk(IcsReader *r, void (*read)(IcsReader *r, icalcomponent *event))
+/* Outlook marks a cancelled event by its title only. */
+static IcsVersion version_of(IcsReader *r, icalcomponent *event, Arena *scratch)
 {
+        icalproperty *occurrence = icalcomponent_get_first_property(event, ICAL_RECURRENCEID_PROPERTY);
+        icalproperty *modified = icalcomponent_get_first_property(event, ICAL_LASTMODIFIED_PROPERTY);
+        const TitleWords title =
+                title_words(text_cut(text_from(icalcomponent_get_summary(event)), TITLE_BYTES_MAX), scratch);
+        Text uid = uid_of(r, event);
+        IcsVersion v = { .event = event, .sequence = icalcomponent_get_sequence(event) };
+        v.identity = arena_textf(r->arena, "%lld " TEXT_F, occurrence ? (long long)value_of(r, occurrence).us : 0,
+                                 TEXT_ARG(uid));
+        v.changed_at = modified ? icalproperty_get_lastmodified(modified) : icalcomponent_get_dtstamp(event);
+        v.changed_at.zone = NULL;
+        v.is_cancelled = icalcomponent_get_status(event) == ICAL_STATUS_CANCELLED || title_says_cancelled(&title);
+        return v;
+}
+
+/* By identity, the latest first. */
+static int version_order(const void *left, const void *right)
+{
+        const IcsVersion *a = *(IcsVersion *const *)left, *b = *(IcsVersion *const *)right;
+        int order = text_compare(a->identity, b->identity);
+        if (order == 0)
+                order = (a->sequence < b->sequence) - (a->sequence > b->sequence);
+        return order != 0 ? order : icaltime_compare(b->changed_at, a->changed_at);
+}
+
+/* Some feeds give unrelated events one UID, so without a higher SEQUENCE a later time stamp alone is not enough. */
+static bool supersedes(const IcsVersion *latest, const IcsVersion *v)
+{
+        Text title = text_from(icalcomponent_get_summary(latest->event));
+        return latest->sequence > v->sequence ||
+               (icaltime_compare(latest->changed_at, v->changed_at) > 0 &&
+                (latest->is_cancelled || text_is(title, icalcomponent_get_summary(v->event))));
+}
+
+static void versions_read(IcsReader *r)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        size_t count = (size_t)icalcomponent_count_components(r->calendar, ICAL_VEVENT_COMPONENT);
+        IcsVersion **sorted = arena_array(r->arena, IcsVersion *, count + 1);
         icalcompiter walk = icalcomponent_begin_component(r->calendar, ICAL_VEVENT_COMPONENT);
-        for (int number = 1; !r->fault && icalcompiter_deref(&walk); number++, (void)icalcompiter_next(&walk)) {
-                read(r, icalcompiter_deref(&walk));
-                if (r->fault)
-                        r->fault = arena_textf(r->arena, "event %d: %s", number, r->fault).data;
+        r->versions = arena_array(r->arena, IcsVersion, count + 1);
+        r->version_count = count;
+        for (size_t i = 0; i < count; i++, (void)icalcompiter_next(&walk)) {
+                arena_reset(scratch);
+                r->versions[i] = version_of(r, icalcompiter_deref(&walk), scratch);
+                sorted[i] = &r->versions[i];
+                if (!r->is_exhausted)
+                        r->fault = NULL; /* exceptions_read() meets it again */
         }
+        qsort(sorted, count, sizeof(*sorted), version_order);
+        for (size_t i = 1, latest = 0; i < count; i++)
+                if (text_equal(sorted[i]->identity, sorted[latest]->identity))
+                        sorted[i]->is_dropped = supersedes(sorted[latest], sorted[i]);
+                else
+                        latest = i;
 }
 
-/* Some programs fold in the middle of a character. */
-static Text lines_unfold(Text content, Arena *arena)
+/* A warning names an event by its position, because its title may say why somebody is away. */
+static void events_walk(IcsReader *r, void (*read)(IcsReader *r, const IcsVersion *version))
 {
-        Buffer b = buffer_in(arena);
-        for (Text line; text_split(&content, '\n', &line);) {
-                line.len -= text_ends(line, TEXT("\r"));
-                if (!text_scan(&line, " ") && !text_scan(&line, "\t"))
-                        buffer_put_char(&b, '\n');
-                buffer_put(&b, line);
-        }
-        return buffer_text(&b);
-}
-
-static bool is_needed(Text line)
-{
-        static const char *const names[] = { "UID",     "SUMMARY",       "STATUS",   "ORGANIZER",    "ATTENDEE",
-                                             "DTSTART", "DTEND",         "DURATION", "RRULE",        "RDATE",
-                                             "EXDATE",  "RECURRENCE-ID", "TZID",     "TZOFFSETFROM", "TZOFFSETTO" };
-        for (size_t i = 0; i < COUNT_OF(names); i++)
-                if (strncasecmp(line.data, names[i], strlen(names[i])) == 0)
-                        return true;
-        return false;
-}
-
-/* Leaves only what is read here. NULL, or what is wrong. */
-static const char *lines_sift(Text lines, Buffer *kept)
-{
-        int depth = 0, pieces = 0, of_event = 0, zones = 0;
-        for (Text line; depth >= 0 && depth <= DEPTH_MAX && text_split(&lines, '\n', &line);) {
-                int values = 1,
-                    step = (strncasecmp(line.data, "BEGIN:", 6) == 0) - (strncasecmp(line.data, "END:", 4) == 0);
-                if (step == 0 && (depth < 2 || !is_needed(line)))
+        for (size_t i = 0; i < r->version_count && !r->is_exhausted; i++) {
+                size_t exceptions_before = r->exception_count;
+                r->dates_before = r->events.count;
+                if (!r->versions[i].is_dropped)
+                        read(r, &r->versions[i]);
+                if (!r->fault || r->is_exhausted)
                         continue;
-                for (size_t i = 0; i < line.len; i++) {
-                        values += line.data[i] == ',';
-                        pieces += line.data[i] == ';';
-                        if (line.data[i] != '\\' || (uint8_t)line.data[i + 1] < 0x80) /* it would cut the character */
-                                buffer_put_char(kept, line.data[i]);
-                }
-                pieces += values;
-                of_event = depth < 2 ? 0 : of_event + values;
-                zones += strncasecmp(line.data, "BEGIN:VTIMEZONE", 15) == 0;
-                if (line.len > LINE_BYTES_MAX || values > VALUES_OF_LINE_MAX || of_event > VALUES_OF_EVENT_MAX ||
-                    pieces > PIECES_MAX || zones > ZONES_MAX)
-                        return "it is too large, or one of its events is";
-                depth += step;
-                buffer_put_char(kept, '\n');
+                if (r->skipped++ < WARNINGS_MAX)
+                        r->events.warnings[r->events.warning_count++] =
+                                arena_textf(r->arena, "event %zu is skipped: %s", i + 1, r->fault);
+                r->versions[i].is_dropped = true;
+                r->events.count = r->dates_before;
+                r->exception_count = exceptions_before;
+                r->fault = NULL;
         }
-        return depth != 0 || kept->len == 0 ? NOT_WHOLE : NULL;
 }
 
 const char *ics_read(Text content, WallTime from, WallTime until, Arena *arena, IcsEvents *ret)
 {
         IcsReader r = { .arena = arena, .zones = zone_cache_new(arena, NULL), .from = from, .until = until };
-        Buffer kept = buffer_in(arena);
-        content = text_without_bom(content);
-        content = lines_unfold(content, arena);
-        r.fault = text_is_utf8(content) ? lines_sift(content, &kept) : "it is not UTF-8";
+        r.fault = ics_text_prepare(content, arena, &content);
         if (r.fault)
                 return r.fault;
-        r.worked_before = clock_worked(); /* so far it took as long as the text is, whatever its dates are */
-        r.calendar = icalparser_parse_string(buffer_text(&kept).data);
-        if (!r.calendar || icalcomponent_isa(r.calendar) != ICAL_VCALENDAR_COMPONENT)
-                r.fault = NOT_WHOLE;
+        r.calendar = icalparser_parse_string(content.data);
         if (!r.calendar)
-                return r.fault;
+                return ICS_NOT_WHOLE;
+        r.worked_before = clock_worked(); /* so far it took as long as the text is, whatever its dates are */
+        r.events.warnings = arena_array(arena, Text, WARNINGS_MAX + 1);
+        versions_read(&r);
         events_walk(&r, exceptions_read);
         if (r.exception_count > 1)
                 qsort(r.exceptions, r.exception_count, sizeof(IcsException), exception_order);
         events_walk(&r, event_read);
         icalcomponent_free(r.calendar);
+        if (r.skipped > WARNINGS_MAX)
+                r.events.warnings[r.events.warning_count++] =
+                        arena_textf(arena, "%zu more events are skipped", r.skipped - WARNINGS_MAX);
         if (!r.fault)
                 *ret = r.events;
         return r.fault;

@@ -1,10 +1,9 @@
 /* ics.h - the events of a calendar, each time that one takes place; the only header that speaks for libical.
  * Owns:    nothing; events live in the arena.
- * Errors:  words for whoever keeps the calendar. One that was cut off, or has a date or rule that cannot be read, is
- *          refused as a whole: a holiday that is left out without a word is a reminder on Christmas Day. So is one
- *          that is made to keep us busy.
+ * Errors:  words for whoever keeps the calendar. One that was cut off or exceeds a limit is refused as a whole. An
+ *          event that cannot be read is skipped with a warning, which callers must show.
  * Called:  by any thread; reads the files of the zones that are named.
- * Source:  RFC 5545: VEVENT with DTSTART, DTEND or DURATION, RRULE, RDATE, EXDATE, RECURRENCE-ID and STATUS. */
+ * Source:  RFC 5545: VEVENT with DTSTART, DTEND or DURATION, RRULE, RDATE, EXDATE, RECURRENCE-ID, SEQUENCE and STATUS. */
 #pragma once
 
 #include "base/arena.h"
@@ -20,13 +19,17 @@ WallTime ics_instant(IcsTime t, const Zone *zone);
 
 typedef struct IcsEvent {
         IcsTime from, until;
-        Text summary;
+        Text summary, category;
         Text organizer, attendee; /* mail addresses; the latter only if there is just one */
+        Text attendee_name;
+        bool is_working_elsewhere; /* Outlook's "show as" */
 } IcsEvent;
 
 typedef struct IcsEvents {
         IcsEvent *items;
         size_t count, capacity;
+        Text *warnings;
+        size_t warning_count;
 } IcsEvents;
 
 /* Those between two instants, give or take a day; in no order. NULL, or what is wrong. */

@@ -1,6 +1,6 @@
 /* A calendar that is subscribed to, from its bytes to who is away. */
 #include "config/ics.h"
-#include "config/config.h"
+#include "config/leave_calendar.h"
 #include "harness.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -14,11 +14,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                        .until = WALL_NEVER };
         const Config config = { .roster = { .persons = &ana, .person_count = 1 } };
         const WallTime now = { civil_days(2026, 11, 17) * SPAN_DAY.us };
-        AbsenceList away = { 0 };
-        size_t strangers;
-        if (config_absences_read(&config, TEXT("feed"), (Text){ (const char *)data, size }, now, arena, &away,
-                                 &strangers))
+        LeaveCalendar leave;
+        if (leave_calendar_read(&config, TEXT("feed"), (Text){ (const char *)data, size }, now, arena, &leave))
                 return 0;
+        for (size_t i = 0; i < leave.warning_count; i++)
+                must(text_is_utf8(leave.warnings[i]));
+        AbsenceList away = leave.absences;
         IcsEvents events = { 0 };
         if (!ics_read((Text){ (const char *)data, size }, now, wall_add(now, span_times(SPAN_DAY, 60)), arena, &events))
                 for (size_t i = 0; i < events.count; i++)

@@ -4,9 +4,11 @@
 #include "config/config.h"
 #include "config/file.h"
 #include "config/ics.h"
+#include "config/leave_calendar.h"
 #include "survey.h"
 
 #define EVENT(lines) "BEGIN:VEVENT\nUID:a\n" lines "\nEND:VEVENT\n"
+#define BY(id) "\nORGANIZER:mailto:" id "@example.com"
 #define DAY(date) "DTSTART;VALUE=DATE:" date "\n"
 
 /* Of 2026 and 2027: "26-12-25 00+24", hours behind the plus; a Z where it is not by the reader's clock. */
@@ -22,6 +24,8 @@ static Text events_of(Text content)
                 buffer_putf(&b, "%s%d-%02d-%02d %02d%s+%d", i ? ", " : "", c.year % 100, c.month, c.day, c.hour,
                             e->from.is_local ? "" : "Z", (int)((e->until.us - e->from.us) / SPAN_HOUR.us));
         }
+        for (size_t i = 0; !fault && i < events.warning_count; i++)
+                buffer_putf(&b, "%s%s", b.len > 0 ? "; " : "", events.warnings[i].data);
         return arena_join(arena, fault ? text_from(fault) : buffer_text(&b));
 }
 
@@ -54,19 +58,39 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                   "Time\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+0300\nEND:"
                   "STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=Arab Standard Time:20260301T080000\nDURATION:PT8H"),
                   "26-03-01 05Z+8" },
-                { EVENT("DTSTART;TZID=Mars:20260301T080000"), "event 1: its time zone is not known" },
-                { EVENT(DAY("20260230")), "event 1: there is no such date" },
-                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261220"), "event 1: it ends before it begins" },
-                { EVENT(DAY("20261225") "RRULE:FREQ=SECONDLY"), "event 1: its rule gives no day, or is one of hours" },
-                { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"),
-                  "event 1: a date or rule of it cannot be read; a day is written DTSTART;VALUE=DATE:20261225" },
+                { EVENT("DTSTART;TZID=Mars:20260301T080000"), "event 1 is skipped: its time zone is not known" },
+                { EVENT(DAY("20260230")), "event 1 is skipped: there is no such date" },
+                { EVENT(DAY("20261225") "DTEND;VALUE=DATE:20261220"), "event 1 is skipped: it ends before it begins" },
+                { EVENT(DAY("20261225") "RRULE:FREQ=SECONDLY"),
+                  "event 1 is skipped: its rule gives no day, or is one of hours" },
+                { EVENT(DAY("20261225") "RRULE:FREQ=YEARLI"), "event 1 is skipped: a date or rule of it cannot be "
+                                                              "read; a day is written DTSTART;VALUE=DATE:20261225" },
                 { EVENT(DAY("20261225") "SUMMARY:F\xC3\r\n \xA9rias"), "26-12-25 00+24" },
                 { EVENT("DTSTART:19000101T000000\nRRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30;BYSECOND=1,2"),
-                  "event 1: its rule gives no day, or is one of hours" },
+                  "event 1 is skipped: its rule gives no day, or is one of hours" },
                 { "BEGIN:VTIMEZONE\nTZID:X\nBEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0300\nTZOFFSETTO:+"
                   "0300\n"
                   "RRULE:FREQ=SECONDLY\nEND:STANDARD\nEND:VTIMEZONE\n" EVENT("DTSTART;TZID=X:20260301T080000"),
-                  "event 1: its time zone is not known" },
+                  "event 1 is skipped: its time zone is not known" },
+                { EVENT(DAY("20260230")) EVENT(DAY("20261225")),
+                  "26-12-25 00+24; event 1 is skipped: there is no such date" },
+                { EVENT("DTSTART;TZID=Mars:20260301T080000\nDTEND;TZID=Mars:20260302T080000"),
+                  "event 1 is skipped: its time zone is not known" },
+                { EVENT("DTSTART;TZID=W. Europe Standard Time:20260701T080000\nDURATION:PT8H"), "26-07-01 06Z+8" },
+                { EVENT("DTSTART;TZID=\"(UTC+01:00) Amsterdam, Berlin\":20260701T080000\nDURATION:PT8H"),
+                  "26-07-01 06Z+8" },
+                { EVENT("DTSTART;TZID=/example.org/1/Asia/Tokyo:20260701T100000\nDURATION:PT8H"), "26-07-01 01Z+8" },
+                { EVENT(DAY("20261225") "RRULE: \nEXDATE;VALUE=DATE:\nRECURRENCE-ID:"), "26-12-25 00+24" },
+                { EVENT(DAY("20261225") "SUMMARY:F\xE9rias"), "26-12-25 00+24" },
+                { EVENT(DAY("20261226") "SEQUENCE:10") EVENT(DAY("20261225") "SEQUENCE:9"), "26-12-26 00+24" },
+                { EVENT(DAY("20261225")) EVENT("SEQUENCE:1\nSTATUS:CANCELLED"), "" },
+                { EVENT(DAY("20261225") "DTSTAMP:20260101T000000Z") EVENT(DAY("20261226") "DTSTAMP:20260102T000000Z"),
+                  "26-12-26 00+24" },
+                { EVENT(DAY("20261225")) "END:VCALENDAR\nBEGIN:VCALENDAR\n" EVENT(DAY("20261226")),
+                  "26-12-25 00+24, 26-12-26 00+24" },
+                { EVENT(DAY("20201226") "RRULE:FREQ=YEARLY")
+                          EVENT("RECURRENCE-ID;VALUE=DATE:20261226\nSEQUENCE:1\nSUMMARY:Abgesagt: frei"),
+                  "27-12-26 00+24" },
                 { "BEGIN:VEVENT\n", "it is not one whole calendar, from BEGIN:VCALENDAR to END:VCALENDAR" },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++)
@@ -90,11 +114,12 @@ static Text event_with(const char *first, const char *more, int times)
 static void what_would_take_hours_or_gigabytes_is_passed_over_or_refused(void **state UNUSED)
 {
         assert_text(events_of(event_with("", "x\n", 3000000)), "26-12-25 00+24");
-        assert_text(events_of(event_with("", "DTEND:x\n", 500000)), "it is too large, or one of its events is");
+        assert_text(events_of(event_with("", "DTEND:x\n", 500000)),
+                    "it has more than 500000 values or 500 time zones; export a shorter period");
         assert_text(events_of(event_with("RDATE:20261201", ",20261202", 500)),
-                    "it is too large, or one of its events is");
+                    "event 1 is skipped: it has over 2000 values or a line of over 500 values or 10000 bytes");
         assert_text(events_of(event_with("", "RRULE:FREQ=DAILY\n", 100)),
-                    "event 1: this calendar gives too many dates");
+                    "event 1 is skipped: it gives more than 20000 dates");
 }
 
 static void a_title_is_of_whom_it_names_in_full(void **state UNUSED)
@@ -106,22 +131,49 @@ static void a_title_is_of_whom_it_names_in_full(void **state UNUSED)
                 { "🌴Ana Lima", "ana" },
                 { "ana – ill", "ana" },
                 { "Ana Álvarez", "nobody" },
+                { "LIMA\\, Ana - Vacation" BY("jm"), "ana" },
+                { "Melo\\, Ana de", "adm" },
+                { "Ana\u00a0 Lima", "ana" },
+                { "JOSE MUNOZ", "jm" },
+                { "Jose\u0301 Mun\u0303oz", "jm" },
+                { "Leave of JM@example.com", "jm" },
+                { "Annual Leave" BY("ana"), "ana" },
+                { "Out Of Office" BY("ana"), "ana" },
+                { "Vacation in New York" BY("ana"), "ana" },
+                { "Vacation (cover: José Muñoz)" BY("ana"), "ana" },
+                { "Vacation" BY("ana") "\nATTENDEE:mailto:jm@example.com", "ana" },
+                { "Vacation" BY("jm") "\nATTENDEE:mailto:ana@example.com", "ana" },
+                { "Urlaub José" BY("ana") "\nATTENDEE:mailto:jm@example.com", "jm" },
+                { "Urlaub José" BY("ana"), "nobody" },
+                { "Weber\\, Tom - Urlaub" BY("ana"), "nobody" },
+                { "Tom's vacation" BY("ana"), "nobody" },
+                { "Annulé : Ana Lima", "nobody" },
+                { "Ana Lima: leave (rejected)", "nobody" },
+                { "Ana Lima ill\\, meetings cancelled", "ana" },
+                { "Ana Lima - Télétravail", "nobody" },
+                { "Ana Lima\nCATEGORIES:Home-Office", "nobody" },
+                { "Ana Lima\nX-MICROSOFT-CDO-BUSYSTATUS:WORKINGELSEWHERE", "nobody" },
+                { "Ana Lima\nX-MICROSOFT-CDO-BUSYSTATUS:FREE", "ana" },
+                { "Ana Lima not in the office", "ana" },
+                { "Ana Lima: birthday leave", "ana" },
         };
         Person people[] = { { .id = TEXT("adm"), .name = TEXT("Ana de Melo") },
                             { .id = TEXT("als"), .name = TEXT("Ana Lima Souza") },
-                            { .id = TEXT("ana"), .name = TEXT("Ana Lima") } };
+                            { .id = TEXT("ana"), .name = TEXT("Ana Lima"), .manager = TEXT("jm") },
+                            { .id = TEXT("jm"), .name = TEXT("José Muñoz") } };
         const Config config = { .roster = { .persons = people, .person_count = COUNT_OF(people) } };
         for (size_t i = 0; i < COUNT_OF(people); i++) {
+                people[i].email = arena_join(arena, people[i].id, TEXT("@example.com"));
                 people[i].zone = &ZONE_UTC;
                 people[i].until = WALL_NEVER;
         }
         for (size_t i = 0; i < COUNT_OF(rows); i++) {
-                AbsenceList away = { 0 };
-                size_t strangers;
-                assert_null(config_absences_read(&config, TEXT("feed"), event_with("SUMMARY:", rows[i][0], 1),
-                                                 (WallTime){ civil_days(2026, 12, 1) * SPAN_DAY.us }, arena, &away,
-                                                 &strangers));
-                assert_text(away.count > 0 ? away.items[0].person : TEXT("nobody"), rows[i][1]);
+                LeaveCalendar leave;
+                assert_null(leave_calendar_read(&config, TEXT("feed"), event_with("SUMMARY:", rows[i][0], 1),
+                                                (WallTime){ civil_days(2026, 12, 1) * SPAN_DAY.us }, arena, &leave));
+                Text who = leave.absences.count > 0 ? leave.absences.items[0].person : TEXT("nobody");
+                if (!text_is(who, rows[i][1]))
+                        fail_msg("\"%s\" is the leave of " TEXT_F, rows[i][0], TEXT_ARG(who));
         }
 }
 

@@ -1,0 +1,123 @@
+#include "ics_text.h"
+
+#include "base/buffer.h"
+#include "config/encoding.h"
+
+enum {
+        DEPTH_MAX = 8,
+        PIECES_MAX = 500000, /* lines, values and parameters */
+        VALUES_OF_EVENT_MAX = 2000,
+        VALUES_OF_LINE_MAX = 500, /* libical silently drops further ones */
+        LINE_BYTES_MAX = 10000,
+        ZONES_MAX = 500,
+};
+
+static const char TOO_LARGE[] = "it has more than 500000 values or 500 time zones; export a shorter period";
+static const char EVENT_TOO_LARGE[] = "it has over 2000 values or a line of over 500 values or 10000 bytes";
+
+typedef struct IcsFilter {
+        Buffer kept;
+        int depth, pieces, zones;
+        /* of the current event or zone */
+        size_t body_offset;
+        int values;
+        bool is_oversized;
+} IcsFilter;
+
+/* Runs before Windows-1252 is detected, because some programs fold in the middle of a character. */
+static Text lines_unfold(Text content, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        char line_end = content.len > 0 && memchr(content.data, '\n', content.len) ? '\n' : '\r';
+        for (Text line; text_split(&content, line_end, &line);) {
+                while (text_ends(line, TEXT("\r")))
+                        line.len--;
+                if (line.len > 0 && !text_scan(&line, " ") && !text_scan(&line, "\t"))
+                        buffer_put_char(&b, '\n');
+                buffer_put(&b, line);
+        }
+        return buffer_text(&b);
+}
+
+static bool is_needed(Text name)
+{
+        static const char *const names[] = { "UID",      "SEQUENCE",     "DTSTAMP",    "LAST-MODIFIED",
+                                             "SUMMARY",  "CATEGORIES",   "STATUS",     "ORGANIZER",
+                                             "ATTENDEE", "DTSTART",      "DTEND",      "DURATION",
+                                             "RRULE",    "RDATE",        "EXDATE",     "RECURRENCE-ID",
+                                             "TZID",     "TZOFFSETFROM", "TZOFFSETTO", ICS_BUSY_STATUS };
+        for (size_t i = 0; i < COUNT_OF(names); i++)
+                if (text_is_in_any_case(name, names[i]))
+                        return true;
+        return false;
+}
+
+static void line_keep(IcsFilter *f, Text line)
+{
+        int values = 1;
+        for (size_t i = 0; i < line.len; i++) {
+                values += line.data[i] == ',';
+                f->pieces += line.data[i] == ';';
+                if (line.data[i] != '\\' || (uint8_t)line.data[i + 1] < 0x80) /* libical would cut the character */
+                        buffer_put_char(&f->kept, line.data[i]);
+        }
+        buffer_put_char(&f->kept, '\n');
+        f->pieces += values;
+        f->values += values;
+        f->is_oversized |= line.len > LINE_BYTES_MAX || values > VALUES_OF_LINE_MAX || f->values > VALUES_OF_EVENT_MAX;
+}
+
+/* False: the structure is broken. */
+static bool component_begin(IcsFilter *f, Text line)
+{
+        if (++f->depth == 1)
+                return text_is_in_any_case(line, "BEGIN:VCALENDAR");
+        f->zones += text_is_in_any_case(text_cut(line, strlen("BEGIN:VTIMEZONE")), "BEGIN:VTIMEZONE");
+        line_keep(f, line);
+        if (f->depth == 2) {
+                f->body_offset = f->kept.len;
+                f->values = 0;
+                f->is_oversized = false;
+        }
+        return f->depth <= DEPTH_MAX && line.len <= LINE_BYTES_MAX;
+}
+
+static bool component_end(IcsFilter *f, Text line)
+{
+        if (f->depth == 2 && f->is_oversized) {
+                f->kept.len = f->body_offset;
+                buffer_putf(&f->kept, ICS_OVERSIZED ":%s\n", EVENT_TOO_LARGE);
+        }
+        if (--f->depth > 0)
+                line_keep(f, line);
+        return f->depth >= 0 && line.len <= LINE_BYTES_MAX;
+}
+
+const char *ics_text_prepare(Text content, Arena *arena, Text *ret)
+{
+        IcsFilter f = { .kept = buffer_in(arena) };
+        Text lines = text_decode(arena, lines_unfold(text_decode_unicode(arena, content), arena));
+        bool is_sound = text_is_utf8(lines), has_begun = false;
+        buffer_put_literal(&f.kept, "BEGIN:VCALENDAR\n");
+        for (Text line; is_sound && text_split(&lines, '\n', &line);) {
+                line = text_trim(text_without_bom(line));
+                if (line.len == 0)
+                        continue;
+                Text name = { line.data, MIN_OF(strcspn(line.data, ":; \n"), line.len) };
+                /* Some exporters write every property, with or without a value. */
+                bool is_empty = memchr(line.data, ':', line.len) == line.data + line.len - 1;
+                if (text_is_in_any_case(name, "BEGIN") && line.data[name.len] == ':')
+                        has_begun = is_sound = component_begin(&f, line);
+                else if (text_is_in_any_case(name, "END") && line.data[name.len] == ':')
+                        is_sound = component_end(&f, line);
+                else if (f.depth >= 2 && !is_empty && is_needed(name))
+                        line_keep(&f, line);
+                if (f.pieces > PIECES_MAX || f.zones > ZONES_MAX)
+                        return TOO_LARGE;
+        }
+        if (!is_sound || !has_begun || f.depth != 0)
+                return ICS_NOT_WHOLE;
+        buffer_put_literal(&f.kept, "END:VCALENDAR\n");
+        *ret = buffer_text(&f.kept);
+        return NULL;
+}

@@ -1,0 +1,48 @@
+#include "config/leave_calendar.h"
+
+#include "event_person.h"
+#include "event_title.h"
+
+enum {
+        DAYS_BACK = 7,
+        DAYS_AHEAD = 366,
+        HOURS_MIN = 4, /* nobody's cases are handed over for a visit to the dentist */
+};
+
+WallTime leave_horizon(const Config *config, WallTime now)
+{
+        return wall_sub(wall_sub(now, config->reaches_back), span_times(SPAN_DAY, DAYS_BACK));
+}
+
+/* "Free" is no evidence: shared calendars mark leave so in order not to block their subscribers. */
+static bool is_at_work(const IcsEvent *e, Arena *scratch)
+{
+        const TitleWords title = title_words(arena_join(scratch, e->summary, TEXT(", "), e->category), scratch);
+        return title_says_at_work(&title) || (e->is_working_elsewhere && !title_says_leave(&title));
+}
+
+const char *leave_calendar_read(const Config *config, Text origin, Text content, WallTime now, Arena *arena,
+                                LeaveCalendar *ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16384);
+        IcsEvents events = { 0 };
+        const char *fault = ics_read(content, leave_horizon(config, now),
+                                     wall_add(now, span_times(SPAN_DAY, DAYS_AHEAD)), arena, &events);
+        const PersonIndex *index = person_index_new(&config->roster, arena);
+        *ret = (LeaveCalendar){ .warnings = events.warnings, .warning_count = events.warning_count };
+        for (size_t i = 0; i < events.count; i++) {
+                const IcsEvent *e = &events.items[i];
+                arena_reset(scratch);
+                if (is_at_work(e, scratch))
+                        continue;
+                WallTime at = wall_later(wall_sub(now, config->reaches_back), (WallTime){ e->from.us });
+                const Person *p = event_person(index, e, at, scratch);
+                ret->strangers += !p;
+                if (!p || e->from.us <= SPAN_DAY.us || e->until.us - e->from.us < HOURS_MIN * SPAN_HOUR.us)
+                        continue;
+                const Absence away = { p->id, ics_instant(e->from, p->zone), ics_instant(e->until, p->zone), TEXT_NONE,
+                                       origin };
+                absences_add(&ret->absences, &away, arena);
+        }
+        return fault;
+}
