@@ -1,5 +1,6 @@
 /* The mailbox to which people reply. */
 #include "config/loader.h"
+#include "config/outbound.h"
 #include "core/sink.h"
 
 static int hex_value(char c)
@@ -49,6 +50,31 @@ static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
                 setting_warning(l, imap, "port 143 begins without TLS, and turns to it; write imap:// with it");
 }
 
+/* ".../users/MAILBOX", optionally followed by "/mailFolders/FOLDER". */
+static void graph_read(Loader *l, const Setting *group, const Setting *graph, InboxAccess *inbox)
+{
+        static const char folders[] = "/mailFolders/";
+        if (setting_child(group, "imap"))
+                setting_error(l, graph, "inbox.graph and inbox.imap exclude each other; remove one");
+        if (!setting_child(group, "oauth"))
+                setting_error(l, graph, "inbox.graph requires inbox.oauth, the name of an OAuth client");
+        const char *fault = url_fault(graph->text, inbox->allows_plain_http ? "https|http" : "https", true, l->scratch);
+        if (fault) {
+                setting_error(l, graph, "inbox.graph %s", fault);
+                return;
+        }
+        Text url =
+                arena_text(l->arena, (Text){ graph->text.data, graph->text.len - text_ends(graph->text, TEXT("/")) });
+        const char *folder = strcasestr(url.data, folders);
+        inbox->graph = folder ? arena_text(l->arena, (Text){ url.data, (size_t)(folder - url.data) }) : url;
+        inbox->folder = folder ? text_from(folder + strlen(folders)) : TEXT("inbox");
+        Text mailbox = folder_parse(l->arena, text_from(strrchr(inbox->graph.data, '/') + 1));
+        if (sink_mail_address_is_valid(mailbox) && !memchr(mailbox.data, '+', mailbox.len))
+                inbox->address = mailbox;
+        else if (!setting_child(group, "address") && !setting_child(group, "user"))
+                setting_error(l, graph, "inbox.graph does not end in /users/ADDRESS; correct it, or set inbox.address");
+}
+
 /* Each message asks for replies to an address of its own, loop+...@example.com: the part behind the plus says which case
  * it is about. */
 static void address_read(Loader *l, const Setting *group, InboxAccess *inbox)
@@ -76,22 +102,30 @@ static void address_read(Loader *l, const Setting *group, InboxAccess *inbox)
 void load_inbox(Loader *l)
 {
         const Setting *group = setting_get(l->tree->main, "inbox"), *imap = setting_get(group, "imap");
+        const Setting *graph = setting_get(group, "graph");
         InboxAccess *inbox = &l->config->inbox;
         if (!group)
                 return;
         Text ca_file = setting_text(group, "ca_file");
         *inbox = (InboxAccess){ .user = setting_text(group, "user"),
+                                .oauth = loader_oauth(l, group),
+                                .allows_private_network = setting_flag(group, "private_network"),
+                                .allows_plain_http = setting_flag(group, "plain_http"),
                                 .tls = mail_tls_read(group),
                                 .ca_file = ca_file.data ? loader_path(l, ca_file) : TEXT_NONE,
                                 .every = setting_span(group, "every"),
                                 .deletes = setting_flag(group, "delete") };
         if (imap)
                 server_read(l, imap, inbox);
+        if (graph)
+                graph_read(l, group, graph, inbox);
+        if (inbox->oauth && setting_child(group, "password"))
+                setting_warning(l, group, "inbox.password is ignored because inbox.oauth is set");
         if (imap && !setting_child(group, "user"))
                 setting_error(l, group, "inbox.user is missing: the user name at the mail server");
-        if (imap && !setting_child(group, "password"))
+        if (imap && !setting_child(group, "password") && !setting_child(group, "oauth"))
                 setting_error(l, group, "inbox.password is missing: that of the user at the mail server");
-        if (!imap && !setting_child(group, "imap") && !setting_child(group, "address"))
+        if (!setting_child(group, "graph") && !setting_child(group, "imap") && !setting_child(group, "address"))
                 setting_error(
                         l, group,
                         "inbox says where people reply: imap, a mailbox; or address, if the mail server hands mails "

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <sysexits.h>
 
+#include "addressee.h"
+#include "banner.h"
 #include "base/clock.h"
 #include "desk/digest.h"
 #include "desk/message_reply.h"
@@ -27,7 +29,10 @@ struct Letter {
         MailDone done;
         void *userdata;
         MailMessage mail;
-        Config *config; /* a reference: the person's */
+        Config *config;       /* a reference: the person's */
+        const Person *sender; /* NULL: not in the roster */
+        Addressee addressee;
+        Text answer_key; /* one answer is sent per key */
         MessageReply reply;
         Ask ask;
 };
@@ -68,40 +73,139 @@ static void answer_run(Ask *q, Turn *turn, WallTime now)
 {
         const Letter *d = q->userdata;
         const MessageReply *r = &d->reply;
-        if (turn_answer(turn, r->case_number, r->person->id, CHANNEL_EMAIL, d->mail.message_id, text_from(r->said),
-                        now) < 0)
+        if (turn_answer(turn, r->case_number, r->person->id, CHANNEL_EMAIL, d->answer_key, text_from(r->said), now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
+static bool has_address(const Person *person, Text address)
+{
+        return address.len > 0 && person->email.len == address.len &&
+               strncasecmp(person->email.data, address.data, address.len) == 0;
+}
+
+/* If the unknown address is one that the person's mail is forwarded to, their own stays in use. */
 static void bounce_run(Ask *q, Turn *turn, WallTime now)
 {
         const Letter *d = q->userdata;
-        Text detail = arena_textf(q->arena, "the mail came back: " TEXT_F, TEXT_ARG(d->mail.status));
-        if (turn_bounce(turn, d->reply.case_number, d->reply.person->id, detail, now) < 0)
+        const MailMessage *m = &d->mail;
+        const Person *person = d->addressee.person;
+        bool is_gone = m->is_address_unknown && (!m->failed_recipient.data || has_address(person, m->failed_recipient));
+        Text detail =
+                arena_join(q->arena, TEXT("the mail came back: "), m->status.data ? m->status : TEXT("no status code"));
+        if (outbox_bounce(turn, d->addressee.case_number, person->id, is_gone ? FATE_GONE : FATE_PERMANENT, detail,
+                          now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
 static void receipt_run(Ask *q, Turn *turn, WallTime now UNUSED)
 {
-        const MessageReply *r = &((const Letter *)q->userdata)->reply;
-        if (digest_opened(turn, r->person->id, r->addresses, r->address_count, q->arena) < 0)
+        const Letter *d = q->userdata;
+        Text addresses[REPLY_ADDRESSES_MAX];
+        size_t count = MIN_OF(d->mail.to_count, COUNT_OF(addresses) - 1);
+        memcpy(addresses, d->mail.to, count * sizeof(*addresses));
+        addresses[count++] = d->mail.in_reply_to;
+        if (digest_opened(turn, d->sender->id, addresses, count, q->arena) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
+}
+
+static void ignored_log(const Letter *d, const char *reason)
+{
+        notice_log(NOTICE_MAIL_IGNORED, (NoticeAbout){ .case_number = d->addressee.case_number },
+                   "%s from " TEXT_F ": %s", d->mail.is_report ? "bounce" : "mail",
+                   TEXT_ARG(d->sender ? d->sender->id : TEXT("a sender who is not in people.csv")), reason);
+}
+
+/* Tells the addressee, never the sender, that nothing was recorded. At most once an hour for each reason, which ends a
+ * loop with an autoresponder that does not identify itself. */
+static void letter_refuse(Letter *d, const char *reason)
+{
+        Text from = d->mail.from.data ? d->mail.from : TEXT("?");
+        d->reply.said =
+                phrase_with(d->arena, language_find(d->reply.person->language), reason, { "address", from }).data;
+        d->answer_key = arena_textf(d->arena, "%s %lld", reason, (long long)(clock_wall().us / SPAN_HOUR.us));
+        letter_work(d, answer_run);
+}
+
+/* The subject counts if the body is empty, or if the sender wrote it and the body decides nothing. */
+static Text letter_words(const Letter *d)
+{
+        bool is_edited;
+        Text body = d->mail.text, subject = subject_own_text(d->mail.subject, &is_edited), note;
+        if (!body.data)
+                return subject;
+        if (!is_edited || reply_read(subject, d->reply.customer, d->arena, &note) == REPLY_NOTE ||
+            reply_read(body, d->reply.customer, d->arena, &note) != REPLY_NOTE)
+                return body;
+        return arena_join(d->arena, subject, TEXT("\n"), body);
 }
 
 static void on_reply(MessageReply *r)
 {
         Letter *d = r->userdata;
-        if (r->is_put_off || r->case_number == 0) /* 0: the address is not signed for them */
-                mail_end(d, !r->is_put_off);
-        else if (d->mail.is_report)
-                letter_work(d, bounce_run);
-        else if (r->said)
+        if (r->is_put_off) {
+                mail_end(d, false);
+        } else if (r->case_number == 0) {
+                ignored_log(d, "the case no longer exists");
+                mail_end(d, true);
+        } else if (r->said) {
                 letter_work(d, answer_run);
-        else
-                message_reply_act(r);
+        } else {
+                r->words = letter_words(d);
+                if (r->words.data)
+                        message_reply_act(r);
+                else
+                        letter_refuse(d,
+                                      PHRASE("we found no text in your reply; please write above the quoted message"));
+        }
 }
 
-/* Out of office and the like say nothing of the customer. What is signed for nobody who works here is left alone. */
+/* Without a signature, "#12" in the subject is enough to tell the case's owner that their mail was not recorded. */
+static void addressee_run(Ask *q, Turn *turn, WallTime now)
+{
+        Letter *d = q->userdata;
+        d->addressee = addressee_find(&d->mail, &d->config->roster, d->sender, turn_reply_key(turn), now);
+        const char *hash = d->mail.subject.data ? strrchr(arena_text(q->arena, d->mail.subject).data, '#') : NULL;
+        int64_t number;
+        Case c;
+        if (!d->addressee.person && d->sender && !d->mail.is_report && hash &&
+            text_integer((Text){ hash + 1, strspn(hash + 1, "0123456789") }, &number) &&
+            store_case_load(turn_store(turn), number, q->arena, &c) >= 0 && text_equal(c.owner, d->sender->id))
+                d->addressee = (Addressee){ .person = d->sender, .case_number = number };
+}
+
+static void on_addressee(Ask *q)
+{
+        Letter *d = q->userdata;
+        const Addressee *to = &d->addressee;
+        d->answer_key = d->mail.message_id;
+        d->reply = (MessageReply){ .desk = d->door->desk,
+                                   .arena = d->arena,
+                                   .door = TEXT("mail"),
+                                   .person = to->person,
+                                   .addresses = { to->address },
+                                   .address_count = 1,
+                                   .case_number = to->case_number,
+                                   .key = arena_join(d->arena, TEXT("mail "), d->mail.message_id),
+                                   .done = on_reply,
+                                   .userdata = d };
+        if (q->exit != 0) {
+                mail_end(d, false);
+        } else if (!to->person) {
+                ignored_log(d, "it has no valid reply address");
+                mail_end(d, true);
+        } else if (d->mail.is_report) {
+                letter_work(d, bounce_run);
+        } else if (!to->address.data || !has_address(to->person, d->mail.from)) {
+                ignored_log(d, to->address.data ? "the notification went to another address"
+                                                : "it has no valid reply address");
+                letter_refuse(d, PHRASE("a reply from %address% was not recorded; please answer this message from the "
+                                        "address it was sent to"));
+        } else {
+                message_reply_find(&d->reply);
+        }
+}
+
+/* Out of office and the like say nothing of the customer. */
 void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
 {
         char id[ID_TEXT_BYTES];
@@ -117,30 +221,18 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
         mail_read(bytes, arena, &d->mail);
         if (!d->mail.message_id.data) /* then it is known by all that it says */
                 d->mail.message_id = arena_text(arena, id_text(id_of_case(WALL_NONE, TEXT("mail"), bytes), id));
-        Text who = d->mail.is_report ? d->mail.failed_recipient : d->mail.from;
-        bool says_something = d->mail.is_report || d->mail.was_opened || (!d->mail.is_automatic && d->mail.text.data);
-        const Person *person = says_something ? page_person(&d->config->roster, who, clock_wall()) : NULL;
-        if (!person) {
-                mail_end(d, true);
-                return;
-        }
-        MessageReply *r = &d->reply;
-        *r = (MessageReply){ .desk = door->desk,
-                             .arena = arena,
-                             .door = TEXT("mail"),
-                             .person = person,
-                             .key = arena_textf(arena, "mail " TEXT_F, TEXT_ARG(d->mail.message_id)),
-                             .words = d->mail.text,
-                             .done = on_reply,
-                             .userdata = d };
-        for (size_t i = 0; i < d->mail.to_count && r->address_count < REPLY_ADDRESSES_MAX - 1; i++)
-                r->addresses[r->address_count++] = d->mail.to[i];
-        /* The ids of our mails are signed as well. */
-        r->addresses[r->address_count++] = d->mail.is_report ? d->mail.failed_id : d->mail.in_reply_to;
-        if (d->mail.was_opened)
+        d->sender = page_person(&d->config->roster, d->mail.from, clock_wall());
+        if (d->mail.was_opened && d->sender) {
                 letter_work(d, receipt_run);
-        else
-                message_reply_find(r);
+        } else if (d->mail.is_report ? d->mail.has_failed : !d->mail.is_automatic) {
+                ask_init(&d->ask, door->desk, arena);
+                d->ask.answered = on_addressee;
+                d->ask.userdata = d;
+                ask_look(&d->ask, addressee_run);
+        } else {
+                notice_debug("inbox: skipped an automatic message");
+                mail_end(d, true);
+        }
 }
 
 static void on_done(void *userdata, bool is_taken)
@@ -179,6 +271,11 @@ int mail_door_new(sd_event *event, const Desk *desk, MailDoor **ret)
 const char *mail_door_state(const MailDoor *d)
 {
         return d ? mailbox_state(d->mailbox) : NULL;
+}
+
+NoticeId mail_door_notice(const MailDoor *d)
+{
+        return mailbox_notice(d->mailbox);
 }
 
 void mail_door_configure(MailDoor *d)

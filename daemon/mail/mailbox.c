@@ -7,6 +7,7 @@
 
 #include "base/notice.h"
 #include "core/retry.h"
+#include "mail/probe.h"
 #include "reader.h"
 #include "turn/job_thread.h"
 
@@ -15,6 +16,7 @@
 
 enum {
         STOP_SECONDS_MAX = 5,
+        THROTTLES_TOLERATED = 3, /* in a row, before they count as a fault */
 };
 
 struct Mailbox {
@@ -33,13 +35,10 @@ struct Mailbox {
         char state[MAIL_WORDS_BYTES + 128];
 };
 
-static const struct {
-        NoticeId notice;
-        const char *words;
-} FAULTS[MAIL_FAULT_MAX] = {
-        [MAIL_FAULT_UNREACHABLE] = { NOTICE_INBOX_UNREACHABLE, "the mailbox for replies cannot be reached" },
-        [MAIL_FAULT_LOGIN] = { NOTICE_INBOX_LOGIN, "the mail server refuses the login to the mailbox for replies" },
-        [MAIL_FAULT_REFUSED] = { NOTICE_INBOX_REFUSED, "the mail server refuses to work with the mailbox for replies" },
+static const char *const FAULTS[MAIL_FAULT_MAX] = {
+        [MAIL_FAULT_UNREACHABLE] = "the mailbox for replies cannot be reached",
+        [MAIL_FAULT_LOGIN] = "the mail server refuses the login to the mailbox for replies",
+        [MAIL_FAULT_REFUSED] = "the mail server refuses to work with the mailbox for replies",
 };
 
 /* ---- when ------------------------------------------------------------------------------------------------------- */
@@ -61,7 +60,7 @@ static void mailbox_wait(Mailbox *m, Span pause)
 static void mailbox_run(Mailbox *m)
 {
         must(!m->is_running && !m->has_mail);
-        if ((m->next_config ? m->next_config : m->reader.config)->inbox.imap.data && !m->may(m->userdata)) {
+        if (inbox_is_polled(&(m->next_config ? m->next_config : m->reader.config)->inbox) && !m->may(m->userdata)) {
                 m->reader.listed_next = m->reader.listed_count; /* the other one reads these */
                 m->fault = MAIL_FAULT_NONE;
                 mailbox_wait(m, SPAN_SECOND);
@@ -82,7 +81,8 @@ static int on_time(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *u
 
 static void mailbox_wait_after_failure(Mailbox *m)
 {
-        mailbox_wait(m, retry_pause(m->failures++));
+        Span pause = retry_pause(m->failures++), requested = m->reader.retry_after;
+        mailbox_wait(m, requested.us > 0 ? (Span){ MIN_OF(requested.us, SPAN_HOUR.us) } : pause);
 }
 
 /* ---- what came of it -------------------------------------------------------------------------------------------- */
@@ -91,9 +91,11 @@ static void mailbox_tell(Mailbox *m)
 {
         const MailReader *r = &m->reader;
         const char *why = r->session.words;
+        if (r->retry_after.us > 0 && r->retry_after.us <= SPAN_MINUTE.us && m->failures < THROTTLES_TOLERATED)
+                return;
         if (r->fault != MAIL_FAULT_NONE) {
-                notice_log(FAULTS[r->fault].notice, ABOUT_NOTHING, "\"%s\"", why);
-                (void)snprintf(m->state, sizeof(m->state), "%s: \"%s\"", FAULTS[r->fault].words, why);
+                notice_log(mail_fault_notice(r->fault), ABOUT_NOTHING, "\"%s\"", why);
+                (void)snprintf(m->state, sizeof(m->state), "%s: \"%s\"", FAULTS[r->fault], why);
         } else if (m->fault != MAIL_FAULT_NONE) {
                 notice_log_plain(NOTICE_INBOX_AGAIN, ABOUT_NOTHING);
         }
@@ -116,7 +118,7 @@ static void on_run(void *userdata)
                 mailbox_run(m);
         } else if (r->fault != MAIL_FAULT_NONE || r->is_partial) {
                 mailbox_wait_after_failure(m);
-        } else if (r->config->inbox.imap.data) {
+        } else if (inbox_is_polled(&r->config->inbox)) {
                 m->failures = 0;
                 mailbox_wait(m, r->config->inbox.every);
         }
@@ -138,6 +140,11 @@ void mailbox_done(Mailbox *m, bool is_taken)
 const char *mailbox_state(const Mailbox *m)
 {
         return m->fault != MAIL_FAULT_NONE ? m->state : NULL;
+}
+
+NoticeId mailbox_notice(const Mailbox *m)
+{
+        return mail_fault_notice(m->fault);
 }
 
 /* ---- its life --------------------------------------------------------------------------------------------------- */
@@ -175,6 +182,7 @@ Mailbox *mailbox_free(Mailbox *m)
 {
         if (!m)
                 return NULL;
+        m->reader.session.is_cancelled = true;
         (void)!eventfd_write(m->stop, 1);
         m->timer = sd_event_source_disable_unref(m->timer);
         if (!job_thread_stop(m->thread, span_times(SPAN_SECOND, STOP_SECONDS_MAX)))

@@ -271,30 +271,30 @@ static Text quote_passed(Text rest, size_t introduction)
         return has_marks ? rest : TEXT_NONE;
 }
 
-/* Some answer below the quote, or between its lines: then what stands before it is empty, and the first words behind it
- * count. */
-Text words_own(Text text, Arena *scratch)
+/* Collects the text above, between and below marked quotes. A signature ends it, unless nothing came before. */
+Text words_own(Text text, Arena *arena)
 {
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Buffer own = buffer_in(arena);
         Text rest = text, line, before;
-        const char *begin = text.data, *end = text.data + text.len;
-        bool has_words = false;
+        bool has_words = false, is_in_signature = false;
         while (before = rest, text_split(&rest, '\n', &line)) {
-                ArenaMark mark = arena_mark(scratch);
+                arena_reset(scratch);
                 size_t introduction = introduction_lines(before, scratch);
-                bool is_quote = introduction > 0 || is_quoted(line);
-                bool is_end = is_rule(line) || is_signature(line, scratch) || is_header_block(before, scratch) ||
-                              (has_words && is_farewell(line, scratch));
-                arena_rewind(scratch, mark);
-                if (is_end || (is_quote && has_words)) {
-                        end = line.data;
+                if (is_rule(line) || is_header_block(before, scratch))
                         break;
-                }
-                has_words = !is_quote && (has_words || !text_is_empty(text_trim(line)));
-                if (is_quote) {
+                if (introduction > 0 || is_quoted(line)) {
                         rest = quote_passed(before, introduction);
-                        begin = rest.data;
+                        is_in_signature = false;
+                } else if (is_signature(line, scratch) || (has_words && is_farewell(line, scratch))) {
+                        if (has_words)
+                                break;
+                        is_in_signature = true;
+                } else if (!is_in_signature) {
+                        has_words |= !text_is_empty(text_trim(line));
+                        buffer_put(&own, line);
+                        buffer_put_char(&own, '\n');
                 }
         }
-        Text own = begin ? text_trim((Text){ begin, (size_t)(end - begin) }) : TEXT_NONE;
-        return own.len > 0 ? own : TEXT_NONE;
+        return has_words ? text_trim(buffer_text(&own)) : TEXT_NONE;
 }

@@ -1,5 +1,8 @@
 #include "reader.h"
 
+#include "graph.h"
+#include "mail/probe.h"
+
 enum {
         SCRATCH_BYTES = 4096
 };
@@ -19,6 +22,7 @@ void reader_clear(MailReader *r)
 {
         reader_drop_mail(r);
         session_close(&r->session);
+        r->listing = arena_free(r->listing);
         r->config = config_unref(r->config);
         r->next_config = config_unref(r->next_config);
 }
@@ -174,16 +178,18 @@ static bool mail_next(MailReader *r, Arena *arena)
 
 /* ---- a run ------------------------------------------------------------------------------------------------------ */
 
+/* An OAuth login is repeated after each reload, so that changed credentials are tested at once. */
 static bool access_is_same(const InboxAccess *a, const InboxAccess *b)
 {
         return text_equal(a->imap, b->imap) && text_equal(a->folder, b->folder) && text_equal(a->user, b->user) &&
                text_equal(a->password.value, b->password.value) && text_equal(a->ca_file, b->ca_file) &&
-               a->tls == b->tls;
+               a->tls == b->tls && !a->oauth && !b->oauth;
 }
 
 static bool folder_is_same(const InboxAccess *a, const InboxAccess *b)
 {
-        return text_equal(a->imap, b->imap) && text_equal(a->folder, b->folder) && text_equal(a->user, b->user);
+        return text_equal(a->imap, b->imap) && text_equal(a->folder, b->folder) && text_equal(a->user, b->user) &&
+               text_equal(a->graph, b->graph);
 }
 
 /* A mail of a folder that is not read any more is marked now or never. */
@@ -193,7 +199,9 @@ static void reader_change(MailReader *r, Arena *arena)
                 return;
         const InboxAccess *now = r->config ? &r->config->inbox : NULL, *next = &r->next_config->inbox;
         if (now && !folder_is_same(now, next)) {
-                if (r->taken > 0 && r->session.easy)
+                if (r->taken > 0 && now->graph.data)
+                        (void)!graph_mark_taken(r, arena);
+                else if (r->taken > 0 && r->session.easy)
                         (void)!taken_mark(r, arena);
                 reader_forget(r);
         }
@@ -205,8 +213,10 @@ static void reader_change(MailReader *r, Arena *arena)
 
 static bool reader_step(MailReader *r, Arena *arena)
 {
+        if (r->config->inbox.graph.data)
+                return graph_step(r, arena);
         bool is_new = !r->session.easy;
-        if (is_new && !session_connect(&r->session, &r->config->inbox))
+        if (is_new && !session_connect(&r->session, r->config))
                 return false;
         bool lists = r->listed_next == r->listed_count;
         if ((is_new || lists) && !folder_open(r, arena))
@@ -216,19 +226,30 @@ static bool reader_step(MailReader *r, Arena *arena)
         return (r->listed_next < r->listed_count || folder_list(r, arena)) && mail_next(r, arena);
 }
 
-/* A connection that had been idle may have ended since: then a new one is tried at once. */
+bool reader_probe(MailReader *r, Arena *scratch)
+{
+        reader_change(r, scratch);
+        if (r->config->inbox.graph.data)
+                return graph_probe(r, scratch);
+        return session_connect(&r->session, r->config) && folder_open(r, scratch);
+}
+
+/* An idle connection may have ended, or its access token expired: then a new one is tried at once. */
 void reader_run(MailReader *r)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(SCRATCH_BYTES);
         r->fault = MAIL_FAULT_NONE;
         r->broken = 0;
         r->is_partial = false;
+        r->retry_after = SPAN_ZERO;
         reader_change(r, arena);
-        if (!r->config->inbox.imap.data)
+        if (!inbox_is_polled(&r->config->inbox))
                 return;
         bool was_connected = r->session.easy != NULL, is_well = reader_step(r, arena);
-        if (!is_well && was_connected && r->session.fault == MAIL_FAULT_UNREACHABLE)
+        if (!is_well && was_connected && (r->session.fault == MAIL_FAULT_UNREACHABLE || r->config->inbox.oauth)) {
+                session_close(&r->session);
                 is_well = reader_step(r, arena);
+        }
         if (!is_well)
                 r->fault = r->session.fault;
 }

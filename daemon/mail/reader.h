@@ -14,6 +14,7 @@ enum {
 typedef struct ListedMail {
         uint32_t uid;
         int tries; /* that have failed */
+        Text graph_id;
 } ListedMail;
 
 typedef struct MailReader {
@@ -21,11 +22,13 @@ typedef struct MailReader {
         ImapSession session;
         uint32_t validity; /* what the numbers are worth: with another one they mean other mails; 0: none was seen */
         ListedMail listed[LISTED_MAX];
+        Arena *listing; /* holds the Graph ids */
         size_t listed_count, listed_next;
         uint32_t taken; /* not marked yet; 0: none */
 
         /* What came of the run. */
         MailFault fault;
+        Span retry_after; /* requested by the server; 0: none */
         Arena *arena;
         Text mail;       /* absent: there was none */
         uint32_t uid;    /* of it */
@@ -39,6 +42,8 @@ void reader_clear(MailReader *r);
 /* From the next run on. config: becomes the reader's. */
 void reader_configure(MailReader *r, Config *config);
 void reader_run(MailReader *r);
+/* Only logs in and opens the folder. False: the session has the fault. */
+bool reader_probe(MailReader *r, Arena *scratch);
 
 /* Of the mail that the run brought. */
 void reader_settle(MailReader *r, bool is_taken);

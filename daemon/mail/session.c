@@ -1,10 +1,14 @@
 #include "session.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <stdio.h>
 
+#include "base/base64.h"
 #include "base/clock.h"
 #include "core/sink.h"
+#include "deliver/oauth.h"
+#include "deliver/proxy.h"
 
 enum {
         CONNECT_MS_MAX = 10 * 1000,
@@ -16,11 +20,21 @@ enum {
 
 #define SET(easy, option, value) must(curl_easy_setopt((easy), (option), (value)) == CURLE_OK)
 
+NoticeId mail_fault_notice(MailFault fault)
+{
+        return fault == MAIL_FAULT_LOGIN     ? NOTICE_INBOX_LOGIN
+               : fault == MAIL_FAULT_REFUSED ? NOTICE_INBOX_REFUSED
+                                             : NOTICE_INBOX_UNREACHABLE;
+}
+
 bool session_fail(ImapSession *s, MailFault fault, Text words)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Buffer shown = buffer_in(arena);
+        for (size_t i = 0; i < words.len; i++) /* the text is shown in double quotes */
+                buffer_put_char(&shown, words.data[i] == '"' ? '\'' : words.data[i]);
         s->fault = fault;
-        (void)snprintf(s->words, sizeof(s->words), TEXT_F, TEXT_ARG(sink_log(arena, words)));
+        (void)snprintf(s->words, sizeof(s->words), TEXT_F, TEXT_ARG(sink_log(arena, buffer_text(&shown))));
         return false;
 }
 
@@ -54,11 +68,12 @@ static size_t on_line(char *bytes, size_t one UNUSED, size_t count, void *userda
 }
 
 /* CURLOPT_QUICK_EXIT: who ends while a name is being resolved does not wait for the resolver's thread. */
-static void session_set_up(ImapSession *s, const InboxAccess *access, char error[static CURL_ERROR_SIZE])
+static void session_set_up(ImapSession *s, const Config *config, Text token, char error[static CURL_ERROR_SIZE])
 {
         static const long TLS[] = { [MAIL_TLS_REQUIRED] = CURLUSESSL_ALL,
                                     [MAIL_TLS_OPPORTUNISTIC] = CURLUSESSL_TRY,
                                     [MAIL_TLS_NONE] = CURLUSESSL_NONE };
+        const InboxAccess *access = &config->inbox;
         CURL *e = s->easy = curl_easy_init();
         s->multi = curl_multi_init();
         must(e != NULL && s->multi != NULL);
@@ -66,7 +81,7 @@ static void session_set_up(ImapSession *s, const InboxAccess *access, char error
         SET(e, CURLOPT_ERRORBUFFER, error);
         SET(e, CURLOPT_PROTOCOLS_STR, "imap,imaps");
         SET(e, CURLOPT_URL, access->imap.data);
-        SET(e, CURLOPT_PROXY, "");
+        proxy_apply(e, config->proxy, access->imap, access->ca_file);
         SET(e, CURLOPT_NOSIGNAL, 1L);
         SET(e, CURLOPT_QUICK_EXIT, 1L);
         SET(e, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS_MAX);
@@ -74,12 +89,15 @@ static void session_set_up(ImapSession *s, const InboxAccess *access, char error
         SET(e, CURLOPT_TCP_KEEPALIVE, 1L);
         SET(e, CURLOPT_USE_SSL, TLS[access->tls]);
         SET(e, CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
-        if (access->ca_file.data)
-                SET(e, CURLOPT_CAINFO, access->ca_file.data);
         SET(e, CURLOPT_HEADERFUNCTION, on_line);
         SET(e, CURLOPT_HEADERDATA, s);
         SET(e, CURLOPT_USERNAME, access->user.data);
-        SET(e, CURLOPT_PASSWORD, access->password.value.data);
+        if (token.data) {
+                SET(e, CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2");
+                SET(e, CURLOPT_XOAUTH2_BEARER, token.data);
+        } else {
+                SET(e, CURLOPT_PASSWORD, access->password.value.data);
+        }
         must(curl_multi_add_handle(s->multi, e) == CURLM_OK);
 }
 
@@ -96,12 +114,28 @@ static CURLcode session_log_in(ImapSession *s)
         return m ? m->data.result : CURLE_ABORTED_BY_CALLBACK;
 }
 
-bool session_connect(ImapSession *s, const InboxAccess *access)
+/* The last line is the tagged refusal, or XOAUTH2's error as a base64 challenge. If it is the OK to CAPABILITY, libcurl
+ * found no mechanism to try. */
+static Text login_error(const ImapSession *s, const OAuthClient *oauth, Arena *arena)
+{
+        Text line = { s->line, s->line_len }, tag = TEXT_NONE;
+        (void)text_split(&line, ' ', &tag);
+        if (text_starts(line, TEXT("OK")))
+                return oauth ? TEXT("the server does not offer XOAUTH2")
+                             : TEXT("the server offers no password login; it may require inbox.oauth");
+        if (!oauth)
+                return line.len > 0 ? line : TEXT("login denied");
+        Text reply = text_is(tag, "+") ? base64_read(line, arena) : line;
+        return arena_textf(arena, "token of oauth client " TEXT_F " rejected (check its scope and inbox.user): " TEXT_F,
+                           TEXT_ARG(oauth->name), TEXT_ARG(reply));
+}
+
+static bool session_open(ImapSession *s, const Config *config, Text token, Arena *arena)
 {
         char error[CURL_ERROR_SIZE] = "";
         curl_socket_t fd = CURL_SOCKET_BAD;
         s->line_len = 0;
-        session_set_up(s, access, error);
+        session_set_up(s, config, token, error);
         CURLcode code = session_log_in(s);
         if (code == CURLE_OK)
                 code = curl_easy_getinfo(s->easy, CURLINFO_ACTIVESOCKET, &fd);
@@ -111,11 +145,31 @@ bool session_connect(ImapSession *s, const InboxAccess *access)
                 s->commands = 0;
                 return true;
         }
+        Text why = proxy_error(s->easy, (int)code, config->proxy, config->inbox.imap, arena);
+        notice_debug("inbox: IMAP connection failed: %s: %s", curl_easy_strerror(code), error);
         session_close(s);
-        Text line = { s->line, s->line_len }, tag;
-        bool has_answer = code == CURLE_LOGIN_DENIED && text_split(&line, ' ', &tag) && line.len > 0;
-        return session_fail(s, code == CURLE_LOGIN_DENIED ? MAIL_FAULT_LOGIN : MAIL_FAULT_UNREACHABLE,
-                            has_answer ? line : text_from(error[0] ? error : curl_easy_strerror(code)));
+        if (code == CURLE_LOGIN_DENIED)
+                return session_fail(s, MAIL_FAULT_LOGIN, login_error(s, config->inbox.oauth, arena));
+        return session_fail(s, MAIL_FAULT_UNREACHABLE,
+                            why.data ? why : text_from(error[0] ? error : curl_easy_strerror(code)));
+}
+
+/* A rejected token is replaced once. */
+bool session_connect(ImapSession *s, const Config *config)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const OAuthClient *oauth = config->inbox.oauth;
+        for (bool is_retry = false;; is_retry = true) {
+                OAuthToken token = { 0 };
+                int r = oauth ? oauth_token(oauth, &s->is_cancelled, arena, &token) : 0;
+                if (r < 0)
+                        return session_fail(s, r == -EACCES ? MAIL_FAULT_LOGIN : MAIL_FAULT_UNREACHABLE, token.error);
+                if (session_open(s, config, token.value, arena))
+                        return true;
+                if (!oauth || is_retry || s->fault != MAIL_FAULT_LOGIN)
+                        return false;
+                oauth_reject(oauth, token.value);
+        }
 }
 
 /* ---- commands --------------------------------------------------------------------------------------------------- */

@@ -8,7 +8,9 @@
 #pragma once
 
 #include <curl/curl.h>
+#include <stdatomic.h>
 
+#include "base/notice.h"
 #include "config/config.h"
 #include "mail/imap.h"
 
@@ -24,8 +26,11 @@ typedef enum MailFault {
         MAIL_FAULT_MAX,
 } MailFault;
 
+NoticeId mail_fault_notice(MailFault fault);
+
 typedef struct ImapSession {
         int stop;
+        atomic_bool is_cancelled; /* like stop, for HTTP requests */
         CURLM *multi;
         CURL *easy; /* NULL: not connected */
         int socket;
@@ -42,7 +47,7 @@ typedef struct ImapAnswer {
         Text why; /* what the server says to it: "[READ-ONLY] Select completed" */
 } ImapAnswer;
 
-bool session_connect(ImapSession *s, const InboxAccess *access) MUST_CHECK;
+bool session_connect(ImapSession *s, const Config *config) MUST_CHECK;
 void session_close(ImapSession *s);
 
 /* Is true also where the server says no. */

@@ -8,6 +8,7 @@
 
 #include <systemd/sd-event.h>
 
+#include "base/notice.h"
 #include "desk/ask.h"
 
 typedef struct MailDoor MailDoor;
@@ -16,6 +17,7 @@ int mail_door_new(sd_event *event, const Desk *desk, MailDoor **ret) MUST_CHECK;
 /* A mail that came another way; may be called at any time. */
 void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata);
 const char *mail_door_state(const MailDoor *door); /* why no replies are read, in words; NULL: they are, or need not be */
+NoticeId mail_door_notice(const MailDoor *door); /* classifies a state that is not NULL */
 void mail_door_configure(MailDoor *door); /* after a reload */
 /* The desk's threads have been stopped before. NULL: there is none. */
 MailDoor *mail_door_free(MailDoor *door);

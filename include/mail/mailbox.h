@@ -1,4 +1,4 @@
-/* mailbox.h - reads mails from an IMAP folder, one after the other, and marks each once it was dealt with.
+/* mailbox.h - reads mails from an IMAP or Graph folder, one after the other, and marks each once it was dealt with.
  *
  *     looking --> (a mail) --> take() ... mailbox_done(true) --> marked --> looking
  *        ^                            `--- mailbox_done(false) --> later -----^
@@ -16,6 +16,7 @@
 
 #include <systemd/sd-event.h>
 
+#include "base/notice.h"
 #include "config/config.h"
 #include "mail/message.h"
 
@@ -45,3 +46,4 @@ void mailbox_configure(Mailbox *m, const Config *config); /* after a reload */
 
 /* Why no mail is read, for people; NULL: all is well, or there is no inbox. Until the next time. */
 const char *mailbox_state(const Mailbox *m);
+NoticeId mailbox_notice(const Mailbox *m); /* classifies a state that is not NULL */

@@ -22,6 +22,9 @@ typedef struct MailMessage {
         bool is_automatic; /* nobody sat there: out of office, newsletters, our own mails, most reports; never answer it */
         bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
+        bool has_failed;         /* the report is final, not a delay warning */
+        bool is_address_unknown; /* the failure concerns the address, not only this mail */
+        Text failed_reply_to;    /* Reply-To of the returned mail, if it is quoted */
         Text failed_recipient, status; /* "ana@example.com", "5.1.1": of the first for whom it is final; absent: for none */
         Text failed_id;                /* Message-ID of the mail that came back, if it is quoted */
         Text text; /* what the person wrote now, without quoted text and signature; absent: nothing */

@@ -46,16 +46,17 @@ service imap-login {{
     port = {tls_port}
   }}
 }}
+auth_failure_delay = 0
 service anvil {{
   chroot =
+  unix_listener anvil-auth-penalty {{
+    mode = 0
+  }}
 }}
 service stats {{
   chroot =
 }}
-passdb {{
-  driver = static
-  args = user={address} password={password}
-}}
+{passdb}
 userdb {{
   driver = static
   args = uid={uid} gid={gid} home={home}
@@ -73,10 +74,20 @@ def running_as() -> str:
             f"first_valid_uid = {min(os.getuid(), 500)}")
 
 
+def passdb(folder: Path, introspection_url: Optional[str]) -> str:
+    """With the URL of an identity provider, XOAUTH2 is the only way to log in."""
+    if not introspection_url:
+        return f"passdb {{\n  driver = static\n  args = user={ADDRESS} password={PASSWORD}\n}}"
+    settings = folder / "oauth2.conf"
+    settings.write_text(f"introspection_mode = post\nintrospection_url = {introspection_url}\nusername_attribute = email\n"
+                        "active_attribute = active\nactive_value = true\n", encoding="ascii")
+    return f"auth_mechanisms = xoauth2\npassdb {{\n  driver = oauth2\n  mechanisms = xoauth2\n  args = {settings}\n}}"
+
+
 class Dovecot:
     """with Dovecot(folder) as server: ... The mailbox is ADDRESS, and gets what is sent to name+anything of it, too."""
 
-    def __init__(self, folder: Path):
+    def __init__(self, folder: Path, introspection_url: Optional[str] = None):
         self.folder = folder
         self.port, self.tls_port = free_port(), free_port()
         self.process: Optional[subprocess.Popen] = None
@@ -89,8 +100,8 @@ class Dovecot:
         self.certificate, key = certificate_make(folder / "server")
         self.owner = pwd.getpwnam("nobody") if os.getuid() == 0 else pwd.getpwuid(os.getuid())
         (folder / "dovecot.conf").write_text(CONFIG.format(
-            folder=folder, home=self.home, certificate=self.certificate, key=key, port=self.port, tls_port=self.tls_port, address=ADDRESS,
-            password=PASSWORD, uid=self.owner.pw_uid, gid=self.owner.pw_gid, users=running_as()),
+            folder=folder, home=self.home, certificate=self.certificate, key=key, port=self.port, tls_port=self.tls_port,
+            passdb=passdb(self.home, introspection_url), uid=self.owner.pw_uid, gid=self.owner.pw_gid, users=running_as()),
             encoding="utf-8")
         for name in ("Maildir", "Maildir/cur", "Maildir/new", "Maildir/tmp"):
             (self.home / name).mkdir()

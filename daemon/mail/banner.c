@@ -1,0 +1,105 @@
+#include "banner.h"
+
+#include "core/fold.h"
+#include "marker.h"
+
+enum {
+        BANNER_LINES_MAX = 24,
+        LINE_BYTES_MAX = 600,
+        WRAPPED_BYTES_MIN = 60,
+};
+
+/* A banner line has an opening, a topic and a word about mail, so that "Caution, she is angry" and "External
+ * technician booked" are kept. All are case-folded. */
+static const char OPENINGS[] =
+        "caution|warning|attention|notice|extern|this email|this e-mail|this mail|this message|you don|some people|do "
+        "not|"
+        "don't|please do not|be careful|use caution|learn why|report suspicious|zjqcmqryfpfpt|"
+        "achtung|vorsicht|warnung|hinweis|diese e-mail|diese mail|diese nachricht|sie erhalten|klicken sie|öffnen sie|"
+        "precaución|atención|aviso|advertencia|cuidado|este correo|este mensaje|correo extern|no suele|no haga|no abra|"
+        "atenção|este e-mail|este email|esta mensagem|e-mail extern|não clique|não abra|"
+        "avertissement|prudence|ce courriel|ce message|ce mail|cet e-mail|cet email|courriel extern|ne cliquez|"
+        "تحذير|تنبيه|هذه الرسالة|هذا البريد|لا تنقر|لا تفتح";
+static const char TOPICS[] = "extern|outside|often get|links|attachments|phishing|suspicious|is important|banner|"
+                             "ausserhalb|anhänge|e-mails von|fuera de|enlaces|adjuntos|recibir correo|fora d|anexos|"
+                             "extérieur|liens|pièces jointes|خارج|روابط|مرفقات";
+static const char MAIL_WORDS[] =
+        "mail|sender|message|organi|link|attachment|suspicious|learn why|banner|nachricht|anhänge|"
+        "correo|mensaje|remitente|enlaces|adjuntos|mensagem|remetente|anexos|courriel|expéditeur|liens|jointes|رسالة|"
+        "بريد|روابط|مرفقات";
+static const char LABELS[] =
+        "classification:|sensitivity:|classified as |klassifizierung:|clasificación:|classificação:";
+static const char TAGS[] = "[external]|[extern]|[ext]|[externo]|[externe]|[external email]|[external sender]|external:";
+static const char REPLY_PREFIXES[] = "re:|re :|aw:|antw:|res:|rv:|fw:|fwd:|wg:|tr:|tr :|enc:|رد:";
+
+/* Skips punctuation, and symbols such as a warning sign. */
+static Text decoration_skip(Text text)
+{
+        for (Text rest = text; rest.len > 0; text = rest) {
+                uint32_t code = text_next(&rest).code;
+                if (code < 0x80 ? char_is_letter((char)code) || char_is_digit((char)code)
+                                : code > 0xa0 && code < 0x2000)
+                        break;
+        }
+        return text;
+}
+
+Text banner_skip(Text body, Arena *scratch)
+{
+        bool is_in_banner = false, is_wrapped = false;
+        Text rest = body, line;
+        for (size_t i = 0; i < BANNER_LINES_MAX && text_split(&rest, '\n', &line); i++) {
+                line = text_trim(line);
+                size_t tag = marker_prefix(line, TAGS);
+                Text words = decoration_skip(text_fold(scratch, text_cut(text_from_offset(line, tag), LINE_BYTES_MAX)));
+                bool is_banner = (marker_prefix(words, OPENINGS) && marker_occurs(words, TOPICS) &&
+                                  marker_occurs(words, MAIL_WORDS)) ||
+                                 text_is(words, "external") || marker_prefix(words, LABELS) ||
+                                 (is_wrapped && words.len > 0);
+                if (text_starts(line, TEXT(">")))
+                        break;
+                if (!is_banner && words.len > 0)
+                        return tag > 0 ? text_from_offset(body, (size_t)(line.data - body.data) + tag) : body;
+                is_in_banner |= is_banner || tag > 0;
+                is_wrapped = is_banner && line.len >= WRAPPED_BYTES_MIN && !strchr(".!]>*", line.data[line.len - 1]) &&
+                             !marker_occurs(words, "important|wichtig");
+                if (is_in_banner)
+                        body = rest;
+        }
+        return body;
+}
+
+static Text separators_trim(Text text)
+{
+        while (text.len > 0 && strchr(" -:/|,)", text.data[0]))
+                text = text_from_offset(text, 1);
+        while (text.len > 0 && strchr(" -:/|,", text.data[text.len - 1]))
+                text.len--;
+        return text.len > 0 ? text : TEXT_NONE;
+}
+
+Text subject_own_text(Text subject, bool *ret_is_edited)
+{
+        bool is_reply = false;
+        for (;;) {
+                size_t prefix = marker_prefix(subject, REPLY_PREFIXES), tag = marker_prefix(subject, TAGS);
+                if (prefix + tag == 0)
+                        break;
+                is_reply |= prefix > 0;
+                subject = text_trim(text_from_offset(subject, prefix + tag));
+        }
+        *ret_is_edited = true;
+        for (size_t i = 0; i < subject.len; i++) {
+                Text rest = text_from_offset(subject, i + 1);
+                if (subject.data[i] == ' ' && marker_prefix(rest, REPLY_PREFIXES))
+                        return separators_trim((Text){ subject.data, i });
+                if (subject.data[i] != '#' || (i > 0 && subject.data[i - 1] != '('))
+                        continue;
+                /* The subjects of notifications end in "(#12)"; that of a one-tap reply is "#12". */
+                while (rest.len > 0 && char_is_digit(rest.data[0]))
+                        rest = text_from_offset(rest, 1);
+                return separators_trim(rest);
+        }
+        *ret_is_edited = !is_reply;
+        return separators_trim(subject);
+}

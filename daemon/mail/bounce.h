@@ -1,0 +1,10 @@
+/* bounce.h - recognises delivery status notifications (RFC 3464) and plain-text bounces, and tells an address that does
+ * not exist from a failure of one message (RFC 3463).
+ * Pure.    Results are in the arena. */
+#pragma once
+
+#include "mail/message.h"
+#include "mime.h"
+
+/* Sets is_report and the failure fields of m, whose from and subject must be set. */
+void bounce_read(const MailHeaders *headers, const MailBody *body, Arena *arena, MailMessage *m);

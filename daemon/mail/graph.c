@@ -1,0 +1,190 @@
+#include "graph.h"
+
+#include <errno.h>
+
+#include "base/json.h"
+#include "base/notice.h"
+#include "config/syntax.h"
+#include "core/sink.h"
+#include "deliver/oauth.h"
+
+/* Graph has no numeric ids: here a ListedMail's uid is its position in the listing, from 1. */
+
+enum {
+        PAGES_MAX = 100,
+        REQUEST_SECONDS_MAX = 60,
+};
+
+/* Oldest first, so that "undo" follows what it undoes. Graph requires the sort property to lead the filter. */
+static const char UNREAD_QUERY[] = "$filter=receivedDateTime%20ge%201900-01-01T00:00:00Z%20and%20isRead%20eq%20false"
+                                   "&$orderby=receivedDateTime&$select=id&$top=100";
+
+/* True if Graph responded, with whatever status. Of a larger body the first MAIL_BYTES_MAX bytes are returned. */
+static bool request(MailReader *r, const char *method, Text url, const char *json, Arena *arena, HttpResponse *ret)
+{
+        const InboxAccess *inbox = &r->config->inbox;
+        const HttpRequest http = {
+                .method = text_from(method),
+                .url = url,
+                .headers = json ? TEXT("content-type: application/json\r\n") : TEXT_NONE,
+                .body = text_from(json),
+                .proxy = r->config->proxy,
+                .ca_file = inbox->ca_file,
+                .allows_private_network = inbox->allows_private_network,
+                .allows_plain_http = inbox->allows_plain_http,
+                .timeout = span_times(SPAN_SECOND, REQUEST_SECONDS_MAX),
+                .response_bytes_max = MAIL_BYTES_MAX,
+                .is_cancelled = &r->session.is_cancelled,
+        };
+        int result = oauth_fetch(inbox->oauth, &http, arena, ret);
+        if (result < 0 && result != -EFBIG)
+                return session_fail(&r->session, result == -EACCES ? MAIL_FAULT_LOGIN : MAIL_FAULT_UNREACHABLE,
+                                    ret->error);
+        notice_debug("inbox: Graph %s returned HTTP %d", method, ret->status);
+        return true;
+}
+
+static bool refusal(MailReader *r, const HttpResponse *response, Arena *arena)
+{
+        const JsonValue *root = NULL;
+        (void)json_read_in(arena, response->body, &root);
+        const JsonValue *error = json_get(root, TEXT("error"));
+        int status = response->status;
+        const char *hint = status == 401   ? " (the scope must be https://graph.microsoft.com/.default)"
+                           : status == 403 ? " (the application needs Mail.ReadWrite for this mailbox)"
+                           : status == 404 ? " (check the mailbox and folder in inbox.graph)"
+                                           : "";
+        MailFault fault = status == 401   ? MAIL_FAULT_LOGIN
+                          : status >= 500 ? MAIL_FAULT_UNREACHABLE
+                                          : MAIL_FAULT_REFUSED;
+        r->retry_after = response->retry_after;
+        return session_fail(&r->session, fault,
+                            arena_textf(arena, "HTTP %d " TEXT_F "%s: " TEXT_F, status,
+                                        TEXT_ARG(json_text(json_get(error, TEXT("code")))), hint,
+                                        TEXT_ARG(json_text(json_get(error, TEXT("message"))))));
+}
+
+static Text message_url(const MailReader *r, Text id, Arena *arena)
+{
+        return arena_join(arena, r->config->inbox.graph, TEXT("/messages/"), sink_url(arena, id));
+}
+
+/* A message that somebody has moved or deleted needs no mark. */
+static bool message_change(MailReader *r, uint32_t uid, const char *method, const char *json, Arena *arena)
+{
+        HttpResponse response;
+        return request(r, method, message_url(r, r->listed[uid - 1].graph_id, arena), json, arena, &response) &&
+               (response.status / 100 == 2 || response.status == 404 || refusal(r, &response, arena));
+}
+
+bool graph_mark_taken(MailReader *r, Arena *scratch)
+{
+        bool deletes = r->config->inbox.deletes;
+        if (!message_change(r, r->taken, deletes ? "DELETE" : "PATCH", deletes ? NULL : "{\"isRead\":true}", scratch))
+                return false;
+        r->taken = 0;
+        return true;
+}
+
+static bool page_fetch(MailReader *r, Text url, Arena *arena, const JsonValue **ret)
+{
+        HttpResponse response;
+        /* The request carries the access token. */
+        if (!text_starts(arena_lower(arena, url),
+                         arena_join(arena, arena_lower(arena, url_origin(r->config->inbox.graph)), TEXT("/"))))
+                return session_fail(&r->session, MAIL_FAULT_REFUSED, TEXT("@odata.nextLink leads to another server"));
+        if (!request(r, "GET", url, NULL, arena, &response))
+                return false;
+        if (response.status != 200)
+                return refusal(r, &response, arena);
+        if (json_read_in(arena, response.body, ret) != JSON_FAULT_NONE ||
+            json_type(json_get(*ret, TEXT("value"))) != JSON_ARRAY)
+                return session_fail(&r->session, MAIL_FAULT_UNREACHABLE,
+                                    TEXT("the response is not a list of messages"));
+        return true;
+}
+
+static int tries_of(const MailReader *r, Text id)
+{
+        for (size_t i = 0; i < r->listed_count; i++)
+                if (text_equal(r->listed[i].graph_id, id))
+                        return r->listed[i].tries;
+        return 0;
+}
+
+/* Reads the pages before anything is marked, because each mark shifts the offsets in the next links. */
+static bool unread_list(MailReader *r)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const InboxAccess *inbox = &r->config->inbox;
+        ListedMail listed[LISTED_MAX];
+        uint32_t count = 0;
+        Text url = arena_join(arena, inbox->graph, TEXT("/mailFolders/"), inbox->folder, TEXT("/messages?"),
+                              text_from(UNREAD_QUERY));
+        for (int pages = 0; url.data && count < LISTED_MAX && pages < PAGES_MAX; pages++) {
+                const JsonValue *page = NULL;
+                if (!page_fetch(r, url, arena, &page))
+                        return false;
+                for (JsonWalk w = json_walk(json_get(page, TEXT("value"))); count < LISTED_MAX && json_next(&w);
+                     count++) {
+                        Text id = json_text(json_get(w.value, TEXT("id")));
+                        listed[count] = (ListedMail){ count + 1, tries_of(r, id), id };
+                }
+                url = json_text(json_get(page, TEXT("@odata.nextLink")));
+        }
+        memcpy(r->listed, listed, count * sizeof(*listed));
+        r->listed_count = count;
+        r->listed_next = 0;
+        (void)arena_free(r->listing);
+        r->listing = steal(arena);
+        return true;
+}
+
+/* A failure that concerns only this message must not hold up the others. */
+static bool message_fetch(MailReader *r, ListedMail *m)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        HttpResponse response;
+        if (!request(r, "GET", arena_join(arena, message_url(r, m->graph_id, arena), TEXT("/$value")), NULL, arena,
+                     &response))
+                return false;
+        if (response.status == 401 || response.status == 403 || response.status == 429 || response.status > 500)
+                return refusal(r, &response, arena);
+        if (response.status == 200 && response.body.len > 0) {
+                r->mail = response.body;
+                r->uid = m->uid;
+                r->arena = steal(arena);
+        } else {
+                m->tries++;
+                r->is_partial = true;
+        }
+        return true;
+}
+
+bool graph_step(MailReader *r, Arena *scratch)
+{
+        static const char set_aside[] = "{\"isRead\":true,\"flag\":{\"flagStatus\":\"flagged\"}}";
+        if (r->taken > 0 && !graph_mark_taken(r, scratch))
+                return false;
+        if (r->listed_next == r->listed_count && !unread_list(r))
+                return false;
+        for (; !r->mail.data && r->broken == 0 && r->listed_next < r->listed_count; r->listed_next++) {
+                ListedMail *m = &r->listed[r->listed_next];
+                if (m->tries >= MAIL_TRIES_MAX) {
+                        if (!message_change(r, m->uid, "PATCH", set_aside, scratch))
+                                return false;
+                        r->broken = m->uid;
+                } else if (!message_fetch(r, m)) {
+                        return false;
+                }
+        }
+        return true;
+}
+
+/* An empty update of a message that does not exist changes nothing; a 403 shows that write access is missing. */
+bool graph_probe(MailReader *r, Arena *scratch)
+{
+        HttpResponse response;
+        return unread_list(r) && request(r, "PATCH", message_url(r, TEXT("AAAA"), scratch), "{}", scratch, &response) &&
+               (response.status != 403 || refusal(r, &response, scratch));
+}

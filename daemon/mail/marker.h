@@ -1,0 +1,8 @@
+/* marker.h - searches text for any of several markers, given as "first|second|...". ASCII case is ignored.
+ * Pure. */
+#pragma once
+
+#include "base/text.h"
+
+size_t marker_prefix(Text text, const char *markers); /* length of the first marker that text starts with, or 0 */
+bool marker_occurs(Text text, const char *markers);
