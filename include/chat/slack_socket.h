@@ -1,0 +1,21 @@
+/* slack_socket.h - Slack Socket Mode: receives button presses over an outbound WebSocket, so no inbound port is needed.
+ * An envelope is acknowledged after its action is committed; a redelivered one is recorded once. Every instance of a
+ * cluster connects, and Slack sends each envelope to one of them.
+ * Owns:    one connection per app token (two while one replaces the other), and a thread that opens them.
+ * Errors:  logged, and shown by slack_socket_state(). Connecting is retried with a growing delay.
+ * Called:  from the loop thread, except slack_socket_probe(). */
+#pragma once
+
+#include <systemd/sd-event.h>
+
+#include "desk/ask.h"
+
+typedef struct SlackSocket SlackSocket;
+
+SlackSocket *slack_socket_new(sd_event *event, const Desk *desk);
+void slack_socket_configure(SlackSocket *s);          /* after a reload */
+const char *slack_socket_state(const SlackSocket *s); /* why presses are not received; NULL if they are */
+SlackSocket *slack_socket_free(SlackSocket *s);       /* after the desk's threads have stopped */
+
+/* Opens and closes one connection. Blocks. */
+bool slack_socket_probe(const Channel *channel, Arena *arena, Text *reterr_message);
