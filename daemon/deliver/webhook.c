@@ -199,6 +199,8 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
                 json_key(w, "taken_over");
                 json_object(w, J_TEXT("from", cover.of), J_WORD("why", cover_why_text(cover.why)));
         }
+        if (about->handover.data)
+                json_field_text(w, "reassignment", about->handover);
         if (delivery_hold(d) > HOLD_NONE) {
                 json_key(w, "held");
                 json_object(w, J_WORD("why", hold_text(delivery_hold(d))),
