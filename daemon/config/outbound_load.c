@@ -178,8 +178,10 @@ static void client_read(Loader *l, const Setting *group, OAuthClient *client)
         (void)secret_read(l, group, "client_secret", &client->client_secret);
         (void)secret_read(l, group, "refresh_token", &client->refresh_token);
         service_account_read(l, group, client);
+        if (!client->token_url.data)
+                return;
         const char *schemes = client->allows_plain_http ? "https|http" : "https";
-        const char *fault = client->token_url.data ? url_fault(client->token_url, schemes, true, l->scratch) : NULL;
+        const char *fault = url_fault(client->token_url, schemes, true, l->scratch);
         bool needs_plain = !client->allows_plain_http && text_starts(client->token_url, TEXT("http://"));
         if (fault)
                 setting_error(l, group, "token_url %s%s", fault, needs_plain ? "; plain_http = true allows http" : "");

@@ -22,7 +22,7 @@ static Text error_text(const HttpRequest *request, const Reply *reply, Arena *ar
 
 int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret)
 {
-        Transfer t = { 0 };
+        HttpTransfer t = { 0 };
         transfer_prepare(&t, request, arena);
         CURLcode code = multi_run_alone(t.easy.handle, request->is_cancelled);
         Reply reply = transfer_reply(&t, code);

@@ -16,9 +16,9 @@ enum {
 
 /* The token of one client definition. A changed definition gets a new entry. Times are of clock_boot(), which keeps
  * counting while the machine is suspended. */
-typedef struct Entry Entry;
-struct Entry {
-        Entry *next;
+typedef struct TokenEntry TokenEntry;
+struct TokenEntry {
+        TokenEntry *next;
         uint64_t key;
         Arena *arena; /* holds the texts below; replaced after each request */
         Text token;
@@ -34,7 +34,7 @@ struct Entry {
 
 static struct {
         pthread_mutex_t mutex;
-        Entry *entries;
+        TokenEntry *entries;
         Config *config;
         atomic_bool is_stopping;
 } cache = { .mutex = PTHREAD_MUTEX_INITIALIZER };
@@ -55,7 +55,7 @@ static const OAuthClient *client_current(const OAuthClient *client)
         return current ? current : client;
 }
 
-static Entry *entry_of(const OAuthClient *c)
+static TokenEntry *entry_of(const OAuthClient *c)
 {
         const Text parts[] = { c->name,        c->token_url,           c->client_id, c->client_secret.value,
                                c->client_auth, c->refresh_token.value, c->scope,     c->audience,
@@ -63,17 +63,17 @@ static Entry *entry_of(const OAuthClient *c)
         uint64_t key = c->grant;
         for (size_t i = 0; i < COUNT_OF(parts); i++)
                 key = key * 31 + text_hash(parts[i]);
-        for (Entry *e = cache.entries; e; e = e->next)
+        for (TokenEntry *e = cache.entries; e; e = e->next)
                 if (e->key == key)
                         return e;
-        Entry *e = calloc(1, sizeof(*e));
+        TokenEntry *e = calloc(1, sizeof(*e));
         must(e != NULL);
-        *e = (Entry){ .next = cache.entries, .key = key };
+        *e = (TokenEntry){ .next = cache.entries, .key = key };
         return cache.entries = e;
 }
 
 /* After a failure the previous token stays. */
-static void entry_update(Entry *e, int result, const OAuthToken *token, GrantState state)
+static void entry_update(TokenEntry *e, int result, const OAuthToken *token, GrantState state)
 {
         MonoTime now = clock_boot();
         Arena *previous = e->arena;
@@ -103,7 +103,7 @@ static void client_release(const OAuthClient *client)
 /* While it runs, nobody else writes e->requesting, e->state or e->arena. */
 static void *request_run(void *userdata)
 {
-        Entry *e = userdata;
+        TokenEntry *e = userdata;
         CLEANUP(arena_freep) Arena *arena = arena_new(0);
         GrantState state = e->state;
         OAuthToken token;
@@ -115,7 +115,7 @@ static void *request_run(void *userdata)
         return NULL;
 }
 
-static void request_start(Entry *e, const OAuthClient *client)
+static void request_start(TokenEntry *e, const OAuthClient *client)
 {
         if (e->is_joinable)
                 must(pthread_join(e->thread, NULL) == 0);
@@ -130,7 +130,7 @@ static void request_start(Entry *e, const OAuthClient *client)
 }
 
 /* A token file is local and small, and is read each time. */
-static void entry_renew(Entry *e, const OAuthClient *client, MonoTime now, Arena *arena)
+static void entry_renew(TokenEntry *e, const OAuthClient *client, MonoTime now, Arena *arena)
 {
         if (client->grant == OAUTH_TOKEN_FILE) {
                 OAuthToken token;
@@ -145,7 +145,7 @@ static int token_get(const OAuthClient *client, bool awaits_renewal, Arena *aren
 {
         cache_lock();
         client = client_current(client);
-        Entry *e = entry_of(client);
+        TokenEntry *e = entry_of(client);
         MonoTime now = clock_boot();
         entry_renew(e, client, now, arena);
         bool is_usable = mono_before(now, e->usable_until);
@@ -183,7 +183,7 @@ int oauth_token(const OAuthClient *client, const atomic_bool *is_cancelled, Aren
 void oauth_reject(const OAuthClient *client, Text token)
 {
         cache_lock();
-        Entry *e = entry_of(client_current(client));
+        TokenEntry *e = entry_of(client_current(client));
         if (text_equal(e->token, token)) /* otherwise it has been replaced already */
                 e->renew_at = e->usable_until = (MonoTime){ 0 };
         cache_unlock();
@@ -215,7 +215,7 @@ Text oauth_error(const OAuthClient *client, Arena *arena)
 {
         cache_lock();
         client = client_current(client);
-        Entry *e = entry_of(client);
+        TokenEntry *e = entry_of(client);
         if (e->result < 0) /* so that the error clears even if nothing needs a token */
                 entry_renew(e, client, clock_boot(), arena);
         Text error = arena_text(arena, e->error);
@@ -228,7 +228,7 @@ void oauth_configure(const Config *config)
         cache_lock();
         Config *previous = cache.config;
         cache.config = config_ref(config);
-        for (Entry *e = cache.entries; e; e = e->next)
+        for (TokenEntry *e = cache.entries; e; e = e->next)
                 e->retry_at = (MonoTime){ 0 };
         cache_unlock();
         (void)config_unref(previous);
@@ -237,7 +237,7 @@ void oauth_configure(const Config *config)
 void oauth_shutdown(void)
 {
         atomic_store(&cache.is_stopping, true);
-        for (Entry *e = steal(cache.entries), *next; e; e = next) {
+        for (TokenEntry *e = steal(cache.entries), *next; e; e = next) {
                 next = e->next;
                 if (e->is_joinable)
                         must(pthread_join(e->thread, NULL) == 0);

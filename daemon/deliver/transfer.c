@@ -13,14 +13,14 @@ enum {
 
 static int on_request(void *userdata, char *peer UNUSED, char *local UNUSED, int port UNUSED, int local_port UNUSED)
 {
-        Transfer *t = userdata;
+        HttpTransfer *t = userdata;
         t->requests++;
         return CURL_PREREQFUNC_OK;
 }
 
 static size_t on_header(char *bytes, size_t one UNUSED, size_t count, void *userdata)
 {
-        Transfer *t = userdata;
+        HttpTransfer *t = userdata;
         long status = 0;
         t->header_bytes += count;
         if (++t->header_lines > HEADER_LINES_MAX || t->header_bytes > HEADER_BYTES_MAX)
@@ -34,7 +34,7 @@ static size_t on_header(char *bytes, size_t one UNUSED, size_t count, void *user
 /* Taking fewer bytes than offered ends the transfer with CURLE_WRITE_ERROR. */
 static size_t on_body(char *bytes, size_t one UNUSED, size_t count, void *userdata)
 {
-        Transfer *t = userdata;
+        HttpTransfer *t = userdata;
         size_t taken = MIN_OF(count, t->body_bytes_max - t->body.len);
         buffer_put(&t->body, (Text){ bytes, taken });
         return taken;
@@ -65,7 +65,7 @@ static void text_option_set(CURL *e, CURLoption option, Text value, Arena *arena
                 EASY_SET(e, option, arena_text(arena, value).data);
 }
 
-void transfer_prepare(Transfer *t, const HttpRequest *request, Arena *arena)
+void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
 {
         const Destination to = {
                 .url = request->url,
@@ -75,7 +75,7 @@ void transfer_prepare(Transfer *t, const HttpRequest *request, Arena *arena)
                 .timeout =
                         request->timeout.us > 0 ? request->timeout : span_times(SPAN_SECOND, TIMEOUT_SECONDS_DEFAULT),
         };
-        *t = (Transfer){
+        *t = (HttpTransfer){
                 .easy.handle = t->easy.handle,
                 .body = buffer_in(arena),
                 .body_bytes_max = request->response_bytes_max > 0 ? request->response_bytes_max : BODY_BYTES_DEFAULT,
@@ -108,7 +108,7 @@ void transfer_prepare(Transfer *t, const HttpRequest *request, Arena *arena)
 
 /* Why no complete response header arrived. libcurl reports a truncated header as success, a response that is not HTTP
  * as an unsupported protocol, and an endless header line as lack of memory. */
-static CURLcode failure_code(const Transfer *t, CURLcode code)
+static CURLcode failure_code(const HttpTransfer *t, CURLcode code)
 {
         if (code == CURLE_OK)
                 return CURLE_GOT_NOTHING;
@@ -117,7 +117,7 @@ static CURLcode failure_code(const Transfer *t, CURLcode code)
         return t->requests > 0 && is_garbage ? CURLE_WEIRD_SERVER_REPLY : code;
 }
 
-Reply transfer_reply(Transfer *t, CURLcode code)
+Reply transfer_reply(HttpTransfer *t, CURLcode code)
 {
         Arena *arena = t->body.arena;
         struct curl_header *header = NULL;

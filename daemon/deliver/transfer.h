@@ -7,15 +7,15 @@
 #include "easy.h"
 
 /* Starts zeroed; may be prepared again to reuse the handle. */
-typedef struct Transfer {
+typedef struct HttpTransfer {
         Easy easy;
         Buffer body;
         size_t body_bytes_max, request_bytes;
         size_t header_lines, header_bytes;
         int requests; /* started on an established connection */
         int status;   /* set when the final response header is complete */
-} Transfer;
+} HttpTransfer;
 
 /* The request's body and the arena must outlive the transfer. */
-void transfer_prepare(Transfer *t, const HttpRequest *request, Arena *arena);
-Reply transfer_reply(Transfer *t, CURLcode code);
+void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena);
+Reply transfer_reply(HttpTransfer *t, CURLcode code);

@@ -25,7 +25,7 @@ typedef struct Slot {
         SlotList *list;
         TAILQ_ENTRY(Slot) link;
         Channel channel;
-        Transfer transfer;
+        HttpTransfer transfer;
         Multi *multi; /* that runs the transfer; NULL: none does */
         OAuthToken token;
         bool has_renewed_token;

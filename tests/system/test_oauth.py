@@ -10,7 +10,16 @@ from contextlib import closing
 from chats import secret_file
 from graph import Graph
 from harness import DAEMON, Env, eventually
-from outbound import CLIENT_SECRET, LOOPBACK, MAILBOX, Team, doctor, identity_provider, oauth_client, smtp_channel
+from outbound import (
+    CLIENT_SECRET,
+    LOOPBACK,
+    MAILBOX,
+    Team,
+    doctor,
+    identity_provider,
+    oauth_client,
+    smtp_channel,
+)
 from proxy import Tinyproxy
 from receivers import Receivers
 from test_delivery_faults import Authority, Raw, answer_well, refusal
