@@ -16,12 +16,14 @@
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "chat/slack_socket.h"
 #include "config/config.h"
 #include "deliver/oauth.h"
 #include "deliver/probe.h"
 #include "desk/view.h"
 #include "intake/probe.h"
 #include "intake/registry.h"
+#include "mail/probe.h"
 #include "peer.h"
 #include "rehearsal/stories.h"
 #include "store/store.h"
@@ -208,11 +210,13 @@ static void secrets_look(Doctor *d)
                 secret_look(d, &d->config->oauth_clients[i].client_secret, &good);
                 secret_look(d, &d->config->oauth_clients[i].refresh_token, &good);
         }
+        secret_look(d, &d->config->inbox.password, &good);
         for (size_t i = 0; i < d->config->channel_count; i++) {
                 const Channel *channel = &d->config->channels[i];
                 secret_look(d, &channel->url_secret, &good);
                 secret_look(d, &channel->secret, &good);
                 secret_look(d, &channel->password, &good);
+                secret_look(d, &channel->app_token, &good);
         }
         if (faults == d->counts[LEVEL_FAULT])
                 find(d, LEVEL_OK, "secrets", NULL, "%zu found, the service can read them", good);
@@ -445,6 +449,35 @@ static void channels_look(Doctor *d)
                 diagnosis_say(d, "channel", config->channels[i].name, channel_probe(&config->channels[i], d->arena));
 }
 
+static void inbox_look(Doctor *d)
+{
+        NoticeId notice;
+        Text detail;
+        if (!inbox_is_polled(&d->config->inbox))
+                return;
+        if (inbox_probe(d->config, d->arena, &notice, &detail))
+                find(d, LEVEL_OK, "inbox", NULL, "logged in and opened the folder; no message was changed");
+        else
+                find(d, LEVEL_FAULT, "inbox", notice_row(notice)->cure, "%s: " TEXT_F, notice_row(notice)->subject,
+                     TEXT_ARG(detail));
+}
+
+static void socket_mode_look(Doctor *d)
+{
+        for (size_t i = 0; i < d->config->channel_count; i++) {
+                const Channel *channel = &d->config->channels[i];
+                Text error;
+                if (channel->app_token.value.len == 0)
+                        continue;
+                const char *name = arena_textf(d->arena, "channel \"" TEXT_F "\"", TEXT_ARG(channel->name)).data;
+                if (slack_socket_probe(channel, d->arena, &error))
+                        find(d, LEVEL_OK, name, NULL, "Socket Mode connects");
+                else
+                        find(d, LEVEL_FAULT, name, "Check app_token, and that the proxy allows WebSockets to Slack.",
+                             "Socket Mode: " TEXT_F, TEXT_ARG(error));
+        }
+}
+
 /* Faults of library versions that matter here; what is worked around in any version is not named. */
 static void libraries_look(Doctor *d)
 {
@@ -518,6 +551,8 @@ static void all_look(Doctor *d, const char *path)
                 libraries_look(d);
                 kafka_look(d);
                 channels_look(d);
+                socket_mode_look(d);
+                inbox_look(d);
         }
         daemon_look(d);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "audition.h"
+#include "chat/slack_socket.h"
 #include "chat/telegram.h"
 #include "clock_watch.h"
 #include "ctl/control.h"
@@ -78,6 +79,7 @@ struct Service {
         Web *pages; /* for people */
         MailDoor *mail;
         TelegramDoor *telegram;
+        SlackSocket *slack;
         Control *control;
         Desk desk;
 

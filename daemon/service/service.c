@@ -101,6 +101,7 @@ static void config_use(Service *s, const Config *config)
         s->reloaded_at = clock_wall();
         mail_door_configure(s->mail);
         telegram_door_configure(s->telegram);
+        slack_socket_configure(s->slack);
 }
 
 static void reload_done(void *userdata)
@@ -531,6 +532,8 @@ static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
                 r = mail_door_new(s->event, &s->desk, &s->mail);
         if (r >= 0)
                 r = telegram_door_new(s->event, &s->desk, &s->telegram);
+        if (r >= 0)
+                s->slack = slack_socket_new(s->event, &s->desk);
         return r;
 }
 
@@ -655,6 +658,7 @@ Service *service_free(Service *s)
         s->pages = web_free(s->pages);
         s->mail = mail_door_free(s->mail);
         s->telegram = telegram_door_free(s->telegram);
+        s->slack = slack_socket_free(s->slack);
         s->feed = feed_free(s->feed, s->exit_code == 0);
         s->sender = sender_free(s->sender);
         s->channels = channels_unref(s->channels);

@@ -410,7 +410,9 @@ static void outbox_status(Service *s, JsonWriter *w, Arena *arena)
                      J_INTEGER("on_their_way", (int64_t)channels_load(s->channels).count));
         channels_write(s, w, arena, channel_load_write);
         json_close(w, '}');
-        json_members(w, J_WORD("inbox", mail_door_state(s->mail)), J_WORD("chats", telegram_door_state(s->telegram)));
+        const char *telegram = telegram_door_state(s->telegram);
+        json_members(w, J_WORD("inbox", mail_door_state(s->mail)),
+                     J_WORD("chats", telegram ? telegram : slack_socket_state(s->slack)));
 }
 
 static void times_status(Service *s, JsonWriter *w)

@@ -101,6 +101,19 @@ static void oauth_look(const Config *config, Arena *arena, Troubles *troubles)
         }
 }
 
+static void replies_look(const Service *s, Troubles *troubles)
+{
+        const char *inbox = mail_door_state(s->mail);
+        const char *const chats[] = { telegram_door_state(s->telegram), slack_socket_state(s->slack) };
+        if (inbox)
+                trouble_add(troubles, mail_door_notice(s->mail), "the inbox settings, or the mail server",
+                            text_from(inbox), WALL_NONE);
+        for (size_t i = 0; i < COUNT_OF(chats); i++)
+                if (chats[i])
+                        trouble_add(troubles, NOTICE_ANSWERS_UNREACHABLE, "the channel, or the network",
+                                    text_from(chats[i]), WALL_NONE);
+}
+
 /* The worst first: without the store nothing goes on, without Kafka nothing comes in. */
 static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
 {
@@ -128,6 +141,7 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         ChannelView view;
         for (size_t place = 0; channels_view(s->channels, &place, arena, &view);)
                 channel_look(s, &view, troubles);
+        replies_look(s, troubles);
         const StoreCounts *counts = &s->overview.counts;
         words = consistency_text(&s->overview.consistency.found, arena);
         if (words.len > 0)
@@ -164,11 +178,7 @@ const char *service_trouble(const Service *s, Arena *arena)
 {
         Troubles troubles = { 0 };
         troubles_find(s, arena, &troubles);
-        if (troubles.count > 0)
-                return notice_row(troubles.list[0].notice)->subject;
-        if (mail_door_state(s->mail))
-                return "replies by mail are not read";
-        return telegram_door_state(s->telegram) ? "answers in Telegram are not fetched" : NULL;
+        return troubles.count > 0 ? notice_row(troubles.list[0].notice)->subject : NULL;
 }
 
 static bool is_said(const Troubles *troubles, Text subject)
