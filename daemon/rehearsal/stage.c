@@ -10,7 +10,7 @@ enum {
 
 static bool is_working(const StageInstance *instance)
 {
-        return instance->turn && !instance->is_stalled;
+        return instance->engine && !instance->is_stalled;
 }
 
 void stage_switch(Stage *s, size_t instance)
@@ -19,7 +19,8 @@ void stage_switch(Stage *s, size_t instance)
                 instance++;
         s->instances[s->instance].wake_at = s->wake_at;
         s->instance = instance % STAGE_INSTANCES_MAX;
-        s->turn = s->instances[s->instance].turn;
+        s->engine = s->instances[s->instance].engine;
+        s->turn = s->engine ? engine_session(s->engine) : NULL;
         s->wake_at = s->instances[s->instance].wake_at;
 }
 
@@ -36,13 +37,13 @@ static void flights_end(Stage *s, size_t instance, WallTime until)
 
 void stage_instance_kill(Stage *s, size_t instance)
 {
-        Turn *turn = s->instances[instance].turn;
+        Engine *engine = s->instances[instance].engine;
         s->batch = batch_free(s->batch);
         s->last = batch_free(s->last);
         flights_end(s, instance, WALL_NEVER);
-        if (turn && s->store)
-                (void)turn_store_steal(turn);
-        s->instances[instance] = (StageInstance){ turn_free(turn) };
+        if (engine && s->store)
+                (void)session_steal_store(engine_session(engine));
+        s->instances[instance] = (StageInstance){ engine_free(engine) };
         stage_switch(s, s->instance);
 }
 
@@ -61,17 +62,17 @@ int stage_instance_start(Stage *s, size_t instance)
         if (r >= 0 && !store_is_shared(store))
                 s->store = store;
         if (r >= 0)
-                r = turn_new(store, s->arena, &s->instances[instance].turn, &s->fault);
+                r = engine_new(store, s->arena, &s->instances[instance].engine, &s->fault);
         if (r < 0) {
                 (void)store_free(s->store ? NULL : store);
                 return r;
         }
         stage_switch(s, instance);
         s->wake_at = s->now;
-        r = s->path ? turn_start(s->turn, s->config, s->now, s->arena, &s->fault)
-                    : turn_adopt(s->turn, s->config, s->now, s->arena, &s->fault);
+        r = s->path ? engine_start(s->engine, s->config, s->now, s->arena, &s->fault)
+                    : engine_reload(s->engine, s->config, s->now, s->arena, &s->fault);
         if (s->instance_count > 0)
-                turn_join(s->turn, arena_textf(s->arena, "%zu", instance + 1), (int64_t)instance, s->lease);
+                engine_join(s->engine, arena_textf(s->arena, "%zu", instance + 1), (int64_t)instance, s->lease);
         return r;
 }
 
@@ -95,8 +96,8 @@ int stage_adopt(Stage *s, const Config *config, Text *reterr_message)
 {
         int r = 0;
         for (size_t i = 0; i < STAGE_INSTANCES_MAX && r >= 0; i++)
-                if (s->instances[i].turn)
-                        r = turn_adopt(s->instances[i].turn, config, s->now, s->arena, reterr_message);
+                if (s->instances[i].engine)
+                        r = engine_reload(s->instances[i].engine, config, s->now, s->arena, reterr_message);
         return r;
 }
 
@@ -119,7 +120,7 @@ Judged stage_record(Stage *s, const Source *source, const Place *place, Text val
 {
         Answer answer;
         const char *reason = NULL;
-        (void)!turn_listen(s->turn, s->now); /* what fails here fails the turn, too */
+        (void)!engine_listen(s->engine, s->now); /* what fails here fails the turn, too */
         judge_follow(s->judge, turn_growing(s->turn));
         Judged judged = judge_record(s->judge, s->config, source, place, value, s->now, &answer, &reason);
         if (answer.memory)
@@ -177,7 +178,7 @@ int stage_turn(Stage *s)
         judge_tallies_move(s->judge, batch);
         if (s->hooks.prepare)
                 s->hooks.prepare(s->userdata, batch);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         if (batch->error != 0) {
                 s->fault = arena_textf(s->arena, "a turn failed: %s: " TEXT_F, strerror(-batch->error),
                                        TEXT_ARG(batch->error_text));

@@ -30,7 +30,7 @@ enum {
 
 /* One of several on one store. */
 typedef struct StageInstance {
-        Turn *turn; /* NULL: it does not run */
+        Engine *engine; /* NULL: it does not run */
         WallTime wake_at;
         bool listens; /* something has happened at another one since its last turn */
         bool is_stalled;
@@ -53,6 +53,7 @@ typedef struct Stage {
         size_t instance; /* that has the floor: turn and wake_at are its own */
         const char *path;
         Store *store; /* an embedded one is lent to each of them */
+        Engine *engine;
         Turn *turn;
         Judge *judge;
         WallTime wake_at;

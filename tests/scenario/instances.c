@@ -45,9 +45,9 @@ void do_instance(World *w, StoryLine *line)
                 w->instance = instance;
         else if (text_is(does, "is killed"))
                 stage_instance_kill(&w->stage, instance);
-        else if (text_is(does, "stops") && one->turn)
+        else if (text_is(does, "stops") && one->engine)
                 instance_stop(w, instance);
-        else if (text_is(does, "starts") && !one->turn)
+        else if (text_is(does, "starts") && !one->engine)
                 check(w, stage_instance_start(&w->stage, instance), "start");
         else if (text_is(does, "stalls") || text_is(does, "wakes up"))
                 one->is_stalled = text_is(does, "stalls");
