@@ -1,4 +1,4 @@
-"""The tour of docs/house.md, "Follow one answer", is walked in the real daemon with a debugger."""
+"""The tour of docs/architecture.md, "The path of one response", is walked in the real daemon with a debugger."""
 
 from __future__ import annotations
 
