@@ -97,6 +97,26 @@ static void do_story(World *w, StoryLine *line)
                 must(fputs(buffer_text(&page).data, file) >= 0 && fclose(file) == 0);
 }
 
+/* "joe moves to ben 1@1 2@1": one bulk reassignment of these cases, each as it was seen at that sequence. */
+static void do_move(World *w, StoryLine *line)
+{
+        for (size_t i = 0; i < line->rest_count; i++) {
+                Act *act = arena_new_of(w->arena, Act);
+                int number, sequence;
+                if (!text_scan(&line->rest[i], "1@1", &number, &sequence))
+                        fail(w, "expected CASE@SEQUENCE, one digit each");
+                *act = (Act){ .kind = EVENT_ASSIGN,
+                              .is_bulk = true,
+                              .case_number = number,
+                              .expected = sequence,
+                              .by = line->stars[0],
+                              .to = line->stars[1],
+                              .note = option_of(line, "note") };
+                batch_add(stage_batch(&w->stage), INPUT_ACT)->act = act;
+        }
+        world_settle(w);
+}
+
 static void do_busy(World *w, StoryLine *line)
 {
         w->stage.is_busy = text_is(line->words[3], "busy");
@@ -107,6 +127,7 @@ static void do_busy(World *w, StoryLine *line)
 static const StoryStatement STATEMENTS[] = {
         { "the service is busy", do_busy },
         { "the service is free again", do_busy },
+        { "* moves to * ...", do_move },
         { "* finds the digest *", do_rate },
         { "the story of case * is told", do_story },
         { "customer * is forgotten", do_forget },
