@@ -10,16 +10,6 @@
 
 /* ---- calendars -------------------------------------------------------------------------------------------------- */
 
-const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
-                                 AbsenceList *list, size_t *ret_strangers)
-{
-        LeaveCalendar leave;
-        const char *fault = leave_calendar_read(config, origin, calendar, now, arena, &leave);
-        *list = leave.absences;
-        *ret_strangers = leave.strangers;
-        return fault;
-}
-
 static void calendar_read(Loader *l, Text file, Text content)
 {
         LeaveCalendar leave;

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import json
 import subprocess
+import threading
+from datetime import date
 from email.message import EmailMessage
 from email.utils import parseaddr
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from harness import CTL, PEOPLE, ROOT, Env
+from harness import CTL, PEOPLE, ROOT, Env, eventually
 from mailserver import ADDRESS
 from reply_team import Team, reply_to, tap
 
@@ -124,3 +127,20 @@ def test_sample_calendars_have_the_expected_result(env: Env) -> None:
             "people.csv": people, "policies.d/one-day.conf": {"policy.ladder": steps, "policy.window": "5 days"}})
         done = subprocess.run([CTL, "test", "-c", env.folder / "etc"], capture_output=True, text=True, check=False)
         assert done.returncode == 0 and f"{len(stories)} passed" in done.stdout, (sample["file"], done.stdout, done.stderr)
+
+
+def test_a_bad_event_in_a_feed_is_logged_and_the_others_count(env: Env) -> None:
+    events = [f"BEGIN:VEVENT\nSUMMARY:{name}\nDTSTART;VALUE=DATE:{day}\nDURATION:P5D\nEND:VEVENT\n"
+              for name, day in (("Ben Okoye: surgery", "20260230"), ("LIMA\\, ANA", f"{date.today():%Y%m%d}"))]
+
+    class Feed(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + f"BEGIN:VCALENDAR\n{''.join(events)}END:VCALENDAR\n".encode("utf-16"))
+
+    server = env.cleanup.enter_context(HTTPServer(("127.0.0.1", 0), Feed))
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    env.cleanup.callback(server.shutdown)
+    daemon = Team(env, {"absences": [f"http://127.0.0.1:{server.server_port}/leave.ics"]}).daemon
+    eventually(lambda: "event 1 is skipped: there is no such date" in daemon.log.read_text(encoding="utf-8"), "the warning is logged")
+    assert [row["person"] for row in daemon.ctl("away")] == ["ana"]
+    assert "surgery" not in daemon.log.read_text(encoding="utf-8")
