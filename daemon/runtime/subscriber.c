@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/job_thread.h"
 #include "config/ics.h"
+#include "config/leave_calendar.h"
 #include "deliver/download.h"
 #include "jobs/commands.h"
 
@@ -13,8 +14,8 @@ enum {
 };
 
 typedef struct Subscription {
-        int failures;     /* one after the other */
-        size_t strangers; /* as it was logged last */
+        int failures;               /* one after the other */
+        size_t strangers, warnings; /* as it was logged last */
 } Subscription;
 
 struct Subscriber {
@@ -28,8 +29,7 @@ struct Subscriber {
         /* the one under way */
         size_t index;
         Arena *arena; /* NULL: none is */
-        AbsenceList absences;
-        size_t strangers;
+        LeaveCalendar leave;
         const char *fault;
 };
 
@@ -40,18 +40,16 @@ static void fetch_run(void *userdata)
         Subscriber *s = userdata;
         const AbsenceFeed *feed = &s->config->absence_feeds[s->index];
         Text calendar = TEXT_NONE;
-        s->absences = (AbsenceList){ 0 };
         s->fault = download(feed->url, s->config->proxy, ICS_BYTES_MAX, &s->is_ended, s->arena, &calendar);
         if (!s->fault)
-                s->fault = config_absences_read(s->config, feed->name, calendar, clock_wall(), s->arena, &s->absences,
-                                                &s->strangers);
+                s->fault = leave_calendar_read(s->config, feed->name, calendar, clock_wall(), s->arena, &s->leave);
 }
 
 static void store_run(void *userdata, Session *session, WallTime now)
 {
         Subscriber *s = userdata;
         const Absence all = { .origin = s->config->absence_feeds[s->index].name };
-        if (!s->fault && absences_replace(session, &all, s->absences, now) < 0)
+        if (!s->fault && absences_replace(session, &all, s->leave.absences, now) < 0)
                 s->fault = "it could not be stored";
 }
 
@@ -66,11 +64,14 @@ static void store_done(void *userdata)
                 committer_tell(s->committer,
                                "the calendar of absences at %s cannot be read: %s. What it said last goes on", name,
                                s->fault);
-        if (!s->fault && (known->failures > 0 || known->strangers != s->strangers)) {
+        const LeaveCalendar *leave = &s->leave;
+        if (!s->fault && (known->failures > 0 || known->strangers != leave->strangers))
                 notice_log(NOTICE_CALENDAR_READ, ABOUT_NOTHING, "%s: absences %zu, events of nobody in people.csv %zu",
-                           name, s->absences.count, s->strangers);
-                *known = (Subscription){ 0, s->strangers };
-        }
+                           name, leave->absences.count, leave->strangers);
+        for (size_t i = 0; !s->fault && known->warnings != leave->warning_count && i < leave->warning_count; i++)
+                notice_log(NOTICE_CALENDAR_EVENT_SKIPPED, ABOUT_NOTHING, "%s: %s", name, leave->warnings[i].data);
+        if (!s->fault)
+                *known = (Subscription){ 0, leave->strangers, leave->warning_count };
         s->arena = arena_free(s->arena);
         s->index++;
         fetch_start(s);

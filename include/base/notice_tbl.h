@@ -480,6 +480,10 @@
           "The calendar is available again, or the number of events that match no person has changed.", \
           "If closedloopctl away lacks a person, put their name or e-mail address from people.csv into the event's " \
           "title.") \
+        X(CALENDAR_EVENT_SKIPPED, WARNING, "d7fdcc23567148efb478985698d81ee9", \
+          "a calendar of absences has an unreadable event", \
+          "The event has an invalid date, rule or time zone and does not count as leave. All other events do.", \
+          "Correct the event, which is identified by its position in the feed, or use closedloopctl away.") \
         X(INBOX_UNREACHABLE, WARNING, "c30cd391c8bb4ffe9f30d6a4a047c79c", \
           "the mailbox for replies cannot be reached", \
           "Connecting to the mail server failed; the log line gives the DNS, TLS or network error. Replies wait in " \

@@ -365,11 +365,6 @@ int config_policy_restore(Config *config, Text name, Text kept) MUST_CHECK;
 /* Where a policy's version stands, or would have to: "policies.d/one-day.conf:3". */
 Text config_policy_place(const Config *config, Text name, Arena *arena);
 
-/* Adds the absences of a calendar, of this year to come. NULL, or what is wrong with it. *ret_strangers: events that are
- * of nobody in people.csv. */
-const char *config_absences_read(const Config *config, Text origin, Text calendar, WallTime now, Arena *arena,
-                                 AbsenceList *list, size_t *ret_strangers) MUST_CHECK;
-
 /* The effective configuration in libconfig's syntax, secrets masked, for -T. */
 void config_write(const Config *config, Buffer *b);
 
