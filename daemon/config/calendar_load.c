@@ -52,6 +52,8 @@ static const char *holidays_read(Loader *l, DaysOff *file)
         const char *fault =
                 ics_read(content, wall_sub(wall_sub(l->now, l->config->reaches_back), span_times(SPAN_DAY, DAYS_BACK)),
                          wall_add(l->now, span_times(SPAN_DAY, DAYS_AHEAD)), l->scratch, &file->events);
+        for (size_t i = 0; i < file->events.warning_count; i++)
+                report_warning(l->report, name, 0, "%s", file->events.warnings[i].data);
         bool has_more = false;
         for (size_t i = 0; i < file->events.count; i++) {
                 const IcsEvent *e = &file->events.items[i];
