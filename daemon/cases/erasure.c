@@ -204,6 +204,13 @@ static int bytes_are_forgotten(const Txn *tx, Text bytes)
         return r;
 }
 
+/* Without decoding, which may need a query that cannot be pipelined. */
+void dead_letter_prefetch(const Txn *tx, const DeadLetterRow *row)
+{
+        if (row->value.len > 0 && wall_is_set(session_erasures(tx->session).asked_at))
+                (void)bytes_are_forgotten(tx, row->value);
+}
+
 /* The Kafka timestamp is ignored: an old record that is produced again gets a new one. */
 int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
 {

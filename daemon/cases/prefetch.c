@@ -59,7 +59,7 @@ static void inputs_foresee(Txn *tx)
                 else if (input->kind == INPUT_RESULT && !delivery_is_untried(input->sent))
                         result_foresee(tx, input->sent);
                 else if (input->kind == INPUT_DEAD)
-                        (void)!dead_letter_is_erased(tx, &input->dead);
+                        dead_letter_prefetch(tx, &input->dead);
                 else if (input->kind == INPUT_ACT)
                         case_foresee(tx, input->act->case_number, true);
         }
