@@ -272,7 +272,7 @@ static int clock_tell(Txn *tx, ClockGuard *guard)
         const char *whose = is_shared ? "the database" : "this machine";
         if (guard->says == DOUBT_ENDED)
                 return outbox_notify_operators(tx, arena_textf(tx->arena,
-                                                               "the clock of %s is believed again: %s. Reminders and "
+                                                               "the clock of %s is trusted again: %s. Reminders and "
                                                                "escalations that were held go out now",
                                                                whose, doubt_end_text(doubt->end)));
         Text words = clock_words(doubt, tx->arena), hold = span_text(tx->arena, tx->config->clock.hold);
