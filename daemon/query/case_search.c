@@ -1,0 +1,335 @@
+/* Two passes: the first selects candidates by the columns of the case, the second reads their responses if the query
+ * needs them. */
+#include "query/case_search.h"
+
+#include <stdlib.h>
+
+#include "base/beside.h"
+#include "config/taxonomy.h"
+#include "core/search.h"
+#include "txn/credit.h"
+
+enum {
+        FACETS_MAX = 500,  /* units and territories, which come from responses and so may be countless */
+        LOOKUPS_MAX = 200, /* with more candidates one scan of all responses is cheaper */
+        ROWS_PER_YIELD = 128
+};
+
+typedef struct HitList {
+        CaseHit *items;
+        size_t count, capacity;
+} HitList;
+
+typedef struct SearchRun {
+        const CaseQuery *query;
+        TextSearch search;
+        Arena *arena, *lists, *scratch; /* for the results, the two hit lists, one row */
+        HitList candidates, comments;
+        CaseResults results;
+        size_t rows;
+} SearchRun;
+
+static void hit_add(SearchRun *run, HitList *list, CaseHit hit)
+{
+        list->items = arena_grow(run->lists, list->items, list->count, &list->capacity, sizeof(hit));
+        list->items[list->count++] = hit;
+}
+
+static int hit_order_by_number(const void *a, const void *b)
+{
+        const CaseHit *x = a, *y = b;
+        return (x->number > y->number) - (x->number < y->number);
+}
+
+static int hit_order_by_rank(const void *a, const void *b)
+{
+        const CaseHit *x = a, *y = b;
+        if (x->rank != y->rank)
+                return x->rank < y->rank ? -1 : 1;
+        if (x->response != y->response)
+                return x->response > y->response ? -1 : 1;
+        return hit_order_by_number(a, b);
+}
+
+static bool is_within(WallTime t, WallTime from, WallTime until)
+{
+        return (!wall_is_set(from) || t.us >= from.us) && (!wall_is_set(until) || t.us < until.us);
+}
+
+/* ---- facets ------------------------------------------------------------------------------------------------------ */
+
+static size_t facet_position(const Facets *facets, Text value)
+{
+        return FIRST_INDEX(facets->count, i, text_compare(facets->items[i].value, value) >= 0);
+}
+
+static bool facet_is_at(const Facets *facets, size_t at, Text value)
+{
+        return at < facets->count && text_equal(facets->items[at].value, value);
+}
+
+const Facet *facets_find(const Facets *facets, Text value)
+{
+        const size_t at = facet_position(facets, value);
+        return facet_is_at(facets, at, value) ? &facets->items[at] : NULL;
+}
+
+static Facet *facet_insert(Facets *facets, size_t at, Text value, Arena *arena)
+{
+        facets->items = arena_grow(arena, facets->items, facets->count, &facets->capacity, sizeof(Facet));
+        memmove(&facets->items[at + 1], &facets->items[at], (facets->count++ - at) * sizeof(Facet));
+        facets->items[at] = (Facet){ .value = arena_text(arena, value), .is_listed = true };
+        return &facets->items[at];
+}
+
+static void facet_note(Facets *facets, Text value, Arena *arena)
+{
+        const size_t at = facet_position(facets, value);
+        if (value.len > 0 && facets->count < FACETS_MAX && !facet_is_at(facets, at, value))
+                (void)facet_insert(facets, at, value, arena);
+}
+
+static bool level_suffices(const CaseQuery *query, AccessLevel level)
+{
+        if (query->lists_comments)
+                return level == ACCESS_FULL || query->access.is_feedback_reader;
+        return level >= (query->topic ? ACCESS_FULL : ACCESS_SUMMARY);
+}
+
+/* The facet also caches the access decision, which walks the roster. */
+static Facet *owner_facet(SearchRun *run, Text owner)
+{
+        const CaseQuery *query = run->query;
+        Facets *owners = &run->results.owners;
+        const size_t at = facet_position(owners, owner);
+        if (facet_is_at(owners, at, owner))
+                return &owners->items[at];
+        Facet *facet = facet_insert(owners, at, owner, run->arena);
+        facet->level = access_level(&query->access, owner);
+        facet->is_listed = level_suffices(query, facet->level) &&
+                           (query->scope != SCOPE_FILTER_MINE || access_owns(&query->access, owner)) &&
+                           (query->scope != SCOPE_FILTER_TEAM || access_supervises(&query->access, owner));
+        return facet;
+}
+
+/* ---- cases ------------------------------------------------------------------------------------------------------- */
+
+static bool state_matches(const CaseKey *key, StateFilter state, WallTime now)
+{
+        const bool is_waiting =
+                key->state == CASE_OPEN && !key->is_drill && (key->mode == MODE_LIVE || key->mode == MODE_TOO_OLD);
+        const bool matches[STATE_FILTER_MAX] = {
+                [STATE_FILTER_ANY] = true,
+                [STATE_FILTER_OPEN] = key->state != CASE_CLOSED,
+                [STATE_FILTER_WAITING] = is_waiting,
+                [STATE_FILTER_OVERDUE] = is_waiting && key->window_ends_at.us < now.us,
+                [STATE_FILTER_CONTACTED] = key->state == CASE_CONTACTED,
+                [STATE_FILTER_CLOSED] = key->state == CASE_CLOSED,
+        };
+        return matches[state];
+}
+
+static bool value_matches(Text value, Text wanted)
+{
+        return !wanted.data || text_equal(value.len > 0 ? value : TEXT(FILTER_UNSET), wanted);
+}
+
+static bool dates_each_response(const CaseQuery *query)
+{
+        return query->lists_comments || query->topic;
+}
+
+static bool case_matches(const CaseKey *key, const CaseQuery *query)
+{
+        return state_matches(key, query->state, query->access.now) && value_matches(key->owner, query->owner) &&
+               value_matches(key->unit, query->unit) && value_matches(key->territory, query->territory) &&
+               (query->severities == 0 || (query->severities & (1U << key->severity))) &&
+               (query->before == 0 || key->number < query->before) &&
+               (dates_each_response(query) || is_within(key->asked_at, query->from, query->until));
+}
+
+/* Waiting cases by deadline and severity, then other open ones by deadline, then closed ones from the newest. */
+static int64_t urgency_rank(const CaseKey *key, WallTime now)
+{
+        const int64_t band = INT64_C(1) << 60;
+        if (key->state == CASE_CLOSED)
+                return 3 * band - key->number;
+        const int64_t deadline = key->window_ends_at.us / SPAN_SECOND.us * SEVERITY_MAX - key->severity;
+        return deadline + (state_matches(key, STATE_FILTER_WAITING, now) ? 0 : band);
+}
+
+static int case_visit(const void *row, void *userdata)
+{
+        const CaseKey *key = row;
+        SearchRun *run = userdata;
+        const CaseQuery *query = run->query;
+        const WallTime now = query->access.now;
+        const bool is_person = query->access.person.data != NULL;
+        if (++run->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        Facet *owner = owner_facet(run, key->owner);
+        const AccessLevel level = is_person && case_mode_tells_nobody(key->mode) ? ACCESS_NONE : owner->level;
+        if (!owner->is_listed || !level_suffices(query, level) || (is_person && key->is_drill))
+                return 0;
+        facet_note(&run->results.units, key->unit, run->arena);
+        facet_note(&run->results.territories, key->territory, run->arena);
+        if (!case_matches(key, query))
+                return 0;
+        owner->cases++;
+        owner->waiting += state_matches(key, STATE_FILTER_WAITING, now);
+        owner->overdue += state_matches(key, STATE_FILTER_OVERDUE, now);
+        const bool is_named = key->number == run->search.number;
+        hit_add(run, &run->candidates,
+                (CaseHit){ .number = key->number,
+                           .rank = query->is_newest_first ? -key->number
+                                   : is_named             ? INT64_MIN
+                                                          : urgency_rank(key, now),
+                           .sequence = key->sequence,
+                           .state = (uint8_t)key->state,
+                           .level = (uint8_t)level,
+                           .is_match = !query->topic && (!query->search.data || is_named) });
+        return 0;
+}
+
+/* ---- responses --------------------------------------------------------------------------------------------------- */
+
+static Text field_of(const SearchRun *run, const JsonValue *fields, FieldId field)
+{
+        return json_text(json_get(fields, run->query->access.config->fields.fields[field].name));
+}
+
+static bool has_comment(const SearchRun *run, const JsonValue *fields)
+{
+        const Text comment = field_of(run, fields, FIELD_COMMENT);
+        return comment.len > 0 && !text_is(comment, WORDS_ERASED);
+}
+
+static bool masked_comment_matches(const SearchRun *run, const JsonValue *fields)
+{
+        const Config *config = run->query->access.config;
+        const Text comment = field_of(run, fields, FIELD_COMMENT);
+        if (!search_matches(&run->search, comment, run->scratch))
+                return false;
+        Response r = { 0 };
+        response_read_fields(fields, &config->fields, run->scratch, &r);
+        const Mask mask = deeds_mask(&(Deeds){ .answers = &r, .answer_count = 1 }, config, true, run->scratch);
+        return search_matches(&run->search, mask_apply(&mask, comment, run->scratch), run->scratch);
+}
+
+static bool text_matches(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
+{
+        static const FieldId SEARCHED[] = { FIELD_NAME,  FIELD_ACCOUNT, FIELD_CUSTOMER,
+                                            FIELD_EMAIL, FIELD_PHONE,   FIELD_COMMENT };
+        const size_t summary_fields = 3;
+        const bool is_full = hit->level == ACCESS_FULL;
+        if (run->query->lists_comments && !is_full)
+                return masked_comment_matches(run, fields);
+        Buffer text = buffer_in(run->scratch);
+        for (size_t i = 0; i < (is_full ? COUNT_OF(SEARCHED) : summary_fields); i++) {
+                buffer_put(&text, field_of(run, fields, SEARCHED[i]));
+                buffer_put_char(&text, '\n');
+        }
+        return hit->number == run->search.number || search_matches(&run->search, buffer_text(&text), run->scratch) ||
+               (is_full && search_matches_phone(&run->search, field_of(run, fields, FIELD_PHONE), run->scratch));
+}
+
+/* Counts a comment for its topics, and returns whether the response passes the topic filter. */
+static bool topics_match(SearchRun *run, const JsonValue *fields, bool is_current)
+{
+        const CaseQuery *query = run->query;
+        const Config *config = query->access.config;
+        Response r = { 0 };
+        response_read_fields(fields, &config->fields, run->scratch, &r);
+        for (size_t i = 0; query->lists_comments && i < config->reports.taxonomy->topic_count; i++) {
+                TopicTally *tally = &run->results.topics[i];
+                *(is_current ? &tally->current : &tally->previous) +=
+                        expr_eval(config->reports.taxonomy->topics[i].when, &r, run->scratch) == TRUTH_TRUE;
+        }
+        return !query->topic || expr_eval(query->topic, &r, run->scratch) == TRUTH_TRUE;
+}
+
+static int response_visit(const void *row, void *userdata)
+{
+        const ResponseFields *key = row;
+        SearchRun *run = userdata;
+        const CaseQuery *query = run->query;
+        const HitList *candidates = &run->candidates;
+        const JsonValue *fields;
+        if (++run->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        const size_t at = FIRST_INDEX(candidates->count, i, candidates->items[i].number >= key->case_number);
+        const bool is_current = !dates_each_response(query) || is_within(key->submitted_at, query->from, query->until);
+        const bool is_previous = wall_is_set(query->previous_until) &&
+                                 is_within(key->submitted_at, query->previous_from, query->previous_until);
+        if (at == candidates->count || candidates->items[at].number != key->case_number || !(is_current || is_previous))
+                return 0;
+        CaseHit *hit = &candidates->items[at];
+        arena_reset(run->scratch);
+        if (json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE ||
+            (query->lists_comments && !has_comment(run, fields)) ||
+            (query->search.data && !text_matches(run, hit, fields)))
+                return 0;
+        run->results.comments += is_current;
+        if ((dates_each_response(query) && !topics_match(run, fields, is_current)) || !is_current)
+                return 0;
+        hit->is_match = true;
+        if (query->lists_comments) {
+                CaseHit comment = *hit;
+                comment.response = key->number;
+                comment.rank = -key->submitted_at.us;
+                hit_add(run, &run->comments, comment);
+        }
+        return 0;
+}
+
+static int responses_scan(Store *store, SearchRun *run)
+{
+        const CaseQuery *query = run->query;
+        const HitList *candidates = &run->candidates;
+        const WallTime since = !dates_each_response(query)         ? WALL_NONE
+                               : wall_is_set(query->previous_from) ? query->previous_from
+                                                                   : query->from;
+        qsort(candidates->items, candidates->count, sizeof(CaseHit), hit_order_by_number);
+        if (candidates->count > LOOKUPS_MAX)
+                return store_scan_responses(store, 0, since, response_visit, run);
+        int r = 0;
+        for (size_t i = 0; i < candidates->count && r >= 0; i++)
+                r = store_scan_responses(store, candidates->items[i].number, since, response_visit, run);
+        return r;
+}
+
+static void hits_collect(const HitList *list, Arena *arena, CaseResults *results)
+{
+        size_t count = 0;
+        for (size_t i = 0; i < list->count; i++)
+                count += list->items[i].is_match;
+        results->hits = arena_array(arena, CaseHit, count);
+        for (size_t i = 0; i < list->count; i++)
+                if (list->items[i].is_match)
+                        results->hits[results->count++] = list->items[i];
+        qsort(results->hits, count, sizeof(CaseHit), hit_order_by_rank);
+}
+
+int case_search(Store *store, const CaseQuery *query, Arena *arena, CaseResults *ret)
+{
+        CLEANUP(arena_freep) Arena *lists = arena_new(1 << 16);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        const Config *config = query->access.config;
+        SearchRun run = { .query = query,
+                          .search = search_parse(query->search, arena),
+                          .arena = arena,
+                          .lists = lists,
+                          .scratch = scratch };
+        run.results.topics = arena_array(arena, TopicTally, config->reports.taxonomy->topic_count);
+        const CaseScan scan = { .skips_closed = query->state != STATE_FILTER_ANY && query->state != STATE_FILTER_CLOSED,
+                                .customer = query->customer,
+                                .department = query->department };
+        int r = store_scan_cases(store, &scan, case_visit, &run);
+        if (r >= 0 && run.candidates.count > 0 && (run.search.word_count > 0 || dates_each_response(query)))
+                r = responses_scan(store, &run);
+        if (r < 0)
+                return r;
+        hits_collect(query->lists_comments ? &run.comments : &run.candidates, arena, &run.results);
+        *ret = run.results;
+        return 0;
+}
