@@ -4,11 +4,11 @@
 #include "answers.h"
 #include "desk/page.h"
 #include "desk/sheet.h"
+#include "page_parts.h"
 
 enum {
         OLDEST_MAX = 10,
         BROKEN_MAX = 16, /* channels */
-        OPEN_MAX = 10000
 };
 
 static void line_write(JsonWriter *w, const Figures *f, const Notation *notation)
@@ -29,23 +29,46 @@ static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, co
         json_close(w, ']');
 }
 
-/* Those of the store are the newest first. */
-static int oldest_write(const PageView *p)
+static void owners_write(const PageView *p, const Facets *owners)
 {
-        Case *cases;
+        const Staff staff = turn_staff(p->turn, p->now);
+        json_field_open(&p->q->json, "owners", '[');
+        for (size_t i = 0; i < owners->count; i++) {
+                const Facet *f = &owners->items[i];
+                if (f->cases > 0)
+                        json_object(&p->q->json, J_TEXT("id", f->value), J_TEXT("name", page_name(p, f->value)),
+                                    J_INTEGER("open", f->cases), J_INTEGER("waiting", f->waiting),
+                                    J_INTEGER("overdue", f->overdue),
+                                    J_BOOL("is_away", absence_at(staff.absences, f->value, p->now) != NULL));
+        }
+        json_close(&p->q->json, ']');
+}
+
+/* The workload of each owner, and the waiting cases with the earliest deadlines. */
+static int open_cases_write(const PageView *p, const SheetReader *reader)
+{
         JsonWriter *w = &p->q->json;
-        const CaseFilter filter = { .only_open = true, .now = p->now, .limit = OPEN_MAX };
-        int count = store_cases(turn_store(p->turn), &filter, p->q->arena, &cases), written = 0;
+        const CaseQuery query = { .access = page_access(p), .state = STATE_FILTER_OPEN, .scope = SCOPE_FILTER_TEAM };
+        CaseResults open;
+        int r = case_search(turn_store(p->turn), &query, p->q->arena, &open);
+        if (r < 0)
+                return r;
+        /* The counts of a report reader include cases that they may not list. */
+        json_members(w, J_BOOL("has_team", access_has_team(&query.access)),
+                     J_BOOL("has_lists", p->sees_all || reader->under.data));
+        owners_write(p, &open.owners);
         json_field_open(w, "oldest", '[');
-        for (int i = count - 1; i >= 0 && written < OLDEST_MAX; i--) {
-                const Case *c = &cases[i];
-                if (c->state != CASE_OPEN || c->mode != MODE_LIVE || c->is_drill || !page_shows(p, c->owner))
-                        continue;
-                page_case_write(p, c);
-                written++;
+        for (size_t i = 0, written = 0;
+             i < open.count && open.hits[i].state == CASE_OPEN && written < OLDEST_MAX && r >= 0; i++) {
+                Case c;
+                r = store_case_load(turn_store(p->turn), open.hits[i].number, p->q->arena, &c);
+                if (r >= 0 && c.mode != MODE_UNIT) {
+                        page_case_write(p, &c);
+                        written++;
+                }
         }
         json_close(w, ']');
-        return MIN_OF(count, 0);
+        return r;
 }
 
 static int broken_write(const PageView *p)
@@ -102,7 +125,7 @@ void desk_board(Ask *q, Turn *turn, WallTime now)
         json_field_text(&q->json, "reader", p.reader->name);
         int r = weeks_write(&p, &reader);
         if (r >= 0)
-                r = oldest_write(&p);
+                r = open_cases_write(&p, &reader);
         if (r >= 0)
                 r = broken_write(&p);
         json_close(&q->json, '}');

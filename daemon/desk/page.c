@@ -5,7 +5,9 @@
 #include <sysexits.h>
 
 #include "answers.h"
+#include "core/details.h"
 #include "deliver/link.h"
+#include "page_parts.h"
 #include "report/shifts.h"
 
 enum {
@@ -36,14 +38,21 @@ static Text how_it_ended(const PageView *p, const Case *c)
                                                    : PHRASE("closed"));
 }
 
-static Text name_of(const PageView *p, Text id)
+Text page_name(const PageView *p, Text id)
 {
         Party party = roster_party(&p->config->roster, id, p->now);
+        if (!party_is_somebody(party))
+                party.person = roster_person_last(&p->config->roster, id, p->now);
         return party_is_somebody(party) ? party_name(party) : id;
 }
 
+Access page_access(const PageView *p)
+{
+        return access_of(p->config, p->reader ? p->reader->id : TEXT_NONE, p->now);
+}
+
 /* number 0: of all their cases */
-static Text token_of(const PageView *p, int64_t number, int32_t sequence)
+Text page_token(const PageView *p, int64_t number, int32_t sequence)
 {
         const Link link = { number, sequence, p->reader->id, p->until };
         return link_token(p->config->web.key.value, &link, p->q->arena);
@@ -57,7 +66,7 @@ static Text token_if_theirs(const void *userdata, int64_t number)
         if (store_case_load(turn_store(p->turn), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
             !page_shows(p, c.owner))
                 return TEXT_NONE;
-        return token_of(p, number, c.sequence);
+        return page_token(p, number, c.sequence);
 }
 
 /* ---- the customer ------------------------------------------------------------------------------------------------ */
@@ -82,7 +91,7 @@ void page_case_write(const PageView *p, const Case *c)
         customer_write(w, &s);
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
                      J_TEXT("ends", page_time(p, c->window_ends_at)), J_BOOL("is_late", case_is_overdue(c, p->now)),
-                     J_TEXT("token", token_of(p, c->number, c->sequence)));
+                     J_TEXT("token", page_token(p, c->number, c->sequence)));
         json_close(w, '}');
 }
 
@@ -142,7 +151,7 @@ static int earlier_write(const PageView *p, const Case *c)
                 if (cases[i].number != c->number)
                         json_object(&p->q->json, J_TEXT("at", page_time(p, cases[i].submitted_at)),
                                     J_TEXT("ended", how_it_ended(p, &cases[i])),
-                                    J_TEXT("owner", name_of(p, cases[i].owner)));
+                                    J_TEXT("owner", page_name(p, cases[i].owner)));
         json_close(&p->q->json, ']');
         return MIN_OF(count, 0);
 }
@@ -156,38 +165,99 @@ static void told_write(const PageView *p, const CaseEvent *e)
                 const Step *s = &e->steps.items[i];
                 if (s->due_at.us <= e->at.us && e->silence == 0 && !text_starts(s->recipient, TEXT("channel:")))
                         json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
-                                    J_TEXT("who", name_of(p, s->recipient)),
+                                    J_TEXT("who", page_name(p, s->recipient)),
                                     J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
                                     J_WORD("message", message_text(s->message)));
         }
 }
 
+static bool is_by_person(const PageView *p, const CaseEvent *e)
+{
+        return text_is(e->by, "administrator") || roster_person_last(&p->config->roster, e->by, p->now);
+}
+
 /* What people note are the customer's words, too. */
 static void event_line_write(const PageView *p, const CaseEvent *e, bool has_words)
 {
-        if (e->kind != EVENT_DUE)
-                json_object(&p->q->json, J_TEXT("at", page_time(p, case_event_done_at(e))),
-                            J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", name_of(p, e->by)),
-                            J_BOOL("is_you", text_equal(e->by, p->reader->id)),
-                            J_BOOL("by_itself", case_event_is_nobodys(e)), J_TEXT("result", e->result),
-                            J_TEXT("note", has_words ? e->note : TEXT_NONE),
-                            J_TEXT("to", e->owner.data ? name_of(p, e->owner) : TEXT_NONE),
-                            J_TEXT("keeper", e->keeper.data ? name_of(p, e->keeper) : TEXT_NONE),
-                            J_TEXT("due", page_time(p, e->due_at)));
-        told_write(p, e);
+        json_object(&p->q->json, J_TEXT("at", page_time(p, case_event_done_at(e))),
+                    J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", page_name(p, e->by)),
+                    J_BOOL("is_you", text_equal(e->by, p->reader->id)), J_BOOL("is_by_person", is_by_person(p, e)),
+                    J_BOOL("by_itself", case_event_is_nobodys(e)), J_TEXT("result", e->result),
+                    J_TEXT("note", has_words ? e->note : TEXT_NONE),
+                    J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
+                    J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
+                    J_TEXT("due", page_time(p, e->due_at)));
 }
 
-/* Their own last act, while they can take it back: 0: none. */
-static int32_t can_undo(const PageView *p, const EventRow *newest, int count)
+/* Confirms the reader's last action for as long as they can undo it. */
+static void confirmation_write(const PageView *p, const EventRow *newest, int count)
 {
-        for (int i = 0; i < count; i++) {
-                const CaseEvent *e = &newest[i].event;
-                if (e->kind == EVENT_UNDO && text_equal(e->by, p->reader->id))
-                        return 0;
-                if (text_equal(e->by, p->reader->id))
-                        return wall_since(p->now, e->at).us < UNDO_MINUTES * SPAN_MINUTE.us ? newest[i].sequence : 0;
+        int i = 0;
+        while (i < count && !text_equal(newest[i].event.by, p->reader->id))
+                i++;
+        if (i == count || wall_since(p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
+                return;
+        for (int later = 0; later < i; later++)
+                if (newest[later].event.kind == EVENT_FORGET ||
+                    (newest[later].event.kind == EVENT_UNDO && newest[later].event.undoes == newest[i].sequence))
+                        return;
+        json_field_integer(&p->q->json, "undo", newest[i].event.kind == EVENT_UNDO ? 0 : newest[i].sequence);
+        json_key(&p->q->json, "saved");
+        event_line_write(p, &newest[i].event, false);
+}
+
+static bool steps_ask(StepList steps, Text person, WallTime at)
+{
+        for (const Step *s = steps.items; s && s < steps.items + steps.count; s++)
+                if (text_equal(s->recipient, person) && s->due_at.us <= at.us &&
+                    (s->message == MESSAGE_HELP_NEEDED || s->message == MESSAGE_WINDOW_MISSED ||
+                     s->message == MESSAGE_WAITING_LIST))
+                        return true;
+        return false;
+}
+
+/* The last event that the reader may see. A former owner may still open the case, for a commitment, as a delegate or as the
+ * catch-all; but their history ends with the hand-over, unless somebody has asked for their help since. */
+static int history_end_find(const PageView *p, const CaseSight *s, int32_t *ret)
+{
+        EventRow *events;
+        const bool is_responsible = s->role == RECIPIENT_OWNER || s->role == RECIPIENT_MANAGER ||
+                                    s->role == RECIPIENT_DIRECTOR || page_shows(p, s->outlook.c.owner);
+        const int count =
+                is_responsible ? 0
+                               : store_events(turn_store(p->turn), s->outlook.c.number, PAGE_ALL, p->q->arena, &events);
+        const Access access = page_access(p);
+        bool is_owner = false;
+        *ret = INT32_MAX;
+        for (int i = count - 1; i >= 0; i--) {
+                const CaseEvent *e = &events[i].event;
+                const bool is_claim = e->kind == EVENT_CLAIM || e->kind == EVENT_ATTEMPT || e->kind == EVENT_CONTACT;
+                if (e->owner.data && (!is_claim || !is_owner)) { /* a claim keeps the case within its group */
+                        *ret = is_owner ? events[i].sequence : *ret;
+                        is_owner = access_owns(&access, e->owner);
+                }
+                const bool is_asked = (e->kind == EVENT_REFER && access_owns(&access, e->keeper)) ||
+                                      steps_ask(e->tells, p->reader->id, WALL_NEVER) ||
+                                      steps_ask(e->steps, p->reader->id, e->at);
+                if (is_owner || (is_asked && !text_equal(e->by, p->reader->id)))
+                        *ret = INT32_MAX;
         }
-        return 0;
+        return MIN_OF(count, 0);
+}
+
+static void history_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count, int32_t end)
+{
+        json_field_open(&p->q->json, "story", '[');
+        for (int i = count - 1; i >= 0; i--) {
+                const CaseEvent *e = &newest[i].event;
+                const bool is_own = text_equal(e->by, p->reader->id);
+                if (newest[i].sequence > end && !is_own)
+                        continue;
+                if (e->kind != EVENT_DUE)
+                        event_line_write(p, e, s->role != RECIPIENT_INFORM && (is_own || newest[i].sequence < end));
+                told_write(p, e);
+        }
+        json_close(&p->q->json, ']');
 }
 
 /* The event with which the present owner got the case; NULL: none of these. */
@@ -200,15 +270,10 @@ static const EventRow *owner_event(const EventRow *newest, int count)
 }
 
 /* Why it is with whom it is; the words of the page name them. NULL: the rules say so. */
-static const char *reason_of(const PageView *p, const CaseSight *s, const EventRow *newest, int count, Text *ret_who)
+static const char *reason_of(const PageView *p, const CaseSight *s)
 {
         const Case *c = &s->outlook.c;
         const Territory *territory = roster_territory(&p->config->roster, c->territory, p->now);
-        const EventRow *got = owner_event(newest, count);
-        if (got && got->event.kind == EVENT_ASSIGN && !text_is(got->event.by, "roster"))
-                *ret_who = name_of(p, got->event.by);
-        if (ret_who->data)
-                return "given";
         if (s->role == RECIPIENT_OWNER)
                 return c->owner_is_group                                     ? "group"
                        : territory && text_equal(territory->owner, c->owner) ? "territory"
@@ -218,31 +283,15 @@ static const char *reason_of(const PageView *p, const CaseSight *s, const EventR
 
 /* ---- the page ----------------------------------------------------------------------------------------------------- */
 
-static void promises_write(const PageView *p, const Case *c)
+static void promises_write(const PageView *p, const Case *c, int32_t history_end)
 {
         json_field_open(&p->q->json, "promises", '[');
         for (size_t i = 0; i < c->follow_ups.count; i++) {
                 const FollowUp *f = &c->follow_ups.items[i];
-                if (f->kind == FOLLOW_UP_COMMITMENT)
+                if (f->kind == FOLLOW_UP_COMMITMENT && (f->number < history_end || text_equal(f->who, p->reader->id)))
                         json_object(&p->q->json, J_INTEGER("event", f->number), J_TEXT("what", f->what),
-                                    J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", name_of(p, f->who)),
+                                    J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
                                     J_BOOL("is_you", text_equal(f->who, p->reader->id)));
-        }
-        json_close(&p->q->json, ']');
-}
-
-/* To whom they may want to hand it: those who have the same manager. */
-static void colleagues_write(const PageView *p)
-{
-        const Roster *roster = &p->config->roster;
-        json_field_open(&p->q->json, "colleagues", '[');
-        for (size_t i = 0, count = 0; i < roster->person_count && count < SHOWN_MAX; i++) {
-                const Person *person = &roster->persons[i];
-                if (person == p->reader || roster_person(roster, person->id, p->now) != person ||
-                    !text_equal(person->manager, p->reader->manager))
-                        continue;
-                json_object(&p->q->json, J_TEXT("id", person->id), J_TEXT("name", party_name((Party){ person, NULL })));
-                count++;
         }
         json_close(&p->q->json, ']');
 }
@@ -254,7 +303,8 @@ static void next_step_write(const PageView *p, const StepList *said)
                 if (text_starts(s->recipient, TEXT("channel:")))
                         continue;
                 json_key(&p->q->json, "next_step");
-                json_object(&p->q->json, J_TEXT("at", page_time(p, s->due_at)), J_TEXT("who", name_of(p, s->recipient)),
+                json_object(&p->q->json, J_TEXT("at", page_time(p, s->due_at)),
+                            J_TEXT("who", page_name(p, s->recipient)),
                             J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
                             J_WORD("message", message_text(s->message)));
                 return;
@@ -267,7 +317,8 @@ static void silence_write(const PageView *p, const CaseSight *s)
         if (!silence)
                 return;
         json_key(&p->q->json, "silence");
-        json_object(&p->q->json, J_TEXT("who", name_of(p, silence->author)), J_TEXT("at", page_time(p, silence->until)),
+        json_object(&p->q->json, J_TEXT("who", page_name(p, silence->author)),
+                    J_TEXT("at", page_time(p, silence->until)),
                     J_TEXT("note", s->role != RECIPIENT_INFORM ? silence->reason : TEXT_NONE));
 }
 
@@ -291,7 +342,20 @@ static bool has_postscript(const EventRow *newest, int count)
         return false;
 }
 
-static int body_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count)
+static int details_write(const PageView *p, const Case *c)
+{
+        Response response;
+        int r = page_response_load(p, c->number, 0, p->q->arena, &response);
+        const Details details = details_of(r < 0 ? NULL : &response, p->eyes.language, p->q->arena);
+        json_field_open(&p->q->json, "details", '[');
+        for (size_t i = 0; i < details.count; i++)
+                json_object(&p->q->json, J_TEXT("label", details.items[i].label),
+                            J_TEXT("value", details.items[i].value));
+        json_close(&p->q->json, ']');
+        return r;
+}
+
+static int body_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count, int32_t history_end)
 {
         JsonWriter *w = &p->q->json;
         const Case *c = &s->outlook.c;
@@ -300,24 +364,21 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
                      J_TEXT("answered", page_time(p, c->submitted_at)),
                      J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("ended", how_it_ended(p, c)),
                      J_BOOL("is_group", c->owner_is_group), J_BOOL("is_owner", text_equal(c->owner, p->reader->id)));
-        Text giver = TEXT_NONE;
-        const char *reason = reason_of(p, s, newest, count, &giver);
-        json_members(w, J_WORD("reason", reason), J_TEXT("giver", giver),
-                     J_BOOL("has_postscript", has_postscript(newest, count)),
+        const bool is_cut = history_end != INT32_MAX, has_words = s->role != RECIPIENT_INFORM;
+        json_members(w, J_WORD("reason", reason_of(p, s)), J_BOOL("is_history_cut", is_cut),
+                     J_BOOL("is_summary", !has_words),
+                     J_BOOL("offers_reopen", c->state != CASE_OPEN && has_postscript(newest, count)),
                      J_BOOL("is_closed", c->state == CASE_CLOSED), J_BOOL("is_forgotten", case_is_forgotten(c)),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
-        promises_write(p, c);
+        const EventRow *got = owner_event(newest, count);
+        if (got && got->event.kind == EVENT_ASSIGN && is_by_person(p, &got->event) && !is_cut) {
+                json_key(w, "hand_over");
+                event_line_write(p, &got->event, has_words);
+        }
+        promises_write(p, c, history_end);
         silence_write(p, s);
-        colleagues_write(p);
         next_step_write(p, &s->outlook.said);
-        json_field_open(w, "causes", '[');
-        for (size_t i = 0; i < p->config->cause_count; i++)
-                json_put_text(w, p->config->causes[i]);
-        json_close(w, ']');
-        json_field_open(w, "story", '[');
-        for (int i = count - 1; i >= 0; i--)
-                event_line_write(p, &newest[i].event, s->role != RECIPIENT_INFORM);
-        json_close(w, ']');
+        history_write(p, s, newest, count, history_end);
         if (s->role == RECIPIENT_OWNER)
                 json_field_text(w, "cover",
                                 wording_cover(p->q->arena, &p->config->roster, p->reader, c->cover, p->now));
@@ -325,6 +386,10 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         int r = clock_write(p->q, p->turn, c->number, p->eyes.language, SHOWN_MAX, p->now);
         if (r >= 0)
                 r = linked_write(p, c);
+        if (r >= 0)
+                r = page_actions_write(p, s, is_cut && s->role != RECIPIENT_CATCH_ALL);
+        if (r >= 0 && has_words && !is_cut)
+                r = details_write(p, c);
         if (r >= 0)
                 r = case_shift_write(
                         w, c,
@@ -363,7 +428,8 @@ static bool was_of_their_group(const PageView *p, const EventRow *newest, int co
 static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, bool *ret)
 {
         EventRow *events;
-        bool is_informed = s->role == RECIPIENT_INFORM, has_it = !is_informed && s->role != RECIPIENT_DELEGATE;
+        bool is_informed = s->role == RECIPIENT_INFORM,
+             has_it = (!is_informed && s->role != RECIPIENT_DELEGATE) || page_shows(p, s->outlook.c.owner);
         int count = has_it ? 0 : store_events(turn_store(p->turn), s->outlook.c.number, PAGE_ALL, p->q->arena, &events);
         if (count < 0)
                 return count;
@@ -416,6 +482,11 @@ void desk_page(Ask *q, Turn *turn, WallTime now)
         int r = turn_sight(turn, number, q->caller, now, q->arena, &s);
         if (r >= 0)
                 r = theirs_find(&p, &s, sequence, &has_it);
+        int32_t history_end = INT32_MAX;
+        if (r >= 0 && has_it)
+                r = history_end_find(&p, &s, &history_end);
+        if (history_end != INT32_MAX) /* the customer may have written it since */
+                s.comment = TEXT_NONE;
         int count = r < 0 ? r : store_events(turn_store(turn), number, (Page){ .limit = STORY_MAX }, q->arena, &events);
         if (count < 0) {
                 (void)ask_fail(q, count == -ENOENT ? EX_NOINPUT : EX_IOERR, "the case could not be read");
@@ -426,10 +497,9 @@ void desk_page(Ask *q, Turn *turn, WallTime now)
         json_members(&q->json, J_TEXT("reader", p.reader->name), J_INTEGER("number", c->number),
                      J_INTEGER("sequence", c->sequence), J_WORD("state", case_state_text(c->state)),
                      J_BOOL("is_drill", c->is_drill), J_BOOL("is_theirs", has_it),
-                     J_TEXT("has_it", name_of(&p, c->owner)), J_TEXT("own_token", token_of(&p, 0, 0)),
-                     J_BOOL("has_board", desk_has_board(p.config, q->caller, now)),
-                     J_INTEGER("undo", can_undo(&p, events, count)));
-        r = has_it ? body_write(&p, &s, events, count) : 0;
+                     J_TEXT("has_it", page_name(&p, c->owner)));
+        confirmation_write(&p, events, count);
+        r = has_it ? body_write(&p, &s, events, count, history_end) : 0;
         if (r >= 0)
                 r = own_write(&p, "own", c->number, 1);
         json_close(&q->json, '}');
@@ -443,12 +513,14 @@ void desk_page_of_person(Ask *q, Turn *turn, WallTime now)
         if (!page_view(q, turn, now, &p))
                 return;
         json_open(&q->json, '{');
-        json_members(&q->json, J_TEXT("reader", p.reader->name), J_TEXT("own_token", token_of(&p, 0, 0)),
-                     J_BOOL("has_board", desk_has_board(p.config, q->caller, now)));
-        colleagues_write(&p);
+        json_members(&q->json, J_TEXT("reader", p.reader->name));
         json_key(&q->json, "absences");
         absences_write(q, turn, p.reader->id, p.eyes.language, now);
         int r = own_write(&p, "own", 0, SHOWN_MAX);
+        if (r >= 0)
+                r = page_colleagues_write(&p, p.reader->id, false);
+        if (r >= 0)
+                r = page_commitments_write(&p);
         json_close(&q->json, '}');
         if (r < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be read");
@@ -486,13 +558,13 @@ static int entry_write(const PageView *p, const Delivery *entry)
         json_open(w, '{');
         if (is_theirs) {
                 customer_write(w, &s);
-                json_members(w, J_TEXT("token", token_of(p, c->number, entry->sequence)),
+                json_members(w, J_TEXT("token", page_token(p, c->number, entry->sequence)),
                              J_TEXT("attempt", s.values[WORDING_ATTEMPT]));
         }
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
                      J_TEXT("ends", page_time(p, c->window_ends_at)), J_BOOL("is_late", case_is_overdue(c, p->now)),
                      J_TEXT("ended", how_it_ended(p, c)),
-                     J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : name_of(p, c->owner)));
+                     J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : page_name(p, c->owner)));
         json_close(w, '}');
         return 0;
 }
@@ -511,8 +583,7 @@ void desk_page_of_list(Ask *q, Turn *turn, WallTime now)
                 store_entries(turn_store(turn), list, false, (Page){ (size_t)skip, SHOWN_MAX + 1 }, q->arena, &rows);
         int r = MIN_OF(count, 0);
         json_open(&q->json, '{');
-        json_members(&q->json, J_TEXT("own_token", token_of(&p, 0, 0)),
-                     J_INTEGER("more", count > SHOWN_MAX ? skip + SHOWN_MAX : 0));
+        json_members(&q->json, J_INTEGER("more", count > SHOWN_MAX ? skip + SHOWN_MAX : 0));
         json_field_open(&q->json, "entries", '[');
         for (int i = 0; i < MIN_OF(count, (int)SHOWN_MAX) && (r >= 0 || r == -ENOENT); i++)
                 if (text_equal(rows[i].recipient,

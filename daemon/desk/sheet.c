@@ -14,6 +14,7 @@ static const Sheet SHEETS[] = {
         { "pilot", PAGE_PILOT_HTML, "figures", .is_served = true },
         { "story", PAGE_STORY_HTML },
         { "report", PAGE_REPORT_HTML, "groups", .is_served = true },
+        { "scores", PAGE_SCORES_HTML, "groups", .is_served = true },
         { "rehearse", PAGE_REHEARSAL_HTML, "people" },
 };
 
@@ -132,13 +133,6 @@ bool sheet_reader(Ask *q, const Config *config, WallTime now, SheetReader *ret)
         ret->zone = ret->person->zone;
         ret->notation.language = language_find(ret->person->language);
         return true;
-}
-
-Text sheet_scope(const FigureQuery *query, Arena *arena)
-{
-        return query->name.data ? arena_textf(arena, "&only=%s%%3D" TEXT_F, grouping_text(query->scope),
-                                              TEXT_ARG(sink_url(arena, query->name)))
-                                : TEXT_NONE;
 }
 
 static bool day_take(Ask *q, const char *option, const Zone *zone, int later, WallTime *at)

@@ -5,6 +5,7 @@
 #include "core/outside.h"
 #include "core/sink.h"
 #include "report/plot.h"
+#include "templates.h"
 
 enum {
         SCOPES_MAX = 8
@@ -60,6 +61,11 @@ static const JsonValue *value_find(const Rendering *v, Text paths)
         while (!is_something(found) && text_split(&paths, '|', &path))
                 found = path_find(v, path);
         return found;
+}
+
+const JsonValue *view_value(const JsonValue *root, Text paths)
+{
+        return value_find(&(Rendering){ .scopes[0].value = root, .depth = 1 }, paths);
 }
 
 static Text value_text(Arena *arena, const JsonValue *value)
@@ -124,6 +130,8 @@ static void value_put(const Rendering *v, const JsonValue *value, Text form)
         (void)json_integer(value, &number);
         if (text_is(form, "phrase"))
                 text = text_from(phrase(v->language, arena_text(b->arena, text).data));
+        if (text_is(form, "url"))
+                text = sink_url(b->arena, text);
         if (text_is(form, "plot"))
                 plot_put_html(b, value, v->language);
         else if (v->is_html)
@@ -168,6 +176,8 @@ static bool test_holds(const Rendering *v, Text test)
         text = is_index ? arena_textf(v->b->arena, "%lld", (long long)number) : value_text(v->b->arena, value);
         if (text_is(name, "@"))
                 text = v->scopes[v->depth - 1].key;
+        if (text_starts(words, TEXT("$")))
+                return text_equal(text, value_text(v->b->arena, value_find(v, text_from_offset(words, 1)))) != is_not;
         while (text_split(&words, ',', &word))
                 if (text_equal(word, text))
                         return !is_not;
@@ -267,6 +277,25 @@ static void tag_put(const Rendering *v, Text tag)
                 value_put(v, value_find(v, path), tag);
 }
 
+static void part_put(Rendering *v, Text name)
+{
+        static const struct {
+                const char *name, *view;
+        } PARTS[] = {
+                { "calls", PAGE_PART_CALLS_HTML },           { "cause", PAGE_PART_CAUSE_HTML },
+                { "colleagues", PAGE_PART_COLLEAGUES_HTML }, { "errors", PAGE_PART_ERRORS_HTML },
+                { "event", PAGE_PART_EVENT_HTML },           { "filters", PAGE_PART_FILTERS_HTML },
+                { "hand-over", PAGE_PART_HAND_OVER_HTML },   { "more", PAGE_PART_MORE_HTML },
+                { "pager", PAGE_PART_PAGER_HTML },           { "response", PAGE_PART_RESPONSE_HTML },
+                { "search", PAGE_PART_SEARCH_HTML },
+        };
+        size_t i = 0;
+        while (i < COUNT_OF(PARTS) && !text_is(name, PARTS[i].name))
+                i++;
+        must(i < COUNT_OF(PARTS));
+        (void)body_put(v, PARTS[i].view, true, &(char){ 0 });
+}
+
 static const char *body_put(Rendering *v, const char *at, bool is_shown, char *ret_end)
 {
         for (;;) {
@@ -287,6 +316,8 @@ static const char *body_put(Rendering *v, const char *at, bool is_shown, char *r
                 }
                 if (strchr("?*%~<", tag.data[0]))
                         at = section_put(v, tag, at, is_shown);
+                else if (is_shown && tag.data[0] == '&')
+                        part_put(v, text_from_offset(tag, 1));
                 else if (is_shown)
                         tag_put(v, tag);
         }

@@ -113,7 +113,8 @@ bool words_of_act(AskWords *w, int64_t case_number, const JsonValue *body)
 
 bool words_of_pair(AskWords *w, const Verb *verb, Text key, Text value)
 {
-        bool is_state = text_is(key, "state");
+        bool is_state = text_is(key, "state") &&
+                        (!verb_option(verb, key).data || text_is(value, "open") || text_is(value, "overdue"));
         Text name = is_state ? value : text_is(key, "cursor") ? TEXT("before") : name_dashed(w->arena, key);
         Text known = verb_option(verb, name);
         bool is_flag = known.data && known.len == 0;

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "desk/words.h"
 #include "problem.h"
+#include "query/access.h"
 #include "templates.h"
 
 #define JSON "application/json"
@@ -150,8 +151,8 @@ static bool query_start(ApiVisit *v, void (*answered)(Ask *q))
 /* Theirs, or a group's in which they are. */
 static bool owner_is_seen(const ApiVisit *v, Text owner)
 {
-        Text person = v->token->person;
-        return !person.data || text_equal(owner, person) || group_has(roster_group(&v->config->roster, owner), person);
+        const Access access = access_of(v->config, v->token->person, clock_wall());
+        return access_owns(&access, owner);
 }
 
 static bool territory_is_seen(const ApiVisit *v, Text territory)
@@ -168,9 +169,16 @@ static void next_add(ApiVisit *v, const JsonValue *list)
         int64_t last = 0;
         Text piece, rest = v->request->query;
         (void)json_integer(json_get(json_at(list, json_count(list) - 1), TEXT("number")), &last);
-        buffer_putf(&b, "<?cursor=%lld", (long long)last);
+        int64_t skipped = 0;
+        (void)text_integer(ask_option(&v->ask, "skip"), &skipped);
+        const bool is_by_number = !text_is(ask_option(&v->ask, "sort"), "urgent");
+        if (is_by_number)
+                buffer_putf(&b, "<?cursor=%lld", (long long)last);
+        else
+                buffer_putf(&b, "<?skip=%lld", (long long)skipped + (long long)json_count(list));
         while (text_split(&rest, '&', &piece))
-                if (piece.len > 0 && !text_starts(piece, TEXT("cursor=")))
+                if (piece.len > 0 && !(is_by_number && text_starts(piece, TEXT("cursor="))) &&
+                    !text_starts(piece, TEXT("skip=")))
                         buffer_putf(&b, "&" TEXT_F, TEXT_ARG(piece));
         buffer_put_literal(&b, ">; rel=\"next\"");
         header_add(v, "Link", buffer_text(&b).data);
@@ -193,6 +201,10 @@ static void cases_list(ApiVisit *v)
 {
         if (!query_start(v, on_list))
                 return;
+        if (ask_option(&v->ask, "csv").data || ask_option(&v->ask, "for").data) {
+                refuse(v, 422, "csv and for are options of closedloopctl only");
+                return;
+        }
         Text owner = ask_option(&v->ask, "owner"), territory = ask_option(&v->ask, "territory");
         if ((owner.data && !owner_is_seen(v, owner)) || (territory.data && !territory_is_seen(v, territory))) {
                 refuse(v, 403, "this token does not see the cases of this owner or territory");
@@ -338,6 +350,8 @@ static const Endpoint ENDPOINTS[] = {
         { "cases/#/acts", true, VERB_ID_MAX, case_act },
         { "deliveries", false, VERB_DELIVERIES, deliveries_list },
         { "report", false, VERB_REPORT, report_show },
+        { "scores", false, VERB_SCORES, report_show },
+        { "topics", false, VERB_TOPICS, report_show },
 };
 
 static bool path_fits(const char *pattern, Text path, int64_t *ret_number)
@@ -385,6 +399,9 @@ void api_answer(void *userdata, WebRequest *r)
         if (!v->token) {
                 header_add(v, "WWW-Authenticate", "Bearer realm=\"closedloopd\"");
                 refuse(v, 401, "a token is needed: Authorization: Bearer TOKEN");
+        } else if (v->token->person.data && !roster_person(&v->config->roster, v->token->person, clock_wall())) {
+                header_add(v, "WWW-Authenticate", "Bearer realm=\"closedloopd\", error=\"invalid_token\"");
+                refuse(v, 401, "this token belongs to a person who is not currently in people.csv");
         } else if (wait.us > 0) {
                 header_add(v, "Retry-After",
                            arena_textf(r->arena, "%lld", (long long)wait.us / SPAN_SECOND.us + 1).data);

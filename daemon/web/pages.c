@@ -5,41 +5,18 @@
 #include "base/clock.h"
 #include "deliver/link.h"
 #include "desk/digest.h"
+#include "desk/lists.h"
 #include "desk/page.h"
 #include "desk/sheet.h"
+#include "desk/table_export.h"
 #include "desk/view.h"
+#include "query/access.h"
 #include "templates.h"
+#include "visit.h"
 #include "web/api.h"
 #include "web/buttons.h"
 
 #define HTML "text/html; charset=utf-8"
-
-enum {
-        ACTS_MAX = 2, /* of one form: reached, and something promised */
-        WORDS_MAX = 20
-};
-
-typedef struct PageKind {
-        AskRun run;       /* gives what is shown ... */
-        const char *view; /* ... and how */
-        bool is_of_case;
-        const char *rows; /* the list that is its table for a spreadsheet; NULL: it has none */
-} PageKind;
-
-/* One request, from its link to its answer. */
-typedef struct Visit {
-        WebRequest *request;
-        const PageKind *kind;
-        const Desk *desk;
-        Config *config; /* a reference */
-        Link link;
-        const Language *language; /* the reader's */
-        Ask ask;
-        Text words[ACTS_MAX][WORDS_MAX]; /* what is still to be done */
-        size_t word_counts[ACTS_MAX], act_count, done;
-        Buffer errors; /* elements of a JSON array: {"field", "text"} */
-        Text refused;  /* why the desk did not do it */
-} Visit;
 
 /* ---- answering --------------------------------------------------------------------------------------------------- */
 
@@ -70,7 +47,11 @@ static void page_answer(Visit *v, unsigned status, const char *view, Text docume
         const JsonValue *root;
         Buffer b = buffer_in(v->request->arena);
         must(json_read_in(v->request->arena, document, &root) == JSON_FAULT_NONE);
-        view_put_html(&b, view, root, v->language);
+        const char *content = strstr(view, "<main>");
+        must(content != NULL);
+        const Text whole =
+                arena_join(b.arena, (Text){ view, (size_t)(content - view) }, TEXT(PAGE_NAV_HTML), text_from(content));
+        view_put_html(&b, whole.data, root, v->language);
         visit_end(v, status, HTML, buffer_text(&b), HEADERS);
 }
 
@@ -81,6 +62,19 @@ static void language_write(const Visit *v, JsonWriter *w)
         json_members(w, J_WORD("language", language_tag(v->language)),
                      J_BOOL("is_from_right", language_is_from_right(v->language)), J_BOOL("is_served", true),
                      J_WORD("root", v->request->path.len > 0 ? "../" : ""));
+}
+
+/* The navigation bar shows what the reader may open. Its links expire with the one that led here. */
+static void navigation_write(const Visit *v, JsonWriter *w)
+{
+        const Access access = access_of(v->config, v->link.person, clock_wall());
+        const Link link = { .person = v->link.person, .until = v->link.until };
+        const ReportPlan *reports = &v->config->reports;
+        json_key(w, "nav");
+        json_object(w, J_TEXT("token", link_token(v->config->web.key.value, &link, v->request->arena)),
+                    J_WORD("section", v->kind->section), J_BOOL("has_feedback", access_has_feedback(&access)),
+                    J_BOOL("has_reports", access_has_team(&access) ||
+                                                  text_is_among(link.person, reports->readers, reports->reader_count)));
 }
 
 static void link_answer(Visit *v, unsigned status, const char *what)
@@ -94,13 +88,8 @@ static void link_answer(Visit *v, unsigned status, const char *what)
         page_answer(v, status, PAGE(LINK), buffer_text(&b));
 }
 
-static void away_answer(Visit *v, unsigned status, Text words)
-{
-        visit_end(v, status, WEB_PLAIN, words, HEADERS);
-}
-
 /* Back to the page, which shows what is true now: reloading it sends nothing again. */
-static void see_other(Visit *v, Text where)
+void visit_redirect(Visit *v, Text where)
 {
         const char *headers[COUNT_OF(HEADERS) + 2] = { "Location", arena_text(v->request->arena, where).data };
         for (size_t i = 0; i < COUNT_OF(HEADERS); i++)
@@ -110,17 +99,17 @@ static void see_other(Visit *v, Text where)
 
 /* ---- looking ----------------------------------------------------------------------------------------------------- */
 
-static const char *const FIELDS[] = { "result",     "spoke-note",  "promise",   "due",  "when",     "help-note",
-                                      "close-note", "reopen-note", "cause",     "to",   "sequence", "amount",
-                                      "reference",  "credit",      "may-quote", "from", "until",    "minutes" };
-
 /* What they have typed stays, where something is missing; and the form stays the same one, so that what of it was done is
  * not done twice. */
 static void given_write(const Visit *v, JsonWriter *w)
 {
         json_field_open(w, "given", '{');
-        for (size_t i = 0; i < COUNT_OF(FIELDS) && v->request->is_post; i++)
-                json_field_text(w, FIELDS[i], web_field(v->request, FIELDS[i]));
+        Text rest = v->request->body, name, value;
+        while (rest.len > 0 && web_pair(v->request->arena, &rest, &name, &value))
+                if (name.len > 0) {
+                        json_key_text(w, name);
+                        json_put_text(w, value);
+                }
         json_close(w, '}');
 }
 
@@ -133,8 +122,9 @@ static Text digits_of(Arena *arena, Text phone)
         return buffer_text(&b);
 }
 
-static Text query_value(const WebRequest *r, const char *name)
+Text visit_parameter(const Visit *v, const char *name)
 {
+        const WebRequest *r = v->request;
         Text rest = r->query, key, value;
         while (web_pair(r->arena, &rest, &key, &value))
                 if (text_is(key, name))
@@ -146,28 +136,62 @@ static void file_answer(Visit *v, const JsonValue *page)
 {
         Buffer b = buffer_in(v->request->arena);
         sheet_put_csv(&b, json_get(page, text_from(v->kind->rows)));
-        visit_end(v, 200, "text/csv; charset=utf-8", buffer_text(&b), HEADERS);
+        visit_end(v, 200, WEB_CSV, buffer_text(&b), HEADERS);
 }
 
-static void on_page(Ask *q)
+const char *const *visit_download_headers(const Visit *v, const char *name)
+{
+        Arena *arena = v->request->arena;
+        const char **headers = arena_array(arena, const char *, COUNT_OF(HEADERS) + 2);
+        const Text today = tally_day_text(arena, zone_day(v->config->zone, clock_wall()));
+        headers[0] = "Content-Disposition";
+        headers[1] = arena_textf(arena, "attachment; filename=\"%s-" TEXT_F ".csv\"", name, TEXT_ARG(today)).data;
+        memcpy(headers + 2, HEADERS, sizeof(HEADERS));
+        return headers;
+}
+
+static void export_answer(Visit *v, const JsonValue *page, Text table)
+{
+        Buffer b = buffer_in(v->request->arena);
+        if (table_export(&b, v->kind->name, table, page, v->language))
+                visit_end(v, 200, WEB_CSV, buffer_text(&b), visit_download_headers(v, v->kind->name));
+        else
+                link_answer(v, 404, "is_wrong");
+}
+
+static void failure_answer(Visit *v, const Ask *q)
+{
+        Buffer b = buffer_in(q->arena);
+        JsonWriter w = json_writer(&b);
+        if (q->exit != EX_USAGE) {
+                link_answer(v, q->exit == EX_NOINPUT ? 404 : 503, q->exit == EX_NOINPUT ? "is_wrong" : "is_busy");
+                return;
+        }
+        json_open(&w, '{');
+        language_write(v, &w);
+        navigation_write(v, &w);
+        json_members(&w, J_TEXT("bad_filter", q->reason), J_TEXT("own_token", v->request->path));
+        json_close(&w, '}');
+        page_answer(v, 400, PAGE(LINK), buffer_text(&b));
+}
+
+void visit_render(Ask *q)
 {
         Visit *v = q->userdata;
         const JsonValue *page = NULL;
         Buffer b = buffer_in(q->arena);
         JsonWriter w = json_writer(&b);
         if (q->exit) {
-                if (q->exit == EX_NOINPUT)
-                        link_answer(v, 404, "is_wrong");
-                else if (q->exit == EX_USAGE)
-                        away_answer(v, 400, q->reason);
-                else
-                        away_answer(v, 503,
-                                    TEXT("This page is not to be had just now. Please try again in a minute.\n"));
+                failure_answer(v, q);
                 return;
         }
         must(json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE);
-        if (v->kind->rows && query_value(v->request, "csv").data) {
+        if (v->kind->rows && visit_parameter(v, "csv").data) {
                 file_answer(v, page);
+                return;
+        }
+        if (v->kind->name && visit_parameter(v, "export").data) {
+                export_answer(v, page, visit_parameter(v, "export"));
                 return;
         }
         Text phone = json_text(json_get(page, TEXT("phone"))), email = json_text(json_get(page, TEXT("email")));
@@ -176,6 +200,8 @@ static void on_page(Ask *q)
         json_members(&w, J_RAW("page", buffer_text(&q->data)), J_TEXT("refused", v->refused),
                      J_TEXT("own_token", v->request->path), J_TEXT("tel", digits_of(q->arena, phone)),
                      J_TEXT("mailto", text_is_word(email, "@.-_+") ? email : TEXT_NONE));
+        json_members(&w, J_RAW("bulk", v->outcome));
+        navigation_write(v, &w);
         given_write(v, &w);
         json_field_open(&w, "errors", '[');
         buffer_put(&b, buffer_text(&v->errors));
@@ -184,7 +210,7 @@ static void on_page(Ask *q)
         page_answer(v, v->errors.len > 0 ? 422 : v->refused.data ? 409 : 200, v->kind->view, buffer_text(&b));
 }
 
-static void ask_start(Visit *v, void (*answered)(Ask *q))
+void visit_ask_init(Visit *v, void (*answered)(Ask *q))
 {
         ask_init(&v->ask, v->desk, v->request->arena);
         v->ask.door = TEXT("page");
@@ -193,260 +219,42 @@ static void ask_start(Visit *v, void (*answered)(Ask *q))
         v->ask.userdata = v;
 }
 
-static void page_look(Visit *v, void (*answered)(Ask *q))
+/* A form sends its empty fields too. An absent value is one that is not valid text. */
+static void filters_take(Visit *v)
 {
-        ask_start(v, answered);
+        Ask *q = &v->ask;
+        Text rest = v->request->query, name, value;
+        while (q->option_count < ASK_WORDS_MAX && web_pair(q->arena, &rest, &name, &value))
+                if (name.len > 0) {
+                        q->options[q->option_count].name = name;
+                        q->options[q->option_count++].value = value;
+                }
+}
+
+void visit_look(Visit *v, AskRun run, void (*answered)(Ask *q))
+{
+        visit_ask_init(v, answered);
         v->ask.operands[0] = v->kind->is_of_case
                                      ? arena_textf(v->request->arena, "%lld", (long long)v->link.case_number)
                                      : v->request->query;
         v->ask.operands[1] = arena_textf(v->request->arena, "%d", (int)v->link.sequence);
         v->ask.operands[2] = arena_textf(v->request->arena, "%lld", (long long)v->link.until.us);
         v->ask.operand_count = 3;
-        ask_look(&v->ask, v->kind->run);
+        if (v->kind->takes_filters)
+                filters_take(v);
+        ask_look(&v->ask, run);
 }
 
-static void page_show(Visit *v)
+void visit_show(Visit *v)
 {
-        page_look(v, on_page);
+        visit_look(v, v->kind->run, visit_render);
 }
 
-/* ---- acting ------------------------------------------------------------------------------------------------------ */
-
-static void error_add(Visit *v, const char *field, const char *text)
+void visit_error(Visit *v, const char *field, const char *text)
 {
         JsonWriter w = json_writer(&v->errors);
         w.needs_comma = v->errors.len > 0;
         json_object(&w, J_WORD("field", field), J_WORD("text", text));
-}
-
-static void word_add(Visit *v, Text word)
-{
-        size_t act = v->act_count - 1;
-        must(v->word_counts[act] < WORDS_MAX);
-        v->words[act][v->word_counts[act]++] = word;
-}
-
-static void option_add(Visit *v, const char *name, Text value)
-{
-        if (text_trim(value).len == 0)
-                return;
-        word_add(v, text_from(name));
-        word_add(v, text_cut(text_trim(value), ASK_TEXT_BYTES_MAX)); /* a promise may be recorded before it */
-}
-
-/* The same form sent twice is one act. */
-static void act_add(Visit *v, const char *verb)
-{
-        Arena *arena = v->request->arena;
-        v->act_count++;
-        word_add(v, text_from(verb));
-        word_add(v, arena_textf(arena, "%lld", (long long)v->link.case_number));
-        option_add(v, "--by", v->link.person);
-        option_add(v, "--key",
-                   arena_textf(arena, "page %lld " TEXT_F " " TEXT_F " " TEXT_F " %s", (long long)v->link.case_number,
-                               TEXT_ARG(v->link.person), TEXT_ARG(web_field(v->request, "sequence")),
-                               TEXT_ARG(web_field(v->request, "result")), verb));
-}
-
-/* Of a promise for today, told in the evening, there is little left. */
-static const char *day_end(const Visit *v, Text due)
-{
-        WallTime now = clock_wall();
-        const Person *person = roster_person(&v->config->roster, v->link.person, now);
-        Civil today = zone_local(person ? person->zone : &ZONE_UTC, now);
-        Text date = arena_textf(v->request->arena, "%04d-%02d-%02d", today.year, today.month, today.day);
-        return text_equal(due, date) && today.hour >= 16 ? "23:59" : "17:00";
-}
-
-/* First of all: if it cannot be done, nothing is, and the form is there still with all that was typed. */
-static void take_promise(Visit *v)
-{
-        Text promise = text_trim(web_field(v->request, "promise")), due = text_trim(web_field(v->request, "due"));
-        if (promise.len == 0 && due.len == 0)
-                return;
-        if (promise.len == 0)
-                error_add(v, "promise", PHRASE("Say what you promised"));
-        if (due.len == 0)
-                error_add(v, "due", PHRASE("Say by when you promised it"));
-        act_add(v, "commit");
-        option_add(v, "--what", promise);
-        option_add(v, "--due", arena_textf(v->request->arena, TEXT_F " %s", TEXT_ARG(due), day_end(v, due)));
-}
-
-static void take_spoke(Visit *v)
-{
-        take_promise(v);
-        act_add(v, "contact");
-        option_add(v, "--result", TEXT("spoke"));
-        option_add(v, "--note", web_field(v->request, "spoke-note"));
-        option_add(v, "--minutes", web_field(v->request, "minutes"));
-}
-
-static void take_attempt(Visit *v)
-{
-        act_add(v, "attempt");
-        option_add(v, "--result", web_field(v->request, "result"));
-}
-
-static void take_later(Visit *v)
-{
-        Text when = text_trim(web_field(v->request, "when"));
-        if (when.len == 0)
-                error_add(v, "when", PHRASE("Say when you call"));
-        act_add(v, "plan");
-        option_add(v, "--at", when);
-}
-
-static void note_take(Visit *v, const char *field, bool is_needed)
-{
-        Text note = text_trim(web_field(v->request, field));
-        if (is_needed && note.len == 0)
-                error_add(v, field, PHRASE("Say why, in a few words"));
-        option_add(v, "--note", note);
-}
-
-static void take_help(Visit *v)
-{
-        act_add(v, "escalate");
-        note_take(v, "help-note", true);
-}
-
-static void take_mine(Visit *v)
-{
-        act_add(v, "claim");
-}
-
-static void take_not_mine(Visit *v)
-{
-        Text to = web_field(v->request, "to");
-        act_add(v, to.len > 0 ? "assign" : "not-mine");
-        option_add(v, "--to", to);
-}
-
-/* "1.250,50", "1,250.50", "1 250": as people write it in their country. What stands before the last one or two digits is a
- * decimal point. */
-static void take_amount(Visit *v)
-{
-        Text said = text_trim(web_field(v->request, "amount"));
-        Buffer b = buffer_in(v->request->arena);
-        for (size_t i = 0; i < said.len; i++) {
-                size_t behind = said.len - i - 1;
-                if (char_is_digit(said.data[i]))
-                        buffer_put_char(&b, said.data[i]);
-                else if (strchr(".,", said.data[i]) && behind > 0 && behind <= 2)
-                        buffer_put_char(&b, '.');
-                else if (!strchr("., '", said.data[i]) || behind == 0) {
-                        error_add(v, "amount", PHRASE("Write the amount as a number"));
-                        return;
-                }
-        }
-        option_add(v, "--amount", buffer_text(&b));
-}
-
-static void take_outcome(Visit *v)
-{
-        take_promise(v);
-        act_add(v, "close");
-        option_add(v, "--outcome", web_field(v->request, "result"));
-        option_add(v, "--cause", web_field(v->request, "cause"));
-        note_take(v, "close-note", false);
-        take_amount(v);
-        option_add(v, "--reference", web_field(v->request, "reference"));
-        option_add(v, "--credit", web_field(v->request, "credit"));
-        if (web_field(v->request, "may-quote").data)
-                word_add(v, TEXT("--may-quote"));
-}
-
-static void take_undo(Visit *v)
-{
-        act_add(v, "undo");
-        option_add(v, "--event", web_field(v->request, "event"));
-}
-
-static void take_reopen(Visit *v)
-{
-        act_add(v, "reopen");
-        note_take(v, "reopen-note", true);
-}
-
-static void take_kept(Visit *v)
-{
-        act_add(v, "kept");
-        option_add(v, "--event", text_from_offset(web_field(v->request, "result"), strlen("kept-")));
-}
-
-/* What can be chosen. */
-static const struct {
-        const char *result;
-        void (*take)(Visit *v);
-} CHOICES[] = {
-        { "spoke", take_spoke },
-        { "voicemail", take_attempt },
-        { "no-answer", take_attempt },
-        { "later", take_later },
-        { "help", take_help },
-        { "mine", take_mine },
-        { "not-mine", take_not_mine },
-        { "recovered", take_outcome },
-        { "partly", take_outcome },
-        { "lost", take_outcome },
-        { "already-handled", take_outcome },
-        { "not-a-complaint", take_outcome },
-        { "undo", take_undo },
-        { "reopen", take_reopen },
-};
-
-static void choice_take(Visit *v)
-{
-        Text result = web_field(v->request, "result");
-        size_t i = 0;
-        while (i < COUNT_OF(CHOICES) && !text_is(result, CHOICES[i].result))
-                i++;
-        if (i < COUNT_OF(CHOICES))
-                CHOICES[i].take(v);
-        else if (text_starts(result, TEXT("kept-")))
-                take_kept(v);
-        else
-                error_add(v, "result", PHRASE("Choose what happened"));
-}
-
-static void act_next(Visit *v);
-
-static void on_act(Ask *q)
-{
-        Visit *v = q->userdata;
-        if (q->exit == 0) {
-                act_next(v);
-                return;
-        }
-        v->refused = ask_refusal(q);
-        page_show(v);
-}
-
-static void act_next(Visit *v)
-{
-        size_t act = v->done++;
-        if (act == v->act_count) {
-                see_other(v, v->request->path);
-                return;
-        }
-        ask_start(v, on_act);
-        if (ask_read(&v->ask, v->words[act], v->word_counts[act]))
-                desk_answer(&v->ask);
-        else
-                on_act(&v->ask);
-}
-
-/* Who had the case when the form was opened may have it no longer: then the page says who does. */
-static void on_looked(Ask *q)
-{
-        const JsonValue *page = NULL;
-        bool is_theirs = q->exit == 0 && json_read_in(q->arena, buffer_text(&q->data), &page) == JSON_FAULT_NONE &&
-                         json_is_true(json_get(page, TEXT("is_theirs")));
-        if (is_theirs)
-                act_next(q->userdata);
-        else
-                on_page(q);
 }
 
 /* ---- a new link ------------------------------------------------------------------------------------------------- */
@@ -455,7 +263,7 @@ static void on_link_sent(Ask *q)
 {
         Visit *v = q->userdata;
         if (q->exit)
-                away_answer(v, 503, TEXT("This cannot be done just now. Please try again in a minute.\n"));
+                link_answer(v, 503, "is_busy");
         else
                 link_answer(v, 200, "is_sent");
 }
@@ -463,7 +271,7 @@ static void on_link_sent(Ask *q)
 /* To the person whose the old link was, or to whom the address belongs: only there, and an answer says nothing of it. */
 static void link_send(Visit *v)
 {
-        ask_start(v, on_link_sent);
+        visit_ask_init(v, on_link_sent);
         v->ask.operands[0] = web_field(v->request, "email");
         ask_work(&v->ask, desk_send_link);
 }
@@ -473,14 +281,14 @@ static void link_send(Visit *v)
 static void on_thanked(Ask *q)
 {
         if (q->exit)
-                on_page(q);
+                visit_render(q);
         else
-                page_show(q->userdata); /* sent again it changes nothing */
+                visit_show(q->userdata); /* sent again it changes nothing */
 }
 
 static void thanks_take(Visit *v)
 {
-        ask_start(v, on_thanked);
+        visit_ask_init(v, on_thanked);
         v->ask.operands[0] = web_field(v->request, "thanked");
         ask_work(&v->ask, desk_thanked);
 }
@@ -491,14 +299,14 @@ static void on_rated(Ask *q)
 {
         Visit *v = q->userdata;
         if (q->exit)
-                on_page(q);
+                visit_render(q);
         else
-                see_other(v, v->request->path);
+                visit_redirect(v, v->request->path);
 }
 
 static void rating_take(Visit *v)
 {
-        ask_start(v, on_rated);
+        visit_ask_init(v, on_rated);
         v->ask.operands[0] = web_field(v->request, "rating");
         v->ask.operands[1] = arena_textf(v->request->arena, "%d", (int)v->link.sequence);
         ask_work(&v->ask, desk_digest_rate);
@@ -514,48 +322,17 @@ static Visit *visit_new(const Desk *desk, WebRequest *r)
         return v;
 }
 
-static void form_take(Visit *v)
-{
-        choice_take(v);
-        if (v->errors.len > 0)
-                page_show(v);
-        else if (text_is(web_field(v->request, "result"), "undo")) /* their own act, also a hand-over */
-                act_next(v);
-        else
-                page_look(v, on_looked);
-}
-
-/* "I am away", on their own page. */
-static void away_take(Visit *v)
-{
-        Text back = web_field(v->request, "back"), until = web_field(v->request, "until");
-        v->act_count++;
-        word_add(v, TEXT("away"));
-        word_add(v, v->link.person);
-        option_add(v, "--from", back.data ? back : web_field(v->request, "from"));
-        option_add(v, "--until", until);
-        option_add(v, "--delegate", web_field(v->request, "to"));
-        if (back.data)
-                word_add(v, TEXT("--back"));
-        else if (until.data && until.len == 0)
-                error_add(v, "until", PHRASE("Say which day is the last"));
-        if (back.data || until.len > 0)
-                act_next(v);
-        else
-                page_show(v);
-}
-
 /* A leader's page: its verb is asked, with what stands behind the "?" as options. */
 static void sheet_show(Visit *v)
 {
         /* Not which days: two reports that are a day apart would tell of that day's few cases. */
         static const char *const ASKED[] = { "period", "by", "only", "unit", "limit" };
         Arena *arena = v->request->arena;
-        Text verb = query_value(v->request, "page");
-        Text words[WORDS_MAX] = { verb.data ? verb : TEXT("report") };
+        Text verb = visit_parameter(v, "page");
+        Text words[VISIT_WORDS_MAX] = { verb.data ? verb : TEXT("report") };
         size_t count = 1;
         const Sheet *sheet = sheet_find(words[0]);
-        const bool is_of_digest = text_is(query_value(v->request, "period"), "digest");
+        const bool is_of_digest = text_is(visit_parameter(v, "period"), "digest");
         const int64_t first = v->link.sequence / LINK_DAYS, days = v->link.sequence % LINK_DAYS;
         if (!sheet || !sheet->is_served || (is_of_digest && first < civil_days(1999, 1, 1))) {
                 link_answer(v, 404, "is_wrong");
@@ -566,19 +343,21 @@ static void sheet_show(Visit *v)
                 words[count++] = arena_join(arena, TEXT("--until="), tally_day_text(arena, first + days - 1));
         }
         for (size_t i = 0; i < COUNT_OF(ASKED); i++) {
-                const Text value = query_value(v->request, ASKED[i]);
+                const Text value = visit_parameter(v, ASKED[i]);
                 if (value.len > 0 && !(is_of_digest && i == 0))
                         words[count++] = arena_join(arena, TEXT("--"), text_from(ASKED[i]), TEXT("="), value);
         }
         PageKind *kind = arena_new_of(arena, PageKind);
         kind->view = arena_textf(arena, "%s%s%s", PAGE_HEAD_HTML, sheet->view, PAGE_FOOT_HTML).data;
         kind->rows = sheet->rows;
+        kind->name = sheet->verb;
+        kind->section = "reports";
         v->kind = kind;
-        ask_start(v, on_page);
+        visit_ask_init(v, visit_render);
         if (ask_read(&v->ask, words, count))
                 desk_answer(&v->ask);
         else
-                on_page(&v->ask);
+                visit_render(&v->ask);
 }
 
 static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
@@ -594,20 +373,14 @@ static void visit_begin(const Desk *desk, WebRequest *r, const PageKind *kind)
                 link_send(v);
         else if (state == LINK_EXPIRED)
                 link_answer(v, 410, "is_expired");
-        else if (state == LINK_BAD || (v->link.case_number > 0) != kind->is_of_case)
+        else if (!reader || (v->link.case_number > 0) != kind->is_of_case)
                 link_answer(v, 404, "is_wrong");
-        else if (!kind->run)
-                sheet_show(v);
-        else if (r->is_post && kind->is_of_case)
-                form_take(v);
-        else if (r->is_post && kind->run == desk_page_of_person)
-                away_take(v);
-        else if (r->is_post && kind->run == desk_page_of_list)
-                thanks_take(v);
-        else if (r->is_post && kind->run == desk_page_of_digest)
-                rating_take(v);
+        else if (r->is_post && kind->post)
+                kind->post(v);
+        else if (kind->get)
+                kind->get(v);
         else
-                page_show(v);
+                visit_show(v);
 }
 
 /* Whom the company's login has let in: a link of their own, for a day. NULL: nobody. */
@@ -633,7 +406,7 @@ static void on_start(void *userdata, WebRequest *r)
         if (r->path.len > 0)
                 link_answer(v, 404, "is_wrong");
         else if (own)
-                see_other(v, text_from(own));
+                visit_redirect(v, text_from(own));
         else if (web_field(r, "email").len > 0)
                 link_send(v);
         else
@@ -642,25 +415,29 @@ static void on_start(void *userdata, WebRequest *r)
 
 static void on_case(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_page, .view = PAGE(CASE), .is_of_case = true };
+        static const PageKind kind = {
+                .run = desk_page, .view = PAGE(CASE), .is_of_case = true, .post = case_form_post
+        };
         visit_begin(userdata, r, &kind);
 }
 
 static void on_own(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_page_of_person, .view = PAGE(OWN) };
+        static const PageKind kind = {
+                .run = desk_page_of_person, .view = PAGE(OWN), .section = "mine", .post = absence_form_post
+        };
         visit_begin(userdata, r, &kind);
 }
 
 static void on_list(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_page_of_list, .view = PAGE(LIST) };
+        static const PageKind kind = { .run = desk_page_of_list, .view = PAGE(LIST), .post = thanks_take };
         visit_begin(userdata, r, &kind);
 }
 
 static void on_digest(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_page_of_digest, .view = PAGE(DIGEST) };
+        static const PageKind kind = { .run = desk_page_of_digest, .view = PAGE(DIGEST), .post = rating_take };
         visit_begin(userdata, r, &kind);
 }
 
@@ -672,13 +449,37 @@ static void on_story(void *userdata, WebRequest *r)
 
 static void on_board(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { .run = desk_board, .view = PAGE(BOARD), .rows = "territories" };
+        static const PageKind kind = {
+                .run = desk_board, .view = PAGE(BOARD), .section = "team", .name = "team", .rows = "territories"
+        };
+        visit_begin(userdata, r, &kind);
+}
+
+static void on_cases(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { .run = desk_cases_page,
+                                       .view = PAGE(CASES),
+                                       .takes_filters = true,
+                                       .name = "cases",
+                                       .get = list_get,
+                                       .post = list_post };
+        visit_begin(userdata, r, &kind);
+}
+
+static void on_feedback(void *userdata, WebRequest *r)
+{
+        static const PageKind kind = { .run = desk_feedback_page,
+                                       .view = PAGE(FEEDBACK),
+                                       .section = "feedback",
+                                       .takes_filters = true,
+                                       .name = "feedback",
+                                       .get = list_get };
         visit_begin(userdata, r, &kind);
 }
 
 static void on_report(void *userdata, WebRequest *r)
 {
-        static const PageKind kind = { 0 }; /* which one, the request says */
+        static const PageKind kind = { .get = sheet_show }; /* which one, the request says */
         visit_begin(userdata, r, &kind);
 }
 
@@ -703,6 +504,8 @@ const WebRoute PAGE_ROUTES[] = {
         { "/digest/", true, on_digest },
         { "/story/", true, on_story },
         { "/board/", true, on_board },
+        { "/cases/", true, on_cases },
+        { "/feedback/", false, on_feedback },
         { "/report/", true, on_report },
         { "/page.css", false, on_style },
         { "/readyz", false, on_ready },

@@ -14,6 +14,7 @@ typedef enum RequestState {
         REQUEST_WAITS,    /* for an answer that comes later; the connection is suspended */
         REQUEST_LEFT,     /* by its client, who was told that it takes too long; somebody still works on it */
         REQUEST_ANSWERED,
+        REQUEST_PULLS, /* the next piece of a streamed body; the connection is suspended */
         REQUEST_LOST, /* there was no way to answer: the connection ends */
 } RequestState;
 

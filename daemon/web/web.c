@@ -83,11 +83,11 @@ static bool headers_add(struct MHD_Response *response, unsigned status, const ch
                (!is_later || header_default(response, MHD_HTTP_HEADER_RETRY_AFTER, "5"));
 }
 
-static void answer(Request *r, unsigned status, const char *type, Text body, const char *const *headers)
+/* The response holds a reference to the request's arena. NULL: there was no memory for one. */
+static void response_queue(Request *r, struct MHD_Response *response, unsigned status, const char *type,
+                           const char *const *headers)
 {
         r->state = REQUEST_LOST;
-        struct MHD_Response *response = MHD_create_response_from_buffer_with_free_callback_cls(
-                body.len, (char *)(uintptr_t)body.data, on_answered, r->seen.arena);
         if (!response)
                 return;
         (void)arena_ref(r->seen.arena);
@@ -95,6 +95,13 @@ static void answer(Request *r, unsigned status, const char *type, Text body, con
             MHD_queue_response(r->connection, status, response) == MHD_YES)
                 r->state = REQUEST_ANSWERED;
         MHD_destroy_response(response);
+}
+
+static void answer(Request *r, unsigned status, const char *type, Text body, const char *const *headers)
+{
+        struct MHD_Response *response = MHD_create_response_from_buffer_with_free_callback_cls(
+                body.len, (char *)(uintptr_t)body.data, on_answered, r->seen.arena);
+        response_queue(r, response, status, type, headers);
 }
 
 static void refuse(Request *r, unsigned status, const char *words)
@@ -147,6 +154,64 @@ void web_answer(WebRequest *seen, unsigned status, const char *type, Text body, 
         answer(r, status, type, body, headers);
         if (is_late)
                 client_resume(client_of(r->connection));
+}
+
+/* ---- streaming -------------------------------------------------------------------------------------------------- */
+
+static ssize_t on_stream_read(void *userdata, uint64_t position UNUSED, char *buffer, size_t room)
+{
+        WebStream *s = userdata;
+        Request *r = (Request *)s->request;
+        const size_t bytes = MIN_OF(room, s->piece.len);
+        if (s->has_failed)
+                return MHD_CONTENT_READER_END_WITH_ERROR;
+        client_wait(client_of(r->connection));
+        if (bytes > 0) {
+                memcpy(buffer, s->piece.data, bytes);
+                s->piece = text_from_offset(s->piece, bytes);
+        } else if (s->is_last) {
+                return MHD_CONTENT_READER_END_OF_STREAM;
+        } else if (r->state != REQUEST_PULLS) {
+                r->state = REQUEST_PULLS;
+                MHD_suspend_connection(r->connection);
+                s->pull(s);
+        }
+        return (ssize_t)bytes;
+}
+
+static void on_stream_closed(void *userdata)
+{
+        WebStream *s = userdata;
+        s->closed(s);
+        (void)arena_free(s->request->arena);
+}
+
+void web_stream_start(WebStream *s, const char *type, const char *const *headers)
+{
+        Request *r = (Request *)s->request;
+        const bool is_late = r->state == REQUEST_WAITS;
+        struct MHD_Response *response =
+                r->state == REQUEST_LEFT ? NULL
+                                         : MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, CONNECTION_BYTES_MAX,
+                                                                             on_stream_read, s, on_stream_closed);
+        if (!response) {
+                s->closed(s);
+                web_answer(s->request, MHD_HTTP_SERVICE_UNAVAILABLE, WEB_PLAIN, TEXT(""), NULL);
+                return;
+        }
+        if (r->place)
+                *r->place = NULL;
+        response_queue(r, response, MHD_HTTP_OK, type, headers);
+        if (is_late)
+                client_resume(client_of(r->connection));
+}
+
+void web_stream_resume(WebStream *s)
+{
+        Request *r = (Request *)s->request;
+        must(r->state == REQUEST_PULLS);
+        r->state = REQUEST_ANSWERED;
+        client_resume(client_of(r->connection));
 }
 
 /* ---- guests ----------------------------------------------------------------------------------------------------- */
@@ -549,6 +614,9 @@ int web_new(sd_event *event, Text listen, bool only_loopback, const Certificate 
 /* The library does not end while a connection is suspended. */
 static void waiting_end(Web *web)
 {
+        for (const Client *c = web->clients; c < web->clients + CONNECTIONS_MAX; c++)
+                if (c->request && c->request->state == REQUEST_PULLS)
+                        MHD_resume_connection(c->request->connection);
         for (Request **place = web->waiting; place < web->waiting + WAITING_MAX; place++) {
                 if (*place && (*place)->state == REQUEST_WAITS)
                         MHD_resume_connection((*place)->connection); /* which has it still */

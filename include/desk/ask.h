@@ -10,7 +10,7 @@
 
 enum {
         ASK_WORDS_MAX = 64,
-        ASK_TEXT_BYTES_MAX = 4000 /* of what somebody says of an act */
+        ASK_TEXT_BYTES_MAX = 8000 /* of a note: 2,000 characters in any script */
 };
 
 typedef struct Ask Ask;

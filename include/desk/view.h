@@ -2,9 +2,12 @@
  *     {a.b}               the value; {a|b}: the first of them that is something; {.}: the element itself
  *     {a:FORM}            20: padded to 20 characters; >6: the same, to the right; time: in the zone of TZ; log, name=20:
  *                         what somebody wrote, by sink_log() and outside_name(); count; +case: "1 case", "2 cases";
- *                         clock: seconds as 1:02:03; phrase: a word of ours, in the reader's language; plot: see plot.h
+ *                         clock: seconds as 1:02:03; phrase: a word of ours, in the reader's language; plot: see plot.h;
+ *                         url: percent-encoded, on pages only
  *     {?a} .. {;} .. {/}  the first part if a is something: not null, no, 0 or empty; else the second, if there is one
  *     {?a=x,y} {?a!=x}    if it is one of these words, or is not
+ *     {?a=$b}             if it equals another value
+ *     {&name}             a fragment that several pages share: conf/pages/part-NAME.html
  *     {?a>1}              if it is more, or a list of more
  *     {*a} .. {/}         for each element of a list, once for an object. In it {#} is the element's number from 1 on, and
  *                         {,} puts ", " behind all but the last
@@ -22,3 +25,4 @@
 
 void view_put(Buffer *b, const char *view, const JsonValue *root); /* in its data.language, if it has one */
 void view_put_html(Buffer *b, const char *view, const JsonValue *root, const Language *language);
+const JsonValue *view_value(const JsonValue *root, Text paths); /* what {paths} stands for; NULL: nothing */

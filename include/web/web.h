@@ -15,6 +15,7 @@
 #include "config/network.h"
 
 #define WEB_PLAIN "text/plain; charset=utf-8"
+#define WEB_CSV "text/csv; charset=utf-8"
 
 enum { WEB_BODY_BYTES_MAX = 64 * 1024 }; /* two long notes, in any script */
 
@@ -48,6 +49,21 @@ bool web_pair(Arena *arena, Text *rest, Text *ret_name, Text *ret_value);
  * end, or NULL; unless they have others, "Cache-Control: no-store" is sent, and "Retry-After: 5" with 429 and 503. One with a
  * line end in it ends the connection instead. The request is gone afterwards. */
 void web_answer(WebRequest *r, unsigned status, const char *type, Text body, const char *const *headers);
+
+/* A body that is produced piece by piece, as fast as the client takes it. It lives in the request's arena. */
+typedef struct WebStream WebStream;
+struct WebStream {
+        void (*pull)(WebStream *s);   /* the last piece is sent: call web_stream_resume(), but not before returning */
+        void (*closed)(WebStream *s); /* called once; while a pull is outstanding, only by web_free() */
+        WebRequest *request;
+        Text piece; /* valid until the next pull */
+        bool is_last;
+        bool has_failed; /* the connection is cut, so that the client does not take a part for the whole */
+};
+
+/* In place of web_answer(), with status 200. The request stays valid until the stream is closed. */
+void web_stream_start(WebStream *s, const char *type, const char *const *headers);
+void web_stream_resume(WebStream *s);
 
 typedef struct Web Web;
 

@@ -56,12 +56,11 @@ async function story(browser) {
   await page.keyboard.press("Enter");
   await page.getByText("Thank you").waitFor();
   seen.after = await page.locator("main").innerText();
-  await page.getByLabel("That was a mistake").check();
-  await page.getByRole("button", { name: "Save" }).first().click();
+  await page.getByRole("button", { name: "Undo" }).click();
   await page.getByText("What happened?").waitFor();
   seen.undone = await page.locator("main").innerText();
   await page.getByLabel("Not mine").check();
-  await page.getByLabel("Whose is it?").selectOption("ben");
+  await page.getByLabel("Who should take it?").selectOption("ben");
   await page.getByRole("button", { name: "Save" }).first().click();
   await page.getByText("has this case now").waitFor();
   await page.goBack();

@@ -97,7 +97,7 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
     case = daemon.ctl("case", 1)
     assert case["case"]["state"] == "contacted", after
     assert [f["what"] for f in case["case"]["follow_ups"] if f["kind"] == "commitment"] == ["a new card"]
-    assert "Thank you, Ana Lima" in after.text and "take it back" in after.text
+    assert "Thank you, Ana Lima" in after.text and ">Undo</button>" in after.text
     assert "How did it end?" in after.text
     after = ana.send(result="partly", cause="billing", promise="a new card")
     assert after.status == 422 and "<option selected>billing</option>" in after.text
@@ -160,7 +160,7 @@ def test_a_double_tap_is_one_act_and_two_people_both_see_the_truth(env: Env) -> 
 def test_who_reached_a_groups_customer_can_say_so_though_another_has_claimed_the_case(env: Env) -> None:
     daemon, receivers, _ = opened(env, who="joe", conf={"routes": ({"owner": "desk"},)})
     joe, ben = Phone(link_to(receivers, "joe")), Phone(link_to(receivers, "ben"))
-    assert "I take it, and call them" in ben.ask().text
+    assert "I'll take it and call them" in ben.ask().text
     joe.send(result="mine")
     assert "Joe Marsh has this case." in ben.ask().text
     ben.send(result="spoke")
@@ -256,7 +256,7 @@ def test_the_board_has_the_figures_of_status_and_is_for_those_above(env: Env) ->
     waiting = eventually(lambda: daemon.ctl("status")["cases"]["open"], "status knows the case")
     for who in ("joe", "ines"):
         board = Phone(f"{base}/board/{token(who)}").ask()
-        assert f"<dd>{waiting}</dd>" in board.text and "Maria Silva" in board.text
+        assert f'state=waiting">{waiting}</a></dd>' in board.text and "Maria Silva" in board.text
         assert board.headers["content-security-policy"].startswith("default-src 'none'")
 
 

@@ -1,0 +1,230 @@
+/* list_filters.c - turns command options and URL parameters into a case query, or says which of them is wrong. */
+#include <sysexits.h>
+
+#include "config/date.h"
+#include "config/taxonomy.h"
+#include "list_parts.h"
+#include "report/period.h"
+
+enum {
+        VALUE_BYTES_MAX = 1000
+};
+
+/* These three are in the order of their enums. */
+static const FilterChoice SCOPES[] = { { "mine", PHRASE("My cases") }, { "team", PHRASE("Team") }, { 0 } };
+static const FilterChoice STATES[] = {
+        { "open", PHRASE("Open") },       { "waiting", PHRASE("Waiting for a call") },
+        { "overdue", PHRASE("Overdue") }, { "contacted", PHRASE("Contacted") },
+        { "closed", PHRASE("Closed") },   { 0 },
+};
+static const FilterChoice SEVERITIES[] = {
+        { "low", PHRASE("low") },
+        { "normal", PHRASE("normal") },
+        { "high", PHRASE("high") },
+        { "critical", PHRASE("critical") },
+        { 0 },
+};
+static const FilterChoice PERIODS[] = {
+        { "all", PHRASE("All time") },
+        { "week", PHRASE("This week") },
+        { "30-days", PHRASE("30 days") },
+        { "month", PHRASE("This month") },
+        { "last-month", PHRASE("Last month") },
+        { "quarter", PHRASE("This quarter") },
+        { "last-quarter", PHRASE("Last quarter") },
+        { "year", PHRASE("This year") },
+        { "last-year", PHRASE("Last year") },
+        { 0 },
+};
+static const FilterChoice SORTS[] = { { "urgent", PHRASE("Most urgent") }, { "newest", PHRASE("Newest") }, { 0 } };
+
+const FilterKind FILTER_KINDS[FILTER_MAX] = {
+        [FILTER_SEARCH] = { "search", PHRASE("Search") },
+        [FILTER_SCOPE] = { "scope", PHRASE("Cases"), SCOPES },
+        [FILTER_STATE] = { "state", PHRASE("Status"), STATES },
+        [FILTER_OWNER] = { "owner", PHRASE("Owner") },
+        [FILTER_UNIT] = { "unit", PHRASE("Unit") },
+        [FILTER_TERRITORY] = { "territory", PHRASE("Territory") },
+        [FILTER_SEVERITY] = { "severity", PHRASE("Severity"), SEVERITIES },
+        [FILTER_TOPIC] = { "topic", PHRASE("Topic") },
+        [FILTER_PERIOD] = { "period", PHRASE("Period"), PERIODS },
+        [FILTER_SORT] = { "sort", PHRASE("Sort by"), SORTS },
+        [FILTER_FROM] = { "from", PHRASE("From") },
+        [FILTER_UNTIL] = { "until", PHRASE("Until") },
+        [FILTER_DEPARTMENT] = { "department", PHRASE("Department") },
+        [FILTER_CUSTOMER] = { "customer", PHRASE("Customer") },
+};
+
+bool listing_reject(const Listing *l, Text name, Text value)
+{
+        Ask *q = l->view.q;
+        const Text message =
+                phrase_with(q->arena, l->view.eyes.language, PHRASE("“%value%” is not a valid value for “%name%”."),
+                            { "name", name }, { "value", text_cut(value, 80) });
+        return ask_fail(q, EX_USAGE, TEXT_F, TEXT_ARG(message));
+}
+
+/* expected: the valid values, or an example; may be empty. */
+static bool reject(const Listing *l, FilterId id, Text expected)
+{
+        Ask *q = l->view.q;
+        (void)listing_reject(l, text_from(FILTER_KINDS[id].name), l->values[id]);
+        if (expected.len > 0)
+                q->reason = arena_join(q->arena, q->reason, TEXT(" "),
+                                       phrase_with(q->arena, l->view.eyes.language, PHRASE("Expected: %values%."),
+                                                   { "values", expected }));
+        return false;
+}
+
+/* *ret: the position of the value among the choices, from 1; 0: none was given. */
+static bool choice_read(const Listing *l, FilterId id, unsigned *ret)
+{
+        const FilterChoice *choices = FILTER_KINDS[id].choices;
+        Buffer valid = buffer_in(l->view.q->arena);
+        *ret = 0;
+        if (!choices || !l->values[id].data)
+                return true;
+        for (unsigned i = 0; choices[i].value; i++) {
+                if (text_is(l->values[id], choices[i].value))
+                        *ret = i + 1;
+                buffer_putf(&valid, "%s%s", i > 0 ? ", " : "", choices[i].value);
+        }
+        return *ret > 0 || reject(l, id, buffer_text(&valid));
+}
+
+static bool day_read(const Listing *l, FilterId id, int64_t *day)
+{
+        return !l->values[id].data || !date_parse(l->values[id], l->view.q->arena, day) ||
+               reject(l, id, TEXT("YYYY-MM-DD"));
+}
+
+static WallTime day_start(const Listing *l, int64_t day)
+{
+        return day > 0 ? zone_day_begins(l->view.eyes.zone, day) : WALL_NONE;
+}
+
+/* Dates override a named period, because the form always sends one. */
+static bool period_read(Listing *l)
+{
+        const int64_t today = zone_day(l->view.eyes.zone, l->view.now);
+        Text *name = &l->values[FILTER_PERIOD];
+        ReportPeriod period = { 0 };
+        int64_t first = 0, last = today;
+        if (!day_read(l, FILTER_FROM, &first) || !day_read(l, FILTER_UNTIL, &last))
+                return false;
+        if (last < first)
+                return ask_fail(l->view.q, EX_USAGE, "%s",
+                                phrase(l->view.eyes.language, PHRASE("The period ends before it begins.")));
+        if (l->values[FILTER_FROM].data || l->values[FILTER_UNTIL].data) {
+                *name = TEXT_NONE;
+                period = report_period_of(first, last + 1, today);
+        } else if (!name->data && l->query.lists_comments) {
+                *name = TEXT("30-days");
+        }
+        if (name->data && !text_is(*name, "all") && !report_period_named(*name, today, &period))
+                return reject(l, FILTER_PERIOD, TEXT_NONE);
+        l->query.from = day_start(l, period.from);
+        l->query.until = day_start(l, period.until);
+        if (l->query.lists_comments && period.from > 0) {
+                l->query.previous_from = day_start(l, period.previous_from);
+                l->query.previous_until = day_start(l, period.previous_until);
+        }
+        return true;
+}
+
+static bool topic_read(Listing *l)
+{
+        const Config *config = l->view.config;
+        Buffer valid = buffer_in(l->view.q->arena);
+        if (!l->values[FILTER_TOPIC].data)
+                return true;
+        const Category *topic = topic_find(config, l->values[FILTER_TOPIC]);
+        l->query.topic = topic ? topic->when : NULL;
+        for (size_t i = 0; !topic && i < config->reports.taxonomy->topic_count; i++)
+                buffer_putf(&valid, "%s" TEXT_F, i > 0 ? ", " : "", TEXT_ARG(config->reports.taxonomy->topics[i].name));
+        return topic || reject(l, FILTER_TOPIC, buffer_text(&valid));
+}
+
+static bool filters_read(Listing *l)
+{
+        Ask *q = l->view.q;
+        CaseQuery *query = &l->query;
+        unsigned chosen[FILTER_MAX];
+        for (FilterId id = 0; id < FILTER_MAX; id++) {
+                Text value = text_trim(ask_option(q, FILTER_KINDS[id].name));
+                if (id == FILTER_STATE && ask_option(q, "overdue").data)
+                        value = TEXT("overdue");
+                else if (id == FILTER_STATE && value.len == 0 && ask_option(q, "open").data)
+                        value = TEXT("open");
+                l->values[id] = value.len > 0 ? value : TEXT_NONE;
+                if (value.len > VALUE_BYTES_MAX)
+                        return reject(l, id, TEXT_NONE);
+                if (!choice_read(l, id, &chosen[id]))
+                        return false;
+        }
+        query->search = l->values[FILTER_SEARCH];
+        query->owner = l->values[FILTER_OWNER];
+        query->unit = l->values[FILTER_UNIT];
+        query->territory = l->values[FILTER_TERRITORY];
+        query->department = l->values[FILTER_DEPARTMENT];
+        query->customer = l->values[FILTER_CUSTOMER];
+        query->scope = (ScopeFilter)chosen[FILTER_SCOPE];
+        query->state = (StateFilter)chosen[FILTER_STATE];
+        query->severities = (1U << chosen[FILTER_SEVERITY]) >> 1;
+        if (chosen[FILTER_SORT] > 0)
+                query->is_newest_first = text_is(l->values[FILTER_SORT], "newest");
+        return period_read(l) && topic_read(l);
+}
+
+/* A misspelt name must not look like an empty list. Old cases may have names that the roster no longer has. */
+static bool names_exist(const Listing *l)
+{
+        const Roster *roster = &l->view.config->roster;
+        const Text owner = l->query.owner, unit = l->query.unit;
+        if (owner.data && !facets_find(&l->results.owners, owner) && !roster_person_last(roster, owner, WALL_NEVER) &&
+            !roster_group(roster, owner))
+                return reject(l, FILTER_OWNER, TEXT_NONE);
+        if (unit.data && !text_is(unit, FILTER_UNSET) && !facets_find(&l->results.units, unit) &&
+            !roster_has_unit(roster, unit))
+                return reject(l, FILTER_UNIT, TEXT_NONE);
+        return true;
+}
+
+bool listing_run(Listing *l)
+{
+        const PageView *p = &l->view;
+        l->query.access = page_access(p);
+        if (l->query.lists_comments && !access_has_feedback(&l->query.access))
+                return ask_fail(p->q, EX_NOINPUT, "they manage nobody and are not among reports.feedback_readers");
+        return filters_read(l) &&
+               store_answered(p->q, p->turn, case_search(turn_store(p->turn), &l->query, p->q->arena, &l->results)) &&
+               names_exist(l);
+}
+
+static bool parameter_is_known(Text name)
+{
+        static const char *const OTHERS[] = { "page", "export", "open", "overdue" };
+        /* Not the customer's id: it would tell whose a masked comment is. */
+        for (FilterId id = 0; id < FILTER_MAX; id++)
+                if (id != FILTER_CUSTOMER && text_is(name, FILTER_KINDS[id].name))
+                        return true;
+        return text_is_one_of(name, OTHERS);
+}
+
+bool listing_run_for_page(Ask *q, Turn *turn, WallTime now, bool lists_comments, Listing *ret)
+{
+        *ret = (Listing){ .query.lists_comments = lists_comments };
+        if (!page_view(q, turn, now, &ret->view))
+                return false;
+        for (size_t i = 0; i < q->option_count; i++) {
+                const Text name = q->options[i].name;
+                if (!parameter_is_known(name))
+                        return ask_fail(q, EX_USAGE, "%s",
+                                        phrase_with(q->arena, ret->view.eyes.language,
+                                                    PHRASE("There is no filter “%name%”."), { "name", name })
+                                                .data);
+                if (!q->options[i].value.data)
+                        return listing_reject(ret, name, TEXT("\ufffd"));
+        }
+        return listing_run(ret);
+}

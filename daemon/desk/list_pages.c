@@ -1,0 +1,272 @@
+/* list_pages.c - the data of the case list and of the feedback page. */
+#include <stdlib.h>
+
+#include "config/taxonomy.h"
+#include "core/sink.h"
+#include "desk/reassign.h"
+#include "list_parts.h"
+
+enum {
+        PAGE_ROWS = 50,
+        NAME_CHARACTERS = 80,
+        EXCERPT_CHARACTERS = 120,
+        COMMENT_CHARACTERS = 2000
+};
+
+/* ---- the filter form --------------------------------------------------------------------------------------------- */
+
+static Text translated(const Listing *l, const char *english)
+{
+        return text_from(phrase(l->view.eyes.language, english));
+}
+
+/* "state=open&owner=ana&", for links. omitted: a bit for each FilterId. */
+static Text query_string(const Listing *l, unsigned omitted)
+{
+        Buffer b = buffer_in(l->view.q->arena);
+        for (FilterId id = 0; id < FILTER_MAX; id++)
+                if (l->values[id].data && !(omitted & (1U << id))) {
+                        const Text value = sink_url(b.arena, l->values[id]);
+                        buffer_putf(&b, "%s=" TEXT_F "&", FILTER_KINDS[id].name, TEXT_ARG(value));
+                }
+        return buffer_text(&b);
+}
+
+static Text value_label(const Listing *l, FilterId id, Text value)
+{
+        for (const FilterChoice *choice = FILTER_KINDS[id].choices; choice && choice->value; choice++)
+                if (text_is(value, choice->value))
+                        return translated(l, choice->label);
+        if (id == FILTER_OWNER)
+                return page_name(&l->view, value);
+        if (id == FILTER_TOPIC)
+                return topic_label(topic_find(l->view.config, value), l->view.eyes.language);
+        return text_is(value, FILTER_UNSET) ? translated(l, PHRASE("none")) : value;
+}
+
+/* Returns whether it is the selected one. */
+static bool option_write(const Listing *l, FilterId id, Text value)
+{
+        const bool is_selected = text_equal(value, l->values[id]);
+        json_object(&l->view.q->json, J_TEXT("value", value), J_BOOL("is_selected", is_selected),
+                    J_TEXT("label", value.data ? value_label(l, id, value) : translated(l, PHRASE("All"))));
+        return is_selected;
+}
+
+static void select_write(const Listing *l, FilterId id)
+{
+        JsonWriter *w = &l->view.q->json;
+        const Config *config = l->view.config;
+        const Facets *facets = id == FILTER_OWNER       ? &l->results.owners
+                               : id == FILTER_UNIT      ? &l->results.units
+                               : id == FILTER_TERRITORY ? &l->results.territories
+                                                        : NULL;
+        bool has_selected = !l->values[id].data;
+        json_open(w, '{');
+        json_members(w, J_WORD("name", FILTER_KINDS[id].name), J_TEXT("title", translated(l, FILTER_KINDS[id].title)));
+        json_field_open(w, "options", '[');
+        if (id != FILTER_PERIOD && id != FILTER_SORT)
+                (void)option_write(l, id, TEXT_NONE);
+        for (const FilterChoice *choice = FILTER_KINDS[id].choices; choice && choice->value; choice++)
+                has_selected |= option_write(l, id, text_from(choice->value));
+        for (size_t i = 0; facets && i < facets->count; i++)
+                if (facets->items[i].is_listed)
+                        has_selected |= option_write(l, id, facets->items[i].value);
+        for (size_t i = 0; id == FILTER_TOPIC && i < config->reports.taxonomy->topic_count; i++)
+                has_selected |= option_write(l, id, config->reports.taxonomy->topics[i].name);
+        if (!has_selected)
+                (void)option_write(l, id, l->values[id]);
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
+/* Each active filter, with the link that removes it. */
+static void chips_write(const Listing *l)
+{
+        Ask *q = l->view.q;
+        json_field_open(&q->json, "active", '[');
+        for (FilterId id = 0; id < FILTER_MAX; id++) {
+                if (!l->values[id].data || id == FILTER_SORT || (id == FILTER_PERIOD && text_is(l->values[id], "all")))
+                        continue;
+                json_object(&q->json, J_TEXT("title", translated(l, FILTER_KINDS[id].title)),
+                            J_TEXT("label", value_label(l, id, l->values[id])),
+                            J_TEXT("without", arena_join(q->arena, query_string(l, 1U << id),
+                                                         id == FILTER_PERIOD ? TEXT("period=all") : TEXT(""))));
+        }
+        json_close(&q->json, ']');
+}
+
+static void filters_write(const Listing *l)
+{
+        JsonWriter *w = &l->view.q->json;
+        json_field_open(w, "filters", '{');
+        for (FilterId id = 0; id < FILTER_MAX; id++)
+                json_field_text(w, FILTER_KINDS[id].name, l->values[id]);
+        json_close(w, '}');
+        json_field_open(w, "selects", '[');
+        for (FilterId id = FILTER_STATE; id <= (l->query.lists_comments ? FILTER_PERIOD : FILTER_SORT); id++)
+                select_write(l, id);
+        json_close(w, ']');
+        chips_write(l);
+        json_field_text(w, "same", query_string(l, 0));
+}
+
+/* ---- rows -------------------------------------------------------------------------------------------------------- */
+
+static Text score_text(Response *response, Arena *arena)
+{
+        static const char *const METRICS[] = { [FIELD_NPS] = "NPS ", [FIELD_CSAT] = "CSAT ", [FIELD_CES] = "CES " };
+        for (int field = FIELD_NPS; field <= FIELD_CES; field++) {
+                const Value *score = response_value(response, (FieldId)field);
+                if (score->type == VALUE_NUMBER)
+                        return arena_join(arena, text_from(METRICS[field]), number_written(score->number, arena));
+        }
+        return TEXT_NONE;
+}
+
+static void row_write(const Listing *l, ListRow *row, Arena *scratch)
+{
+        const PageView *p = &l->view;
+        JsonWriter *w = &p->q->json;
+        const Case *c = &row->c;
+        const bool is_comment = l->query.lists_comments;
+        const TextList tags = is_comment ? list_row_topics(p, row, scratch) : (TextList){ 0 };
+        json_open(w, '{');
+        json_members(w, J_TEXT("customer", wording_cut(scratch, row->customer, NAME_CHARACTERS)),
+                     J_TEXT("account", wording_cut(scratch, row->account, NAME_CHARACTERS)),
+                     J_TEXT("comment",
+                            wording_cut(scratch, row->comment, is_comment ? COMMENT_CHARACTERS : EXCERPT_CHARACTERS)),
+                     J_TEXT("status", row->status), J_TEXT("outcome", row->outcome), J_TEXT("unit", row->unit),
+                     J_TEXT("score", score_text(&row->response, scratch)),
+                     J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote));
+        if (!row->is_masked)
+                json_members(
+                        w, J_INTEGER("number", c->number), J_TEXT("token", page_token(p, c->number, c->sequence)),
+                        J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
+                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
+                        J_TEXT("owner", page_name(p, c->owner)),
+                        J_TEXT("territory", wording_cut(scratch, c->territory, NAME_CHARACTERS)),
+                        J_BOOL("is_late", case_is_overdue(c, p->now)),
+                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, c->window_ends_at)
+                                                                                     : TEXT_NONE));
+        json_field_open(w, "tags", '[');
+        for (size_t i = 0; i < tags.count; i++)
+                json_put_text(w, tags.texts[i]);
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
+/* Opens the page's object. A page number past the end means the last page, since lists shrink while they are worked on. */
+static bool listing_write(const Listing *l)
+{
+        Ask *q = l->view.q;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        const Text given = ask_option(q, "page");
+        int64_t wanted = 1;
+        if (given.len > 0 && (!text_integer(given, &wanted) || wanted < 1))
+                return listing_reject(l, TEXT("page"), given);
+        const size_t pages = MAX_OF((l->results.count + PAGE_ROWS - 1) / PAGE_ROWS, (size_t)1),
+                     page = MIN_OF((size_t)wanted, pages);
+        json_open(&q->json, '{');
+        filters_write(l);
+        json_members(&q->json, J_INTEGER("total", l->results.count), J_INTEGER("pages", pages),
+                     J_INTEGER("page_number", page), J_INTEGER("previous_page", page - 1),
+                     J_INTEGER("next_page", page < pages ? page + 1 : 0));
+        json_field_open(&q->json, "rows", '[');
+        for (size_t i = (page - 1) * PAGE_ROWS; i < MIN_OF(page * PAGE_ROWS, l->results.count); i++) {
+                ListRow row;
+                arena_reset(scratch);
+                if (!store_answered(q, l->view.turn,
+                                    list_row_load(&l->view, &l->query.access, &l->results.hits[i], scratch, &row)))
+                        return false;
+                row_write(l, &row, scratch);
+        }
+        json_close(&q->json, ']');
+        return true;
+}
+
+/* ---- the case list ----------------------------------------------------------------------------------------------- */
+
+/* "Reassign all" names its cases and their versions, so it never moves one that arrived or changed after the page was shown. */
+static int bulk_form_write(const Listing *l)
+{
+        Buffer all = buffer_in(l->view.q->arena);
+        size_t count = 0;
+        for (const CaseHit *hit = l->results.hits; hit < l->results.hits + l->results.count; hit++)
+                if (hit->state != CASE_CLOSED && ++count <= REASSIGN_CASES_MAX)
+                        buffer_putf(&all, "%s%lld.%d", count > 1 ? "-" : "", (long long)hit->number,
+                                    (int)hit->sequence);
+        const Text owner =
+                l->query.owner.data || access_has_team(&l->query.access) ? l->query.owner : l->query.access.person;
+        const int present = count > 0 ? page_colleagues_write(&l->view, owner, true) : 0;
+        /* Offered only for one owner's cases: moving a whole team's at once is more likely a slip. */
+        if (present > 0)
+                json_members(&l->view.q->json, J_INTEGER("open_count", MIN_OF(count, (size_t)REASSIGN_CASES_MAX)),
+                             J_BOOL("is_all_cut", count > REASSIGN_CASES_MAX),
+                             J_TEXT("all_open", owner.data ? buffer_text(&all) : TEXT_NONE));
+        return present;
+}
+
+void desk_cases_page(Ask *q, Turn *turn, WallTime now)
+{
+        Listing l;
+        if (listing_run_for_page(q, turn, now, false, &l) && listing_write(&l) &&
+            store_answered(q, turn, bulk_form_write(&l)))
+                json_close(&q->json, '}');
+}
+
+/* ---- feedback ---------------------------------------------------------------------------------------------------- */
+
+typedef struct RankedTally {
+        const Category *topic;
+        TopicTally tally;
+} RankedTally;
+
+static int tally_order(const void *a, const void *b)
+{
+        const RankedTally *x = a, *y = b;
+        if (x->tally.current != y->tally.current)
+                return x->tally.current > y->tally.current ? -1 : 1;
+        return text_compare(x->topic->name, y->topic->name);
+}
+
+static void topics_write(const Listing *l)
+{
+        const PageView *p = &l->view;
+        JsonWriter *w = &p->q->json;
+        const size_t count = p->config->reports.taxonomy->topic_count;
+        RankedTally *ranked = arena_array(p->q->arena, RankedTally, count);
+        for (size_t i = 0; i < count; i++)
+                ranked[i] = (RankedTally){ &p->config->reports.taxonomy->topics[i], l->results.topics[i] };
+        qsort(ranked, count, sizeof(*ranked), tally_order);
+        json_field_open(w, "topics", '[');
+        for (size_t i = 0; i < count; i++) {
+                const TopicTally tally = ranked[i].tally;
+                if (tally.current == 0 && tally.previous == 0)
+                        continue;
+                json_open(w, '{');
+                json_members(w, J_TEXT("name", ranked[i].topic->name),
+                             J_TEXT("label", topic_label(ranked[i].topic, p->eyes.language)),
+                             J_INTEGER("count", tally.current));
+                if (wall_is_set(l->query.previous_until))
+                        json_field_integer(w, "change", tally.current - tally.previous);
+                json_field_number(w, "share", (double)tally.current / (double)MAX_OF(l->results.comments, INT64_C(1)));
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+}
+
+void desk_feedback_page(Ask *q, Turn *turn, WallTime now)
+{
+        Listing l;
+        if (!listing_run_for_page(q, turn, now, true, &l) || !listing_write(&l))
+                return;
+        topics_write(&l);
+        json_members(
+                &q->json, J_TEXT("period", l.values[FILTER_PERIOD]),
+                J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
+                J_BOOL("has_cases", access_has_team(&l.query.access)),
+                J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)),
+                J_TEXT("any_period", query_string(&l, 1U << FILTER_PERIOD | 1U << FILTER_FROM | 1U << FILTER_UNTIL)));
+        json_close(&q->json, '}');
+}

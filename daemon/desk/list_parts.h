@@ -1,0 +1,66 @@
+/* list_parts.h - filters and rows of case lists, shared by the pages, the export and the `cases` command. */
+#pragma once
+
+#include "desk/lists.h"
+#include "page_parts.h"
+
+typedef enum FilterId {
+        FILTER_SEARCH,
+        FILTER_SCOPE,
+        FILTER_STATE,
+        FILTER_OWNER,
+        FILTER_UNIT,
+        FILTER_TERRITORY,
+        FILTER_SEVERITY,
+        FILTER_TOPIC,
+        FILTER_PERIOD,
+        FILTER_SORT,
+        FILTER_FROM,
+        FILTER_UNTIL,
+        FILTER_DEPARTMENT,
+        FILTER_CUSTOMER,
+        FILTER_MAX,
+} FilterId;
+
+typedef struct FilterChoice {
+        const char *value, *label;
+} FilterChoice;
+
+typedef struct FilterKind {
+        const char *name, *title;
+        const FilterChoice *choices; /* up to one without a value; NULL: the values depend on the data */
+} FilterKind;
+
+extern const FilterKind FILTER_KINDS[FILTER_MAX];
+
+typedef struct Listing {
+        PageView view;           /* without a reader: the administrator's */
+        Text values[FILTER_MAX]; /* absent: not filtered by */
+        CaseQuery query;
+        CaseResults results;
+} Listing;
+
+/* list_filters.c. False: the request has failed. */
+/* Reads the filters and searches. The caller has set the view, and what the query has beside filters. */
+bool listing_run(Listing *l);
+bool listing_run_for_page(Ask *q, Turn *turn, WallTime now, bool lists_comments, Listing *ret);
+bool listing_reject(const Listing *l, Text name, Text value);
+
+/* list_rows.c. A case or comment, without whatever its reader may not see. */
+typedef struct ListRow {
+        Case c;
+        Response response;
+        bool is_full;   /* all of the response may be shown */
+        bool is_masked; /* nothing may lead to the case */
+        bool may_quote;
+        Text customer, account, comment, status, outcome, unit;
+        WallTime submitted_at;
+} ListRow;
+
+/* -ENOENT: it is gone, or no longer the reader's. */
+int list_row_load(const PageView *p, const Access *access, const CaseHit *hit, Arena *arena, ListRow *ret) MUST_CHECK;
+TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena); /* their labels */
+
+/* list_export.c */
+void list_export_header(const Listing *l, Buffer *out, ListExport *ret);
+int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *out) MUST_CHECK;

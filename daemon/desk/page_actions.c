@@ -1,0 +1,159 @@
+/* page_actions.c - which actions the case page offers to its reader, and the choices that go with them. */
+#include <stdlib.h>
+
+#include "config/taxonomy.h"
+#include "core/ladder.h"
+#include "page_parts.h"
+
+enum {
+        PEERS_MAX = 50,
+        DIRECTORY_MAX = 100 /* in a larger company a referral's recipient is typed, not picked */
+};
+
+typedef struct Parties {
+        Party *items;
+        size_t count;
+} Parties;
+
+static int party_order_by_name(const void *a, const void *b)
+{
+        return text_compare(party_name(*(const Party *)a), party_name(*(const Party *)b));
+}
+
+/* Persons and groups that can be notified now. */
+static Parties parties_current(const PageView *p, Text except, bool with_groups)
+{
+        const Roster *roster = &p->config->roster;
+        Parties all = { arena_array(p->q->arena, Party, roster->person_count + roster->group_count), 0 };
+        for (const Person *person = roster->persons; person < roster->persons + roster->person_count; person++)
+                if (person->from.us <= p->now.us && p->now.us < person->until.us && !text_equal(person->id, except))
+                        all.items[all.count++] = (Party){ .person = person };
+        for (size_t i = 0; with_groups && i < roster->group_count; i++) {
+                const Party group = { .group = &roster->groups[i] };
+                if (roster_can_tell(roster, group, p->now) && !text_equal(party_id(group), except))
+                        all.items[all.count++] = group;
+        }
+        return all;
+}
+
+/* The reader's team first, then their peers and manager. The catch-all distributes cases to anybody. */
+static Parties colleagues_find(const PageView *p, const Access *access, Text except, bool with_groups)
+{
+        Parties all = parties_current(p, except, with_groups);
+        Party peers[PEERS_MAX];
+        size_t team_count = 0, peer_count = 0;
+        for (size_t i = 0; i < all.count; i++) {
+                const Party party = all.items[i];
+                if (access->is_catch_all || access_supervises(access, party_id(party)))
+                        all.items[team_count++] = party;
+                else if (peer_count < PEERS_MAX &&
+                         (text_equal(party_manager(party), p->reader->manager) ||
+                          text_equal(party_id(party), p->reader->manager) || group_has(party.group, p->reader->id)))
+                        peers[peer_count++] = party;
+        }
+        qsort(all.items, team_count, sizeof(Party), party_order_by_name);
+        qsort(peers, peer_count, sizeof(Party), party_order_by_name);
+        memcpy(all.items + team_count, peers, peer_count * sizeof(Party));
+        all.count = team_count + peer_count;
+        return all;
+}
+
+static int64_t load_of(const OwnerLoad *loads, int count, Text owner)
+{
+        for (int i = 0; i < count; i++)
+                if (text_equal(loads[i].owner, owner))
+                        return loads[i].cases;
+        return 0;
+}
+
+int page_colleagues_write(const PageView *p, Text except, bool with_groups)
+{
+        const Access access = page_access(p);
+        const Staff staff = turn_staff(p->turn, p->now);
+        const Parties colleagues = colleagues_find(p, &access, except, with_groups);
+        OwnerLoad *loads = NULL;
+        const int load_count =
+                access_has_team(&access) ? store_owner_loads(turn_store(p->turn), p->q->arena, &loads) : 0;
+        int present = 0;
+        json_field_open(&p->q->json, "colleagues", '[');
+        for (size_t i = 0; i < colleagues.count; i++) {
+                const Party party = colleagues.items[i];
+                const Text id = party_id(party);
+                const bool is_away = staff_is_away(&staff, party);
+                const WallTime back =
+                        is_away && party.person ? absence_back_at(staff.absences, id, p->now) : WALL_NEVER;
+                json_object(
+                        &p->q->json, J_TEXT("id", id), J_TEXT("name", party_name(party)), J_BOOL("is_away", is_away),
+                        J_TEXT("back", back.us == WALL_NEVER.us ? TEXT_NONE : wording_day(p->q->arena, &p->eyes, back)),
+                        J_BOOL("has_load", access_supervises(&access, id)),
+                        J_INTEGER("load", load_of(loads, load_count, id)));
+                present += !is_away;
+        }
+        json_close(&p->q->json, ']');
+        return load_count < 0 ? load_count : present;
+}
+
+static void directory_write(const PageView *p)
+{
+        const Parties all = parties_current(p, p->reader->id, true);
+        if (all.count > DIRECTORY_MAX)
+                return;
+        qsort(all.items, all.count, sizeof(Party), party_order_by_name);
+        json_field_open(&p->q->json, "everyone", '[');
+        for (size_t i = 0; i < all.count; i++)
+                json_object(&p->q->json, J_TEXT("id", party_id(all.items[i])),
+                            J_TEXT("name", party_name(all.items[i])));
+        json_close(&p->q->json, ']');
+}
+
+/* The first person who hears of it when this party asks for help; absent: nobody. */
+static Text helper_of(const PageView *p, const Staff *staff, Party party)
+{
+        const LadderScene scene = {
+                .roster = staff->roster, .owner = party, .catch_all = staff->catch_all, .now = p->now
+        };
+        const StepList above = ladder_tell_above(&scene, MESSAGE_HELP_NEEDED, p->q->arena);
+        return above.count > 0 ? above.items[0].recipient : TEXT_NONE;
+}
+
+static bool can_ask_for_help(const PageView *p, const Staff *staff, const Case *c)
+{
+        const Party owner = roster_party(staff->roster, c->owner, p->now);
+        Text helper = helper_of(p, staff, party_is_somebody(owner) ? owner : staff->catch_all);
+        if (text_equal(helper, p->reader->id))
+                helper = helper_of(p, staff, (Party){ .person = p->reader });
+        return helper.data && !case_mode_tells_nobody(c->mode);
+}
+
+static void closing_write(const PageView *p, const Case *c)
+{
+        JsonWriter *w = &p->q->json;
+        const Policy *policy = turn_policy(p->turn, c->policy_name, c->policy_version);
+        const int needed = policy ? policy->unreachable_after : 0;
+        const bool has_dead_number =
+                text_is(c->last_attempt_result, "bounced") && text_is(c->last_attempt_channel, "phone");
+        json_members(w, J_BOOL("can_give_up", c->attempts_apart >= needed || has_dead_number),
+                     J_INTEGER("attempts", c->attempts_apart), J_INTEGER("attempts_needed", needed),
+                     J_BOOL("needs_cause", policy && policy->requires_cause));
+        json_field_open(w, "causes", '[');
+        for (size_t i = 0; i < p->config->cause_count; i++)
+                json_object(w, J_TEXT("name", p->config->causes[i]),
+                            J_TEXT("label", cause_label(p->config, p->config->causes[i], p->eyes.language)));
+        json_close(w, ']');
+}
+
+int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner)
+{
+        const Case *c = &s->outlook.c;
+        const Staff staff = turn_staff(p->turn, p->now);
+        const int present = page_colleagues_write(p, c->owner, true);
+        const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
+        json_members(&p->q->json, J_BOOL("is_former_owner", is_former_owner), J_BOOL("can_reroute", can_reroute),
+                     J_BOOL("can_hand_over", !is_former_owner && (can_reroute || present > 0)),
+                     J_BOOL("can_claim", !is_former_owner && c->owner_is_group &&
+                                                 !absence_at(staff.absences, p->reader->id, p->now)),
+                     J_BOOL("can_ask_for_help", can_ask_for_help(p, &staff, c)));
+        directory_write(p);
+        closing_write(p, c);
+        return MIN_OF(present, 0);
+}

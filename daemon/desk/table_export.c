@@ -1,0 +1,139 @@
+#include "desk/table_export.h"
+
+#include <math.h>
+
+#include "core/spreadsheet.h"
+#include "desk/view.h"
+
+typedef enum CellFormat {
+        CELL_NAME,
+        CELL_WHOLE,
+        CELL_DECIMAL,
+        CELL_PERCENT,
+        CELL_HOURS,
+} CellFormat;
+
+static const struct {
+        double factor;
+        int decimals;
+        const char *unit;
+} FORMATS[] = {
+        [CELL_NAME] = { 1, 0, "" },
+        [CELL_WHOLE] = { 1, 0, "" },
+        [CELL_DECIMAL] = { 1, 1, "" },
+        [CELL_PERCENT] = { 100, 1, " (%)" },
+        [CELL_HOURS] = { 1.0 / 3600, 1, " (h)" },
+};
+
+typedef struct ExportColumn {
+        const char *heading;
+        const char *path; /* as in a view */
+        CellFormat format;
+        const char *qualifier; /* follows the heading; may be NULL */
+} ExportColumn;
+
+static const ExportColumn OWNERS[] = {
+        { PHRASE("Owner"), "name", CELL_NAME },
+        { PHRASE("Open"), "open", CELL_WHOLE },
+        { PHRASE("Waiting"), "waiting", CELL_WHOLE },
+        { PHRASE("Overdue"), "overdue", CELL_WHOLE },
+        { 0 },
+};
+static const ExportColumn WEEK[] = {
+        { PHRASE("Name"), "name", CELL_NAME },
+        { PHRASE("Cases"), "in_time.n", CELL_WHOLE },
+        { PHRASE("Reached in time"), "in_time.value", CELL_PERCENT },
+        { PHRASE("Waiting"), "waiting", CELL_WHOLE },
+        { PHRASE("Overdue"), "overdue", CELL_WHOLE },
+        { 0 },
+};
+static const ExportColumn TOPICS[] = {
+        { PHRASE("Topic"), "label", CELL_NAME },
+        { PHRASE("Comments"), "count", CELL_WHOLE },
+        { PHRASE("Comments"), "share", CELL_PERCENT },
+        { PHRASE("Change"), "change", CELL_WHOLE },
+        { 0 },
+};
+static const ExportColumn REPORT[] = {
+        { PHRASE("Name"), "person|label|name", CELL_NAME },
+        { PHRASE("Cases"), "cases", CELL_WHOLE },
+        { PHRASE("Waiting"), "waiting", CELL_WHOLE },
+        { PHRASE("Overdue"), "overdue", CELL_WHOLE },
+        { PHRASE("Reached in time"), "in_time.value", CELL_PERCENT },
+        { PHRASE("in time, without our delays"), "in_time_own.value", CELL_PERCENT },
+        { PHRASE("to the first contact"), "wait.value", CELL_HOURS },
+        { PHRASE("working time to the contact"), "working_wait.value", CELL_HOURS },
+        { PHRASE("won back"), "recovery.value", CELL_PERCENT },
+        { PHRASE("second score"), "second_score.value", CELL_DECIMAL },
+        { PHRASE("revenue kept"), "kept.value", CELL_WHOLE },
+        { PHRASE("lost or at risk"), "cost.value", CELL_WHOLE },
+        { 0 },
+};
+static const ExportColumn SCORES[] = {
+        { PHRASE("Name"), "name", CELL_NAME },
+        { PHRASE("Responses"), "responses", CELL_WHOLE },
+        { "NPS", "nps", CELL_DECIMAL },
+        { "NPS", "nps_low", CELL_DECIMAL, PHRASE("lower bound") },
+        { "NPS", "nps_high", CELL_DECIMAL, PHRASE("upper bound") },
+        { "NPS", "previous.nps", CELL_DECIMAL, PHRASE("Previous period") },
+        { PHRASE("Promoters"), "promoter_share", CELL_PERCENT },
+        { PHRASE("Passives"), "passive_share", CELL_PERCENT },
+        { PHRASE("Detractors"), "detractor_share", CELL_PERCENT },
+        { "CSAT", "csat", CELL_PERCENT },
+        { "CSAT", "previous.csat", CELL_PERCENT, PHRASE("Previous period") },
+        { "CES", "ces", CELL_DECIMAL },
+        { "CES", "previous.ces", CELL_DECIMAL, PHRASE("Previous period") },
+        { 0 },
+};
+
+static const struct {
+        const char *page, *table;
+        const ExportColumn *columns;
+} TABLES[] = {
+        { "team", "owners", OWNERS },     { "team", "territories", WEEK }, { "team", "units", WEEK },
+        { "feedback", "topics", TOPICS }, { "report", "groups", REPORT },  { "report", "causes", REPORT },
+        { "scores", "groups", SCORES },
+};
+
+static void heading_put(Spreadsheet *s, const ExportColumn *column)
+{
+        Arena *arena = s->out->arena;
+        spreadsheet_text(
+                s, arena_capital(arena, arena_textf(arena, "%s%s%s%s", phrase(s->language, column->heading),
+                                                    FORMATS[column->format].unit, column->qualifier ? ": " : "",
+                                                    column->qualifier ? phrase(s->language, column->qualifier) : "")));
+}
+
+static void cell_put(Spreadsheet *s, const ExportColumn *column, const JsonValue *row)
+{
+        const JsonValue *value = view_value(row, text_from(column->path));
+        double number;
+        if (column->format != CELL_NAME)
+                spreadsheet_number(s, json_number(value, &number) ? number * FORMATS[column->format].factor : NAN,
+                                   FORMATS[column->format].decimals);
+        else if (json_text(value).len > 0)
+                spreadsheet_text(s, json_text(value));
+        else
+                spreadsheet_phrase(s, PHRASE("none"));
+}
+
+bool table_export(Buffer *out, const char *page, Text table, const JsonValue *data, const Language *language)
+{
+        Spreadsheet s = { .out = out, .language = language };
+        size_t i = 0;
+        while (i < COUNT_OF(TABLES) &&
+               (strcmp(TABLES[i].page, page) != 0 || (table.len > 0 && !text_is(table, TABLES[i].table))))
+                i++;
+        if (i == COUNT_OF(TABLES))
+                return false;
+        buffer_put_literal(out, SPREADSHEET_BOM);
+        for (const ExportColumn *column = TABLES[i].columns; column->path; column++)
+                heading_put(&s, column);
+        spreadsheet_end_row(&s);
+        for (JsonWalk rows = json_walk(json_get(data, text_from(TABLES[i].table))); json_next(&rows);) {
+                for (const ExportColumn *column = TABLES[i].columns; column->path; column++)
+                        cell_put(&s, column, rows.value);
+                spreadsheet_end_row(&s);
+        }
+        return true;
+}

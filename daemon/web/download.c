@@ -1,0 +1,79 @@
+/* download.c - serves a list as a page or, with ?export, streams it as CSV. */
+#include "desk/lists.h"
+#include "visit.h"
+
+typedef struct ListDownload {
+        WebStream stream; /* first, so that its callbacks find the rest */
+        Visit *visit;
+        ListExport export;
+        Arena *piece_arena;
+        Ask ask;
+} ListDownload;
+
+static void piece_read(Ask *q, Turn *turn, WallTime now)
+{
+        ListDownload *d = q->userdata;
+        list_export_next(q, turn, now, &d->export);
+}
+
+static void on_piece(Ask *q)
+{
+        ListDownload *d = q->userdata;
+        d->stream.piece = buffer_text(&q->data);
+        d->stream.is_last = d->export.written == d->export.count;
+        d->stream.has_failed = q->exit != 0;
+        web_stream_resume(&d->stream);
+}
+
+static void on_pull(WebStream *s)
+{
+        ListDownload *d = (ListDownload *)s;
+        arena_reset(d->piece_arena);
+        ask_init(&d->ask, d->visit->desk, d->piece_arena);
+        d->ask.caller = d->visit->link.person;
+        d->ask.answered = on_piece;
+        d->ask.userdata = d;
+        ask_look(&d->ask, piece_read);
+}
+
+static void on_closed(WebStream *s)
+{
+        ListDownload *d = (ListDownload *)s;
+        d->piece_arena = arena_free(d->piece_arena);
+}
+
+static void rows_select(Ask *q, Turn *turn, WallTime now)
+{
+        const Visit *v = q->userdata;
+        list_export_begin(q, turn, now, &v->download->export);
+}
+
+static void on_selected(Ask *q)
+{
+        Visit *v = q->userdata;
+        ListDownload *d = v->download;
+        if (q->exit) {
+                visit_render(q);
+                return;
+        }
+        const char *const *headers = visit_download_headers(v, v->kind->name);
+        v->config = config_unref(v->config);
+        d->piece_arena = arena_new(1 << 17);
+        d->stream = (WebStream){
+                .pull = on_pull, .closed = on_closed, .request = v->request, .piece = buffer_text(&q->data)
+        };
+        web_stream_start(&d->stream, WEB_CSV, headers);
+}
+
+void list_get(Visit *v)
+{
+        const Text table = visit_parameter(v, "export");
+        if (!table.data || text_is(table, "topics")) {
+                visit_show(v);
+                return;
+        }
+        v->download = arena_new_of(v->request->arena, ListDownload);
+        v->download->visit = v;
+        v->download->export.lists_comments = v->kind->run == desk_feedback_page;
+        visit_look(v, rows_select, on_selected);
+}
