@@ -1,0 +1,164 @@
+"""The actions on the case page, used repeatedly and by several people."""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+from datetime import UTC, datetime, timedelta
+
+from company import REPS, Company, complaint, day
+from forms import Control, Fields, Form, Page
+from harness import Env, eventually
+
+
+def soon() -> str:
+    return (datetime.now(UTC) + timedelta(hours=2)).strftime("%Y-%m-%dT%H:%M")
+
+
+def test_every_action_is_confirmed_and_can_be_undone(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    page = company.page("ana").follow("Maria")
+    for entered, confirmation in (
+            ({"result": "voicemail"}, "You left a message."), ({"result": "later", "when": soon()}, "Call planned"),
+            ({"result": "appointment", "appointment_at": soon()}, "Appointment"), ({"result": "note", "note": "x"}, "You added a note."),
+            ({"result": "refer", "refer_to": "dan", "refer_what": "refund", "refer_due": day(2)}, "Ana Lima referred a task to Dan Roy"),
+            *(({"result": outcome}, "You closed it.") for outcome in ("wrong-person", "declined", "duplicate", "not-a-complaint"))):
+        saved = page.submit(**entered)
+        assert f"Saved. {confirmation}" in saved.text, saved.text
+        page = saved.submit(result="undo")
+        case = company.ctl("case", 1)["case"]
+        assert "Undone." in page.text and (case["state"], case["attempts"], case["follow_ups"]) == ("open", 0, []), (entered, case)
+    assert "unreachable" not in [control.value for control in page.controls("result")]
+    assert "Closed: could not be reached" in page.submit(result="bounced").submit(result="unreachable").text
+
+
+def test_a_form_from_the_history_records_new_text_but_not_the_same_text_twice(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    page = company.page("ana").follow("Maria")
+    assert [page.submit(result="note", note=note).status for note in ("one", "one", "𠮷" * 2000, "x" * 9000)] == [200, 200, 200, 422]
+    assert [event["detail"]["note"] for event in company.ctl("case", 1)["events"] if event["kind"] == "note"] == ["one", "𠮷" * 2000]
+
+
+def test_a_required_cause_is_asked_for_before_anything_is_recorded(env: Env) -> None:
+    company = Company(env)
+    company.files["policies.d/one-day.conf"] = {"policy.requires_cause": True}
+    page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria").submit(result="spoke")
+    page = page.submit(result="partly", promise="a refund", due=day(2))
+    assert page.status == 422 and "Say what the cause was" in page.text and "a refund" not in json.dumps(company.ctl("case", 1))
+    assert "Closed: partly" in page.submit(cause="billing").text
+
+
+def test_managers_pick_from_their_team_and_the_new_owner_sees_why(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"), complaint("Tom", "ben"))
+    company.ctl("away", "cleo", "--until", day(3))
+    pages = {who: company.page(who, "board").follow("Maria") for who in ("joe", "ines")}
+    joe, ines = ({option.value: option for option in page.controls("to")[0].options} for page in pages.values())
+    assert joe["ben"].text == "Ben Okoye · open cases: 1" and "away" in joe["cleo"].text and not joe["cleo"].is_enabled
+    assert not {"ana", "dan"} & set(joe) and {"ben", "dan", "joe"} <= set(ines)
+    assert pages["joe"].submit(result="not-mine").status == 422
+    pages["joe"].submit(result="not-mine", to="ben", assign_note="You know her.")
+    top = company.page("ben").follow("Maria").text.partition("What happened?")[0]
+    assert "Joe Marsh handed it over to Ben Okoye. You know her." in top
+
+
+def test_a_commitment_stays_in_my_cases_until_it_is_kept(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    page = company.page("ana").follow("Maria").submit(result="spoke", promise="a new card", due=day(3))
+    page.submit(result="refer", refer_to="dan", refer_what="a refund", refer_due=day(2)).submit(result="recovered")
+    assert "a new card" in company.page("ana").text and "a refund" in company.page("dan").text
+    assert "a new card" not in company.page("dan").text and "Maria" not in company.page("ben").text
+    page = company.page("ana").follow("Maria")
+    for kept in [control.value for control in page.controls("result") if control.value.startswith("kept-")]:
+        page = page.submit(result=kept)
+    assert "Maria" not in company.page("ana").text + company.page("dan").text
+
+
+def test_a_former_owner_sees_nothing_that_was_written_after_the_hand_over(env: Env) -> None:
+    """Ana keeps a commitment, Cleo is the new owner's delegate, Cara the catch-all, Ben in the former group."""
+    company = Company(env)
+    company.people["dan"]["delegate"] = "cleo"
+    owners = {"ana": "ana", "cleo": "cleo", "cara": "nowhere", "ben": "desk"}
+    company.start(*(complaint(f"Client-{who}", territory) for who, territory in owners.items()))
+    company.ctl("commit", 1, "--by", "ana", "--what", "a new card", "--due", f"{day(3)} 12:00")
+    for number, who in enumerate(owners, 1):
+        before = company.page(who).follow(f"Client-{who}")
+        company.ctl("assign", number, "--to", "dan", "--by", "ines", "--note", "secret reason")
+        company.ctl("note", number, "--by", "dan", "--note", "secret note")
+        company.ctl("commit", number, "--by", "dan", "--what", "secret promise", "--due", f"{day(3)} 12:00")
+        assert "secret" not in Page(before.url).text + company.page(who).text, who
+        assert "secret note" in company.page("dan").follow(f"Client-{who}").text
+    ana = company.page("ana").follow("Client-ana")
+    assert "a new card" in ana.text and "secret" not in ana.text
+    assert Page(ana.url, [("result", "not-mine"), ("to", "ana")]).status == 409
+    company.ctl("refer", 1, "--by", "dan", "--to", "ana", "--what", "please advise", "--due", f"{day(3)} 12:00")
+    assert "secret note" in Page(ana.url).text
+
+
+def test_labelled_fields_reach_the_rep_but_no_shared_room(env: Env) -> None:
+    company = Company(env)
+    company.people["ana"]["channels"] = "direct"
+    chat = {"type": "slack", "private_network": True, "plain_http": True}
+    company.receivers.http("/chat/*", {"status": 200, "body": "ok"})
+    company.files |= {
+        "channels.d/chat.conf": {"channels": tuple(chat | {"name": name, "url": company.receivers.url(f"/chat/{name}"), "shared": name == "room"}
+                                                   for name in ("direct", "room"))},
+        "policies.d/one-day.conf": {"policy.ladder": (
+            {"after": "0 minutes", "tell": ["owner", "channel:room"], "message": "alert", "at": "any time"},
+            {"after": "window", "tell": ["manager"], "message": "window-missed", "repeat": "1 day"})},
+        "templates/alert.mustache": "Call\nOrder {{field_order}}.\n", "templates/alert.shared.mustache": "Call\nOrder {{field_order}}.\n"}
+    company.start(complaint("Maria", "ana", order="SO-4711"))
+    direct, room = (eventually(lambda path=path: list(company.receivers.records("http", path)), "the alert arrives")[0]["body"]
+                    for path in ("/chat/direct", "/chat/room"))
+    assert "Order SO-4711." in direct and "Order ." in room and "SO-4711" not in room
+    assert "<dt>Order number</dt><dd dir=\"auto\">SO-4711" in company.page("ana").follow("Maria").body
+    assert "SO-4711" not in company.page("otto", "cases").follow("Maria").body
+
+
+def plausible(control: Control, rng: random.Random, is_post: bool) -> str:
+    """What somebody might enter. "Please choose" is a prompt, not a choice."""
+    if control.options:
+        options = [option for option in control.options if option.is_enabled and option.text != "Please choose"]
+        return rng.choice(options).value if is_post or rng.random() < .2 else control.value
+    if control.kind == "date":
+        return "" if control.name == "from" else day(rng.randint(2, 9))
+    if control.kind == "search":
+        return rng.choice(["", "", "client", "#3", "'%_\\"])
+    return soon() if control.kind == "datetime-local" else "1.250,50" if control.name == "amount" else rng.choice(
+        ["ok", "--by", "<b>\"x\" & 'y'</b>", "Grüße 話 🙂", "=1+1", "50% {off}"])
+
+
+def filled_in(form: Form, rng: random.Random) -> Fields:
+    def enabled(*kinds: str) -> list[Control]:
+        return [control for control in form.controls if control.kind in kinds and control.is_enabled]
+    chosen = [rng.choice(group) for group in (enabled("radio"), enabled("checkbox"), enabled("button")) if group]
+    typed = [control for control in enabled("text", "search", "textarea", "select", "date", "datetime-local")
+             if control.choice is None or control.choice is chosen[0]]
+    return [(c.name, c.value) for c in chosen if c.name] + [(c.name, plausible(c, rng, form.is_post)) for c in typed]
+
+
+def test_a_random_walk_finds_no_offered_control_that_fails(env: Env) -> None:
+    seed = int(os.environ.get("SEED", "1"))
+    rng = random.Random(seed)
+    company = Company(env).start(*(complaint(f"Client {i}", rng.choice([*REPS, "desk", "nowhere"]), "The invoice is wrong.", rng.randint(0, 40))
+                                   for i in range(60)))
+    used = set()
+    for _ in range(120):
+        who = rng.choice([*company.people, *REPS])
+        page, trail = company.page(who), []
+        for _ in range(12):
+            links = [link for link in page.links if not link.attributes["href"].startswith(("#", "tel:", "mailto:"))]
+            forms = [form for form in page.forms if not form.offers("until", "") or not form.is_post or who == "eva"]  # one leave is enough
+            if forms and rng.random() < (.85 if "/c/" in page.url else .2):
+                form = rng.choice(forms)
+                trail.append(filled_in(form, rng))
+                after = form.submit(trail[-1])
+                used.add(dict(trail[-1]).get("result", "").rstrip("0123456789"))
+            else:
+                link = rng.choice(links)
+                trail.append(link.attributes["href"])
+                after = page.open(link)
+            assert after.status == 200 and 'role="alert"' not in after.body, f"SEED={seed}, {who}: {trail}: {after.status} {after.text[:400]}"
+            page = after if after.links else page       # a download leaves the page open
+    assert len(used) >= 20, f"SEED={seed} tried only {sorted(used)}"
+    assert company.daemon.stop() == 0
