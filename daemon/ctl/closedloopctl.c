@@ -280,10 +280,10 @@ static int test_here(const char *where, const Words *words, bool wants_json, Are
         return answer_print(buffer_text(&b), words, wants_json, arena);
 }
 
-/* Over the socket. */
-static int daemon_ask(const Options *o, const Words *words, Arena *arena)
+/* One request over the socket. Returns an exit code. */
+static int daemon_exchange(const Options *o, const Words *words, Arena *arena, Text *ret_answer)
 {
-        Text request, answer;
+        Text request;
         int r = request_make(words, arena, &request);
         if (r != 0)
                 return r;
@@ -298,12 +298,46 @@ static int daemon_ask(const Options *o, const Words *words, Arena *arena)
                         fprintf(stderr, "closedloopctl test -c /etc/closedloop does without it\n");
                 return fd == -EACCES ? EX_NOPERM : EX_UNAVAILABLE;
         }
-        r = peer_ask(fd, request, arena, &answer);
+        r = peer_ask(fd, request, arena, ret_answer);
         (void)close(fd);
         if (r >= 0)
-                return answer_print(answer, words, o->wants_json, arena);
+                return 0;
         fprintf(stderr, "closedloopctl: the daemon did not answer: %s\n", strerror(-r));
         return EX_UNAVAILABLE;
+}
+
+/* `cases --csv` arrives in pieces, each of which names the option that fetches the next. */
+static int cases_export(const Options *o, const Words *given, Arena *arena)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 20);
+        Words rest = { arena_array(arena, Text, given->count + 1), given->count + 1, given->verb };
+        memcpy(rest.list + 1, given->list, given->count * sizeof(Text));
+        rest.list[0] = given->list[0];
+        for (const Words *words = given; rest.list[1].data && !ferror(stdout); words = &rest) {
+                Text answer;
+                const JsonValue *root = NULL;
+                arena_reset(scratch);
+                const int r = daemon_exchange(o, words, scratch, &answer);
+                if (r != 0)
+                        return r;
+                const JsonValue *piece = json_read_in(scratch, answer, &root) ? NULL : json_get(root, TEXT("data"));
+                if (json_type(piece) != JSON_OBJECT)
+                        return answer_print(answer, words, false, scratch);
+                const Text header = words == given ? json_text(json_get(piece, TEXT("header"))) : TEXT_NONE;
+                const Text rows = json_text(json_get(piece, TEXT("rows")));
+                printf(TEXT_F TEXT_F, TEXT_ARG(header), TEXT_ARG(rows));
+                rest.list[1] = arena_text(arena, json_text(json_get(piece, TEXT("next")))); /* the first option wins */
+        }
+        return 0;
+}
+
+static int daemon_ask(const Options *o, const Words *words, Arena *arena)
+{
+        Text answer;
+        if (words->verb == VERB_CASES && text_is_among(TEXT("--csv"), words->list, words->count))
+                return cases_export(o, words, arena);
+        const int r = daemon_exchange(o, words, arena, &answer);
+        return r != 0 ? r : answer_print(answer, words, o->wants_json, arena);
 }
 
 static int verb_do(const Options *o, int argc, char **argv, Arena *arena)

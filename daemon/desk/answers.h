@@ -18,6 +18,7 @@ bool act_take(Ask *q, EventKind kind);
 bool ask_texts_fit(Ask *q); /* its options can be stored; else it has failed */
 /* questions.c: r is no error of the store; else it has failed */
 bool store_answered(Ask *q, Turn *turn, int r);
+void desk_cases(Ask *q, Turn *turn, WallTime now); /* the newest, from an index */
 /* traces.c: instead of a case, an answer or a customer */
 void desk_traces(Ask *q, Turn *turn);
 
@@ -42,7 +43,6 @@ typedef bool (*FactTest)(const Fact *f, const void *userdata);
 void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata);
 
 /* sheet.c */
-Text sheet_scope(const FigureQuery *query, Arena *arena);         /* "&only=...", for a link; absent: it has none */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */
 

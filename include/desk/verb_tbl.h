@@ -12,10 +12,14 @@
 #define VERB_ROWS(X) \
         X(STATUS, task, desk_status, 0, 0, "status", \
           "show the health of Kafka, the database and the channels") \
-        X(CASES, look, desk_cases, 0, 0, \
-          "cases [--open|--overdue] [--owner ID] [--customer ID]" GO_ON \
-          "[--territory T] [--limit N] [--before NUMBER]", \
-          "list cases") \
+        X(CASES, look, desk_case_list, 0, 0, \
+          "cases [--search TEXT] [--open|--overdue] [--owner ID] [--customer ID]" GO_ON \
+          "[--state open|waiting|overdue|contacted|closed] [--unit NAME]" GO_ON \
+          "[--territory T] [--department NAME] [--severity LEVEL]" GO_ON \
+          "[--topic NAME] [--period PERIOD] [--from DAY] [--until DAY]" GO_ON \
+          "[--sort newest|urgent] [--limit N] [--before NUMBER] [--skip N]" GO_ON "[--for PERSON] [--csv]", \
+          "list and search cases. --search matches name, account, case number, phone and comment; --csv exports " \
+          "all matches for a spreadsheet; --for uses that person's access and language") \
         X(CASE, look, desk_case, 1, 1, "case NUMBER [--limit N] [--skip N]", \
           "show a case with its events and notifications") \
         X(WHY, look, desk_why, 0, 1, \
