@@ -62,7 +62,7 @@
 
 static const char CASES[] =
         "{?data}  case state     severity owner      window ends            customer\n"
-        "{*data}" CASE_LINE "{/}{?about.is_cut}(the newest {data:count}; --limit N for more)\n{/}"
+        "{*data}" CASE_LINE "{/}{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}"
         "{;}no such cases\n{/}";
 
 #define SHIFT_LINES "  {~}{words}{/}\n{?cases}  {~}{case_count:+case}: {*cases}{number}{,}{/}{/}\n{/}"

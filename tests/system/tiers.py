@@ -3,7 +3,7 @@
 # make check: the main paths, chosen by measured duration. They need only the "check" set of tests/packages.txt.
 MAIN = {"test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",
         "test_one_customer", "test_output", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_wins",
-        "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
+        "test_case_page", "test_install", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
 # make check-release: these install and build in bare Debian systems.
 RELEASE = {"test_bare", "test_package"}
