@@ -29,6 +29,13 @@ void login_refresh(rd_kafka_t *client);  /* passes on a new OAuth token, if ther
 void login_rejected(rd_kafka_t *client); /* a broker has refused its token */
 void login_set_password(rd_kafka_t *client, Text password); /* for future connections; accepts NULL */
 
+/* For a consumer that only assigns partitions: it reconnects by itself, and needs no permission on the group. */
+static inline bool client_error_is_harmless(rd_kafka_resp_err_t error)
+{
+        return error == RD_KAFKA_RESP_ERR__TRANSPORT || error == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN ||
+               error == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED;
+}
+
 /* A client's queue. The loop reads it when it is no longer empty. */
 typedef struct Inbox {
         rd_kafka_queue_t *queue;

@@ -1,5 +1,6 @@
 #include <stdio.h>
 
+#include "deliver/oauth.h"
 #include "reading.h"
 
 /* A failure that was not heard of again for so long is no reason to doubt another one: librdkafka leaves out errors
@@ -156,8 +157,10 @@ const char *health_hint(KafkaHealth cause, const char *text)
 void health_connection_failed(Intake *intake, rd_kafka_resp_err_t error, const char *text)
 {
         if (error == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) {
-                /* Its words ("1/1 brokers are down") say less than those of the failure before it. */
-                intake->is_down = !member_is_spare(intake);
+                /* Its words ("1/1 brokers are down") say less than those of the failure before it. Brokers close the
+                 * connection whenever a token expires, so with OAuth only the next statistics show an outage. */
+                if (!intake->started_with->kafka.oauth)
+                        intake->is_down = !member_is_spare(intake);
                 return;
         }
         KafkaHealth cause = health_of_connection_error(error, text, intake->has_met);
@@ -278,8 +281,21 @@ static void member_look(const Intake *intake, Finding *f)
         finding_add(f, health, 1, text);
 }
 
+/* Without a new token the client presents its expired one. The broker's refusal of that is only the symptom. */
+static bool token_look(const OAuthClient *oauth, Finding *f)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        const Text error = oauth_error(oauth, arena);
+        if (error.data)
+                finding_add(f, KAFKA_AUTH, CONNECTION_RANK, error.data);
+        return error.data != NULL;
+}
+
 static void connection_look(const Intake *intake, Finding *f)
 {
+        const OAuthClient *oauth = intake->started_with->kafka.oauth;
+        if (oauth && (!intake->has_met || intake->is_down) && token_look(oauth, f))
+                return;
         bool has_cause = intake->cause != KAFKA_OK;
         const bool is_late = mono_since(intake_now(intake), intake->opened_at).us > start_grace.us;
         if (!intake->has_met)

@@ -7,6 +7,7 @@
 #include "reading.h"
 
 enum {
+        TROUBLES_SPARE = 4, /* errors in a row, beyond one per partition */
         PATIENCE_MS = 15000 /* for a broker's answer, and for the next record */
 };
 
@@ -53,7 +54,7 @@ static rd_kafka_resp_err_t records_read(const TopicHistory *h)
                         const Record record = record_of(message, h->topic, now);
                         h->take(h->userdata, &record);
                         troubles = 0;
-                } else if (message->err != RD_KAFKA_RESP_ERR__TRANSPORT || ++troubles > h->partitions) {
+                } else if (!client_error_is_harmless(message->err) || ++troubles > h->partitions + TROUBLES_SPARE) {
                         error = message->err;
                 }
                 rd_kafka_message_destroy(message);

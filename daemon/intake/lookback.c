@@ -102,7 +102,7 @@ static bool message_take(LookBack *b, const rd_kafka_message_t *message)
 {
         bool is_end = message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
         if (message->err && !is_end) {
-                if (message->err != RD_KAFKA_RESP_ERR__TRANSPORT && message->err != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN)
+                if (!client_error_is_harmless(message->err))
                         back_fail(b, -EIO, rd_kafka_message_errstr(message));
                 return false;
         }

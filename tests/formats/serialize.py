@@ -48,7 +48,7 @@ def describe(message, documents):
         field = message.field.add(name=key, number=number, label="LABEL_OPTIONAL")
         present = [d[key] for d in documents if d.get(key) is not None]
         if isinstance(example, list):
-            field.label, example, present = field.LABEL_REPEATED, example[0], sum(present, [])
+            field.label, example, present = field.LABEL_REPEATED, example[0], [item for items in present for item in items]
         if isinstance(example, dict):
             field.type_name = key.title()
             describe(message.nested_type.add(name=key.title()), present)

@@ -85,7 +85,8 @@ def test_records_behind_an_open_transaction_are_reported(env: Env):
     topic = env.topic(kafka)
     main = {"kafka.blocked_after": "1 second", "kafka.group": topic}
     daemon = env.daemon(env.config(kafka, topic, receivers, {"closedloopd.conf": main})).start()
-    with subprocess.Popen([kafka.producer, kafka.bootstrap, topic, "--transaction", "abort"], stdin=subprocess.PIPE, text=True) as other:
+    with subprocess.Popen([kafka.producer, kafka.bootstrap, topic, "--transaction", "abort"], stdin=subprocess.PIPE,
+                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, text=True) as other:
         print("{}", file=other.stdin, flush=True)
         eventually(lambda: health(daemon) == "open-transaction", "status shows it")
         produced = kafka.produce(topic, answers(40))
@@ -139,7 +140,8 @@ def test_oauth_tokens_expire_and_the_provider_fails_without_loss(env: Env):
     identity.is_down, identity.lifetime = False, 3600
     settled(daemon, produced)
     eventually(lambda: kafka.read(dead), "the producer logs in, too")
-    assert daemon.ctl("why", "--customer", produced[0].answer["customer"]["id"])["in_kafka"]
+    found = daemon.ctl("why", "--customer", produced[0].answer["customer"]["id"])
+    assert found["in_kafka"], found
     assert daemon.ctl("rehearse", "-c", daemon.config, "--from", "2020-01-01")["answers"]["read"] == 81
     eventually(lambda: health(daemon) == "ok", "healthy")
     assert committed(kafka, "closedloopd", topic) == -1
