@@ -49,6 +49,18 @@ static bool offers_response(const Config *config, const Channel *channel)
                (channel->type == CHANNEL_WEBHOOK && !channel->needs_phone);
 }
 
+/* The workflow would accept such a message and then fail unseen. */
+static void teams_addresses_check(const Roster *roster, const Channel *channel, Text place, Buffer *b)
+{
+        for (size_t i = 0; i < roster->person_count; i++) {
+                const Person *person = &roster->persons[i];
+                if (person->email.len == 0 && text_is_among(channel->name, person->channels, person->channel_count))
+                        buffer_putf(b,
+                                    "%s: the workflow cannot address \"" TEXT_F "\"; add their email in people.csv\n",
+                                    place.data, TEXT_ARG(person->id));
+        }
+}
+
 static bool has_live_route(const Config *config)
 {
         for (size_t i = 0; i < config->routes.count; i++)
@@ -72,6 +84,8 @@ void channel_warnings_write(const Config *config, Buffer *b)
                                     "%s: people cannot respond from a phone; add %sinbox (replies by e-mail) or web "
                                     "(the case page)\n",
                                     place.data, channel->type == CHANNEL_SLACK_APP ? "app_token (buttons), " : "");
+                if (channel->type == CHANNEL_TEAMS && channel->person_count > 1)
+                        teams_addresses_check(&config->roster, channel, place, b);
                 if (channel->type == CHANNEL_MATTERMOST && channel->person_count > 1 && !setting_child(group, "direct"))
                         buffer_putf(b,
                                     "%s: the messages of several people go to one Mattermost channel; add direct = "

@@ -44,3 +44,7 @@ def test_the_configuration_check_says_what_to_add(env: Env) -> None:
     channel = config.parent / "channels.d" / "main.conf"
     channel.write_text(channel.read_text().replace("type =", "direct = true; type ="))
     assert warnings() == ""
+    channel.write_text(channel.read_text().replace('direct = true; type = "mattermost"', 'type = "teams"'))
+    people = config.with_name("people.csv")
+    people.write_text(people.read_text().replace("ben@example.com", ""))
+    assert 'the workflow cannot address "ben"' in warnings()
