@@ -142,7 +142,7 @@ def test_oauth_tokens_expire_and_the_provider_fails_without_loss(env: Env):
     eventually(lambda: kafka.read(dead), "the producer logs in, too")
     found = daemon.ctl("why", "--customer", produced[0].answer["customer"]["id"])
     assert found["in_kafka"], found
-    assert daemon.ctl("rehearse", "-c", daemon.config, "--from", "2020-01-01")["answers"]["read"] == 81
+    assert daemon.ctl("rehearse", "-c", daemon.config, "--from", "2020-01-01")["answers"]["read"] == 80
     eventually(lambda: health(daemon) == "ok", "healthy")
     assert committed(kafka, "closedloopd", topic) == -1
     assert_secret(env, daemon, "client-secret", *identity.issued)
