@@ -8,32 +8,32 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "closedloopd on {{ $labels.instance }} does not answer"
-          description: "No customer is followed up meanwhile; nothing is lost while Kafka keeps its records. systemctl status closedloopd; journalctl -u closedloopd -x -n 50"
+          summary: "closedloopd on {{ $labels.instance }} is down"
+          description: "Nobody is notified; responses wait in Kafka. Run systemctl status closedloopd and journalctl -u closedloopd -x -n 50."
 
       - alert: ClosedloopInstanceDown
         expr: up{job="closedloopd"} == 0 and on (job) closedloop_instances
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "closedloopd on {{ $labels.instance }} does not answer; the other instances do its work"
-          description: "closedloopctl status on any of them shows who is left. On that machine: journalctl -u closedloopd -x -n 50"
+          summary: "closedloopd on {{ $labels.instance }} is down; other instances have taken over"
+          description: "closedloopctl status lists the remaining instances. On the failed host, run journalctl -u closedloopd -x -n 50."
 
       - alert: ClosedloopConfigDiffers
         expr: closedloop_config_differs == 1
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "The files on {{ $labels.instance }} are not the configuration in force"
-          description: "A change counts when every instance has it. Put the same files on all machines, then closedloopctl reload on each."
+          summary: "The files on {{ $labels.instance }} differ from the active configuration"
+          description: "Copy the same files to all hosts, then run closedloopctl reload on each."
 
       - alert: ClosedloopClocksApart
         expr: abs(closedloop_clock_skew_seconds) > 60
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "The clocks of {{ $labels.instance }} and of the database are {{ $value | humanizeDuration }} apart"
-          description: "All instances go by the database's, so see first that this one is right: timedatectl on both machines."
+          summary: "Clock skew of {{ $value | humanizeDuration }} between {{ $labels.instance }} and the database"
+          description: "All instances use the database's clock. Check timedatectl on both hosts."
 
       - alert: ClosedloopInconsistent
         expr: closedloop_inconsistencies > 0
@@ -48,8 +48,8 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "closedloopd cannot write to its store"
-          description: "Most often the disk is full, or PostgreSQL is away. It goes on by itself when that is over. closedloopctl status; df -h"
+          summary: "closedloopd cannot write to its database"
+          description: "Usually the disk is full or PostgreSQL is down. Check closedloopctl status and df -h; recovery is automatic."
 
       - alert: ClosedloopKafkaDown
         expr: closedloop_kafka_up == 0
@@ -57,167 +57,167 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "closedloopd cannot read from Kafka"
-          description: "closedloopctl status names the cause: network, name, TLS, login, permission or topic. Messages and ladders of known cases go on."
+          description: "closedloopctl status names the cause. Existing cases continue to escalate."
 
       - alert: ClosedloopMessagesWait
         expr: closedloop_outbox_oldest_seconds > 900
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "A message to a rep has waited for {{ $value | humanizeDuration }}"
-          description: "closedloopctl status says which channel fails and since when."
+          summary: "A notification has been queued for {{ $value | humanizeDuration }}"
+          description: "closedloopctl status shows which channel is failing and since when."
 
       - alert: ClosedloopChannelDown
         expr: closedloop_channel_up == 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "Channel {{ $labels.channel }} does not work"
-          description: "Each person's next channel is used meanwhile. closedloopctl notify test {{ $labels.channel }} PERSON shows what the receiver says."
+          summary: "Channel {{ $labels.channel }} is failing"
+          description: "Each person's next channel is used. closedloopctl notify test {{ $labels.channel }} PERSON shows the receiver's error."
 
       - alert: ClosedloopLagGrows
         expr: sum by (instance, topic) (closedloop_consumer_lag_messages) > 10000 and sum by (instance, topic) (delta(closedloop_consumer_lag_messages[15m])) >= 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} answers of {{ $labels.topic }} are not read yet, and they do not get fewer"
-          description: "closedloopctl status: a full outbox or a slow store holds reading back, or more comes in than one instance reads."
+          summary: "Consumer lag on {{ $labels.topic }} is {{ $value }} records and not shrinking"
+          description: "Check closedloopctl status for a full outbox or a slow database."
 
       - alert: ClosedloopPartitionStands
         expr: closedloop_consumer_lag_messages > 0 and delta(closedloop_consumer_lag_messages[30m]) >= 0 and on (instance) closedloop_kafka_up == 0
         for: 10m
         labels: { severity: page }
         annotations:
-          summary: "Partition {{ $labels.partition }} of {{ $labels.topic }} is not read"
-          description: "closedloopctl status and the journal say why: an offset that is gone, a checksum, a permission."
+          summary: "Partition {{ $labels.partition }} of {{ $labels.topic }} is stalled"
+          description: "closedloopctl status and the journal name the cause, such as an offset out of range or a missing ACL."
 
       - alert: ClosedloopDrillFailed
         expr: closedloop_drill_failed == 1
         labels: { severity: page }
         annotations:
-          summary: "A drill has not reached its owner, so real alerts may not either"
-          description: "closedloopctl drills says how far it came. When that is mended, closedloopctl drill sends another."
+          summary: "The synthetic check (drill) did not reach its recipient"
+          description: "closedloopctl drills shows where it stopped. After the fix, run closedloopctl drill."
 
       - alert: ClosedloopEventsWait
         expr: closedloop_events_oldest_seconds > 900
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "Other systems have heard nothing of cases for {{ $value | humanizeDuration }}"
-          description: "Events wait in the store until the topic of kafka.events takes them; none is lost. closedloopctl status says why it does not."
+          summary: "Case events have been unpublished for {{ $value | humanizeDuration }}"
+          description: "They wait in the database until the kafka.events topic accepts them. closedloopctl status names the cause."
 
       - alert: ClosedloopRungsLate
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(closedloop_rung_lateness_seconds_bucket[15m]))) > 900
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "Reminders and escalations are decided {{ $value | humanizeDuration }} late"
-          description: "After an outage this passes by itself. Else look at the store's commit times and at the load of the machine."
+          summary: "Reminders and escalations are running {{ $value | humanizeDuration }} late"
+          description: "This is normal after an outage. Otherwise check commit times and system load."
 
       - alert: ClosedloopStoreSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(closedloop_store_commit_seconds_bucket[15m]))) > 0.5
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "A commit of the store takes {{ $value | humanizeDuration }}"
-          description: "The disk is slow: iostat -x 5. Alerts are late by as much."
+          summary: "Database commits take {{ $value | humanizeDuration }}"
+          description: "Alerts are delayed by as much. Check the disk with iostat -x 5."
 
       - alert: ClosedloopBackupOld
         expr: closedloop_backup_age_seconds > 2 * 86400
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: "The store has had no good backup for two days"
-          description: "closedloopctl backup FILE makes one while the service runs; put it into a timer. What Kafka no longer has would be lost with the disk."
+          summary: "No successful database backup for two days"
+          description: "Run closedloopctl backup FILE from a timer."
 
       - alert: ClosedloopReloadRefused
         expr: closedloop_config_last_reload_successful == 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: "A changed configuration was refused and is not in force"
-          description: "closedloopd -t says what is wrong, with file and line; then closedloopctl reload."
+          summary: "The last configuration reload was rejected"
+          description: "Fix the errors that closedloopd -t reports, then run closedloopctl reload."
 
       - alert: ClosedloopOffsetsMoved
         expr: increase(closedloop_offset_conflicts_total[1h]) > 1
         labels: { severity: ticket }
         annotations:
-          summary: "Somebody else moves the offsets of closedloopd"
-          description: "Nothing is doubled. With several instances: does one of them stall, or has it another kafka.group? closedloopctl status"
+          summary: "Repeated Kafka offset conflicts"
+          description: "Nothing is duplicated. Check closedloopctl status for a stalling instance or one with a different kafka.group."
 
       - alert: ClosedloopRecordsSetAside
         expr: sum by (instance, source) (increase(closedloop_responses_total{outcome="dead"}[1h])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value | humanize }} records of {{ $labels.source }} could not be read in the last hour"
-          description: "closedloopctl dead-letters shows them with the reason; closedloopctl map test {{ $labels.source }} FILE what would be read."
+          summary: "{{ $value | humanize }} dead letters from {{ $labels.source }} in the last hour"
+          description: "closedloopctl dead-letters shows the reasons. Check the mapping with closedloopctl map test {{ $labels.source }} FILE."
 
       - alert: ClosedloopActsRefused
         expr: sum by (instance) (increase(closedloop_acts_total{door="kafka",outcome="refused"}[1h])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value | humanize }} acts that another system told over Kafka were refused in the last hour"
-          description: "closedloopctl dead-letters says why. Once that is mended, closedloopctl replay NUMBER tries one again."
+          summary: "{{ $value | humanize }} actions from Kafka were rejected in the last hour"
+          description: "closedloopctl dead-letters shows the reasons. After the fix, run closedloopctl replay NUMBER."
 
       - alert: ClosedloopCannotJudge
         expr: sum by (instance, source) (rate(closedloop_responses_total{outcome="unjudgeable"}[1h])) > 0.1 * sum by (instance, source) (rate(closedloop_responses_total[1h]))
         for: 30m
         labels: { severity: ticket }
         annotations:
-          summary: "More than a tenth of the answers of {{ $labels.source }} cannot be judged"
-          description: "Was the survey changed? Compare the fields of sources.d with a message: closedloopctl map test {{ $labels.source }} FILE"
+          summary: "Over 10 % of the responses from {{ $labels.source }} cannot be classified"
+          description: "The survey may have changed. Check the mapping with closedloopctl map test {{ $labels.source }} FILE."
 
       - alert: ClosedloopNothingRead
         expr: sum by (job) (increase(closedloop_responses_total[24h])) == 0
         for: 1h
         labels: { severity: note }
         annotations:
-          summary: "No answer has come in for a day"
-          description: "If that is not usual: does the survey still write to the topic?"
+          summary: "No survey response for a day"
+          description: "If that is unusual, check that the survey platform still writes to the topic."
 
       - alert: ClosedloopRecordsGone
         # The second half: a series that begins with its first gap has not increased in Prometheus's eyes.
         expr: sum by (instance, topic) (increase(closedloop_gap_records_total[1h])) > 0 or sum by (instance, topic) (closedloop_gap_records_total unless closedloop_gap_records_total offset 1h) > 0
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | humanize }} records of {{ $labels.topic }} were gone from Kafka before they were read"
-          description: "Customers may be among them whom nobody will call. journalctl -u closedloopd -x says which offsets; ask those who run Kafka for them, and for a longer retention."
+          summary: "{{ $value | humanize }} records of {{ $labels.topic }} expired before they were read"
+          description: "Dissatisfied customers may have been missed. journalctl -u closedloopd -x names the offsets. Resend the responses and increase the topic's retention."
 
       - alert: ClosedloopSourceMisfit
         expr: closedloop_source_misfits > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "Source {{ $labels.source }} does not fit the messages that come"
-          description: "A field is never there, hardly an answer can be judged, or the share of unhappy ones has changed all at once. closedloopctl status says which, and what to do."
+          summary: "The mapping of source {{ $labels.source }} does not match its records"
+          description: "closedloopctl status names the problem and the remedy."
 
       - alert: ClosedloopClockInDoubt
         expr: closedloop_rungs_held > 0
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value }} reminders or escalations are held because the clock is in doubt"
-          description: "timedatectl; if the clock is right: closedloopctl clock trust."
+          summary: "{{ $value }} reminders or escalations are held after a clock jump"
+          description: "Check timedatectl. If the clock is correct, run closedloopctl clock trust."
 
       - alert: ClosedloopCasesOverdue
         expr: closedloop_cases_overdue > on (instance) 0.1 * closedloop_cases{state="open"} and on (instance) closedloop_cases_overdue > 5
         for: 1h
         labels: { severity: note }
         annotations:
-          summary: "{{ $value }} customers were not reached within their window"
-          description: "closedloopctl cases --overdue lists them with their owners. This is about people, not about the service."
+          summary: "{{ $value }} customers were not reached by their deadline"
+          description: "closedloopctl cases --overdue lists them with their owners. This is not a technical fault."
 
       - alert: ClosedloopRecordKills
         expr: closedloop_poison_records > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} records were set aside because closedloopd dies of them"
-          description: "Unhappy customers may be among them. closedloopctl status says what to do; this ends when somebody has decided."
+          summary: "{{ $value }} poison records crashed closedloopd and were dead-lettered"
+          description: "They may be from dissatisfied customers. Replay or dismiss them as closedloopctl status describes."
 
       - alert: ClosedloopDiesOften
         expr: closedloop_deaths_in_a_row >= 3
         labels: { severity: page }
         annotations:
-          summary: "closedloopd has died {{ $value }} times, one soon after the other"
-          description: "systemctl status closedloopd says what ends it; closedloopctl doctor whether it has enough memory."
+          summary: "closedloopd has crashed {{ $value }} times in a row"
+          description: "systemctl status closedloopd shows the cause; closedloopctl doctor checks the memory limit."
