@@ -7,8 +7,8 @@
 #include "core/sink.h"
 
 enum {
-        KEYS_SHOWN_MAX = 8,
-        KEYS_SHOWN_BYTES = 240 /* after these no further one begins */
+        KEYS_SHOWN_MAX = 100,
+        KEYS_SHOWN_BYTES = 4000 /* after these no further one begins */
 };
 
 static const char *const field_type_texts[FIELD_TYPE_MAX] = {
@@ -291,17 +291,21 @@ static bool value_is_written(const JsonValue *value, Text wanted)
         return json_number(value, &number) && text_number(wanted, &wanted_number) && number == wanted_number;
 }
 
+static const JsonValue *search_member(const Segment *segment, const JsonValue *item)
+{
+        const JsonValue *member = json_get(item, segment->key);
+        for (size_t i = 0; i < segment->inner_count; i++)
+                member = json_get(member, segment->inner[i]);
+        return member;
+}
+
 static const JsonValue *segment_search(const Segment *segment, const JsonValue *array)
 {
         if (json_type(array) != JSON_ARRAY)
                 return NULL;
-        for (JsonWalk w = json_walk(array); json_next(&w);) {
-                const JsonValue *member = json_get(w.value, segment->key);
-                for (size_t i = 0; i < segment->inner_count; i++)
-                        member = json_get(member, segment->inner[i]);
-                if (value_is_written(member, segment->wanted))
+        for (JsonWalk w = json_walk(array); json_next(&w);)
+                if (value_is_written(search_member(segment, w.value), segment->wanted))
                         return w.value;
-        }
         return NULL;
 }
 
@@ -347,19 +351,24 @@ Text path_near(const Path *path, const JsonValue *root, Arena *arena)
         Buffer parent = buffer_in(arena), near = buffer_in(arena);
         const JsonValue *value = root;
         size_t shown = 0;
-        for (size_t i = 0; i < path->count; i++) {
-                const JsonValue *next = segment_find(&path->segments[i], value);
+        const Segment *search = NULL; /* that found no item: the items' keys are listed */
+        for (const Segment *s = path->segments; s < path->segments + path->count; s++) {
+                const JsonValue *next = segment_find(s, value);
+                if (!next && s->kind == SEGMENT_SEARCH && json_text(search_member(s, json_at(value, 0))).data)
+                        search = s;
                 if (json_count(next) == 0)
                         break;
-                segment_put(&parent, &path->segments[i]);
+                segment_put(&parent, s);
                 value = next;
         }
-        if (json_type(value) == JSON_ARRAY) { /* of its first item: the others are like it */
+        if (json_type(value) == JSON_ARRAY && !search) { /* of its first item: the others are like it */
                 segment_put(&parent, &(Segment){ .kind = SEGMENT_INDEX });
                 value = json_at(value, 0);
         }
-        for (JsonWalk w = json_walk(value); json_type(value) == JSON_OBJECT && json_next(&w);) {
-                if (w.key.len > 0 && memchr(w.key.data, '@', w.key.len))
+        for (JsonWalk w = json_walk(value); (search || json_type(value) == JSON_OBJECT) && json_next(&w);) {
+                Segment last = search ? *search : (Segment){ .kind = SEGMENT_KEY, .key = w.key };
+                Text name = search ? json_text(search_member(search, w.value)) : w.key;
+                if (!name.data || memchr(name.data, '@', name.len))
                         continue; /* somebody's address, and this may stand in a log */
                 if (shown == KEYS_SHOWN_MAX || near.len > KEYS_SHOWN_BYTES) {
                         buffer_put_literal(&near, ", ...");
@@ -367,7 +376,8 @@ Text path_near(const Path *path, const JsonValue *root, Arena *arena)
                 }
                 Buffer key = buffer_in(arena);
                 buffer_put(&key, buffer_text(&parent));
-                segment_put(&key, &(Segment){ .kind = SEGMENT_KEY, .key = w.key });
+                last.wanted = sink_log(arena, name);
+                segment_put(&key, &last);
                 buffer_putf(&near, "%s" TEXT_F, shown++ > 0 ? ", " : "", TEXT_ARG(buffer_text(&key)));
         }
         return buffer_text(&near);

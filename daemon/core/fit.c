@@ -109,6 +109,8 @@ static bool fit_count(Fit *fit, uint8_t what, bool is_good, WallTime at)
 static Text unknown_words(Response *r, FieldId field, Arena *scratch)
 {
         Text near = response_near(r, field, scratch);
+        if (near.len > MISFIT_BYTES / 2)
+                near = arena_join(scratch, text_cut(near, MISFIT_BYTES / 2), TEXT("..."));
         return arena_textf(scratch, TEXT_F " is " TEXT_F "%s" TEXT_F, TEXT_ARG(r->fields->fields[field].name),
                            TEXT_ARG(response_explain_unknown(r, field, scratch)),
                            near.len > 0 ? "; the keys that are there: " : "", TEXT_ARG(near));

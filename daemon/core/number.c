@@ -172,6 +172,8 @@ bool score_parse(Text text, double scale_max, double *ret)
                 return stars_read(plain, scale_max, ret);
         bool is_negative = text_is(before, "-") || text_ends(before, TEXT("(-")) || text_ends(before, TEXT(" -"));
         before.len -= is_negative || text_ends(before, TEXT("+"));
+        if (text_ends(before, TEXT("-"))) /* an id such as "C-7" */
+                return false;
         while (text_ends(before, TEXT(" ")))
                 before.len--;
         if ((before.len > 0 && !strchr("-:=([|\n", before.data[before.len - 1])) || strpbrk(plain.data, "<>") ||

@@ -133,7 +133,8 @@ static const Territory *territory_inexact(const Roster *roster, Text territory, 
                 return row;
         Text normal = name_normalize(scratch, territory);
         size_t matched = wildcard ? wildcard_prefix(scratch, wildcard->pattern).len : 0;
-        for (size_t len = MIN_OF(normal.len, roster->territory_names->prefix_bytes_max); len > matched; len--) {
+        /* The territory may have a space after each character of the prefix. */
+        for (size_t len = MIN_OF(normal.len, 2 * roster->territory_names->prefix_bytes_max); len > matched; len--) {
                 row = territory_named(roster, arena_join(scratch, text_cut(normal, len), TEXT("*")), at);
                 /* "DE *" must not match "Denmark". */
                 if (row && (!text_ends(row->pattern, TEXT(" *")) || normal.data[len - 1] == ' '))

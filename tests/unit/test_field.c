@@ -202,13 +202,14 @@ static void beside_a_path_that_leads_nowhere_are_the_keys_that_are_there(void **
                 { "customer.id", "{\"customer\":{}}", "customer" },
                 { "customer.id", "{\"customer\":\"c-1\"}", "customer" },
                 { "a[f.ref='q'].value", "{\"a\":[{\"f\":1},{\"f\":{\"ref\":\"q\"}}]}", "a[f.ref='q'].f" },
-                { "a[key='q1'].value", "{\"a\":[{\"key\":\"q2\",\"value\":3}]}", "a[0].key, a[0].value" },
+                { "a[key='q1'].value", "{\"a\":[{\"key\":\"q2\",\"value\":3}]}", "a[key='q2']" },
+                { "a[id='q1'].value", "{\"a\":[{\"key\":\"q2\",\"value\":3}]}", "a[0].key, a[0].value" },
                 { "a[0].b", "{\"a\":[{\"c\":1}]}", "a[0].c" },
                 { "x", "{}", "" },
                 { "x", "{\"ana@example.com\":1,\"y\":1}", "y" },
                 { "x", "{\"\\u001b[2J\\n\":1}", "'\\x1b[2J\\n'" },
                 { "x", "{\"a\":1,\"b\":1,\"c\":1,\"d\":1,\"e\":1,\"f\":1,\"g\":1,\"h\":1,\"i\":1}",
-                  "a, b, c, d, e, f, g, h, ..." },
+                  "a, b, c, d, e, f, g, h, i" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 Path path;
@@ -216,6 +217,12 @@ static void beside_a_path_that_leads_nowhere_are_the_keys_that_are_there(void **
                 assert_int_equal(path_parse(arena, text_from(cases[i].path), &path, &fault), 0);
                 assert_text(path_near(&path, json_of(cases[i].json), arena), cases[i].near);
         }
+        Buffer many = buffer_in(arena);
+        for (int i = 0; i < 200; i++)
+                buffer_putf(&many, "%c\"k%d\":1", i == 0 ? '{' : ',', i);
+        buffer_put_char(&many, '}');
+        const Path missing = { .segments = &(Segment){ .key = TEXT("x") }, .count = 1 };
+        assert_true(text_ends(path_near(&missing, json_of(buffer_text(&many).data), arena), TEXT("k99, ...")));
 }
 
 static void integers_keep_all_their_bits(void **state UNUSED)
