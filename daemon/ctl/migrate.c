@@ -12,6 +12,7 @@
 #include "desk/ask.h"
 #include "desk/map_test.h"
 #include "desk/view.h"
+#include "progress.h"
 
 const Verb MIGRATE = {
         "migrate-store [--from FILE] [--to FILE] [--tables]" GO_ON "[-c DIR] [--postgresql CONNECTION]",
@@ -86,10 +87,12 @@ static bool migrate(Ask *q, const char *where, Transfer *t)
         if ((!conninfo.data && !access_read(q, where, &conninfo, &password)) || (file.data && !user_become(q, file)))
                 return false;
         CLEANUP(store_freep) Store *shared = NULL;
-        *t = (Transfer){ .file = file.data, .is_back = to.data != NULL };
+        *t = (Transfer){ .file = file.data, .is_back = to.data != NULL, .progress = progress_set };
+        progress_begin("Migrating", "rows");
         int r = store_open_shared(conninfo.data, password.data, q->arena, &shared, &t->message);
         if (r >= 0 && file.data)
                 r = store_transfer(shared, t, q->arena);
+        progress_end();
         bool is_unchanged = file.data && !(shared && store_doubt(shared));
         return r >= 0 ||
                ask_fail(q, exit_of(r), TEXT_F "%s", TEXT_ARG(t->message), is_unchanged ? ". Nothing was copied" : "");

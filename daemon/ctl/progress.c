@@ -5,6 +5,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <sys/eventfd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/clock.h"
@@ -16,6 +17,7 @@ enum {
 
 static struct {
         const char *label, *unit;
+        _Atomic(const char *) file;
         _Atomic int64_t done, total;
         pthread_t thread;
         int stop_fd;
@@ -25,6 +27,9 @@ static void line_draw(int64_t seconds)
 {
         char amount[LINE_COLUMNS] = "";
         long long done = progress.done, total = progress.total;
+        struct stat info;
+        if (progress.file && stat(progress.file, &info) == 0)
+                done = info.st_size >> 20;
         if (total > 0)
                 (void)snprintf(amount, sizeof(amount), " %lld %%", MIN_OF(done, total) * 100 / total);
         else if (done > 0)
@@ -49,6 +54,7 @@ void progress_begin(const char *label, const char *unit)
 {
         progress_end();
         progress_set(0, 0);
+        progress.file = NULL;
         progress.label = label;
         progress.unit = unit;
         progress.stop_fd = isatty(STDERR_FILENO) ? eventfd(0, EFD_CLOEXEC) : -1;
@@ -56,6 +62,12 @@ void progress_begin(const char *label, const char *unit)
                 (void)close(progress.stop_fd);
                 progress.stop_fd = -1;
         }
+}
+
+void progress_begin_file(const char *label, const char *path)
+{
+        progress_begin(label, "MiB");
+        progress.file = path;
 }
 
 void progress_set(int64_t done, int64_t total)

@@ -7,6 +7,7 @@
 
 /* Ends the previous phase. unit names what is counted: "records". Both strings must outlive the phase. */
 void progress_begin(const char *label, const char *unit);
+void progress_begin_file(const char *label, const char *path); /* shows the size of a file that is being written */
 
 /* With a total the line shows a percentage, without one (0) the count. */
 void progress_set(int64_t done, int64_t total);

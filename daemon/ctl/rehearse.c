@@ -2,24 +2,29 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <sysexits.h>
 
 #include "base/beside.h"
 #include "base/clock.h"
+#include "config/encoding.h"
+#include "config/survey_csv.h"
 #include "core/sink.h"
 #include "desk/map_test.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
 #include "intake/history.h"
 #include "intake/registry.h"
+#include "progress.h"
 #include "rehearsal/findings.h"
+#include "sample_file.h"
 
 const Verb REHEARSE = {
         "rehearse -c NEW --from DAY [--until DAY] [--against OLD] [--html|--csv]" GO_ON
         "[--file FILE] [--source NAME] [--react PERCENT] [--within TIME] [--minutes N]",
-        "what a configuration would have made of past answers, from Kafka or a file; sends nothing and needs no "
+        "simulate a configuration on past responses. Reads Kafka, or a JSON or CSV file; sends nothing and needs no "
         "daemon. "
-        "It assumes that 60 % (--react) of the requests to call are followed within \"4 working hours\" (--within)",
+        "Assumes that 60 % (--react) of the notifications lead to a call within \"4 working hours\" (--within)",
 };
 
 /* clang-format off */
@@ -57,7 +62,7 @@ typedef struct Lane {
         size_t number;
         Judge *judge;
         WallTime first, last; /* of the answers that were found */
-        int64_t undated;
+        int64_t undated, records;
         char registry_error[512]; /* "": none */
         const Source *source;     /* of the file */
         Text rest;                /* of it ... */
@@ -71,6 +76,7 @@ typedef struct Rehearsing {
         const Config *config; /* the new one */
         Reaction reaction;
         WallTime now, from, until;
+        bool is_csv; /* its rows are responses already, whatever format the source has */
         Lane lanes[2];
 } Rehearsing;
 
@@ -138,6 +144,8 @@ static DecodedRecord lane_decode(Lane *lane, const Config *config, const Source 
 {
         if (lane->registry_error[0])
                 return (DecodedRecord){ .error = lane->registry_error };
+        if (lane->x->is_csv)
+                return record_decode(&(Source){ .limits = source->limits }, record->value, (SchemaHeader){ 0 }, arena);
         const DecodedRecord d = registry_decode(config, source, record->value, record_schema_header(record), arena);
         if (decoded_needs_lookup(&d, SCHEMA_EVER))
                 (void)snprintf(lane->registry_error, sizeof(lane->registry_error), "%s", d.error);
@@ -185,7 +193,9 @@ static void record_add(Lane *lane, const Record *record, const Sifted *sifted)
 
 static void record_take(void *userdata, const Record *record)
 {
-        record_add(userdata, record, NULL);
+        Lane *lane = userdata;
+        progress_set(++lane->records, 0);
+        record_add(lane, record, NULL);
 }
 
 /* A message of a file has no time but the one that it names. That of one which is too deep or too long can still be read. */
@@ -222,6 +232,12 @@ static bool message_take(Lane *lane)
                 sifted = judge_sift(lane->judge, x->config, record.source, &record.place, record.value);
         else
                 return false;
+        CLEANUP(arena_freep) Arena *decoded = NULL;
+        if (sifted.judged == JUDGED_DEAD && !text_is_utf8(record.value)) {
+                decoded = arena_new(4096);
+                record.value = text_decode(decoded, record.value);
+                sifted = judge_sift(lane->judge, x->config, record.source, &record.place, record.value);
+        }
         if (sifted.judged == JUDGED_DEAD)
                 record_date(x, &record);
         record_add(lane, &record, &sifted);
@@ -259,20 +275,28 @@ static void encoded_add(Lane *lane, Record record)
                     (record.place.is_undated || wall_before(record.place.record_time, item.place.record_time)))
                         record.place = item.place;
         }
-        record_add(lane, &record, NULL);
+        record_take(lane, &record);
 }
 
-/* Binary and split records: the whole file at once. */
-static void encoded_read(Rehearsing *x, const Source *source, Text start, FILE *file)
+/* Only JSON that needs no splitting, and is not UTF-16, can be read in pieces. */
+static bool is_streamed(const Source *source, Text start)
+{
+        return !record_file_is_binary(start) && !memchr(start.data, '\0', MIN_OF(start.len, (size_t)BUFSIZ)) &&
+               !survey_is_csv(text_without_bom(start)) && !(source->format && source->format->split);
+}
+
+static void whole_file_read(Rehearsing *x, const Source *source, Text start, FILE *file)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
-        Buffer all = buffer_in(memory);
-        buffer_put(&all, start);
-        for (size_t got; (got = fread(buffer_room(&all, BUFSIZ), 1, BUFSIZ, file)) > 0;)
-                all.len += got;
+        Text all;
+        if (!sample_file_read(&x->q, file, start, memory, &all))
+                return;
+        x->is_csv = !record_file_is_binary(all) && survey_is_csv(all);
+        if (x->is_csv && !sample_csv_convert(&x->q, x->config, source, all, memory, &all))
+                return;
         Record record = { source, { source->topic, .record_time = wall_add(x->now, SPAN_DAY), .is_undated = true } };
-        for (RecordFile records = record_file_open(source, buffer_text(&all));
-             record_file_next(&records, &record.value); record.place.offset++)
+        RecordFile records = x->is_csv ? (RecordFile){ RECORD_FILE_JSON, all } : record_file_open(source, all);
+        for (; record_file_next(&records, &record.value); record.place.offset++)
                 encoded_add(x->lanes, record);
 }
 
@@ -282,14 +306,15 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
         CLEANUP(arena_freep) Arena *memory = arena_new(PIECE_BYTES + 1024);
         char *bytes = arena_stretch(memory, NULL, 0, PIECE_BYTES);
         Lane *front = &x->lanes[0], *back = &x->lanes[1];
+        struct stat info;
         front->source = back->source = source;
         back->rest = TEXT("");
         do {
                 memmove(bytes, back->rest.data, back->rest.len);
                 const size_t got = fread(bytes + back->rest.len, 1, PIECE_BYTES - back->rest.len, file);
                 const Text all = { bytes, back->rest.len + got }, piece = back->end == 0 ? messages_begin(all) : all;
-                if (back->end == 0 && (record_file_is_binary(all) || (source->format && source->format->split))) {
-                        encoded_read(x, source, all, file);
+                if (back->end == 0 && !is_streamed(source, all)) {
+                        whole_file_read(x, source, all, file);
                         return;
                 }
                 back->end += (int64_t)got;
@@ -299,6 +324,8 @@ static void messages_read(Rehearsing *x, const Source *source, FILE *file)
                 back->rest = text_from_offset(piece, seam);
                 front->end = back->end - (int64_t)back->rest.len;
                 run_beside(lane_run, back, seam > 0 ? front : NULL);
+                if (fstat(fileno(file), &info) == 0 && info.st_size > 0)
+                        progress_set(back->end, info.st_size);
         } while (back->kept > 0);
 }
 
@@ -310,7 +337,8 @@ static bool file_take(Rehearsing *x, const Source *source, const char *path)
         int error = !file || ferror(file) ? errno : 0;
         if (file)
                 (void)fclose(file);
-        return error == 0 || ask_fail(&x->q, EX_NOINPUT, "could not read \"%s\": %s", path, strerror(error));
+        return error == 0 ? x->q.exit == 0
+                          : ask_fail(&x->q, EX_NOINPUT, "could not read \"%s\": %s", path, strerror(error));
 }
 
 static bool topic_take(Rehearsing *x, Text topic)
@@ -325,6 +353,7 @@ static bool topic_take(Rehearsing *x, Text topic)
 static bool answers_read(Rehearsing *x)
 {
         const Text file = ask_option(&x->q, "file"), name = ask_option(&x->q, "source");
+        progress_begin("Reading responses", "records");
         if (file.data && !name.data && x->config->source_count > 1)
                 return ask_fail(&x->q, EX_USAGE, "there are several sources; --source says whose answers the file has");
         if (file.data || name.data) {
@@ -378,6 +407,8 @@ static bool plays_run(Rehearsing *x)
                 if (rehearsal_begin(x->plays[i], from, until) < 0)
                         return ask_fail(&x->q, EX_CONFIG, TEXT_F, TEXT_ARG(x->plays[i]->stage.fault));
         Play new = { x->plays[0] }, old = { x->plays[1] };
+        progress_begin("Simulating", "");
+        new.rehearsal->progress = progress_set;
         run_beside(play_run, &new, old.rehearsal ? &old : NULL);
         const Rehearsal *broken = new.error < 0 ? new.rehearsal : old.error < 0 ? old.rehearsal : NULL;
         return !broken || ask_fail(&x->q, EX_SOFTWARE, TEXT_F, TEXT_ARG(broken->stage.fault));
@@ -412,7 +443,10 @@ int rehearse_run(const char *where, const Text *words, size_t count, bool wants_
         for (size_t i = 0; i < COUNT_OF(x.lanes); i++)
                 x.lanes[i] = (Lane){ &x, i, judge_new(), .first = WALL_NEVER };
         ask_init(&x.q, NULL, arena);
-        if (ask_read_as(&x.q, &REHEARSE, words, count) && plays_load(&x, where) && answers_read(&x) && plays_run(&x))
+        bool is_done = ask_read_as(&x.q, &REHEARSE, words, count) && plays_load(&x, where) && answers_read(&x) &&
+                       plays_run(&x);
+        progress_end();
+        if (is_done)
                 findings_print(&x, wants_json);
         if (x.q.reason.len > 0)
                 fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, x.q.reason)));

@@ -399,6 +399,9 @@ int rehearsal_play(Rehearsal *r)
                         number_set_add(&flagged, record->sifted.mark);
                 if (!record->sifted.is_for_turn && !number_set_has(&flagged, record->sifted.mark))
                         continue;
+                if (r->progress)
+                        r->progress(wall_since(record->place.record_time, r->from).us / SPAN_SECOND.us,
+                                    wall_since(r->until, r->from).us / SPAN_SECOND.us);
                 error = stage_advance(s, record->place.record_time, i++ % ANSWERS_A_TURN == 0);
                 (void)stage_record(s, record->source, &record->place, record->value);
         }

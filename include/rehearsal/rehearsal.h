@@ -46,6 +46,7 @@ typedef struct Rehearsal {
         Stage stage;
         Reaction reaction;
         WallTime from, until;
+        void (*progress)(int64_t done, int64_t total); /* while it plays; may be NULL */
 
         int64_t judged[JUDGED_MAX];
         TurnFigures turns;  /* added up */

@@ -1,0 +1,13 @@
+/* sample_file.h - reads a whole file of responses for a command: encoded records, or JSON or CSV in any text encoding.
+ * Errors:  false after ask_fail(). */
+#pragma once
+
+#include <stdio.h>
+
+#include "desk/ask.h"
+
+/* start: what has been read from the file already. Text is returned as UTF-8, encoded records as they are. */
+bool sample_file_read(Ask *q, FILE *file, Text start, Arena *arena, Text *ret);
+
+/* survey_csv_convert() */
+bool sample_csv_convert(Ask *q, const Config *config, const Source *source, Text csv, Arena *arena, Text *ret_json);
