@@ -1,0 +1,261 @@
+#include "init_files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sysexits.h>
+#include <unistd.h>
+
+#include "base/clock.h"
+#include "config/syntax.h"
+#include "init_source.h"
+
+/* ---- Contents ---- */
+
+static Text url_authority(Text url)
+{
+        const char *start = strstr(url.data, "://");
+        return start ? (Text){ start + 3, strcspn(start + 3, "/") } : url;
+}
+
+static bool is_loopback(Text url)
+{
+        Text rest = url_authority(url), host;
+        return text_starts(rest, TEXT("[::1]")) ||
+               (text_split(&rest, ':', &host) && (text_is(host, "localhost") || text_is(host, "127.0.0.1")));
+}
+
+/* The local part of the address, unless it cannot serve as an id. */
+static Text person_id(Arena *arena, Text mailbox, Text otherwise)
+{
+        static const char *const reserved[] = { "owner",     "manager",       "director",  "delegate", "inform",
+                                                "territory", "administrator", "team-lead", "none",     "null" };
+        Text name, address, local;
+        must(mailbox_parse(mailbox, &name, &address));
+        (void)text_split(&address, '@', &local);
+        local = arena_lower(arena, local);
+        return text_is_word(local, "._-") && !text_is_one_of(local, reserved) ? local : otherwise;
+}
+
+static Text rep_id(Arena *arena, const InitAnswers *a)
+{
+        return person_id(arena, a->rep, TEXT("rep"));
+}
+
+static Text manager_id(Arena *arena, const InitAnswers *a)
+{
+        Text id = person_id(arena, a->manager, TEXT("team-lead"));
+        return text_equal(id, rep_id(arena, a)) ? TEXT("team-lead") : id;
+}
+
+static void person_put(Buffer *b, Text id, Text mailbox, Text manager)
+{
+        Text name, address, part;
+        must(mailbox_parse(mailbox, &name, &address));
+        buffer_putf(b, TEXT_F ",", TEXT_ARG(id));
+        while (text_split(&name, '"', &part))
+                buffer_putf(b, "\"" TEXT_F "\"", TEXT_ARG(part));
+        buffer_putf(b, "," TEXT_F ",mail," TEXT_F ",,\n", TEXT_ARG(address), TEXT_ARG(manager));
+}
+
+static Text people_text(Arena *arena, const InitAnswers *a)
+{
+        Buffer b = buffer_in(arena);
+        buffer_put_literal(&b, "id,name,email,channels,manager,time_zone,hours\n");
+        person_put(&b, rep_id(arena, a), a->rep, manager_id(arena, a));
+        person_put(&b, manager_id(arena, a), a->manager, TEXT_NONE);
+        return buffer_text(&b);
+}
+
+static void connections_put(Buffer *b, const InitAnswers *a)
+{
+        Arena *arena = b->arena;
+        buffer_putf(b, "kafka = {\n  brokers = %s;\n", conf_quote(arena, a->brokers));
+        if (a->kafka_properties.len > 0)
+                buffer_putf(b, "  properties = [ " TEXT_F " ];\n", TEXT_ARG(a->kafka_properties));
+        if (a->kafka_password.data)
+                buffer_put_literal(b, "  password = { credential = \"kafka\" };\n");
+        if (a->registry.data)
+                buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
+        buffer_putf(b,
+                    "};\n\n# How notifications are sent. people.csv lists each person's channels.\n"
+                    "channels = ( {\n  name = \"mail\";\n  type = \"email\";\n  smtp = %s;\n  from = %s;\n",
+                    conf_quote(arena, a->smtp), conf_quote(arena, a->from));
+        if (a->smtp_user.len > 0)
+                buffer_putf(b, "  user = %s;\n  password = { credential = \"smtp\" };\n",
+                            conf_quote(arena, a->smtp_user));
+        else if (is_loopback(a->smtp) && text_starts(a->smtp, TEXT("smtp:")))
+                buffer_put_literal(b, "  tls = \"none\";    # only for a mail server on this host\n");
+        buffer_put_literal(b, "} );\n\n# The pages on which reps record their calls. Point an HTTPS reverse proxy at "
+                              "the listen address.\n");
+        Text url = a->url.len > 0 ? a->url : TEXT("https://followup.example.com");
+        bool is_direct = text_starts(url, TEXT("http:")) && is_loopback(url) && listen_is_good(url_authority(url));
+        buffer_putf(b, "%sweb = { url = %s; listen = %s; key = { credential = \"link-key\" }; };\n\n",
+                    a->url.len > 0 ? "" : "# ", conf_quote(arena, url),
+                    conf_quote(arena, is_direct ? url_authority(url) : TEXT("127.0.0.1:8080")));
+}
+
+static void policy_put(Buffer *b, Text window)
+{
+        Delay delay;
+        bool is_short = delay_parse(window, false, false, &delay) && delay.span.us <= span_times(SPAN_HOUR, 4).us;
+        buffer_putf(b,
+                    "# The response deadline and the escalation steps. Raise the version with every change.\n"
+                    "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n%s  ladder = (\n"
+                    "    { after = \"0 minutes\"; tell = [ \"owner\" ]; message = \"alert\"; at = \"any time\"; },\n%s"
+                    "    { after = \"window\"; tell = [ \"owner\", \"manager\" ]; message = \"window-missed\"; repeat "
+                    "= \"1 working day\"; }\n"
+                    "  );\n};\n",
+                    conf_quote(b->arena, window), is_short ? "  least_notice = \"0 minutes\";\n" : "",
+                    is_short ? ""
+                             : "    { after = \"4 working hours\"; tell = [ \"owner\" ]; message = \"reminder\"; },\n");
+}
+
+static Text main_text(Arena *arena, const InitAnswers *a)
+{
+        Buffer b = buffer_in(arena);
+        buffer_putf(&b,
+                    "# Written by closedloopctl init; see closedloopd.conf(5). The field mapping is in sources.d.\n"
+                    "# After a change, run closedloopd -t and closedloopctl reload.\n\ntime_zone = %s;\n"
+                    "operators = [ %s ];    # notified of problems with the service\n\n",
+                    conf_quote(arena, a->time_zone), conf_quote(arena, manager_id(arena, a)));
+        connections_put(&b, a);
+        buffer_putf(&b,
+                    "# Which responses open a case.\nrules = ( { name = \"dissatisfied\"; when = %s; } );\n\n"
+                    "# Who owns a case; the first match wins.\nroutes = (\n"
+                    "  # { when = \"exists territory\"; owner = \"territory\"; },    # needs territories.csv: "
+                    "territory,owner\n"
+                    "  { owner = %s; }\n);\n\n",
+                    conf_quote(arena, a->rule), conf_quote(arena, rep_id(arena, a)));
+        policy_put(&b, a->window);
+        return buffer_text(&b);
+}
+
+/* ---- Writing ---- */
+
+typedef struct FileWriter {
+        Ask *q;
+        Text directory;
+        Text *created; /* files and directories, in order */
+        size_t count, capacity;
+        Buffer names;
+} FileWriter;
+
+static void created_add(FileWriter *w, Text path)
+{
+        w->created = arena_grow(w->q->arena, w->created, w->count, &w->capacity, sizeof(Text));
+        w->created[w->count++] = path;
+}
+
+static void created_remove(FileWriter *w)
+{
+        while (w->count > 0)
+                (void)remove(w->created[--w->count].data);
+}
+
+static int parents_create(FileWriter *w, Text path)
+{
+        for (size_t i = 1; i < path.len; i++) {
+                if (path.data[i] != '/')
+                        continue;
+                Text parent = arena_text(w->q->arena, (Text){ path.data, i });
+                if (mkdir(parent.data, text_ends(parent, TEXT("/credentials")) ? 0700 : 0755) == 0)
+                        created_add(w, parent);
+                else if (errno != EEXIST)
+                        return -errno;
+        }
+        return 0;
+}
+
+static int file_create(FileWriter *w, Text path, Text content, mode_t mode)
+{
+        int fd = open(path.data, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+        if (fd < 0)
+                return -errno;
+        created_add(w, path);
+        ssize_t written = write(fd, content.data, content.len);
+        int r = written < 0 ? -errno : (size_t)written < content.len ? -ENOSPC : 0;
+        return close(fd) < 0 ? -errno : r;
+}
+
+static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
+{
+        Text path = arena_join(w->q->arena, w->directory, TEXT("/"), name);
+        if (!content.data)
+                return true;
+        int r = parents_create(w, path);
+        if (r >= 0)
+                r = file_create(w, path, content, mode);
+        buffer_putf(&w->names, "%s%s", w->names.len > 0 ? "\n" : "", path.data);
+        return r >= 0 || ask_fail(w->q, EX_CANTCREAT, "could not create \"%s\": %s", path.data, strerror(-r));
+}
+
+static Config *write_and_load(FileWriter *w, const InitAnswers *a)
+{
+        Arena *arena = w->q->arena;
+        CLEANUP(report_freep) Report *report = report_new();
+        Config *config;
+        (void)umask(0022); /* the daemon runs as another user */
+        if (!file_put(w, TEXT("closedloopd.conf"), main_text(arena, a), 0644) ||
+            !file_put(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text, 0644) ||
+            !file_put(w, TEXT("people.csv"), people_text(arena, a), 0644) ||
+            !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0400) ||
+            !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0400) ||
+            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400))
+                return NULL;
+        (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
+        if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,
+                        &config) >= 0)
+                return config;
+        Buffer b = buffer_in(arena);
+        report_write(report, &b);
+        (void)ask_fail(w->q, EX_CONFIG, "the configuration would be invalid, so nothing was written:\n" TEXT_F,
+                       TEXT_ARG(text_trim(buffer_text(&b))));
+        return NULL;
+}
+
+bool init_directory_is_free(Ask *q, Text directory)
+{
+        static const char *const names[] = { "closedloopd.conf", "people.csv" };
+        if (text_is_empty(directory))
+                return ask_misused(q, TEXT("the directory name is empty"));
+        for (size_t i = 0; i < COUNT_OF(names); i++) {
+                struct stat info;
+                const char *path = arena_textf(q->arena, TEXT_F "/%s", TEXT_ARG(directory), names[i]).data;
+                if (lstat(path, &info) == 0)
+                        return ask_fail(q, EX_CANTCREAT,
+                                        "\"%s\" already exists and init never overwrites; choose another directory",
+                                        path);
+                if (errno != ENOENT)
+                        return ask_fail(q, EX_CANTCREAT, "could not create \"%s\": %s", path, strerror(errno));
+        }
+        return true;
+}
+
+Config *init_files_try(Ask *q, const InitAnswers *a)
+{
+        char directory[] = P_tmpdir "/closedloop-init-XXXXXX";
+        if (!mkdtemp(directory)) {
+                (void)ask_fail(q, EX_CANTCREAT, "could not create a directory in " P_tmpdir ": %s", strerror(errno));
+                return NULL;
+        }
+        FileWriter w = { q, text_from(directory), .names = buffer_in(q->arena) };
+        created_add(&w, w.directory);
+        Config *config = write_and_load(&w, a);
+        created_remove(&w);
+        return config;
+}
+
+/* Loaded once more, because other files in the directory may conflict with the new ones. */
+bool init_files_write(Ask *q, const InitAnswers *a, Text directory, Text *ret_names)
+{
+        FileWriter w = { q, directory, .names = buffer_in(q->arena) };
+        CLEANUP(config_unrefp) Config *config = write_and_load(&w, a);
+        if (config)
+                *ret_names = buffer_text(&w.names);
+        else
+                created_remove(&w);
+        return config != NULL;
+}

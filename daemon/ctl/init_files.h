@@ -1,0 +1,24 @@
+/* init_files.h - turns the answers to init's questions into configuration files, and writes them.
+ * Errors:  false or NULL after ask_fail(). Nothing is overwritten, and after a failure nothing is left behind. */
+#pragma once
+
+#include "desk/ask.h"
+
+typedef struct InitAnswers {
+        Text brokers, registry, kafka_password;
+        Text kafka_properties; /* string literals with commas between them */
+        Text source_name, source_text, rule;
+        Text rep, manager; /* "Name <address>" */
+        Text smtp, smtp_user, smtp_password, from;
+        Text time_zone, window;
+        Text url, link_key;
+} InitAnswers;
+
+/* Fails if the directory already has a configuration. */
+bool init_directory_is_free(Ask *q, Text directory);
+
+/* Loads the configuration from a temporary directory. The caller releases it. */
+Config *init_files_try(Ask *q, const InitAnswers *a);
+
+/* *ret_names: the files, separated by line feeds. */
+bool init_files_write(Ask *q, const InitAnswers *a, Text directory, Text *ret_names);

@@ -1,0 +1,242 @@
+#include "init_sample.h"
+
+#include "config/field_guess.h"
+#include "core/datetime.h"
+#include "core/number.h"
+#include "core/response.h"
+#include "core/spelling.h"
+#include "core/timestamp.h"
+
+static const char *const VERBAL_SCALES[] = {
+        "very dissatisfied|dissatisfied|neutral|satisfied|very satisfied",
+        "very dissatisfied|somewhat dissatisfied|neither satisfied nor dissatisfied|somewhat satisfied|very satisfied",
+        "extremely dissatisfied|somewhat dissatisfied|neither satisfied nor dissatisfied|somewhat satisfied|extremely "
+        "satisfied",
+        "very poor|poor|neither good nor poor|good|very good",
+        "extremely unlikely|unlikely|neither likely nor unlikely|likely|extremely likely",
+};
+
+/* ---- Paths ---- */
+
+static Text path_quoted(Arena *arena, Text text)
+{
+        Buffer b = buffer_in(arena);
+        for (Text part; text_split(&text, '\'', &part);)
+                buffer_putf(&b, "'" TEXT_F "'", TEXT_ARG(part));
+        return buffer_text(&b);
+}
+
+static const JsonValue *value_at(Arena *arena, const JsonValue *root, Text path)
+{
+        Path parsed;
+        TextFault fault;
+        return path_parse(arena, path, &parsed, &fault) < 0 ? NULL : path_find(&parsed, root);
+}
+
+static Text scalar_text(Arena *arena, const JsonValue *value)
+{
+        double number;
+        if (json_type(value) == JSON_ARRAY && json_count(value) == 1)
+                value = json_at(value, 0);
+        if (json_type(value) == JSON_BOOL)
+                return text_from(json_is_true(value) ? "true" : "false");
+        return json_number(value, &number) ? number_written(number, arena) : text_trim(json_text(value));
+}
+
+static void leaf_add(ResponseSample *s, SampleLeaf leaf)
+{
+        for (size_t i = 0; i < s->leaf_count; i++)
+                if (text_equal(s->leaves[i].path, leaf.path))
+                        return;
+        s->leaves = arena_grow(s->arena, s->leaves, s->leaf_count, &s->leaf_capacity, sizeof(SampleLeaf));
+        s->leaves[s->leaf_count++] = leaf;
+}
+
+static SampleLeaf member_leaf(Arena *arena, SampleLeaf at, Text key)
+{
+        Text path = arena_join(arena, at.path, at.path.len > 0 ? TEXT(".") : TEXT(""),
+                               text_is_word(key, "_-") ? key : path_quoted(arena, key));
+        bool is_answer = text_ends(at.path, TEXT("]")) &&
+                         spelling_is_one_of(key, "answer|answers|number|text|simple_text|score|rating|boolean");
+        if (is_answer || (at.name.data && spelling_is_one_of(key, "value|values")))
+                return (SampleLeaf){ path, at.name, at.parent };
+        return (SampleLeaf){ path, key, at.name };
+}
+
+/* Skipped questions shift the others, so an item is selected by its key where it has one. */
+static SampleLeaf item_leaf(Arena *arena, SampleLeaf at, const JsonValue *item, size_t index)
+{
+        static const char *const keys[] = { "field.ref",  "ref",      "key", "question_id",
+                                            "questionId", "question", "id",  "name" };
+        for (size_t i = 0; i < COUNT_OF(keys); i++) {
+                Text name = scalar_text(arena, value_at(arena, item, text_from(keys[i])));
+                if (name.len > 0)
+                        return (SampleLeaf){ arena_textf(arena, "%s[%s=%s]", at.path.data, keys[i],
+                                                         path_quoted(arena, name).data),
+                                             name, at.name };
+        }
+        return (SampleLeaf){ arena_textf(arena, "%s[%zu]", at.path.data, index), at.name, at.parent };
+}
+
+static void leaves_collect(ResponseSample *s, SampleLeaf at, const JsonValue *value)
+{
+        size_t index = 0;
+        if (json_type(value) != JSON_OBJECT && json_type(json_at(value, 0)) != JSON_OBJECT) {
+                leaf_add(s, at);
+                return;
+        }
+        for (JsonWalk w = json_walk(value); s->leaf_count < SAMPLE_LEAVES_MAX && json_next(&w); index++)
+                /* Qualtrics, Typeform and Formbricks repeat the question ids under these keys. */
+                if (!w.is_object || !spelling_is_one_of(w.key, "labels|displayedvalues|definition|ttc"))
+                        leaves_collect(s,
+                                       w.is_object ? member_leaf(s->arena, at, w.key)
+                                                   : item_leaf(s->arena, at, w.value, index),
+                                       w.value);
+}
+
+bool sample_add(ResponseSample *s, Text json)
+{
+        const JsonValue *root;
+        if (s->count == SAMPLE_RESPONSES_MAX)
+                return true;
+        if (json_read(s->arena, json_unframed(json), (JsonLimits){ 1 << 20, 64 }, &root) != JSON_FAULT_NONE ||
+            json_type(root) != JSON_OBJECT)
+                return false;
+        s->responses[s->count++] = root;
+        leaves_collect(s, (SampleLeaf){ TEXT("") }, root);
+        return true;
+}
+
+/* ---- Values ---- */
+
+static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        size_t labelled[COUNT_OF(VERBAL_SCALES)] = { 0 }, best = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                const JsonValue *value = value_at(scratch, s->responses[i], leaf->path);
+                Text text = scalar_text(scratch, value);
+                DateTime t;
+                double number;
+                if (text_is_empty(text) || text_means_null(text))
+                        continue;
+                if (leaf->filled++ == 0)
+                        leaf->example = arena_text(s->arena, text);
+                leaf->times += timestamp_read(&(Source){ 0 }, value, &(WallTime){ 0 }) ||
+                               datetime_parse(text, DATE_ORDER_DAY_FIRST, &t) ||
+                               datetime_parse(text, DATE_ORDER_MONTH_FIRST, &t);
+                for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES); j++) {
+                        labelled[j] += spelling_is_one_of(text, VERBAL_SCALES[j]);
+                        best = labelled[j] > labelled[best] ? j : best;
+                }
+                if (!score_parse(text, 10, &number) && !score_parse(text, 5, &number))
+                        continue;
+                leaf->min = leaf->numbers == 0 ? number : MIN_OF(leaf->min, number);
+                leaf->max = leaf->numbers++ == 0 ? number : MAX_OF(leaf->max, number);
+        }
+        leaf->labels = labelled[best] * 2 > leaf->filled ? VERBAL_SCALES[best] : NULL;
+}
+
+void sample_analyse(ResponseSample *s)
+{
+        for (size_t i = 0; i < s->leaf_count; i++)
+                leaf_analyse(s, &s->leaves[i]);
+}
+
+bool sample_has_path(const ResponseSample *s, Text path)
+{
+        for (size_t i = 0; i < s->count; i++)
+                if (value_at(s->arena, s->responses[i], path))
+                        return true;
+        return false;
+}
+
+SampleLeaf sample_leaf(const ResponseSample *s, Text path)
+{
+        Text quoted = path_quoted(s->arena, path);
+        const char *dot = memrchr(path.data, '.', path.len);
+        SampleLeaf leaf = { path, dot ? text_from_offset(path, (size_t)(dot + 1 - path.data)) : path };
+        for (size_t i = 0; i < s->leaf_count; i++)
+                if (text_equal(s->leaves[i].path, path) || text_equal(s->leaves[i].path, quoted))
+                        return s->leaves[i];
+        leaf_analyse(s, &leaf);
+        return leaf;
+}
+
+/* ---- Guessing ---- */
+
+static int leaf_rank(Arena *arena, const SampleLeaf *leaf, FieldId field)
+{
+        bool is_top = spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
+        int alone = is_top || !spelling_is_one_of(leaf->name, "id|name|uuid") ? field_guess(field, leaf->name) : 0;
+        int qualified = field_guess(field, arena_join(arena, leaf->parent, TEXT(" "), leaf->name));
+        bool is_mostly_numbers = leaf->numbers * 2 > leaf->filled;
+        if (spelling_is_one_of(leaf->parent, "rep|agent|owner|manager|technician|employee|assignee") ||
+            (field == FIELD_COMMENT ? is_mostly_numbers : leaf->filled == 0) ||
+            (field == FIELD_SUBMITTED && leaf->times == 0))
+                return 0;
+        return MAX_OF(alone, qualified > 1 ? qualified : 0);
+}
+
+/* With the id of the survey in place of the response's, all but one response would be dropped as duplicates. */
+static bool is_distinct(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        size_t repeats = 0;
+        for (size_t i = 0; i < s->count; i++)
+                repeats += text_equal(scalar_text(s->arena, value_at(s->arena, s->responses[i], leaf->path)),
+                                      leaf->example);
+        return repeats == 1 || repeats * 2 <= leaf->filled;
+}
+
+const SampleLeaf *sample_guess(const ResponseSample *s, FieldId field)
+{
+        const SampleLeaf *found = NULL;
+        int best = 0;
+        for (size_t i = 0; i < s->leaf_count; i++) {
+                int rank = leaf_rank(s->arena, &s->leaves[i], field);
+                if (rank > best && (field != FIELD_ID || is_distinct(s, &s->leaves[i]))) {
+                        best = rank;
+                        found = &s->leaves[i];
+                }
+        }
+        return found;
+}
+
+FieldId sample_score_kind(const SampleLeaf *leaf)
+{
+        for (FieldId field = FIELD_NPS; field <= FIELD_CES; field++)
+                if (field_guess(field, leaf->name) > 0 || field_guess(field, leaf->parent) > 1)
+                        return field;
+        return FIELD_KNOWN_MAX;
+}
+
+/* 2: named like a score; 1: only its values fit; 0: no score. */
+static int score_rank(Arena *arena, const SampleLeaf *leaf)
+{
+        static const char *const other_endings[] = { "id",       "version", "count",    "status", "group", "seconds)",
+                                                     "duration", "time",    "finished", "page",   "index", "weight" };
+        Text name = arena_lower(arena, leaf->name);
+        if (!leaf->labels && leaf->numbers * 2 <= leaf->filled)
+                return 0;
+        for (size_t i = 0; i < COUNT_OF(other_endings); i++)
+                if (text_ends(name, text_from(other_endings[i])))
+                        return 0;
+        if (leaf->labels || sample_score_kind(leaf) != FIELD_KNOWN_MAX || strstr(name.data, "score") ||
+            strstr(name.data, "rating") || strstr(name.data, "stars") || strstr(name.data, "nps"))
+                return 2;
+        for (FieldId field = 0; field < FIELD_KNOWN_MAX; field++)
+                if (field_guess(field, leaf->name) > 1)
+                        return 0;
+        return leaf->min >= 0 && leaf->max <= 10;
+}
+
+const SampleLeaf *sample_scores(const ResponseSample *s, size_t *ret_count)
+{
+        SampleLeaf *scores = arena_array(s->arena, SampleLeaf, s->leaf_count + 1);
+        *ret_count = 0;
+        for (int rank = 2; rank > 0 && *ret_count == 0; rank--)
+                for (size_t i = 0; i < s->leaf_count; i++)
+                        if (score_rank(s->arena, &s->leaves[i]) == rank)
+                                scores[(*ret_count)++] = s->leaves[i];
+        return scores;
+}

@@ -1,0 +1,156 @@
+"""closedloopctl init, the source presets, CSV survey exports and the progress line."""
+
+from __future__ import annotations
+
+import json
+import os
+import pty
+import select
+import socket
+import subprocess
+from pathlib import Path
+
+from harness import CTL, DAEMON, Env, eventually, free_port, libconfig, raw_line
+from test_inputs import BASE, ctl, run
+
+PLATFORMS = Path(__file__).parents[1] / "inputs" / "platforms"
+
+
+def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
+    done = run(CTL, "init", etc, *options, stdin=subprocess.DEVNULL, **more)
+    if done.returncode == 0:
+        check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
+        assert check.returncode == 0 and check.stderr.count("warning") == ("Without --url" in done.stdout), check
+    return done
+
+
+def sample(env: Env, *records: dict) -> Path:
+    (env.folder / "sample").write_text("".join(json.dumps(record) + "\n" for record in records))
+    return env.folder / "sample"
+
+
+def values(result: dict) -> dict:
+    return {field["name"]: field["value"] for field in result["fields"]}
+
+
+def assert_is_martas(result: dict) -> None:
+    read = values(result)
+    assert (result["verdict"], result["submitted_at"], read["comment"]) == ("call", "2026-11-20T08:00:00.000Z", "Nobody came"), result
+    assert read.get("nps", read.get("csat")) == 0 and read["customer"] in ("marta@example.com", "9100"), result
+
+
+class Terminal:
+    def __init__(self, env: Env, *arguments, stdin=None):
+        self.fd, other = pty.openpty()
+        self.process = subprocess.Popen([CTL, *arguments], stdin=stdin or other, stdout=other, stderr=other)
+        self.seen = b""
+        for fd in (self.fd, other):
+            env.cleanup.callback(os.close, fd)
+        env.cleanup.callback(self.process.kill)
+
+    def expect(self, text: str, answer: str | None = None) -> None:
+        while text.encode() not in self.seen:
+            assert select.select([self.fd], [], [], 60)[0], (text, self.seen)
+            self.seen += os.read(self.fd, 4096)
+        self.seen = self.seen.partition(text.encode())[2]
+        if answer is not None:
+            os.write(self.fd, f"{answer}\n".encode())
+
+
+def test_each_preset_reads_its_platform_and_is_detected(env: Env) -> None:
+    presets = sorted(path.stem for path in (Path(__file__).parents[2] / "conf" / "presets").glob("*.conf"))
+    assert len(presets) == 7
+    for name in presets:
+        record = PLATFORMS / f"{name}.json"
+        for options in (("--preset", name), ("--sample", record)):
+            etc = env.folder / (name + options[0])
+            done = init(etc, *options)
+            assert done.returncode == 0, done
+            assert_is_martas(ctl("map", "test", "-c", etc, name, record))
+
+
+def test_csv_exports_with_extra_header_rows_are_read(env: Env) -> None:
+    for name in ("qualtrics", "surveymonkey"):
+        export = PLATFORMS / f"{name}.csv"
+        for source, options in ((name, ("--preset", name)), ("survey", ("--sample", export))):
+            etc = env.folder / (name + source)
+            done = init(etc, *options)
+            assert done.returncode == 0, done
+            first, second = ctl("map", "test", "-c", etc, source, export)
+            assert (first["verdict"], second["verdict"], second["submitted_at"]) == ("call", "satisfied", "2026-11-03T16:02:00.000Z")
+            counts = ctl("rehearse", "-c", etc, "--from", "2026-11-01", "--file", export)["answers"]
+            assert (counts["read"], counts["flagged"]) == (2, 1)
+        assert_is_martas(ctl("map", "test", "-c", env.folder / (name + name), name, export)[0])
+
+
+def test_a_csv_export_that_cannot_be_read_names_the_line(env: Env) -> None:
+    for row, cause in (("1,03/04/2026,2\n", "date_order"), ("1,2026-03-04,2,5\n", "more cells"), ("1,2026-0", "truncated")):
+        done = run(CTL, "rehearse", "-c", BASE, "--from", "2026-01-01", "--file", "-", input="id,submitted,nps\n" + row)
+        assert done.returncode == 65 and "line 2" in done.stderr and cause in done.stderr, done
+
+
+def test_map_test_lists_the_keys_when_a_path_is_missing(env: Env) -> None:
+    for record in ({"responseId": 1, "rating": 2}, {"id": 1} | {f"key{i}": i for i in range(20)} | {"rating": 2}):
+        done = run(CTL, "map", "test", "-c", BASE, "s", sample(env, record))
+        assert "rating" in done.stdout + done.stderr, done
+
+
+def test_init_samples_the_topic_and_its_configuration_alerts_and_escalates(env: Env) -> None:
+    kafka, receivers, etc = env.kafka(), env.receivers(smtp=0), env.folder / "etc"
+    topic = env.topic(kafka)
+    kafka.produce_raw(topic, [raw_line(json.dumps({"survey": {"id": "s"}, "responseId": i, "customer": {"id": f"c{i}", "name": name},
+                                                   "answers": [{"key": "nps", "value": score}]}).encode())
+                              for i, (name, score) in enumerate((("Li Wei", 9), ("Marta Reis", 2)))])
+    done = init(etc, "--brokers", kafka.bootstrap, "--topic", topic, "--rep", '"Lima, Ana" <ana@example.com>', "--manager", "joe@example.com",
+                "--smtp", f"smtp://127.0.0.1:{receivers.ports['smtp']}", "--window", "2 seconds")
+    assert "1 of 2" in done.stdout and "Marta Reis" in done.stdout and "ana@example.com" in done.stdout, done
+    settings = {"store": {"sqlite": str(env.folder / "closedloop.db")}, "control": {"socket": str(env.folder / "control.sock")},
+                "metrics": {"listen": f"127.0.0.1:{free_port()}"}}
+    with open(etc / "closedloopd.conf", "a") as main:
+        main.write(libconfig(settings))
+    source = etc / "sources.d" / "survey.conf"
+    source.write_text(source.read_text().replace('"latest"', '"earliest"'))
+    env.daemon(settings).start()
+    eventually(lambda: {envelope["to"][0] for envelope, mail in receivers.mails() if "#1" in mail["Subject"]}
+               == {"ana@example.com", "joe@example.com"}, "the rep and the manager are notified")
+
+
+def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
+    etc, file = env.folder / "etc", sample(env, {"id": "r-1", "email": "m@example.com", "nps": 9, "csat": 1})
+    done = init(etc, "--sample", file)
+    assert done.returncode == 64 and all(word in done.stderr for word in ("--score", "nps", "csat")) and not etc.exists(), done
+    terminal = Terminal(env, "init", etc, "--sample", file)
+    for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which is", "7"), ("Which is", "2"), ("[1-5]", ""), ("[2]", ""),
+                           ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Mail server", ""),
+                           ("User name", ""), ("Sender", ""), ("Time zone", "europe/berlin"), ("URL", ""), ("Write", "y")):
+        terminal.expect(prompt, answer)
+    assert terminal.process.wait(60) == 0
+    assert ctl("map", "test", "-c", etc, "survey", file)["owner"] == "ana"
+
+
+def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> None:
+    etc, file = env.folder / "etc", sample(env, {"id": "r-1", "It's \"good\"?": "Very poor"})
+    for wrong in (("--score", "missing"), ("--window", "soon"), ("--rep", "ana"), ("--threshold", "9"), ("--smtp-user", "loop")):
+        assert init(etc, "--sample", file, *wrong).returncode in (64, 65, 78) and not etc.exists(), wrong
+    (etc / "sources.d").mkdir(parents=True)
+    (etc / "sources.d" / "survey.conf").write_text("mine")
+    assert init(etc, "--sample", file).returncode == 73
+    assert [path.read_text() for path in etc.rglob("*") if path.is_file()] == ["mine"]
+    (etc / "sources.d" / "survey.conf").unlink()
+    (env.folder / "password").write_text("hunter2\n")
+    done = init(etc, "--sample", file, "--url", "https://loop.example.com", "--smtp-user", "loop", "--smtp-password-file", env.folder / "password", umask=0o077)
+    assert "1 of 1" in done.stdout and "hunter2" not in done.stdout + (etc / "closedloopd.conf").read_text(), done
+    assert {path.name: path.stat().st_mode & 0o777 for path in etc.rglob("*") if path.is_file()} == {
+        "closedloopd.conf": 0o644, "survey.conf": 0o644, "people.csv": 0o644, "smtp": 0o400, "link-key": 0o400}
+    assert init(etc, "--sample", file).returncode == 73
+
+
+def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
+    terminal = Terminal(env, "rehearse", "-c", BASE, "--from", "2026-01-01", "--file", "-", stdin=subprocess.PIPE)
+    terminal.expect("Reading responses...")
+    terminal.process.communicate((BASE / "answers.jsonl").read_bytes(), 60)
+    terminal.expect("nothing was sent")
+    silent = env.cleanup.enter_context(socket.create_server(str(env.folder / "silent.sock"), family=socket.AF_UNIX))
+    (env.folder / "copy.db.part").write_bytes(bytes(2 << 20))
+    Terminal(env, "-s", silent.getsockname(), "backup", env.folder / "copy.db").expect("2 MiB")
+    Terminal(env, "-s", silent.getsockname(), "replay", "--all").expect("Replaying...")
