@@ -52,9 +52,15 @@ Text text_decode_unicode(Arena *arena, Text bytes)
         return text_without_bom(buffer_text(&b));
 }
 
+/* Binary files, such as Protobuf descriptor sets, have control bytes but not always a NUL. */
 static bool is_legacy_text(Text bytes)
 {
-        return bytes.len > 0 && !text_is_utf8(bytes) && !memchr(bytes.data, '\0', bytes.len);
+        if (bytes.len == 0 || text_is_utf8(bytes))
+                return false;
+        for (size_t i = 0; i < bytes.len; i++)
+                if ((uint8_t)bytes.data[i] < '\t')
+                        return false;
+        return true;
 }
 
 /* Line by line, because rows are appended to UTF-8 files by tools that write Windows-1252. */

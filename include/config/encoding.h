@@ -1,6 +1,6 @@
 /* encoding.h - converts text files to UTF-8, however an editor or a spreadsheet saved them.
  * Owns:    nothing. A result is part of the input, or a NUL-terminated copy in the arena.
- * Errors:  none. Binary data (NUL bytes that are not UTF-16 or UTF-32) is returned unchanged. */
+ * Errors:  none. Binary data is returned unchanged. */
 #pragma once
 
 #include "base/arena.h"

@@ -225,6 +225,7 @@ static void territories_match_exactly_first_and_loosely_if_unique(void **state U
 static void each_line_is_utf8_or_windows_1252(void **state UNUSED)
 {
         static const char *const cases[][2] = { { "\xef\xbb\xbfJosé\nM\xfcller \x80", "José\nMüller €" },
+                                                { "\n\xe9\x01", "\n\xe9\x01" },
                                                 { "\x81", "\ufffd" } };
         check(text_decode, cases);
 }
