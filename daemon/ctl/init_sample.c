@@ -202,6 +202,11 @@ const SampleLeaf *sample_guess(const ResponseSample *s, FieldId field)
         return found;
 }
 
+bool sample_is_comment(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return leaf->filled > 0 && leaf_rank(s->arena, leaf, FIELD_COMMENT) > 0;
+}
+
 FieldId sample_score_kind(const SampleLeaf *leaf)
 {
         for (FieldId field = FIELD_NPS; field <= FIELD_CES; field++)

@@ -109,6 +109,16 @@ static void score_put(Buffer *b, const ScoreChoice *score)
         buffer_put_literal(b, " };\n");
 }
 
+/* Surveys ask dissatisfied customers other questions than satisfied ones, so every comment is listed. */
+static void comments_put(Buffer *b, const ResponseSample *s, const SampleLeaf *best)
+{
+        buffer_putf(b, "    comment   = { at = [ %s", conf_quote(b->arena, best->path));
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
+                if (leaf != best && sample_is_comment(s, leaf))
+                        buffer_putf(b, ", %s", conf_quote(b->arena, leaf->path));
+        buffer_put_literal(b, " ]; };    # the first that is present\n");
+}
+
 /* The fields that the preset has not mapped, and the end of the group. */
 static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
 {
@@ -117,7 +127,9 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                 if (!leaf && field == FIELD_CUSTOMER && !is_mapped[field])
                         leaf = sample_guess(s, FIELD_EMAIL);
                 Text path = plan->paths[field].data || !leaf ? plan->paths[field] : leaf->path;
-                if (path.data)
+                if (field == FIELD_COMMENT && leaf && !plan->paths[field].data)
+                        comments_put(b, s, leaf);
+                else if (path.data)
                         buffer_putf(b, "    %-9s = %s;\n", field_known(field)->name, conf_quote(b->arena, path));
                 is_mapped[field] |= path.data != NULL;
         }

@@ -11,7 +11,7 @@ import re
 import shutil
 import subprocess
 import unicodedata
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from email.message import EmailMessage
 from email.utils import parseaddr
 from pathlib import Path
@@ -197,7 +197,7 @@ class Company:
         self.main.write_text(self.main.read_text().replace(old, new))
 
     def send(self, changes: list[dict]) -> None:
-        now = datetime.now(timezone.utc).isoformat()
+        now = datetime.now(UTC).isoformat()
         records = [{"id": f"r-{i}", "submitted": now, "customer": f"c-{i}", "territory": "UKI", "nps": 2, "csat": 3} | change
                    for i, change in enumerate(changes, self.sent)]
         self.sent += len(records)
