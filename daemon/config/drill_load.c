@@ -36,7 +36,7 @@ void load_drill(Loader *l)
         int r = loader_read(l, l->arena, answer->text, ANSWER_BYTES_MAX, &plan->answer);
         if (r < 0)
                 setting_error(l, answer, "drill.answer %s could not be read: %s", quoted(l, answer->text),
-                              strerror(-r));
+                              file_error_text(l->scratch, r, ANSWER_BYTES_MAX));
         plan->within = setting_span(group, "within");
         times_read(l, group, plan);
         if (plan->time_count > 0 && !setting_get(l->tree->main, "operators"))

@@ -51,7 +51,8 @@ static void children_copy(Arena *arena, Report *report, const config_setting_t *
 {
         int count = config_setting_is_aggregate(from) ? config_setting_length(from) : 0;
         if (count > 0 && depth == SETTING_DEPTH_MAX) {
-                report_error(report, to->file, to->line, "groups and lists stand too deep in each other here");
+                report_error(report, to->file, to->line, "groups and lists are nested too deeply (limit: %d levels)",
+                             SETTING_DEPTH_MAX);
                 return;
         }
         for (int i = 0; i < count; i++) {

@@ -20,7 +20,7 @@ static const char *const value_why_texts[WHY_MAX] = {
         [WHY_NOT_A_TEXT] = "not a text",
         [WHY_NOT_A_LIST] = "not a list of texts",
         [WHY_NO_LABEL] = "none of its labels",
-        [WHY_TOO_LONG] = "too long a list",
+        [WHY_TOO_LONG] = "a list of more than 1000 items",
         [WHY_NOBODY] = "a word for nobody",
         [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",
 };

@@ -256,7 +256,8 @@ static void peer_take(Control *control, int fd)
                 refuse(fd, TEXT("{\"exit\":77,\"reason\":\"you may not use this socket: it is open to root and to the "
                                 "members of control.group\",\"data\":null}\n"));
         else if (control->exchange_count >= EXCHANGES_MAX)
-                refuse(fd, TEXT("{\"exit\":75,\"reason\":\"too many requests are waiting for an answer: try again "
+                refuse(fd, TEXT("{\"exit\":75,\"reason\":\"too many requests are waiting for an answer (limit: 64): "
+                                "try again "
                                 "later\",\"data\":null}\n"));
         else
                 exchange_new(control, fd, user);

@@ -112,7 +112,8 @@ static bool file_play(const char *path, Text file, Buffer *words)
         if (!text_ends(file, TEXT(".scn")))
                 report_error(report, file, 0, "the name of a story ends in .scn. To put it aside, add .off");
         else if (r < 0)
-                report_error(report, file, 0, "could not be read: %s", strerror(-r));
+                report_error(report, file, 0, "could not be read: %s",
+                             file_error_text(report->arena, r, STORY_BYTES_MAX));
         else if (file_is_text(file, &story, report))
                 return story_play(&venue, file.data, story, words);
         report_write(report, words);

@@ -235,7 +235,8 @@ static void lists_are_texts_or_one_text(void **state UNUSED)
         assert_int_equal(value_of(s, survey_read(s, buffer_text(&b).data), "f")->list.count, LIST_ITEMS_MAX);
         b.len = len;
         buffer_put_literal(&b, ",1]}");
-        assert_text(written(value_of(s, survey_read(s, buffer_text(&b).data), "f")), "unknown: too long a list");
+        assert_text(written(value_of(s, survey_read(s, buffer_text(&b).data), "f")),
+                    "unknown: a list of more than 1000 items");
 }
 
 static void of_several_paths_the_first_that_says_something_counts(void **state UNUSED)
