@@ -1,6 +1,7 @@
 /* desk.c - who answers which verb, and where that runs. */
 #include "answers.h"
 #include "desk/reassign.h"
+#include "names.h"
 
 /* One of these. */
 typedef struct Answerer {
@@ -34,6 +35,7 @@ static bool act_start(Ask *q, EventKind kind)
 
 void desk_answer(Ask *q)
 {
+        ask_resolve_names(q, &(*q->desk->config)->roster);
         const Answerer *answerer = &ANSWERERS[q->verb - VERBS];
         if (q->verb == &VERBS[VERB_ASSIGN] && q->operand_count == 0)
                 desk_reassign_owner(q);
