@@ -255,7 +255,7 @@ static bool pem_read(Loader *l, const Setting *where, Text *ret)
         int r = file_read(l->arena, loader_path(l, where->text).data, PEM_BYTES_MAX, ret);
         if (r < 0)
                 setting_error(l, where, "web." TEXT_F " %s could not be read: %s", TEXT_ARG(where->name),
-                              quoted(l, where->text), strerror(-r));
+                              quoted(l, where->text), file_error_text(l->scratch, r, PEM_BYTES_MAX));
         return r >= 0;
 }
 

@@ -9,14 +9,17 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "config/file.h"
 #include "core/sink.h"
 #include "ctl/help.h"
 #include "desk/map_test.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
 #include "doctor.h"
+#include "init.h"
 #include "migrate.h"
 #include "peer.h"
+#include "progress.h"
 #include "rehearse.h"
 #include "views.h"
 
@@ -75,7 +78,8 @@ static int input_read(const char *path, size_t bytes_max, Arena *arena, Text *re
                 (void)close(fd);
         *ret = buffer_text(&b);
         if (r < 0)
-                fprintf(stderr, "closedloopctl: could not read \"%s\": %s%s\n", path, strerror(-r),
+                fprintf(stderr, "closedloopctl: could not read \"%s\": %s%s\n", path,
+                        file_error_text(arena, r, bytes_max),
                         r == -EFBIG && bytes_max == FILE_BYTES_MAX ? "; with -c DIR it may have up to 64 MiB" : "");
         return r;
 }
@@ -230,7 +234,7 @@ static int answer_print(Text answer, const Words *words, bool wants_json, Arena 
         }
         Text data = data_text(answer, root), reason = json_text(json_get(root, TEXT("reason"))),
              usage = json_text(json_get(root, TEXT("usage")));
-        Text warning = json_text(json_get(root, TEXT("warning")));
+        Text warning = json_text(json_get(json_get(root, TEXT("data")), TEXT("warning")));
         if (warning.len > 0)
                 fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, warning)));
         if (wants_json && (data.data || code == 0)) {
@@ -298,7 +302,12 @@ static int daemon_exchange(const Options *o, const Words *words, Arena *arena, T
                         fprintf(stderr, "closedloopctl test -c /etc/closedloop does without it\n");
                 return fd == -EACCES ? EX_NOPERM : EX_UNAVAILABLE;
         }
+        if (words->verb == VERB_BACKUP && words->count > 1)
+                progress_begin_file("Backing up", arena_join(arena, words->list[1], TEXT(".part")).data);
+        else if (words->verb == VERB_REPLAY)
+                progress_begin("Replaying", "");
         r = peer_ask(fd, request, arena, ret_answer);
+        progress_end();
         (void)close(fd);
         if (r >= 0)
                 return 0;
@@ -346,11 +355,16 @@ static int verb_do(const Options *o, int argc, char **argv, Arena *arena)
         Text verb = is_doctor ? TEXT("doctor") : text_from(argv[0]);
         bool is_rehearsal = verb_begins_with(REHEARSE.usage, verb),
              is_migration = verb_begins_with(MIGRATE.usage, verb);
-        bool is_known = is_doctor || is_rehearsal || is_migration || verb_is_known(verb);
+        bool is_init = verb_begins_with(INIT.usage, verb);
+        bool is_known = is_doctor || is_init || is_rehearsal || is_migration || verb_is_known(verb);
         if (wants_help(is_known ? argc : 1, argv))
                 return help_print(stdout, 0, is_known ? verb : TEXT_NONE, arena);
         if (is_doctor)
                 return doctor_run(argc - 1, argv + 1, o->socket, o->wants_json, arena);
+        if (is_init) {
+                const Words rest = words_read(argc - 1, argv + 1, arena);
+                return init_run(rest.list, rest.count, o->wants_json, arena);
+        }
         if (is_rehearsal || is_migration) {
                 const char *files = option_take(&argc, argv, "-c");
                 const Words rest = words_read(argc - 1, argv + 1, arena);

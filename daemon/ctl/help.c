@@ -1,5 +1,6 @@
 #include "ctl/help.h"
 
+#include "init.h"
 #include "migrate.h"
 #include "rehearse.h"
 
@@ -13,7 +14,7 @@ static const Verb DOCTOR = {
 };
 
 /* Commands that closedloopctl runs without the daemon. */
-static const Verb *const LOCAL[] = { &REHEARSE, &MIGRATE, &DOCTOR, NULL };
+static const Verb *const LOCAL[] = { &INIT, &REHEARSE, &MIGRATE, &DOCTOR, NULL };
 
 /* Commands by their first word. The last group takes all that are not listed. */
 static const struct {
