@@ -518,7 +518,7 @@ def test_doctor_finds_nothing_wrong_where_nothing_is_and_sends_nothing(env: Env)
     for check in ("configuration", "permissions", "secrets", "store", "libraries", "kafka", 'channel "mail"',
                   'channel "hook-ana"', "daemon"):
         assert levels(found, check) == {"ok"}, said
-    assert "3 partitions" in said and "it runs, and says that all is well" in said, said
+    assert "3 partitions" in said and "running and healthy" in said, said
     assert "clock" in found and "unit" in found and "disk" in found, found
     assert not list(receivers.records("http")) and not list(receivers.records("mail")), "nobody was sent anything"
     assert daemon.stop() == 0
