@@ -58,6 +58,19 @@ Text messages_begin(Text input)
 }
 
 /* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip have those, too. */
+/* UTF-16 without a byte order mark: characters and NUL bytes alternate. */
+static bool starts_as_utf16(Text bytes)
+{
+        enum {
+                CHECKED_BYTES = 8
+        };
+        for (size_t i = 1; i < CHECKED_BYTES; i++)
+                if (i >= bytes.len || !bytes.data[i] == !bytes.data[i - 1] ||
+                    (bytes.data[i] | bytes.data[i - 1]) < '\t')
+                        return false;
+        return true;
+}
+
 bool record_file_is_binary(Text bytes)
 {
         static const char *const OTHER_STARTS[] = { "{", "[", "\xff\xfe", "\xfe\xff", "\xef\xbb\xbf", "\x1f\x8b" };
@@ -66,7 +79,7 @@ bool record_file_is_binary(Text bytes)
                         return false;
         for (size_t i = 0; i < MIN_OF(bytes.len, (size_t)SNIFFED_BYTES); i++)
                 if ((uint8_t)bytes.data[i] < ' ' && !memchr("\t\r\n", bytes.data[i], 3))
-                        return true;
+                        return !starts_as_utf16(bytes);
         return false;
 }
 
