@@ -353,9 +353,9 @@ static const char REPLAY[] =
 
 /* Of one message, or of several. */
 static const char MAP_TEST[] =
-        "{?data.source}{*data}{?reason}cannot be read: {reason}{*id_at}{?#=1} at {;} or {/}{.}{/}\n" NEAR_KEYS "{;}" EXPLAINED "{/}{/}"
+        "{?data.source}{*data}{?reason}cannot be read: {reason}{?limit}; {limit}{/}{*id_at}{?#=1} at {;} or {/}{.}{/}\n" NEAR_KEYS "{;}" EXPLAINED "{/}{/}"
 
-        "{;}{*data}{?reason}{<20}(message {#}){/} cannot be read: {reason}"
+        "{;}{*data}{?reason}{<20}(message {#}){/} cannot be read: {reason}{?limit}; {limit}{/}"
         "{;}{id:20} {verdict:16} {~}{becomes}{/}{/}\n{/}"
         "{data:+message}:{*about.verdicts}{?#>1},{/} {count} {verdict}{/}"
         "{?about.unreadable}{?about.verdicts},{/} {about.unreadable} cannot be read{/}\n{/}";
