@@ -4,10 +4,10 @@
 
 enum {
         FAILED = BIT(VOICEMAIL) | BIT(NO_ANSWER),
-        FILLER = BIT(SMALL) | BIT(BREAK) | BIT(WHO),
-        DOUBTS = FAILED | BIT(OPEN) | BIT(NOT_MINE),
+        FILLER = BIT(SMALL) | BIT(BREAK) | BIT(BUT) | BIT(WHO),
+        DOUBTS = FAILED | BIT(OPEN) | BIT(CAVEAT) | BIT(NOT_MINE),
         /* These may reverse or redirect the rest of their clause. */
-        OBSCURE = BIT(UNKNOWN) | BIT(NEGATION) | BIT(ASIDE) | BIT(RETRACT) | BIT(OPEN),
+        OBSCURE = BIT(UNKNOWN) | BIT(NEGATION) | BIT(ASIDE) | BIT(RETRACT) | BIT(OPEN) | BIT(CAVEAT),
         OUTCOMES = BIT(RECOVERED) | BIT(PARTLY) | BIT(LOST),
         ATTEMPT_UNKNOWN_MAX = 3, /* "no answer from the front desk" */
 };
@@ -29,7 +29,7 @@ typedef struct Clauses {
         size_t line_count;  /* of the first line */
         unsigned line;      /* all its meanings */
         size_t after_close; /* the word behind a CLOSE phrase; 0: none */
-        bool is_truncated;
+        bool is_truncated, is_one_tap;
 } Clauses;
 
 /* A question mark reaches back to the previous punctuation: "spoken to her and all fine?" */
@@ -48,21 +48,24 @@ static void clauses_split(const ReplyLanguage *l, const ReplyWords *w, size_t li
 {
         const ReplyScan scan = reply_scan(l, w);
         Clause *c = cs->list;
-        *cs = (Clauses){ .count = 1, .is_truncated = !w->is_all };
+        *cs = (Clauses){ .count = 1, .is_truncated = !w->is_all, .is_one_tap = contact_words > 0 };
         for (size_t at = 0, count = contact_words; at < w->count; at += count) {
                 Meaning meaning = at < contact_words ? SPOKE : meaning_at(&scan, at, &count);
                 const ReplyWord *word = &w->list[at];
                 /* "Will leave her a voicemail" stays one clause. */
                 bool is_subject = meaning == WHO && !(c->all & OBSCURE);
-                if (at > 0 && (word->sign != 0 || word->after_and.data || is_subject || meaning == BREAK)) {
+                if (at > 0 &&
+                    (word->sign != 0 || word->after_and.data || is_subject || meaning == BREAK || meaning == BUT)) {
                         c->end_sign = word->sign;
                         c[1].sentence = c->sentence + (sign_ends_sentence(word->sign) || at == line_words);
                         c = &cs->list[cs->count++];
                 }
+                if (meaning == ABSENT) /* "On leave, not reachable" is about the writer */
+                        meaning = c->is_theirs || cs->line & BIT(CALLED) || !(cs->line & OBSCURE) ? NO_ANSWER : CAVEAT;
                 c->is_theirs |= meaning == WHO && c->phrases == 0;
                 c->leading |= c->all & OBSCURE ? 0 : BIT(meaning);
                 c->all |= BIT(meaning);
-                c->phrases += !(BIT(meaning) & FILLER);
+                c->phrases += !(BIT(meaning) & (FILLER | BIT(LEAD)));
                 c->unknown += meaning == UNKNOWN;
                 if (at >= line_words)
                         continue;
@@ -85,7 +88,7 @@ static bool is_plain(const Clause *c)
 static const Clause *statement_find(const Clauses *cs, Meaning meaning)
 {
         for (const Clause *c = cs->list; c < cs->list + cs->line_count && is_plain(c); c++)
-                if (c->all & BIT(meaning) && !c->is_theirs)
+                if (c->all & BIT(meaning) && !(c->all & BIT(LEAD)) && !c->is_theirs)
                         return c;
         return NULL;
 }
@@ -110,10 +113,17 @@ static bool is_contradicted(const Clauses *cs, const Clause *contact)
                 return true;
         /* A form with a value that we do not know: "Reached customer: n" */
         if ((contact->end_sign == ':' || contact->end_sign == '=') &&
-            (next == end || (next->phrases == 1 && next->unknown == 1 && !next->is_theirs)))
+            (next == end || (next->phrases == 1 && next->unknown == 1 && !next->is_theirs && !cs->is_one_tap)))
                 return true;
+        bool is_detached = false;
         for (const Clause *c = cs->list; c < end; c++) {
                 unsigned doubts = BIT(RETRACT) | (c->sentence <= contact->sentence ? DOUBTS : 0);
+                /* "Spoke to her, the delivery last week was late" */
+                if (is_detached && !(c->leading & BIT(CAVEAT)))
+                        doubts &= ~BIT(CAVEAT);
+                if (c->all & BIT(BUT) && c < line_end)
+                        doubts |= BIT(CAVEAT) | (c->leading & BIT(NEGATION));
+                is_detached |= c >= contact && c->end_sign != 0;
                 if (c->phrases == 1 && c <= line_end)
                         doubts |= DOUBTS | BIT(NEGATION) | (c < line_end ? BIT(ASIDE) : 0);
                 if (c->all & doubts)
@@ -181,9 +191,10 @@ static ReplyKind kind_of(const Clauses *cs)
                 statement_find(cs, MISTAKE) && !(cs->line & ~(BIT(MISTAKE) | BIT(SMALL))) && stands_alone(cs);
         if (statement_find(cs, UNDO) || is_only_mistake)
                 said |= BIT(UNDO);
-        if (statement_find(cs, NOT_MINE) && !(cs->line & BIT(SPOKE)))
+        if (statement_find(cs, NOT_MINE) && !(cs->line & (BIT(SPOKE) | BIT(CLAIM))))
                 said |= BIT(NOT_MINE);
-        if (said == 0 && statement_find(cs, CLAIM) && !(cs->line & (BIT(SPOKE) | BIT(OPEN))))
+        if (said == 0 && statement_find(cs, CLAIM) &&
+            !(cs->line & (BIT(SPOKE) | BIT(OPEN) | BIT(CAVEAT) | BIT(NOT_MINE))))
                 return REPLY_CLAIM;
         for (ReplyKind kind = REPLY_SPOKE; kind < REPLY_SAID_MAX; kind++)
                 if (said == BIT(kind))

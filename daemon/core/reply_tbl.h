@@ -9,10 +9,10 @@
 /*        meaning    language  patterns */
 #define REPLY_WORDS(X) \
         X(SPOKE,     "en", "reached @|had a call with @|had a chat with @|had a word with @|was able to reach @" \
-                           "|we have spoken|weve spoken|had a good call with @|had a good chat with @" \
-                           "|had a good talk with @|got off the phone with @|spoke/spoken/talked/chatted to/with @" \
-                           "|met with? @|met/caught up with @|sat down with @|got a? hold/ahold of @" \
-                           "|got through to @|got through $|got/had/caught @ on the/her/his phone/line/mobile/cell" \
+                           "|had a good call with @|had a good chat with @|had a good talk with @" \
+                           "|got off the phone with @|spoke/spoken/talked/chatted to/with @|met with? @" \
+                           "|met/caught up with @|sat down with @|got a? hold/ahold of @|got through to @" \
+                           "|got through $|got/had/caught @ on the/her/his phone/line/mobile/cell" \
                            "|had good/long/quick/short/brief/nice/great/productive/constructive? phone/video/teams" \
                            "/zoom? call/chat/talk/word/conversation/meeting/discussion/coffee/lunch with @" \
                            "|good/long/nice/great/productive call/chat/talk/conversation/meeting with @" \
@@ -24,11 +24,14 @@
                            "|went/gone/talked through/over it/everything/things with @" \
                            "|talked it through/over with @" \
                            "|sorted/cleared/resolved/settled it/things? out/up? with @|customer/client reached" \
-                           "|< spoke $|we spoke/talked/chatted") \
-        X(LIKELY,    "en", "visited @|saw @|paid @ a visit|went round/over/out? to see/visit @|been to see @" \
+                           "|< spoke $") \
+        X(LIKELY,    "en", "visited @|paid @ a visit|went round/over/out? to see/visit @|been to see @" \
                            "|dropped/popped/stopped in/by/round to see @|was with @" \
                            "|site/customer? visit done/completed|we met|touched base with @|made contact with @" \
-                           "|@ and i spoke/talked/met|@ picked up|@ answered the phone") \
+                           "|@ and i spoke/talked/met|@ answered the phone|we spoke/talked/chatted/spoken" \
+                           "|weve spoken|spoke/talked on the phone|saw customer/client/*" \
+                           "|went/been to customer/client/*|was at customers/clients" \
+                           "|was at her/his/their place/office/shop/site|we talked it through/over") \
         X(CALLED,    "en", "gave @ a call|gave @ a ring|called/phoned/rang/telephoned @? back?|contacted @" \
                            "|customer/client contacted/visited|got/been in touch with @|followed up with @" \
                            "|@ called/rang/phoned me? back|@ returned my call|visited" \
@@ -36,7 +39,8 @@
                            "|dropped/stopped/popped/swung/went/drove by/in/round/over/there" \
                            "|dropped/stopped/went/drove by/to/into the/her/his/their site/shop/store/office/plant" \
                            "/house" \
-                           "|was on site|we? had good/long/quick? phone/video/teams/zoom? call/chat/meeting") \
+                           "|was on site|we? had good/long/quick? phone/video/teams/zoom? call/chat/meeting|saw @" \
+                           "|@ picked up|call done|site/customer? visit") \
         X(FINE,      "en", "all fine|all good|all ok|all okay|all well|all sorted|sorted|resolved|solved|all clear" \
                            "|fine|happy|happy again|satisfied|had a good talk" \
                            "|everything/issue/problem/matter/complaint fine/ok/sorted/resolved/solved/fixed/settled" \
@@ -45,8 +49,10 @@
                            "/understands/understood/appreciated/thanked/glad/understanding" \
                            "|he/she/customer/client/* told me|they accepted/agreed/understand" \
                            "|we agreed/discussed/sorted/resolved/cleared" \
-                           "|had? good/nice/long talk/chat/call/conversation|it? went well") \
-        X(TOLD,      "en", "explained|apologised|apologized|discussed|agreed|went through") \
+                           "|had? good/nice/long talk/chat/call/conversation|it? went well" \
+                           "|he/she/customer/client/* wants/asked") \
+        X(TOLD,      "en", "explained|apologised|apologized|discussed|agreed|went through" \
+                           "|fixed/replaced/repaired/swapped|handed over") \
         X(VOICEMAIL, "en", "voicemail|voice mail|left a voicemail|left a voice mail|left a message|left a msg" \
                            "|left @ a message|left @ a msg|left @ a voicemail|left a message for @" \
                            "|answering machine|answerphone|got the machine|went to voicemail|mailbox|vm|lvm" \
@@ -59,15 +65,17 @@
                            "|didnt pick up|not picking up|isnt picking up|could not reach @|couldnt reach @" \
                            "|cannot reach @|cant reach @|did not reach @|didnt reach @|not reached @" \
                            "|havent reached @|unable to reach @|could not get hold of @|couldnt get hold of @" \
-                           "|cant get hold of @|didnt get hold of @|unreachable|not reachable|not available" \
-                           "|unavailable|line is busy|line was busy|rang out|tried to call @|tried to reach @" \
-                           "|tried calling @|tried @|called without success|could not reach|couldnt reach" \
-                           "|cannot reach|cant reach|did not reach|didnt reach|unable to reach|tried to reach" \
-                           "|tried to call|couldnt get through|could not get through|cant get through" \
-                           "|didnt get through|switched off|tried $|tried twice/again/calling/ringing/phoning $" \
+                           "|cant get hold of @|didnt get hold of @|line is busy|line was busy|rang out" \
+                           "|tried to call @|tried to reach @|tried calling @|tried @|called without success" \
+                           "|could not reach|couldnt reach|cannot reach|cant reach|did not reach|didnt reach" \
+                           "|unable to reach|tried to reach|tried to call|couldnt get through|could not get through" \
+                           "|cant get through|didnt get through|switched off|tried $" \
+                           "|tried twice/again/calling/ringing/phoning $" \
                            "|tried her/his/their phone/mobile/number/cell|tried ringing/phoning @|no luck" \
                            "|nobody home/in|no one home/in|line/number/phone busy/engaged" \
                            "|phone/mobile switched? off|havent/not been able to reach @|keeps ringing") \
+        X(ABSENT,    "en", "not available/reachable|unavailable/unreachable") \
+        X(LEAD,      "en", "only/got/get/there/it/number/phone/call/straight/yet|so far") \
         X(NOT_MINE,  "en", "not mine|isnt mine|im not responsible|not responsible|not my responsibility" \
                            "|not/isnt my customer/client/case/account/area/territory/region/patch") \
         X(CLAIM,     "en", "i take it|i take this|i take this one|ill take it|ill take this|ill take this one" \
@@ -84,8 +92,11 @@
         X(OPEN,      "en", "not yet|call back|call again|call @ back|call @ again|ring back|try again|no time" \
                            "|was busy|hung up|wrong number|reception|receptionist|assistant|secretary|colleague" \
                            "|switchboard|husband|wife|i take it she|i take it he|i take it they|i take it that" \
-                           "|about @|but not about|before" \
-                           "|last week/month/year/time/summer/spring/winter/autumn/quarter" \
+                           "|about @|but not about|before|wrong person|son|daughter" \
+                           "|mother/father/neighbour/neighbor|someone/somebody else|or rather|turned out to be" \
+                           "|didnt/not/never show/showed/join/joined|no show|ive/have met @ $|met @ once" \
+                           "|will/to call later") \
+        X(CAVEAT,    "en", "last week/month/year/time/summer/spring/winter/autumn/quarter" \
                            "|week/weeks/month/months/year/years/ages/while ago" \
                            "|in january/february/march/april/may/june/july/august/september/october/november" \
                            "/december" \
@@ -93,12 +104,14 @@
                            "|cut off|couldnt/cant/not talk/speak|couldnt/cant/not talk/speak to/with @" \
                            "|on holiday/vacation/leave|was/is/were out/away|not/wasnt/isnt/werent there/home|closed" \
                            "|shut|awaiting|waiting to hear|waiting for her/his/their? reply/response/answer/call" \
-                           "|wrong person|son|daughter|but only|< was/has/is @") \
+                           "|but only|< was/has/is @|cancelled/canceled/postponed $|not/isnt in $|has left" \
+                           "|he said/says she/*|she said/says he/*" \
+                           "|no reply/answer/response needed/required/necessary") \
         X(RETRACT,   "en", "before/prior her/his/their? survey/complaint/feedback/alert/response/rating" \
                            "|before @ complained/answered/filled|not about this/that/it" \
                            "|not about the survey/complaint|about something else" \
                            "|another/different/wrong customer/client/case/matter/issue|unrelated|kidding" \
-                           "|scratch/ignore that") \
+                           "|scratch/ignore that|not since") \
         X(ASIDE,     "en", "our/my? technician/engineer/manager/boss/driver/dispatcher/supplier/billing/support" \
                            "/accounts/accounting/sales/legal/finance/purchasing/hr/logistics/warehouse team" \
                            "/department?" \
@@ -109,7 +122,8 @@
                            "|unsuccessful|unsuccessfully|almost|right|i wish") \
         X(WHO,       "en", "her|him|them|she|he|they|shes/hes/theyre|mr/mrs/ms/miss/dr % *?" \
                            "|the? customer/client *? *?|our/my/this customer/client") \
-        X(BREAK,     "en", "and|but|about|regarding|so|then|re|because") \
+        X(BUT,       "en", "but/though/however") \
+        X(BREAK,     "en", "and|about|regarding|so|then|re|because") \
         X(SMALL,     "en", "i|ive|have|has|just|already|now|today|this morning|this afternoon|on the phone|by phone" \
                            "|by telephone|over the phone|finally|briefly|again|hi|hello|hey|dear|ok|okay|yes|thanks" \
                            "|thank you|good morning|good afternoon|good evening|all|is|was|are|were|very|twice|once" \
@@ -129,7 +143,8 @@
                            "|on the/her/his mobile/cell/landline|on/via/over teams/zoom/phone/video" \
                            "|on? the? second/third try/attempt/time|# times|several times|we|weve|both|also|still" \
                            "|sadly|actually|eventually|successfully|yep|yeah|fyi|quick? update|good news" \
-                           "|sorry for the delay|sorry for the late reply|as requested|well") \
+                           "|sorry for the delay|sorry for the late reply|as requested|well" \
+                           "|in the morning/afternoon/evening|from the car/office/road") \
 \
         X(SPOKE,     "de", "@ am telefon gehabt|@ am telefon erreicht|@ heute erreicht|@ gerade erreicht" \
                            "|@ gerade gesprochen|@ heute gesprochen|@ eben erreicht|wir haben gesprochen" \
@@ -149,7 +164,8 @@
                            "|gutes/langes/kurzes/nettes? gespräch/telefonat/videocall/call mit @ geführt/gehabt" \
                            "|gutes/langes/nettes gespräch/telefonat mit @|gespräch/telefonat mit @ lief/verlief gut" \
                            "|gespräch/telefonat/kundengespräch geführt/erfolgt|gespräch/telefonat hat stattgefunden" \
-                           "|telefonierte/sprach mit @|konnte mit @ reden") \
+                           "|telefonierte/sprach mit @|konnte mit @ reden" \
+                           "|gespräch/telefonat mit @ hat stattgefunden") \
         X(LIKELY,    "de", "@ besucht|war/waren bei/beim @|bei/beim @ gewesen" \
                            "|besuch/kundenbesuch erledigt/erfolgt/gemacht/durchgeführt|erreicht $" \
                            "|telefonisch/persönlich geklärt/besprochen|hatte termin mit/bei/beim @") \
@@ -161,8 +177,10 @@
                            "|zufrieden|wieder zufrieden|jetzt zufrieden" \
                            "|problem/sache/thema/alles behoben/gelöst/geklärt/erledigt/gut|passt|beruhigt") \
         X(HEARD,     "de", "@ sagt/sagte/meint/meinte/akzeptiert/versteht/einverstanden|@ hat verständnis" \
-                           "|haben uns geeinigt|haben uns auf|gutes/nettes/langes gespräch|lief gut|stimmung gut") \
-        X(TOLD,      "de", "alles/sache? erklärt/besprochen|mich entschuldigt") \
+                           "|haben uns geeinigt|haben uns auf|gutes/nettes/langes gespräch|lief gut|stimmung gut" \
+                           "|@ will/möchte/wünscht") \
+        X(TOLD,      "de", "alles/sache? erklärt/besprochen|mich entschuldigt" \
+                           "|den/die/das ~ getauscht/ausgetauscht/repariert/übergeben") \
         X(VOICEMAIL, "de", "anrufbeantworter|mailbox|voicemail|auf band gesprochen|aufs band gesprochen" \
                            "|auf die mailbox gesprochen|auf den ab gesprochen|auf den anrufbeantworter gesprochen" \
                            "|auf mailbox gesprochen|auf ab gesprochen|nachricht hinterlassen" \
@@ -170,16 +188,17 @@
                            "|nur ab|nur der ab|war der ab|ab dran|nur mailbox/anrufbeantworter erreicht?" \
                            "|@ auf/aufs mailbox/band/ab gesprochen|mailbox erreicht") \
         X(NO_ANSWER, "de", "nicht erreicht|niemanden erreicht|niemand erreicht|keinen erreicht|noch nicht erreicht" \
-                           "|bisher nicht erreicht|nicht erreichen|nicht erreichbar|nicht zu erreichen" \
-                           "|niemand geht ran|niemand ran|keiner geht ran|keiner ran|geht niemand ran" \
-                           "|geht keiner ran|geht nicht ran|ging nicht ran|ging niemand ran|ging keiner ran" \
-                           "|nimmt nicht ab|niemand nimmt ab|keiner nimmt ab|nimmt niemand ab|nimmt keiner ab" \
-                           "|nahm niemand ab|nahm nicht ab|hebt nicht ab|hebt niemand ab|niemand hebt ab" \
-                           "|geht niemand ans telefon|geht nicht ans telefon|keine antwort|keine reaktion" \
-                           "|meldet sich nicht|meldet sich niemand|niemand da|keiner da|besetzt|vergeblich versucht" \
-                           "|vergeblich angerufen|nicht/niemanden/keinen angetroffen" \
-                           "|handy/telefon aus/ausgeschaltet|es? versucht/probiert $|ohne erfolg|erfolglos" \
-                           "|geht/ging nicht/keiner/niemand dran") \
+                           "|bisher nicht erreicht|nicht erreichen|niemand geht ran|niemand ran|keiner geht ran" \
+                           "|keiner ran|geht niemand ran|geht keiner ran|geht nicht ran|ging nicht ran" \
+                           "|ging niemand ran|ging keiner ran|nimmt nicht ab|niemand nimmt ab|keiner nimmt ab" \
+                           "|nimmt niemand ab|nimmt keiner ab|nahm niemand ab|nahm nicht ab|hebt nicht ab" \
+                           "|hebt niemand ab|niemand hebt ab|geht niemand ans telefon|geht nicht ans telefon" \
+                           "|keine antwort|keine reaktion|meldet sich nicht|meldet sich niemand|niemand da" \
+                           "|keiner da|besetzt|vergeblich versucht|vergeblich angerufen" \
+                           "|nicht/niemanden/keinen angetroffen|handy/telefon aus/ausgeschaltet" \
+                           "|es? versucht/probiert $|ohne erfolg|erfolglos|geht/ging nicht/keiner/niemand dran") \
+        X(ABSENT,    "de", "nicht erreichbar|nicht zu erreichen") \
+        X(LEAD,      "de", "es/nur/noch/bisher/bislang/weiterhin/ging/geht/kam/nummer/leitung|kann @?") \
         X(NOT_MINE,  "de", "nicht meiner|nicht meine|nicht meins|nicht zuständig|bin ich nicht zuständig" \
                            "|bin nicht zuständig|gehört nicht mir" \
                            "|nicht mehr? mein/meine kunde/kundin/gebiet/fall/bezirk") \
@@ -198,16 +217,19 @@
         X(OPEN,      "de", "noch nicht|keine zeit|ruft zurück|rufe zurück|rufe wieder an|nochmal an|noch mal an" \
                            "|noch einmal an|aufgelegt|falsche nummer|empfang|zentrale|assistentin|assistent" \
                            "|sekretärin|sekretariat|kollegin|kollege|kollegen|vertretung|mann|frau von|wegen @" \
-                           "|über @|aber nicht über|schon mal|schon einmal" \
-                           "|letzte/letzten/letztes/vorige/vorigen woche/monat/jahr/sommer/mal" \
+                           "|über @|aber nicht über|schon mal|schon einmal|falsche person|falscher ansprechpartner" \
+                           "|ehemann|ehefrau|seine/seiner frau|sohn|tochter|mutter/vater/nachbar/nachbarin" \
+                           "|nicht erschienen|< haben sie gesprochen/telefoniert") \
+        X(CAVEAT,    "de", "letzte/letzten/letztes/vorige/vorigen woche/monat/jahr/sommer/mal" \
                            "|vor ~? wochen/monaten/jahren" \
                            "|im januar/februar/märz/april/mai/juni/juli/august/september/oktober/november/dezember" \
                            "|damals|glaube|vielleicht|wohl|angeblich|später|urlaub|nicht da|geschlossen" \
-                           "|warte auf antwort/rückruf/rückmeldung|falsche person|falscher ansprechpartner|ehemann" \
-                           "|ehefrau|seine/seiner frau|sohn|tochter|aber nur|nicht sprechen/reden|< wurde @") \
+                           "|warte auf antwort/rückruf/rückmeldung|aber nur|nicht sprechen/reden|< wurde @|als @" \
+                           "|wochen/monate/jahre/länger her|abgesagt/verschoben") \
         X(RETRACT,   "de", "vor ihrer/seiner? umfrage/befragung/beschwerde/bewertung/reklamation" \
                            "|nicht darüber/dazu/deswegen" \
-                           "|anderen/anderes/anderer/andere/falscher sache/thema/kunde/fall|etwas anderes|scherz") \
+                           "|anderen/anderes/anderer/andere/falscher sache/thema/kunde/fall|etwas anderes|scherz" \
+                           "|seitdem/seither nicht") \
         X(ASIDE,     "de", "unser/unserem/unserer/meinem/meiner? techniker/technikerin/monteur/chef/chefin/fahrer" \
                            "/buchhaltung/einkauf/innendienst/vertrieb/support/lager" \
                            "|per/über/via? e? mail/email/sms/whatsapp/brief|schriftlich|angeschrieben|morgen" \
@@ -216,7 +238,8 @@
                            "|fast|oder") \
         X(WHO,       "de", "sie|ihn|ihr|ihm|ihnen|er|frau/herr/herrn/fr/hr dr? % *?" \
                            "|der/den/dem/die? kunde/kunden/kundin *? *?") \
-        X(BREAK,     "de", "und|aber|wegen|dann|über|bezüglich|bzgl|weil") \
+        X(BUT,       "de", "aber/allerdings/jedoch") \
+        X(BREAK,     "de", "und|wegen|dann|über|bezüglich|bzgl|weil") \
         X(SMALL,     "de", "ich|wir|habe|hab|haben|konnte|eben|gerade|soeben|schon|bereits|jetzt|nun|endlich|kurz" \
                            "|telefonisch|am telefon|hallo|hi|guten morgen|guten tag|moin|servus|liebes team" \
                            "|zusammen|ja|ok|okay|danke|leider|ist|war|da|der|die|das|den|dem|mit|zweimal|dreimal" \
@@ -233,15 +256,15 @@
                            "|beim/im zweiten/dritten versuch/anlauf/mal|ein|einen|sehr|wurde|dauernd|ständig|immer" \
                            "|nochmal|miteinander|darüber|kurze? info|kurzes? update") \
 \
-        X(SPOKE,     "es", "hablé con @|he hablado con @|hablado con @|hemos hablado|ya hablamos|la localicé" \
-                           "|lo localicé|=conversé/=platiqué/=charlé/conversado/platicado/charlado con @" \
+        X(SPOKE,     "es", "he hablado con @|hablado con @|hemos hablado|ya hablamos|la localicé|lo localicé" \
+                           "|=conversé/=platiqué/=charlé/conversado/platicado/charlado con @" \
                            "|ya conversé/platiqué/hablamos con @|hemos hablado con @|se =habló con @" \
                            "|acabo/acabamos de hablar/conversar/platicar/colgar/reunirme con @" \
                            "|estuve/estado hablando/reunido/reunida con @|me reuní con @|me he reunido con @" \
                            "|pude/logré/conseguí/podido/conseguido hablar/contactar/comunicarme con @" \
                            "|tuve/tuvimos/tenido larga/buena? llamada/reunión/conversación/charla/videollamada con @" \
                            "|aclarado/resuelto/solucionado/=aclaré con @|=localicé/localizado a/al @|hablamos ayer" \
-                           "|ayer hablamos") \
+                           "|ayer hablamos|=hablé con @|ya/ayer/yo hablé con @|< hablé con él/ella/ellos $") \
         X(LIKELY,    "es", "=visité/visitado @|la/lo/le/los =visité/visitado/=contacté/contactado" \
                            "|ya lo/la contacté/visité|=contacté/contactado con? @" \
                            "|@ contactado/contactada/visitado/visitada|me comuniqué con @|me puse en contacto con @" \
@@ -251,15 +274,15 @@
         X(CALLED,    "es", "llamé|la llamé|lo llamé|le llamé|la he llamado|lo he llamado|le he llamado|llamada" \
                            "|llamado|@? me devolvió la llamada|@? me =llamó|llamé/llamado a/al @" \
                            "|fui/=pasé/estuve a/por/en su/la tienda/oficina/casa/local/planta" \
-                           "|tuve/tuvimos llamada/reunión/videollamada|hablamos|nos reunimos") \
+                           "|tuve/tuvimos llamada/reunión/videollamada|hablamos|nos reunimos|hablé con @|le =hablé") \
         X(FINE,      "es", "todo bien|todo ok|todo en orden|todo resuelto|todo solucionado|resuelto|solucionado" \
                            "|aclarado|está contenta|está contento" \
                            "|quedó? conforme/tranquilo/tranquila/satisfecho/satisfecha/contento/contenta" \
                            "|problema/asunto/tema/quedó resuelto/solucionado/aclarado/arreglado" \
                            "|sin problema/problemas|arreglado") \
         X(HEARD,     "es", "me? dijo/dice/=comentó/=contó/=explicó|=aceptó/acepta/entiende/entendió/agradeció" \
-                           "|acordamos/aclaramos/resolvimos/revisamos/solucionamos|quedamos en") \
-        X(TOLD,      "es", "expliqué|pedí disculpas/perdón|me disculpé") \
+                           "|acordamos/aclaramos/resolvimos/revisamos/solucionamos|quedamos en|quiere/pidió") \
+        X(TOLD,      "es", "expliqué|pedí disculpas/perdón|me disculpé|=cambié/=reparé/=arreglé/=entregué") \
         X(VOICEMAIL, "es", "buzón|buzón de voz|contestador|dejé un mensaje|dejé mensaje|dejé recado" \
                            "|he dejado un mensaje|le dejé un mensaje|le he dejado un mensaje|dejado mensaje" \
                            "|mensaje de voz|salta el buzón|salta el contestador" \
@@ -276,6 +299,8 @@
                            "|intenté/intentado llamar/llamarla/llamarlo/llamarle" \
                            "|tiene? móvil/celular/teléfono apagado|línea/da/suena ocupada/ocupado|no había nadie" \
                            "|sin éxito|no me contesta/contestó/coge/atiende") \
+        X(ABSENT,    "es", "no está? disponible") \
+        X(LEAD,      "es", "sigue/sigo/solo/siempre/me/número|otra vez") \
         X(NOT_MINE,  "es", "no es mío|no es mía|no es mi cliente|no es mi caso|no es mi zona|no me corresponde" \
                            "|no me toca|no soy el responsable|no soy la responsable") \
         X(CLAIM,     "es", "me encargo|yo me encargo|me encargo yo|lo tomo|lo tomo yo|yo lo tomo|tomo el caso" \
@@ -291,15 +316,16 @@
         X(OPEN,      "es", "todavía no|aún no|vuelvo a llamar|volver a llamar|volveré a llamar|llamar más tarde" \
                            "|no tenía tiempo|colgó|número equivocado|recepción|asistente|secretaria|secretario" \
                            "|colega|compañera|compañero|marido|mujer|esposa|esposo|sobre @|pero no sobre" \
-                           "|semana/mes/año/verano pasado/pasada|hace ~? semana/semanas/mes/meses/año/años/tiempo" \
+                           "|persona equivocada|recepcionista|hijo/hija|madre/padre/vecino/vecina|otra persona" \
+                           "|no se presentó|no me acuerdo|por error") \
+        X(CAVEAT,    "es", "semana/mes/año/verano pasado/pasada|hace ~? semana/semanas/mes/meses/año/años/tiempo" \
                            "|en enero/febrero/marzo/abril/mayo/junio/julio/agosto/septiembre/octubre/noviembre" \
                            "/diciembre" \
                            "|por última vez|por favor|porfa|cuando pueda|urgente|avíseme|creo|quizás|quizá" \
                            "|más tarde|vacaciones|ocupado/ocupada|no estaba $|cerrado/cerrada" \
-                           "|esperando/espero su? respuesta|a la espera|persona equivocada|recepcionista|hijo/hija" \
-                           "|pero solo|no podía hablar") \
+                           "|esperando/espero su? respuesta|a la espera|pero solo|no podía hablar") \
         X(RETRACT,   "es", "antes de su? encuesta/queja/reclamación/valoración|no de/sobre esto/eso" \
-                           "|otro/otra tema/asunto/cosa/cliente/caso|broma") \
+                           "|otro/otra tema/asunto/cosa/cliente/caso|broma|otro motivo/pedido") \
         X(ASIDE,     "es", "nuestro/nuestra/mi? técnico/jefe/jefa/gerente/repartidor/facturación/contabilidad" \
                            "/ventas/compras/soporte/almacén" \
                            "|por/vía? e? correo/email/mail/whatsapp/sms/mensaje/escrito/carta electrónico?|escribí" \
@@ -307,7 +333,8 @@
         X(NEGATION,  "es", "no|nunca|negativo|pendiente|casi|nada|verdad") \
         X(WHO,       "es", "ella|él|ellos|ellas|al cliente|el/la? señor/señora/sr/sra/don/doña/dr/dra % *?" \
                            "|el/la/los? cliente/clienta/clientes *? *?") \
-        X(BREAK,     "es", "y|pero|sobre|entonces|por|porque|acerca|respecto") \
+        X(BUT,       "es", "pero/aunque") \
+        X(BREAK,     "es", "y|sobre|entonces|por|porque|acerca|respecto") \
         X(SMALL,     "es", "ya|yo|he|hoy|ayer|ahora|ahora mismo|esta mañana|esta tarde|por teléfono|por fin" \
                            "|brevemente|hola|buenos días|buenas tardes|buenas|sí|ok|vale|gracias|está|es|la|el|le" \
                            "|lo|dos veces|tres veces|varias veces|lo siento|perdón|lamentablemente|no hay buzón" \
@@ -345,8 +372,8 @@
                            "|ficou satisfeito/satisfeita/contente/tranquilo/tranquila" \
                            "|problema/assunto/situação resolvido/resolvida/solucionado|sem problema/problemas") \
         X(HEARD,     "pt", "me? disse/explicou/contou|aceitou/entendeu/compreendeu/agradeceu/concordou" \
-                           "|combinamos/resolvemos/acertamos/esclarecemos/revisamos|correu bem") \
-        X(TOLD,      "pt", "expliquei|pedi desculpa/desculpas") \
+                           "|combinamos/resolvemos/acertamos/esclarecemos/revisamos|correu bem|quer/pediu") \
+        X(TOLD,      "pt", "expliquei|pedi desculpa/desculpas|troquei/consertei/reparei/entreguei") \
         X(VOICEMAIL, "pt", "caixa postal|caixa de correio|correio de voz|caixa de mensagens|deixei recado" \
                            "|deixei um recado|deixei mensagem|deixei uma mensagem|voicemail|secretária eletrônica" \
                            "|atendedor|atendedor de chamadas|caiu/cai/deu/foi direto? na/no/para? caixa postal?") \
@@ -355,7 +382,9 @@
                            "|não consegui contactar|não consegui contatar|não consegui contato|só dá ocupado" \
                            "|tentei ligar/contato/contacto/falar|celular/telemóvel/telefone desligado|linha ocupada" \
                            "|dá/deu/telefone ocupado|só chama|sem sucesso|não tinha/havia/estava ninguém" \
-                           "|fora de área") \
+                           "|fora de área|< ocupado $") \
+        X(ABSENT,    "pt", "indisponível/incontactável") \
+        X(LEAD,      "pt", "continua/segue/só/sempre/número/novamente") \
         X(NOT_MINE,  "pt", "não é meu|não é minha|não é comigo|não é meu cliente|não é minha cliente" \
                            "|não é o meu cliente|não é a minha cliente|não é da minha área|não sou o responsável" \
                            "|não sou a responsável") \
@@ -371,15 +400,15 @@
         X(LOST,      "pt", "perdido/perdida") \
         X(OPEN,      "pt", "ainda não|volto a ligar|vou ligar|ligar mais tarde|ligar de novo|não tinha tempo" \
                            "|desligou|número errado|recepção|receção|assistente|secretária|colega|marido|esposa" \
-                           "|mulher|sobre @|mas não sobre|semana/mês/ano/verão passado/passada" \
-                           "|há/faz ~? semanas/mês/meses/ano/anos/tempo" \
+                           "|mulher|sobre @|mas não sobre|pessoa errada|recepcionista|filho/filha" \
+                           "|mãe/pai/vizinho/vizinha|outra pessoa|não apareceu|por engano") \
+        X(CAVEAT,    "pt", "semana/mês/ano/verão passado/passada|há/faz ~? semanas/mês/meses/ano/anos/tempo" \
                            "|em janeiro/fevereiro/março/abril/maio/junho/julho/agosto/setembro/outubro/novembro" \
                            "/dezembro" \
                            "|acho|talvez|mais tarde|férias|ocupado/ocupada|não estava $|fechado/fechada" \
-                           "|aguardando/aguardo retorno/resposta|à espera|sem retorno|pessoa errada|recepcionista" \
-                           "|filho/filha|mas só|não podia falar") \
+                           "|aguardando/aguardo retorno/resposta|à espera|sem retorno|mas só|não podia falar") \
         X(RETRACT,   "pt", "antes da/do pesquisa/inquérito/reclamação/avaliação|não sobre isso/isto" \
-                           "|outro/outra assunto/coisa/cliente/caso|brincadeira") \
+                           "|outro/outra assunto/coisa/cliente/caso|brincadeira|outro motivo/pedido") \
         X(ASIDE,     "pt", "nosso/nossa/meu/minha? técnico/chefe/gerente/motorista/financeiro/contabilidade/vendas" \
                            "/compras/suporte" \
                            "|por/pelo/via? e? mail/email/whatsapp/zap/sms/mensagem/escrito/carta|escrevi|amanhã" \
@@ -387,7 +416,8 @@
         X(NEGATION,  "pt", "não|nunca|negativo|pendente|quase|nada|né") \
         X(WHO,       "pt", "ela|ele|eles|elas|o/a? senhor/senhora/sr/sra/dona/dr/dra % *?|seu/d *" \
                            "|o/a/os? cliente/clientes *? *?") \
-        X(BREAK,     "pt", "e|mas|sobre|então|por|porque|a respeito") \
+        X(BUT,       "pt", "mas/porém") \
+        X(BREAK,     "pt", "e|sobre|então|por|porque|a respeito") \
         X(SMALL,     "pt", "já|eu|hoje|ontem|agora|agora mesmo|hoje de manhã|por telefone|pelo telefone|finalmente" \
                            "|rapidamente|olá|oi|bom dia|boa tarde|sim|ok|obrigado|obrigada|está|é|a|o|duas vezes" \
                            "|três vezes|várias vezes|desculpe|infelizmente|sem caixa postal|não deixei recado" \
@@ -418,19 +448,19 @@
                            "|nous nous sommes parlé/rencontrés|on a parlé/discuté") \
         X(LIKELY,    "fr", "suis? =passé/passée/allé/allée chez @|suis passé/passée/allé/allée voir @?" \
                            "|jétais chez/avec @|me suis rendu/rendue chez @|lui/leur ai rendu visite" \
-                           "|rendu visite à/au @|=visité @|visite client? effectuée/faite/réalisée|vu @|lai vu/vue" \
-                           "|on sest vu/vus|eu @") \
+                           "|rendu visite à/au @|=visité @|visite client? effectuée/faite/réalisée|vu @" \
+                           "|on sest vu/vus|eu @|=passé/passée voir @?|eu/eue au téléphone") \
         X(CALLED,    "fr", "appelé|jai appelé|jai appelé @|je lai appelée|je lai appelé|appelé @|appelée" \
                            "|@ =contacté/contactée/=appelé/appelée/=rappelé/rappelée|=contacté/=rappelé @" \
                            "|lai contacté/contactée/rappelé/rappelée|@ ma rappelé/rappelée" \
-                           "|suis passé/passée/allé/allée|lui ai téléphoné|échangé avec @") \
+                           "|suis passé/passée/allé/allée|lui ai téléphoné|échangé avec @|lai vu/vue") \
         X(FINE,      "fr", "tout va bien|tout est réglé|tout est bon|tout est ok|cest réglé|réglé|résolu" \
                            "|tout est résolu|cest bon|contente|content|satisfaite|satisfait" \
                            "|problème/souci réglé/résolu|rassuré/rassurée/ravi/ravie|ras|pas de souci/problème") \
         X(HEARD,     "fr", "@ ma/a dit/expliqué/confirmé/accepté/compris/remercié|@ accepte/comprend/dit" \
                            "|on a trouvé/convenu/réglé|on a fait le point|nous avons convenu/trouvé/réglé" \
-                           "|ça sest bien passé|bonne discussion") \
-        X(TOLD,      "fr", "expliqué|présenté mes/nos excuses|me suis excusé/excusée") \
+                           "|ça sest bien passé|bonne discussion|@ veut/souhaite/demande") \
+        X(TOLD,      "fr", "expliqué|présenté mes/nos excuses|me suis excusé/excusée|=remplacé/=réparé/=changé") \
         X(VOICEMAIL, "fr", "répondeur|boîte vocale|messagerie|messagerie vocale|laissé un message" \
                            "|jai laissé un message|laissé message|laissé un message vocal" \
                            "|je suis tombé sur le répondeur|je suis tombée sur le répondeur|tombé sur le répondeur" \
@@ -440,12 +470,13 @@
                            "|na pas répondu|pas répondu|personne ne répond|personne na répondu|ne décroche pas" \
                            "|décroche pas|personne ne décroche|pas pu la joindre|pas pu le joindre" \
                            "|pas pu les joindre|pas pu joindre|pas réussi à la joindre|pas réussi à le joindre" \
-                           "|pas joignable|injoignable|pas eu de réponse|pas pu lui parler|pas pu avoir @" \
-                           "|je ne lai pas eue|je ne lai pas eu|pas réussi à joindre|ça sonne occupé" \
-                           "|impossible de les? joindre|narrive pas à joindre|essayé/tenté de lappeler/joindre" \
-                           "|essayé/tenté dappeler|portable/téléphone éteint|ligne occupée|sans succès" \
-                           "|sonne dans le vide|nai pas pu/réussi à? les? joindre|nai pas pu lui parler" \
-                           "|nai pas eu de réponse|nest pas joignable|personne $") \
+                           "|pas eu de réponse|pas pu lui parler|pas pu avoir @|je ne lai pas eue|je ne lai pas eu" \
+                           "|pas réussi à joindre|ça sonne occupé|impossible de les? joindre|narrive pas à joindre" \
+                           "|essayé/tenté de lappeler/joindre|essayé/tenté dappeler|portable/téléphone éteint" \
+                           "|ligne occupée|sans succès|sonne dans le vide|nai pas pu/réussi à? les? joindre" \
+                           "|nai pas pu lui parler|nai pas eu de réponse|nest pas joignable|personne $") \
+        X(ABSENT,    "fr", "pas joignable|injoignable") \
+        X(LEAD,      "fr", "encore/juste/seulement/numéro/eu") \
         X(NOT_MINE,  "fr", "pas pour moi|ce nest pas pour moi|pas mon client|pas ma cliente|ce nest pas mon client" \
                            "|ce nest pas ma cliente|pas à moi|pas le mien|pas la mienne|pas mon secteur" \
                            "|pas mon dossier|je ne suis pas responsable") \
@@ -463,19 +494,23 @@
         X(OPEN,      "fr", "pas encore|je rappelle|je rappellerai|rappeler|elle rappelle|il rappelle|pas le temps" \
                            "|raccroché|mauvais numéro|accueil|standard|assistante|assistant|secrétaire|collègue" \
                            "|mari|femme|concernant @|pour @|mais pas pour|je parle|je lui parle|je discute" \
-                           "|lan/lannée/mois/semaine/lété dernier/dernière|il y a ~? semaines/mois/an/ans/longtemps" \
+                           "|mauvaise personne|fils/fille|mère/père/voisin/voisine|quelquun dautre|pas venu/venue" \
+                           "|par erreur") \
+        X(CAVEAT,    "fr", "lan/lannée/mois/semaine/lété dernier/dernière|il y a ~? semaines/mois/an/ans/longtemps" \
                            "|en janvier/février/mars/avril/mai/juin/juillet/août/septembre/octobre/novembre/décembre" \
                            "|je crois/pense|peut être $|plus tard|congé/congés/vacances|absent/absente" \
-                           "|occupé/occupée|fermé/fermée|jattends son/sa? retour/réponse|en attente" \
-                           "|mauvaise personne|fils/fille|mais seulement|pouvait pas parler") \
+                           "|occupé/occupée|fermé/fermée|jattends son/sa? retour/réponse|en attente|mais seulement" \
+                           "|pouvait pas parler") \
         X(RETRACT,   "fr", "avant sa/son? lenquête/sondage/questionnaire/réclamation/plainte/avis|pas de ça/cela" \
-                           "|pas à ce sujet|autre/dautre sujet/chose/client/dossier|plaisante") \
+                           "|pas à ce sujet|autre/dautre sujet/chose/client/dossier|plaisante" \
+                           "|autre commande/affaire|pas depuis") \
         X(ASIDE,     "fr", "notre/mon/ma? technicien/responsable/chef/livreur/compta/comptabilité/sav/support" \
                            "|par/via? e? mail/email/courriel/sms/whatsapp/écrit/courrier|demain") \
         X(NEGATION,  "fr", "non|pas|ne|jamais|négatif|pas vraiment|à faire|prévu|presque") \
         X(WHO,       "fr", "elle|lui|eux|il|madame/monsieur/mme/mr/m/dr % *?" \
                            "|le/la/les? client/cliente/clients *? *?") \
-        X(BREAK,     "fr", "et|mais|pour|alors|concernant|à propos|au sujet|car|puis|donc") \
+        X(BUT,       "fr", "mais") \
+        X(BREAK,     "fr", "et|pour|alors|concernant|à propos|au sujet|car|puis|donc") \
         X(SMALL,     "fr", "je|jai|ai|aujourdhui|maintenant|à linstant|ce matin|cet après midi|au téléphone" \
                            "|par téléphone|enfin|brièvement|bonjour|salut|bonsoir|oui|ok|merci|est|la|le|un|une" \
                            "|deux fois|trois fois|plusieurs fois|désolé|désolée|malheureusement|pas de répondeur" \
@@ -504,18 +539,21 @@
                            "|تواصلت/تواصلنا مع @") \
         X(CALLED,    "ar", "اتصلت بها|اتصلت به|اتصلت|تم الاتصال|تم الاتصال بها|تم الاتصال به|تم الاتصال بالعميل" \
                            "|اتصلت بالعميل|اتصلت بالعميلة|اتصلت عليه/عليها/فيه/فيها/بهم/بالزبون|اتصلت على @" \
-                           "|عاود/عاودت الاتصال بي|اتصل/اتصلت بي|ذهبت/مررت إلى/على المحل/المكتب/الموقع/@|رد/ردت علي") \
+                           "|عاود/عاودت الاتصال بي|اتصل/اتصلت بي|ذهبت/مررت إلى/على المحل/المكتب/الموقع/@|رد/ردت علي" \
+                           "|ذهبت إليه/إليها/إليهم") \
         X(FINE,      "ar", "كل شيء بخير|كل شيء تمام|كل شيء على ما يرام|تمام|تم الحل|تم حل المشكلة|راضية|راض|راضي" \
                            "|وحل المشكلة|الأمور تمام/طيبة|انحلت/حللنا/حلينا المشكلة|لا توجد مشكلة" \
                            "|مبسوط/مبسوطة/سعيد/سعيدة") \
-        X(HEARD,     "ar", "قال/قالت/أخبرني/أخبرتني/وافق/وافقت/تفهم/تفهمت|اتفقنا/تفاهمنا/راجعنا/ناقشنا") \
-        X(TOLD,      "ar", "شرحت/اعتذرت/وضحت/أوضحت") \
+        X(HEARD,     "ar", "قال/قالت/أخبرني/أخبرتني/وافق/وافقت/تفهم/تفهمت|اتفقنا/تفاهمنا/راجعنا/ناقشنا|يريد/تريد") \
+        X(TOLD,      "ar", "شرحت/اعتذرت/وضحت/أوضحت|أصلحت/استبدلت/سلمت") \
         X(VOICEMAIL, "ar", "تركت رسالة|تركت لها رسالة|تركت له رسالة|تركت رسالة صوتية|البريد الصوتي|بريد صوتي" \
                            "|رسالة صوتية|المجيب الآلي") \
         X(NO_ANSWER, "ar", "لا يرد|لا ترد|لا يردون|لم يرد|لم ترد|ما يرد|ما ترد|ما رد|ما ردت|لا أحد يرد|لم يرد أحد" \
                            "|لا يجيب|لا تجيب|لم يجب|لم تجب|لا يوجد رد|لا رد|بدون رد|لم أتمكن من التواصل" \
                            "|لم أتمكن من الوصول|لم أتمكن من التحدث|الهاتف مغلق|الخط مشغول|حاولت الاتصال" \
                            "|الجوال/هاتفه/هاتفها/جواله/الرقم مغلق/مشغول|لم أجد أحدا|لم أجده/أجدها|مردش/ماردش") \
+        X(ABSENT,    "ar", "غير متاح/متاحة") \
+        X(LEAD,      "ar", "فقط/الرقم/حتى/أيضا") \
         X(NOT_MINE,  "ar", "ليس لي|ليست لي|ليس عميلي|ليست عميلتي|ليست حالتي|ليس من اختصاصي|ليس من مسؤوليتي" \
                            "|لست المسؤول|لست المسؤولة|لا يخصني") \
         X(CLAIM,     "ar", "سأتولى الأمر|سأتولى الحالة|سأتولاها|أتولى الأمر|أنا أتولى الأمر|سأتصل بها|سأتصل به" \
@@ -527,18 +565,19 @@
         X(PARTLY,    "ar", "جزئيا") \
         X(LOST,      "ar", "خسرناه/خسرناها|خسرنا @") \
         X(OPEN,      "ar", "ليس بعد|سأعاود الاتصال|سأتصل لاحقا|لاحقا|رقم خطأ|الرقم خطأ|لكن ليس|الاستقبال|السكرتيرة" \
-                           "|السكرتير|المساعدة|المساعد|زميلها|زميلته|زوجها|زوجته" \
-                           "|الأسبوع/الشهر/العام/السنة الماضي/الماضية" \
+                           "|السكرتير|المساعدة|المساعد|زميلها|زميلته|زوجها|زوجته|الشخص الخطأ|شخص خطأ|ابنه/ابنها" \
+                           "|والده/والدها/والدته/والدتها|شخص آخر|لم يحضر/تحضر") \
+        X(CAVEAT,    "ar", "الأسبوع/الشهر/العام/السنة الماضي/الماضية" \
                            "|قبل/منذ أسبوع/أسبوعين/أسابيع/شهر/شهرين/أشهر/سنة|أعتقد/أظن/ربما|إجازة|مشغول/مشغولة" \
-                           "|غير/يكن/تكن موجود/موجودا/موجودة|مغلق/مغلقا|أنتظر/بانتظار/انتظار الرد/رده/ردها" \
-                           "|الشخص الخطأ|شخص خطأ|ابنه/ابنها") \
+                           "|غير/يكن/تكن موجود/موجودا/موجودة|مغلق/مغلقا|أنتظر/بانتظار/انتظار الرد/رده/ردها") \
         X(RETRACT,   "ar", "قبل الاستبيان/الاستطلاع/الشكوى/التقييم|موضوع/عميل/أمر آخر|أمزح") \
         X(ASIDE,     "ar", "الفني/مديري/المدير/زميلي/المحاسبة/الدعم/المبيعات" \
                            "|عبر? البريد/بالبريد/الإيميل/بالإيميل/واتساب/الواتساب/بالواتساب/برسالة الإلكتروني?" \
                            "|أرسلت|غدا/بكرة") \
         X(NEGATION,  "ar", "لا|لم|لن|ما|ليس|كلا|مش|غير|لسه") \
         X(WHO,       "ar", "هي|هو|السيد/السيدة/الأستاذ/الأستاذة % *?|العميل/العميلة/الزبون/الزبونة *? *?") \
-        X(BREAK,     "ar", "لكن|بخصوص|ثم|و|بشأن|حول|لكنه/لكنها") \
+        X(BUT,       "ar", "لكن/لكنه/لكنها") \
+        X(BREAK,     "ar", "بخصوص|ثم|و|بشأن|حول") \
         X(SMALL,     "ar", "لقد|قد|اليوم|أمس|الآن|صباح اليوم|هذا الصباح|بالهاتف|هاتفيا|مرحبا|السلام عليكم" \
                            "|صباح الخير|مساء الخير|نعم|شكرا|للأسف|مرتين|ثلاث مرات|عدة مرات|أنا|جدا|الحالة|هذه|هذا" \
                            "|على الهاتف|على|في|مع|مرحبا/أهلا/شكرا يا? ~ $" \

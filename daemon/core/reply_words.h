@@ -24,10 +24,14 @@ typedef enum Meaning {
         RECOVERED,
         PARTLY,
         LOST,
-        OPEN,     /* not yet, another person, long ago: its sentence reports no contact */
+        OPEN,     /* not yet, another person: its sentence reports no contact */
+        CAVEAT,   /* "last year", "later": the same, unless it is about something else */
+        ABSENT,   /* "not available": the customer, or the writer */
+        LEAD,     /* "only", "there": may precede a failed attempt, but not a contact */
         RETRACT,  /* "before the survey": the whole reply reports none */
         ASIDE,    /* our own staff, writing, tomorrow: its clause is not about a conversation with the customer */
         NEGATION,
+        BUT,   /* a clause begins that may limit the one before */
         BREAK, /* another clause begins */
         SMALL, /* words that change nothing */
         WHO,   /* the customer; where a clause begins with her, it says what she did */

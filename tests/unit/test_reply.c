@@ -124,6 +124,7 @@ static void calls_that_failed_are_told_apart(void **state UNUSED)
                 "|buzón de voz|Le dejé un mensaje|caixa postal|Deixei recado|répondeur|Je lui ai laissé un message"
                 "|تركت رسالة|البريد الصوتي");
         all_are(REPLY_NO_ANSWER,
+                "There was no answer|Es geht niemand ran|Kann sie nicht erreichen|Sigue sin respuesta|"
                 "no answer|nobody picks up|didn't reach her|Couldn't reach Anna|No reply from her office"
                 "|called her, no answer|No answer and no voicemail|She doesn't pick up|Tried twice"
                 "|niemand geht ran|Leider niemanden erreicht|Da geht keiner ran|Frau Müller nimmt nicht ab"

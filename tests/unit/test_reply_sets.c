@@ -53,7 +53,7 @@ static void the_tuning_set_has_no_false_contact(void **state UNUSED)
 static void the_held_out_set_has_no_false_contact(void **state UNUSED)
 {
         SetScore s = set_score("held-out", false);
-        assert_true(s.recognised >= 60); /* the first measurement; the aim of 85 % would be 62 */
+        assert_true(s.recognised >= 61); /* as measured; the aim of 85 % would be 62 */
 }
 
 static void near_misses_are_told_from_contacts(void **state UNUSED)
