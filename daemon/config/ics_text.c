@@ -34,7 +34,8 @@ static Text lines_unfold(Text content, Arena *arena)
                         line.len--;
                 if (line.len > 0 && !text_scan(&line, " ") && !text_scan(&line, "\t"))
                         buffer_put_char(&b, '\n');
-                buffer_put(&b, line);
+                for (Text part; text_split(&line, '\0', &part);) /* a stray NUL would end the text for libical */
+                        buffer_put(&b, part);
         }
         return buffer_text(&b);
 }

@@ -99,6 +99,8 @@ static void calendars_are_read_as_programs_write_them(void **state UNUSED)
                                                   "BEGIN:VCALENDAR\n%sEND:VCALENDAR",
                                                   rows[i][0])),
                             rows[i][1]);
+        assert_text(events_of(TEXT("BEGIN:VCALENDAR\n" EVENT(DAY("20261225") "SUMMARY:a\0b") "END:VCALENDAR")),
+                    "26-12-25 00+24");
         assert_true(text_starts(events_of(TEXT("<html>Please log in</html>")), TEXT("it is not one whole")));
 }
 
