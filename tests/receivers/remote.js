@@ -1,0 +1,43 @@
+// remote - a Chromium without JavaScript, driven by tests/system/test_journey.py. Reads one JSON command per line, and answers
+// each with what the page then shows. Controls are found by their visible label, so hidden or disabled ones cannot be used.
+"use strict";
+const [modules, executablePath] = process.argv.slice(2);
+const { chromium } = require(require.resolve("playwright-core", { paths: [modules] }));
+
+async function navigate(page, control) {
+  const [response] = await Promise.all([page.waitForNavigation(), control.first().click()]);
+  return { status: response.status() };
+}
+
+const labelled = (page, label) => page.getByLabel(label).locator("visible=true").first();
+const COMMANDS = {
+  open: async (page, url) => ({ status: (await page.goto(url)).status() }),
+  follow: (page, name) => navigate(page, page.getByRole("link", { name })),
+  press: (page, name) => navigate(page, page.getByRole("button", { name })),
+  unfold: (page, hasText) => page.locator("summary", { hasText }).click(),
+  check: (page, label) => labelled(page, label).check(),
+  fill: (page, label, text) => labelled(page, label).fill(text),
+  async select(page, label, hasText) {
+    const select = labelled(page, label);
+    await select.selectOption({ label: await select.locator("option:enabled", { hasText }).textContent() });
+  },
+  async download(page, name) {
+    const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name }).click()]);
+    return { text: require("fs").readFileSync(await download.path(), "utf-8") };
+  },
+};
+
+(async () => {
+  const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
+  try {
+    const page = await browser.newPage({ javaScriptEnabled: false, viewport: { width: 360, height: 780 } });
+    page.setDefaultTimeout(60000);
+    for await (const line of require("readline").createInterface({ input: process.stdin })) {
+      const [command, ...values] = JSON.parse(line);
+      const result = await COMMANDS[command](page, ...values).catch(error => ({ error: error.message }));
+      console.log(JSON.stringify({ url: page.url(), text: result ? await page.locator("main").innerText() : "", ...result }));
+    }
+  } finally {
+    await browser.close();
+  }
+})().catch(error => { console.error(error); process.exit(1); });
