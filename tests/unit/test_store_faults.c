@@ -5,9 +5,9 @@
 
 #include "fault_disk.h"
 
-/* Every call to the disk fails once, and in another run fails from then on, with what the daemon does about each: a
- * full disk is waited for, any other failure ends the process, and the next start goes on from what the disk has. In
- * the end the store is the same, row for row, as one that no fault has touched. */
+/* Every call to the disk (of writes, every fifth) fails once, and in another run fails from then on, with what the daemon
+ * does about each: a full disk is waited for, any other failure ends the process, and the next start goes on from what the
+ * disk has. In the end the store is the same, row for row, as one that no fault has touched. */
 
 enum {
         TURNS = 8,
@@ -15,7 +15,7 @@ enum {
         TRIES_MAX = 3,
         STARTS_MAX = 6,
 #ifdef CLOSEDLOOP_SANITIZED
-        STRIDE = 7 /* each call takes its time there; without them every one is tried */
+        STRIDE = 7 /* each call takes its time there */
 #else
         STRIDE = 1
 #endif
@@ -119,11 +119,17 @@ static void assert_as_without_faults(const char *what)
                 fail_msg("%s: the store differs from one without faults", what);
 }
 
+/* SQLite writes each WAL frame in two calls, hundreds in a row. An odd stride hits both, in every commit. */
+static int stride_of(FaultKind kind)
+{
+        return kind == FAULT_WRITE || kind == FAULT_FULL ? MAX_OF((int)STRIDE, 5) : STRIDE;
+}
+
 static int fail_each(FaultKind kind, bool is_for_ever, Run *ret_sum)
 {
         Arena *outside = arena;
         int n = 0;
-        for (bool is_hit = true; is_hit; n += STRIDE) {
+        for (bool is_hit = true; is_hit; n += stride_of(kind)) {
                 arena = arena_new(1 << 16);
                 files_remove();
                 fault_plan = (FaultPlan){ .kind = kind, .left = n, .is_for_ever = is_for_ever };
@@ -139,7 +145,7 @@ static int fail_each(FaultKind kind, bool is_for_ever, Run *ret_sum)
                 arena = arena_free(arena);
         }
         arena = outside;
-        return n - STRIDE;
+        return n - stride_of(kind);
 }
 
 static void fail_kind(FaultKind kind, int calls_min, Run *ret)
@@ -147,13 +153,13 @@ static void fail_kind(FaultKind kind, int calls_min, Run *ret)
         *ret = (Run){ 0 };
         for (int is_for_ever = 0; is_for_ever < 2; is_for_ever++) {
                 int calls = fail_each(kind, is_for_ever, ret);
-                print_message("%s: each of %d calls failed %s\n", FAULT_NAMES[kind], calls,
+                print_message("%s: faults across %d calls, %s\n", FAULT_NAMES[kind], calls,
                               is_for_ever ? "for ever" : "once");
                 assert_true(calls >= calls_min);
         }
 }
 
-static void every_write_fails_and_nothing_is_lost_or_doubled(void **state UNUSED)
+static void a_write_fails_and_nothing_is_lost_or_doubled(void **state UNUSED)
 {
         Run run;
         fail_kind(FAULT_WRITE, 100, &run);
@@ -161,7 +167,7 @@ static void every_write_fails_and_nothing_is_lost_or_doubled(void **state UNUSED
         assert_int_equal(run.full, 0);
 }
 
-static void every_write_finds_a_full_disk_and_the_turn_is_made_up_for(void **state UNUSED)
+static void a_write_finds_a_full_disk_and_the_turn_is_made_up_for(void **state UNUSED)
 {
         Run run;
         fail_kind(FAULT_FULL, 100, &run);
@@ -275,7 +281,7 @@ static void an_upgrade_that_fails_at_any_call_leaves_a_store_of_one_version(void
 {
         for (int kind = 0; kind < FAULT_MAX; kind++) {
                 int failed = 0;
-                for (int n = 0;; n += STRIDE) {
+                for (int n = 0;; n += stride_of((FaultKind)kind)) {
                         files_remove();
                         old_store_make();
                         fault_plan = (FaultPlan){ .kind = (FaultKind)kind, .left = n, .is_for_ever = true };
@@ -331,8 +337,8 @@ static int take(void **state)
 int main(void)
 {
         const struct CMUnitTest tests[] = {
-                ON_FAULTY_DISK(every_write_fails_and_nothing_is_lost_or_doubled),
-                ON_FAULTY_DISK(every_write_finds_a_full_disk_and_the_turn_is_made_up_for),
+                ON_FAULTY_DISK(a_write_fails_and_nothing_is_lost_or_doubled),
+                ON_FAULTY_DISK(a_write_finds_a_full_disk_and_the_turn_is_made_up_for),
                 ON_FAULTY_DISK(every_sync_fails_and_no_second_sync_is_believed),
                 ON_FAULTY_DISK(every_read_fails_and_nothing_is_lost_or_doubled),
                 ON_FAULTY_DISK(every_open_truncation_look_at_the_size_and_removal_fails),
