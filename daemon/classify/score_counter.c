@@ -93,6 +93,15 @@ static void names_copy(ScoreCell *cell, Arena *arena)
                 *names[i] = arena_text(arena, name_of(*names[i]));
 }
 
+static bool routes_need_only_territory(const RouteTable *table)
+{
+        for (const Route *route = table->routes; route < table->routes + table->count; route++)
+                if (route->owner_kind == ROUTE_OWNER_FIELD ||
+                    (route->when && expr_reads(route->when) != 1U << FIELD_TERRITORY))
+                        return false;
+        return true;
+}
+
 /* Routed as a case would be now. A 64-bit hash stands for the names. */
 static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Response *r, uint64_t of_source, WallTime now)
 {
@@ -100,13 +109,18 @@ static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Respons
                 response_date(r);
         const int64_t day = zone_day(config->zone, wall_earlier(r->submitted, now));
         const Text territory = field_name(r, FIELD_TERRITORY), department = field_name(r, FIELD_DEPARTMENT);
-        const Party owner = route_party(&config->routes, &config->roster, r, now, r->arena);
+        /* Routing is the costliest step, and usually once per cell is enough. */
+        const bool is_implied = territory.len > 0 && routes_need_only_territory(&config->routes);
+        Party owner = is_implied ? (Party){ 0 } : route_party(&config->routes, &config->roster, r, now, r->arena);
+        const Text owner_id = is_implied ? TEXT_NONE : party_id(owner);
         const uint64_t hash =
-                hash_with(hash_with(hash_with(of_source + (uint64_t)day, party_id(owner)), territory), department);
+                hash_with(hash_with(hash_with(of_source + (uint64_t)day, owner_id), territory), department);
         CellEntry **bucket = &counter->buckets[hash % CELLS_MAX];
         for (CellEntry *e = *bucket; e; e = e->in_bucket)
                 if (e->hash == hash)
                         return &e->cell;
+        if (is_implied)
+                owner = route_party(&config->routes, &config->roster, r, now, r->arena);
         CellEntry *e = arena_new_of(counter->memory, CellEntry);
         *e = (CellEntry){ *bucket, counter->newest, hash };
         e->cell = (ScoreCell){ day,       r->source->name, party_unit(&config->roster, owner, now), party_id(owner),
