@@ -161,7 +161,7 @@ int store_cases_due(Store *store, CasePlace after, WallTime now, size_t limit, A
 
 ROW_TYPE(CASE_OWNER, "case_owner", CaseOwner, { AS("window_ends_at", CaseOwner, place.at) },
          { AS("number", CaseOwner, place.number) }, { OF(CaseOwner, owner) },
-         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) }, { OF(CaseOwner, is_held) });
+         { AS("CASE cover WHEN 1 THEN cover_of END", CaseOwner, away) });
 STATEMENT(SQL_CASE_OWNERS, KEYED,
           "SELECT {case_owner} FROM cases WHERE state < 3 AND state = 1 AND mode = 0 AND "
           EITHER("window_ends_at = ?1 AND number > ?2 UNION ALL SELECT {case_owner} FROM cases WHERE state < 3 "

@@ -290,13 +290,6 @@ int store_deliveries_due(Store *store, Text channel, WallTime now, Page page, Ar
                          arena, ret_rows);
 }
 
-STATEMENT(SQL_DELIVERY_CHANNELS, KEYED, PENDING_CHANNELS "SELECT {text} FROM pending WHERE text IS NOT NULL");
-
-int store_delivery_channels(Store *store, Arena *arena, Text **ret_rows)
-{
-        return rows_find(store->db, &SQL_DELIVERY_CHANNELS, NULL, arena, ret_rows);
-}
-
 STATEMENT(SQL_DELIVERIES_ALL, SCAN, "SELECT {delivery} FROM delivery ORDER BY number DESC LIMIT ?");
 STATEMENT(SQL_DELIVERIES_FAILED, SCAN,
           "SELECT {delivery} FROM delivery WHERE number"

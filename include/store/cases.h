@@ -48,7 +48,6 @@ typedef struct CaseOwner {
         CasePlace place;
         Text owner;
         Text away; /* for whom they stand in; absent: nobody */
-        bool is_held;
 } CaseOwner;
 int store_case_owners(Store *store, CasePlace after, size_t limit, Arena *arena, CaseOwner **ret_rows) MUST_CHECK;
 

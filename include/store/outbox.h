@@ -43,8 +43,6 @@ int store_deliveries_shift(Store *store, Span by) MUST_CHECK;
 int store_delivery_next(Store *store, Text channel, WallTime after, WallTime *ret) MUST_CHECK;
 /* Those that were tried, or put off, and have their next time after now: it is now. At most max of them. */
 int store_deliveries_wake(Store *store, Text channel, WallTime now, size_t max, size_t *ret_count) MUST_CHECK;
-/* Channels for which something is pending, by name. Also outside a transaction. */
-int store_delivery_channels(Store *store, Arena *arena, Text **ret_rows) MUST_CHECK;
 typedef struct DeliveryFilter {
         int64_t case_number; /* 0: any */
         int64_t list;        /* given: its entries in their order, whatever else is asked for */
