@@ -240,7 +240,7 @@ static const char SCORES[] =
 static const char TOPICS[] =
         "{*data}{?from}{from} to {;}until {/}{until}: {comments:+comment}, {unmatched} in no topic\n"
         "{?topics}\n{<25}topic{/}comments{?from}  previous period{/}\n"
-        "{*topics}{<25}{label:name=24}{/}{count:>8}{?from}{previous:>17}{/}\n{/}{/}{/}";
+        "{*topics}{<25}{label}{/}{count:>8}{?from}{previous:>17}{/}\n{/}{/}{/}";
 
 #define CAUTIONS "{*cautions}{~0}{.}{/}\n{/}"
 #define SIDE "{?text}{text}{;}-{/} (n = {n})"
