@@ -98,7 +98,8 @@ static void template_read(Loader *l, const Setting *file, Body *body)
         TextFault fault;
         int r = loader_read(l, l->arena, file->text, BODY_BYTES_MAX, &content);
         if (r < 0)
-                setting_error(l, file, "body %s could not be read: %s", quoted(l, file->text), strerror(-r));
+                setting_error(l, file, "body %s could not be read: %s", quoted(l, file->text),
+                              file_error_text(l->scratch, r, BODY_BYTES_MAX));
         else if (file_is_text(file->text, &content, l->report) && body_compile(l->arena, content, body, &fault) < 0 &&
                  !l->is_incomplete[SECTION_SOURCE])
                 report_at(l->report, file->text, content, fault.offset, fault.message);

@@ -55,7 +55,8 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                                                        : credential_path(l, where, secret->name, what);
         int r = path ? file_read(l->arena, path, SECRET_BYTES_MAX, &secret->value) : 0;
         if (r < 0)
-                return fail(l, where, "%s could not be read: %s", what, strerror(-r));
+                return fail(l, where, "%s could not be read: %s", what,
+                            file_error_text(l->scratch, r, SECRET_BYTES_MAX));
         if (path && secret->kind == SECRET_FILE && file_is_public(path))
                 setting_warning(l, where, "%s can be read by everybody on this machine", what);
         if (path)

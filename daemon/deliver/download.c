@@ -43,7 +43,9 @@ const char *download(Text url, const Proxy *proxy, size_t bytes_max, const atomi
         if (at_proxy.data)
                 return at_proxy.data;
         if (code != CURLE_OK)
-                return code == CURLE_WRITE_ERROR ? "it is too large" : curl_easy_strerror(code);
+                return code == CURLE_WRITE_ERROR
+                               ? arena_textf(arena, "it is too large (over %zu bytes)", bytes_max).data
+                               : curl_easy_strerror(code);
         if (status != 200)
                 return arena_textf(arena, "HTTP %ld", status).data;
         *ret = buffer_text(&d.body);
