@@ -172,3 +172,12 @@ def test_doctor_names_each_wrong_credential_scope_and_proxy(env: Env) -> None:
             assert finding.startswith(level) and words in finding, finding
     assert "planted5c1f" not in str(findings)
     assert not [*receivers.records("mail"), *receivers.records("http", "/crm")]
+
+
+def test_a_calendar_is_downloaded_through_the_proxy(env: Env) -> None:
+    receivers = env.receivers()
+    receivers.http("/leave.ics", {"body": "BEGIN:VCALENDAR\nEND:VCALENDAR\n"})
+    proxy = env.cleanup.enter_context(closing(Tinyproxy(env.folder, "loop", "right")))
+    Team(env, receivers, crm(receivers), absences=[receivers.url("/leave.ics")],
+         proxy={"url": proxy.url, "user": "loop", "password": secret_file(env, "proxy", "right")}).start()
+    assert "tinyproxy" in receivers.await_records(1, path="/leave.ics")[0]["headers"]["via"]
