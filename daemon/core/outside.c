@@ -258,9 +258,11 @@ static Text extension_at(Arena *arena, const char *after)
         after += strspn(after, " ");
         for (size_t i = 0; i < COUNT_OF(words); i++) {
                 size_t len = strlen(words[i]);
-                const char *digits = after + len + strspn(strncmp(after, words[i], len) == 0 ? after + len : "", " .");
+                if (strncmp(after, words[i], len) != 0)
+                        continue;
+                const char *digits = after + len + strspn(after + len, " .");
                 size_t count = strspn(digits, "0123456789");
-                if (strncmp(after, words[i], len) == 0 && count > 0 && count <= 6)
+                if (count > 0 && count <= 6)
                         return arena_textf(arena, " ext. %.*s", (int)count, digits);
         }
         return TEXT("");
