@@ -4,6 +4,7 @@
 
 #include "classify/score_counter.h"
 #include "core/customer_id.h"
+#include "format/decode.h"
 
 struct Judge {
         Arena *scratch;   /* of one record: its document, and what is worked out of it */
@@ -470,7 +471,9 @@ static const char *verdict_write(Judge *judge, const Config *config, const Sourc
 
 void judge_explain_undecodable(const Source *source, const char *reason, JsonWriter *w)
 {
-        json_object(w, J_TEXT("source", source->name), J_BOOL("readable", false), J_WORD("reason", reason));
+        const Text limit = record_limit_text(source, reason, w->buffer->arena);
+        json_object(w, J_TEXT("source", source->name), J_BOOL("readable", false), J_WORD("reason", reason),
+                    J_TEXT("limit", limit));
 }
 
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
@@ -484,6 +487,7 @@ const char *judge_explain(Judge *judge, const Config *config, const Source *sour
         json_field_bool(w, "readable", reason == NULL);
         if (reason) {
                 json_field_text(w, "reason", text_from(reason));
+                json_field_text(w, "limit", record_limit_text(source, reason, judge->scratch));
                 if (text_is(TEXT("no id"), reason)) {
                         id_places_write(source, w);
                         nearest_write(&r, w);

@@ -18,7 +18,8 @@ static const RecordSchema *schema_read(Loader *l, const Setting *group)
         for (size_t i = 0; i < count; i++) {
                 const int r = loader_read(l, l->arena, names[i], SCHEMA_FILE_BYTES_MAX, &files[i]);
                 if (r < 0) {
-                        setting_error(l, where, "could not read schema_file %s: %s", quoted(l, names[i]), strerror(-r));
+                        setting_error(l, where, "could not read schema_file %s: %s", quoted(l, names[i]),
+                                      file_error_text(l->scratch, r, SCHEMA_FILE_BYTES_MAX));
                         return NULL;
                 }
         }

@@ -87,7 +87,7 @@ static void fields_decode(AvroReader *r, const AvroType *type, unsigned depth)
 {
         json_open(r->out, '{');
         for (size_t i = 0; i < type->member_count && !r->in.error; i++) {
-                json_key_text(r->out, type->members[i].name);
+                json_key_ours(r->out, type->members[i].name);
                 value_decode(r, type->members[i].type, depth + 1);
         }
         json_close(r->out, '}');

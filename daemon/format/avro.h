@@ -38,7 +38,7 @@ typedef struct AvroType AvroType;
 
 /* A record's field, an enum's symbol or a union's branch. */
 typedef struct AvroMember {
-        Text name;
+        Text name; /* of a field: escaped for JSON */
         const AvroType *type;
 } AvroMember;
 

@@ -89,10 +89,12 @@ static void members_parse(AvroParser *p, const JsonValue *list, Text space, Avro
                         continue;
                 }
                 member->name = json_text(type->kind == AVRO_ENUM ? item.value : json_get(item.value, TEXT("name")));
-                if (!member->name.data)
+                if (member->name.len == 0)
                         parser_fail(p, "unnamed field or symbol in", type->name);
-                if (type->kind == AVRO_RECORD)
+                if (type->kind == AVRO_RECORD) {
+                        member->name = json_inside(p->arena, member->name);
                         member->type = type_parse(p, json_get(item.value, TEXT("type")), space);
+                }
         }
 }
 

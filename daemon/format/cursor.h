@@ -4,6 +4,10 @@
 
 #include "base/text.h"
 
+enum {
+        VARINT_BYTES_MAX = 10
+};
+
 typedef struct ByteCursor {
         Text rest;
         const char *error;
@@ -48,13 +52,15 @@ static inline uint64_t cursor_big_endian(ByteCursor *c, size_t count)
 static inline uint64_t cursor_varint(ByteCursor *c)
 {
         uint64_t value = 0;
-        for (unsigned shift = 0; shift < 64; shift += 7) {
-                const uint64_t byte = cursor_big_endian(c, 1);
-                value |= (byte & 0x7f) << shift;
-                if (byte < 0x80)
+        for (size_t i = 0; i < c->rest.len && i < VARINT_BYTES_MAX; i++) {
+                const uint64_t byte = (uint8_t)c->rest.data[i];
+                value |= (byte & 0x7f) << (7 * i);
+                if (byte < 0x80) {
+                        c->rest = text_from_offset(c->rest, i + 1);
                         return value;
+                }
         }
-        cursor_fail(c, "integer longer than 64 bits");
+        cursor_fail(c, c->rest.len < VARINT_BYTES_MAX ? "unexpected end of data" : "integer longer than 64 bits");
         return 0;
 }
 

@@ -40,6 +40,7 @@ static const char *payload_decode(const Source *source, const RecordSchema *sche
         if (frame.payload.len > source->limits.bytes_max)
                 return json_fault_text(JSON_FAULT_TOO_LONG);
         Buffer json = buffer_in(arena);
+        (void)buffer_room(&json, 3 * frame.payload.len); /* usually enough */
         JsonWriter w = json_writer(&json);
         const char *error;
         if (schema->avro) {
@@ -118,4 +119,13 @@ DecodedRecord record_decode(const Source *source, Text value, SchemaHeader heade
         if (!d.error && source->format && source->format->split)
                 d.error = split_begin(source, &d, arena);
         return d;
+}
+
+Text record_limit_text(const Source *source, const char *reason, Arena *arena)
+{
+        if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_LONG)) == 0)
+                return arena_textf(arena, "limits.bytes is %zu", source->limits.bytes_max);
+        if (strcmp(reason, json_fault_text(JSON_FAULT_TOO_DEEP)) == 0)
+                return arena_textf(arena, "limits.depth is %u", source->limits.depth_max);
+        return TEXT_NONE;
 }

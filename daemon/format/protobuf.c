@@ -41,7 +41,7 @@ static uint64_t bits_read(ByteCursor *in, ProtoWire wire)
                                          : cursor_little_endian(in, wire == PROTO_WIRE_FIXED32 ? 4 : 8);
 }
 
-static ProtoValue token_read(ByteCursor *in)
+static inline ProtoValue token_read(ByteCursor *in)
 {
         const uint64_t tag = cursor_varint(in), number = tag >> 3;
         ProtoValue v = { .number = (int32_t)number, .wire = (ProtoWire)(tag & 7), .bytes = TEXT("") };
@@ -118,7 +118,7 @@ static void slot_add(ProtoReader *r, const ProtoType *type, const ProtoValue *v,
                         before->first = before->last = NULL;
                 slots[field->oneof - 1].chosen = slot;
         }
-        ProtoValue *copy = arena_new_of(r->arena, ProtoValue);
+        ProtoValue *copy = arena_stretch(r->arena, NULL, 0, sizeof(*copy));
         *copy = *v;
         if (slot->last && (field->is_repeated || field->kind == PROTO_MESSAGE))
                 slot->last->next = copy;

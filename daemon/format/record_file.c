@@ -57,7 +57,6 @@ Text messages_begin(Text input)
         return text_starts(inner, TEXT("[")) ? text_from_offset(input, (size_t)(inner.data - input.data) + 1) : input;
 }
 
-/* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip have those, too. */
 /* UTF-16 without a byte order mark: characters and NUL bytes alternate. */
 static bool starts_as_utf16(Text bytes)
 {
@@ -71,6 +70,7 @@ static bool starts_as_utf16(Text bytes)
         return true;
 }
 
+/* Prefixes, lengths and field tags show up as control characters. UTF-16 and gzip have those, too. */
 bool record_file_is_binary(Text bytes)
 {
         static const char *const OTHER_STARTS[] = { "{", "[", "\xff\xfe", "\xfe\xff", "\xef\xbb\xbf", "\x1f\x8b" };

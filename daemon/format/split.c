@@ -56,8 +56,11 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
                 value_write(&w, root, list);
                 d->envelope = buffer_text(&envelope);
         }
-        if (d->items.left > ITEMS_MAX || (uint64_t)d->items.left * d->envelope.len > ENVELOPES_BYTES_MAX)
-                return "too many responses in one record";
+        if (d->items.left > ITEMS_MAX)
+                return arena_textf(arena, "more than %d responses in one record", ITEMS_MAX).data;
+        if ((uint64_t)d->items.left * d->envelope.len > ENVELOPES_BYTES_MAX)
+                return arena_textf(arena, "copies of " ENVELOPE_KEY " would exceed %d MiB", ENVELOPES_BYTES_MAX >> 20)
+                        .data;
         d->count = (int32_t)d->items.left;
         d->response = buffer_in(arena);
         return NULL;

@@ -162,12 +162,13 @@ static void on_partition(void *userdata, const Source *source, int32_t partition
 static void dead_add(Feed *f, const Record *record, const char *reason)
 {
         const Place *at = &record->place;
+        const Text limit = record_limit_text(record->source, reason, committer_arena(f->committer));
         if (strcmp(reason, DEAD_LETTER_POISON) == 0)
                 poison_note(f, at);
         else
                 notice_log(NOTICE_RECORD_SET_ASIDE, about_record(at->topic, at->partition, at->offset),
-                           "\"" TEXT_F "\" partition %d, offset %lld: %s", TEXT_ARG(at->topic), at->partition,
-                           (long long)at->offset, reason);
+                           "\"" TEXT_F "\" partition %d, offset %lld: %s%s" TEXT_F, TEXT_ARG(at->topic), at->partition,
+                           (long long)at->offset, reason, limit.data ? "; " : "", TEXT_ARG(limit));
         Input *input = committer_add(f->committer, INPUT_DEAD);
         input->dead = record_letter(record, committer_arena(f->committer));
         input->dead.reason = arena_text(committer_arena(f->committer), text_from(reason));

@@ -123,7 +123,9 @@ static int bundle_add(SchemaFetch *f, const JsonValue *schema)
                 if (text_is_among(url, f->visited, f->visited_count))
                         continue;
                 if (f->visited_count == REFERENCES_MAX || f->bundle.buffer->len > BUNDLE_BYTES_MAX)
-                        return fetch_fail(f, -ENOENT, TEXT("too many references"));
+                        return fetch_fail(f, -ENOENT,
+                                          arena_textf(f->arena, "more than %d references, or more than %d MiB of them",
+                                                      REFERENCES_MAX, BUNDLE_BYTES_MAX >> 20));
                 f->visited[f->visited_count++] = url;
                 const JsonValue *referenced;
                 int r = schema_get(f, url, &referenced);

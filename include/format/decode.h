@@ -65,6 +65,9 @@ bool decoded_next(DecodedRecord *d, Text *ret_json);
 /* The URL of the record's registry schema if that was never looked up. Does not touch the payload. */
 Text record_missing_schema(const Source *source, Text value, SchemaHeader header, Arena *arena);
 
+/* For a reason that names no number, the limit that was exceeded: "limits.depth is 64". Otherwise absent. */
+Text record_limit_text(const Source *source, const char *reason, Arena *arena);
+
 #define SCHEMA_EVER ((WallTime){ 1 })
 
 /* True if decoding failed and the registry has not been asked about the schema since that time. */

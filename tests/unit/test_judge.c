@@ -76,8 +76,8 @@ static void it_says_what_the_service_would_make_of_an_answer(void **state UNUSED
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
                 const JsonValue *root = explained(cases[i].source, cases[i].json);
                 assert_text(json_text(json_get(root, TEXT("becomes"))), cases[i].becomes);
-                bool has_case = strncmp(cases[i].becomes, "a case", 6) == 0;
-                assert_int_equal(json_text(json_get(root, TEXT("owner"))).data != NULL, has_case);
+                bool is_routed = strncmp(cases[i].becomes, "a case", 6) == 0 || strstr(cases[i].becomes, "no customer");
+                assert_int_equal(json_text(json_get(root, TEXT("owner"))).data != NULL, is_routed);
         }
 }
 
