@@ -145,6 +145,12 @@ static bool topic_read(Listing *l)
         return topic || reject(l, FILTER_TOPIC, buffer_text(&valid));
 }
 
+static bool flag_is_set(const Ask *q, const char *name)
+{
+        const Text value = ask_option(q, name);
+        return value.data && !text_is(value, "0") && !text_is(value, "false");
+}
+
 static bool filters_read(Listing *l)
 {
         Ask *q = l->view.q;
@@ -152,9 +158,9 @@ static bool filters_read(Listing *l)
         unsigned chosen[FILTER_MAX];
         for (FilterId id = 0; id < FILTER_MAX; id++) {
                 Text value = text_trim(ask_option(q, FILTER_KINDS[id].name));
-                if (id == FILTER_STATE && ask_option(q, "overdue").data)
+                if (id == FILTER_STATE && flag_is_set(q, "overdue"))
                         value = TEXT("overdue");
-                else if (id == FILTER_STATE && value.len == 0 && ask_option(q, "open").data)
+                else if (id == FILTER_STATE && value.len == 0 && flag_is_set(q, "open"))
                         value = TEXT("open");
                 l->values[id] = value.len > 0 ? value : TEXT_NONE;
                 if (value.len > VALUE_BYTES_MAX)

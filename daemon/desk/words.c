@@ -22,7 +22,7 @@ static Text name_dashed(Arena *arena, Text name)
 static bool word_add(AskWords *w, Text word)
 {
         if (w->count == WORDS_MAX)
-                return fail(w, TEXT("these are too many fields"));
+                return fail(w, arena_textf(w->arena, "these are too many fields: %d at most", (WORDS_MAX - 2) / 2));
         w->words[w->count++] = word;
         return true;
 }

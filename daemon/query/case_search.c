@@ -10,10 +10,14 @@
 #include "txn/credit.h"
 
 enum {
-        FACETS_MAX = 500,  /* units and territories, which come from responses and so may be countless */
-        LOOKUPS_MAX = 200, /* with more candidates one scan of all responses is cheaper */
+        FACETS_MAX = 500,        /* units and territories, which come from responses and so may be countless */
+        LOOKUPS_MAX = 200,       /* with more candidates one scan of all responses is cheaper */
+        SHORT_NUMBER_DIGITS = 3, /* such a number is part of too many ids and phone numbers to be looked for in them */
         ROWS_PER_YIELD = 128
 };
+
+#define FIELD_BIT(field) (UINT64_C(1) << (field))
+#define SUMMARY_FIELDS (FIELD_BIT(FIELD_NAME) | FIELD_BIT(FIELD_ACCOUNT) | FIELD_BIT(FIELD_CUSTOMER))
 
 typedef struct HitList {
         CaseHit *items;
@@ -23,6 +27,7 @@ typedef struct HitList {
 typedef struct SearchRun {
         const CaseQuery *query;
         TextSearch search;
+        uint64_t searched;              /* a bit for each field */
         Arena *arena, *lists, *scratch; /* for the results, the two hit lists, one row */
         HitList candidates, comments;
         CaseResults results;
@@ -218,19 +223,29 @@ static bool masked_comment_matches(const SearchRun *run, const JsonValue *fields
 
 static bool text_matches(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
 {
-        static const FieldId SEARCHED[] = { FIELD_NAME,  FIELD_ACCOUNT, FIELD_CUSTOMER,
-                                            FIELD_EMAIL, FIELD_PHONE,   FIELD_COMMENT };
-        const size_t summary_fields = 3;
         const bool is_full = hit->level == ACCESS_FULL;
         if (run->query->lists_comments && !is_full)
                 return masked_comment_matches(run, fields);
         Buffer text = buffer_in(run->scratch);
-        for (size_t i = 0; i < (is_full ? COUNT_OF(SEARCHED) : summary_fields); i++) {
-                buffer_put(&text, field_of(run, fields, SEARCHED[i]));
+        for (uint64_t rest = run->searched & (is_full ? UINT64_MAX : SUMMARY_FIELDS); rest != 0; rest &= rest - 1) {
+                buffer_put(&text, field_of(run, fields, (FieldId)__builtin_ctzll(rest)));
                 buffer_put_char(&text, '\n');
         }
         return hit->number == run->search.number || search_matches(&run->search, buffer_text(&text), run->scratch) ||
+               text_equal(field_of(run, fields, FIELD_CUSTOMER), run->query->search) ||
                (is_full && search_matches_phone(&run->search, field_of(run, fields, FIELD_PHONE), run->scratch));
+}
+
+static uint64_t searched_fields(const Config *config, const TextSearch *search)
+{
+        uint64_t fields = FIELD_BIT(FIELD_NAME) | FIELD_BIT(FIELD_ACCOUNT) | FIELD_BIT(FIELD_COMMENT);
+        if (search->number > 0 && search->words[0].len <= SHORT_NUMBER_DIGITS)
+                return fields;
+        for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
+                for (size_t i = 0; i < source->place_count; i++)
+                        if (source->places[i].label.len > 0)
+                                fields |= FIELD_BIT(source->places[i].field);
+        return fields | FIELD_BIT(FIELD_CUSTOMER) | FIELD_BIT(FIELD_EMAIL) | FIELD_BIT(FIELD_PHONE);
 }
 
 /* Counts a comment for its topics, and returns whether the response passes the topic filter. */
@@ -289,6 +304,7 @@ static int responses_scan(Store *store, SearchRun *run)
         const WallTime since = !dates_each_response(query)         ? WALL_NONE
                                : wall_is_set(query->previous_from) ? query->previous_from
                                                                    : query->from;
+        run->searched = run->search.word_count > 0 ? searched_fields(query->access.config, &run->search) : 0;
         qsort(candidates->items, candidates->count, sizeof(CaseHit), hit_order_by_number);
         if (candidates->count > LOOKUPS_MAX)
                 return store_scan_responses(store, 0, since, response_visit, run);

@@ -148,7 +148,7 @@ static unsigned post_check(const Request *r, const char **ret_words)
                   "the form is on a page of another site\n" },
                 { !is_type(web_header(&r->seen, MHD_HTTP_HEADER_CONTENT_TYPE), type), MHD_HTTP_UNSUPPORTED_MEDIA_TYPE,
                   arena_textf(r->seen.arena, "a body is of type %s\n", type).data },
-                { length > WEB_BODY_BYTES_MAX, MHD_HTTP_CONTENT_TOO_LARGE, "the body is too large\n" },
+                { length > WEB_BODY_BYTES_MAX, MHD_HTTP_CONTENT_TOO_LARGE, "the body is too large: 64 KiB at most\n" },
         };
         return reason_find(reasons, COUNT_OF(reasons), ret_words);
 }

@@ -302,7 +302,7 @@ static void request_begin(Web *web, Request *r, const char *method)
         r->state = REQUEST_ACCEPTED;
         unsigned status = request_check(r, method, &words);
         if (guest_wait(client_of(r->connection), r).us > 0)
-                refuse(r, MHD_HTTP_TOO_MANY_REQUESTS, "too many requests from your address\n");
+                refuse(r, MHD_HTTP_TOO_MANY_REQUESTS, "too many requests from your address: 50 per second at most\n");
         else if (status)
                 refuse(r, status, words);
 }
@@ -311,7 +311,7 @@ static void request_end(Web *web, Request *r)
 {
         Request **place = waiting_place(web);
         if (r->body_bytes > WEB_BODY_BYTES_MAX) {
-                refuse(r, MHD_HTTP_CONTENT_TOO_LARGE, "the body is too large\n");
+                refuse(r, MHD_HTTP_CONTENT_TOO_LARGE, "the body is too large: 64 KiB at most\n");
                 return;
         }
         if (!place) {

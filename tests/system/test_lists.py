@@ -17,7 +17,8 @@ JOSE, ANNE, LUKASZ, TOM = "José Müller", "Anne O’Neil", "Łukasz Straße", "
 SEARCHES = {
     "jose muller": [JOSE], "MÜLLER, Jose\u0301": [JOSE], "cafe": [JOSE], "o'neil": [ANNE], "lukasz strasse": [LUKASZ], "#4": [TOM], "3": [LUKASZ],
     "020 5550 0199": [JOSE], "+442055500199": [JOSE], "0199": [JOSE], "+49 171 2224567": [ANNE], "invoice": [ANNE, JOSE],
-    "100%": [LUKASZ], "%": [LUKASZ], "_": [], "配送": [TOM], "second thoughts": [JOSE], "comment": [], "jose berg": []}
+    "100%": [LUKASZ], "%": [LUKASZ], "_": [], "配送": [TOM], "second thoughts": [JOSE], "comment": [], "jose berg": [],
+    "so-4711": [TOM], "2": [ANNE]}
 FILTERS = {
     "": [ANNE, JOSE, LUKASZ, TOM], "state=overdue": [ANNE], "state=waiting": [ANNE, JOSE], "state=open": [ANNE, JOSE, LUKASZ],
     "state=contacted": [LUKASZ], "state=closed": [TOM], "owner=ben": [ANNE], "unit=South": [LUKASZ, TOM], "territory=DAN": [LUKASZ],
@@ -35,7 +36,7 @@ def check_queries(company: Company) -> None:
     api = api_client(company)
     company.start(complaint(JOSE, "ana", "Wrong invoice.", 2, phone="+44 (0)20 5550-0199", company="Café Sol"),
                   complaint(JOSE, "ana", "Second thoughts", 1), complaint(ANNE, "ben", "An INVOICE again", 30, phone="0171/222 45 67"),
-                  complaint(LUKASZ, "dan", "100% useless", 50), complaint(TOM, "eva", "配送が遅い", 40 * 24))
+                  complaint(LUKASZ, "dan", "100% useless", 50), complaint(TOM, "eva", "配送が遅い", 40 * 24, order="SO-4711"))
     company.ctl("contact", 3, "--by", "dan")
     company.ctl("close", 4, "--outcome", "declined")
     queries = [({"search": text}, found) for text, found in SEARCHES.items()]

@@ -82,7 +82,7 @@ static void a_query_has_the_options_of_its_verb(void **state)
         assert_string_equal(query(VERB_CASES, "state=overdue&owner=a%20b&cursor=7"),
                             "--overdue|--owner|a b|--before|7");
         assert_string_equal(query(VERB_CASES, ""), "");
-        assert_string_equal(query(VERB_CASES, "state=lost"), "state is open or overdue");
+        assert_string_equal(query(VERB_CASES, "state=closed"), "--state|closed");
         assert_string_equal(query(VERB_CASES, "teritory=x"), "there is no parameter \"teritory\" here");
         assert_string_equal(query(VERB_DELIVERIES, "failed=true&limit=3"), "--failed|--limit|3");
         assert_string_equal(query(VERB_DELIVERIES, "failed=false"), "");
@@ -90,7 +90,7 @@ static void a_query_has_the_options_of_its_verb(void **state)
         Buffer many = buffer_in(arena);
         for (int i = 0; i < 60; i++) /* the API has words of its own to add */
                 buffer_put_literal(&many, "state=open&");
-        assert_string_equal(query(VERB_CASES, buffer_text(&many).data), "these are too many fields");
+        assert_string_equal(query(VERB_CASES, buffer_text(&many).data), "these are too many fields: 27 at most");
 }
 
 static void reasons_are_without_the_dashes_of_options(void **state)
