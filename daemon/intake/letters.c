@@ -131,7 +131,7 @@ void feed_letters_budget(Feed *f, int64_t bytes, int64_t dropped)
                 notice_log_plain(NOTICE_DEAD_LETTERS_DROPPED, ABOUT_NOTHING);
                 committer_tell(f->committer,
                                "so many records cannot be read that the oldest of them were dropped from the "
-                               "store; where they stand in Kafka is still known: closedloopctl dead-letters");
+                               "database; where they stand in Kafka is still known: closedloopctl dead-letters");
         }
         bool is_full = f->config->pauses_for_dead_letters && bytes >= f->config->dead_letter_bytes_max;
         if (is_full == f->letters.is_full)

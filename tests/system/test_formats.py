@@ -2,6 +2,7 @@
 
 import base64
 import json
+import socket
 import subprocess
 from types import SimpleNamespace
 
@@ -225,3 +226,16 @@ def test_an_id_shared_by_two_surveys_is_reported_and_a_composite_id_recovers_it(
     assert "another customer" not in status and "replay --source survey" in status, status
     t.daemon.ctl("replay", "--source", "survey", "--since", "1 hour")
     await_alerts(t, {"907", "repair/907"})
+
+
+def test_a_silent_registry_blocks_neither_commands_nor_shutdown(env: Env):
+    silent = env.cleanup.enter_context(socket.create_server(("127.0.0.1", 0)))
+    silent.settimeout(60)
+    t = start(env, registry={"url": f"http://127.0.0.1:{silent.getsockname()[1]}"})
+    t.kafka.produce_raw(t.topic, [line("avro_v1.bin")])
+    with silent.accept()[0]:
+        assert t.daemon.ctl("cases") == []
+        assert t.daemon.stop() == 0
+    assert "timed out waiting" not in env.logs()
+    env.daemon(configure(t)).start()
+    await_alerts(t, {"a-001"})
