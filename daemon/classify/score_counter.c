@@ -86,6 +86,13 @@ static Text field_name(Response *r, FieldId field)
         return name_of(measure_may_keep(r, field) ? response_text(r, field) : TEXT_NONE);
 }
 
+/* Of an anonymous response only the matching row of territories.csv is kept: free text could identify its author. */
+static Text listed_territory(const Config *config, Text written, WallTime now)
+{
+        const Territory *row = roster_territory(&config->roster, written, now);
+        return row ? row->pattern : TEXT_NONE;
+}
+
 static void names_copy(ScoreCell *cell, Arena *arena)
 {
         Text *const names[] = { &cell->source, &cell->unit, &cell->owner, &cell->territory, &cell->department };
@@ -113,8 +120,9 @@ static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Respons
         const bool is_implied = territory.len > 0 && routes_need_only_territory(&config->routes);
         Party owner = is_implied ? (Party){ 0 } : route_party(&config->routes, &config->roster, r, now, r->arena);
         const Text owner_id = is_implied ? TEXT_NONE : party_id(owner);
-        const uint64_t hash =
-                hash_with(hash_with(hash_with(of_source + (uint64_t)day, owner_id), territory), department);
+        const bool is_anonymous = !response_text(r, FIELD_CUSTOMER).data;
+        const uint64_t seed = of_source + 2 * (uint64_t)day + is_anonymous;
+        const uint64_t hash = hash_with(hash_with(hash_with(seed, owner_id), territory), department);
         CellEntry **bucket = &counter->buckets[hash % CELLS_MAX];
         for (CellEntry *e = *bucket; e; e = e->in_bucket)
                 if (e->hash == hash)
@@ -123,8 +131,14 @@ static ScoreCell *cell_find(ScoreCounter *counter, const Config *config, Respons
                 owner = route_party(&config->routes, &config->roster, r, now, r->arena);
         CellEntry *e = arena_new_of(counter->memory, CellEntry);
         *e = (CellEntry){ *bucket, counter->newest, hash };
-        e->cell = (ScoreCell){ day,       r->source->name, party_unit(&config->roster, owner, now), party_id(owner),
-                               territory, department };
+        e->cell = (ScoreCell){
+                .day = day,
+                .source = r->source->name,
+                .unit = party_unit(&config->roster, owner, now),
+                .owner = party_id(owner),
+                .territory = is_anonymous ? listed_territory(config, territory, now) : territory,
+                .department = department,
+        };
         names_copy(&e->cell, counter->memory);
         *bucket = counter->newest = e;
         counter->count++;
@@ -149,7 +163,7 @@ void score_counter_add(ScoreCounter *counter, const Config *config, Response *r,
         ScoreCounts *counts = &cell_find(counter, config, r, of_source, now)->counts;
         counts->responses += before == 0;
         for (ScoreKind kind = 0; kind < SCORE_KIND_MAX; kind++)
-                if (kinds >> kind & 1)
+                if (places[kind] && kinds >> kind & 1)
                         score_add(&counts->of[kind], response_value(r, places[kind]->field)->number,
                                   places[kind]->scale_min, places[kind]->scale_max);
 }

@@ -112,7 +112,7 @@ static int column_read(Db *db, Cursor *s, int column, const Column *c, Arena *ar
         void *at = (char *)row + c->offset;
         int64_t number =
                 c->kind < COLUMN_TEXT && c->kind != COLUMN_REAL ? db->driver->integer(s, column) : 0; /* of NULL: 0 */
-        Text text = c->kind < COLUMN_TEXT || c->codec ? TEXT_NONE : db->driver->text(s, column);
+        Text text = c->kind < COLUMN_TEXT || c->kind == COLUMN_CODED ? TEXT_NONE : db->driver->text(s, column);
         switch (c->kind) {
         case COLUMN_OF_VIEW:
                 return true;
