@@ -146,6 +146,7 @@ static void row_write(const Listing *l, ListRow *row, Arena *scratch)
                         J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
                         J_TEXT("owner", page_name(p, c->owner)),
                         J_TEXT("territory", wording_cut(scratch, c->territory, NAME_CHARACTERS)),
+                        J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
                         J_BOOL("is_late", case_is_overdue(c, p->now)),
                         J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, c->window_ends_at)
                                                                                      : TEXT_NONE));

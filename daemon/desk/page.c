@@ -179,7 +179,8 @@ static bool is_by_person(const PageView *p, const CaseEvent *e)
 /* What people note are the customer's words, too. */
 static void event_line_write(const PageView *p, const CaseEvent *e, bool has_words)
 {
-        json_object(&p->q->json, J_TEXT("at", page_time(p, case_event_done_at(e))),
+        json_object(&p->q->json,
+                    J_TEXT("at", page_time(p, e->kind == EVENT_FLAGGED ? e->submitted_at : case_event_done_at(e))),
                     J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", page_name(p, e->by)),
                     J_BOOL("is_you", text_equal(e->by, p->reader->id)), J_BOOL("is_by_person", is_by_person(p, e)),
                     J_BOOL("by_itself", case_event_is_nobodys(e)), J_TEXT("result", e->result),

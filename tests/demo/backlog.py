@@ -1,6 +1,6 @@
 """backlog - a few hundred cases for `make demo KEEP=1`, so that the pages have something to show.
 
-Scores, departments and airlines come from the airport survey. Dates, phone numbers, the comments of unhappy customers and what
+Scores, departments and airlines come from the airport survey. Names, dates, phone numbers, the comments of unhappy customers and what
 the reps did are made up."""
 
 from __future__ import annotations
@@ -14,6 +14,9 @@ from harness import Daemon, answers, instant_text, unhappy
 
 RESPONSES, DAYS = 1800, 180
 PREFIX = "backlog-"
+GIVEN_NAMES = ("Amara", "Björn", "Chloé", "Diego", "Elif", "Farid", "Grace", "Hana", "Ivan", "José", "Kenji", "Leila", "Mateo", "Nora", "Priya")
+FAMILY_NAMES = ("Adeyemi", "Brandt", "Costa", "Dubois", "Evans", "García", "Haddad", "Ito", "Kowalski", "Müller", "Nguyen", "O'Brien", "Patel",
+                "Rossi", "Singh", "Weber", "Yilmaz")
 COMMENTS = (
     "I was charged twice for parking, and the invoice has still not been corrected.",
     "Still waiting for the refund you promised three weeks ago.",
@@ -25,6 +28,10 @@ COMMENTS = (
     "The app would not let me log in, so I lost my lounge booking.",
     "Delivery of my delayed bag took five days.",
     "No information about the gate change. We only made it by luck.")
+
+
+def customer_name(index: int) -> str:
+    return f"{GIVEN_NAMES[index % len(GIVEN_NAMES)]} {FAMILY_NAMES[index % len(FAMILY_NAMES)]}"
 
 
 def slow_down(daemons: Iterable[Daemon]) -> None:
@@ -46,13 +53,19 @@ def responses() -> list[dict]:
         response["customer"] |= {"id": PREFIX + response["customer"]["id"], "phone": f"+1 {rng.choice((415, 510, 650))} 555 01{rng.randrange(100):02}"}
         response["account"] |= {"territory": rng.choice(("UKI", "UKI", "EMEA-North", "EMEA-South", "APAC-East", "JP")),
                                 "value": rng.randrange(200, 5000, 50)}
-        if unhappy(response):
-            response["answers"]["comment"] = rng.choice(COMMENTS)
+    for index, response in enumerate(filter(unhappy, made)):
+        response["customer"]["name"] = customer_name(index)
+        response["answers"]["comment"] = rng.choice(COMMENTS)
     return sorted(made, key=lambda response: response["submitted_at"])
 
 
 def cases(daemon: Daemon) -> list[dict]:
     return [case for case in daemon.ctl("cases", "--limit", RESPONSES) if case["customer"].startswith(PREFIX)]
+
+
+def record(daemon: Daemon, *command: object) -> None:
+    reply = daemon.ask(*command)
+    assert reply and reply["exit"] == 0, reply
 
 
 def work_off(daemon: Daemon) -> None:
@@ -63,7 +76,7 @@ def work_off(daemon: Daemon) -> None:
         reached = submitted + timedelta(hours=rng.triangular(.5, 36, 3))
         is_old = now - submitted > timedelta(days=2)
         if is_old or (reached < now and rng.random() < .4):
-            daemon.ask("contact", case["number"], "--by", case["owner"], "--at", instant_text(reached))
+            record(daemon, "contact", case["number"], "--by", case["owner"], "--at", instant_text(reached))
         if is_old:
-            daemon.ask("close", case["number"], "--by", case["owner"], "--outcome", rng.choice(("recovered", "recovered", "partly", "lost")),
-                       "--cause", rng.choice(("billing", "delivery", "waiting", "staff")))
+            record(daemon, "close", case["number"], "--by", case["owner"], "--outcome", rng.choice(("recovered", "recovered", "partly", "lost")),
+                   "--cause", rng.choice(("billing", "delivery", "product", "people")))

@@ -1,0 +1,20 @@
+"""The managers' pages pass axe-core's WCAG 2.2 AA rules and fit a phone, also right to left and with text at twice the size."""
+
+from __future__ import annotations
+
+import json
+
+from chats import browsed
+from company import REPS, Company, complaint
+from harness import Env
+
+
+def test_the_managers_pages_are_accessible(env: Env) -> None:
+    company = Company(env)
+    company.people["mia"]["language"], company.people["ines"]["language"] = "ar", "de"
+    company.start(*(complaint(f"Client {rep} {i}", rep, "The invoice is wrong.", 30 * i, order="SO-1") for rep in REPS for i in range(2)))
+    pages = [company.page("mia", "cases", "owner=dan"), company.page("ines", "board"), company.page("joe", "feedback"),
+             company.page("ines", "report", "page=scores"), company.page("ana").follow("Client ana 0").submit(result="declined")]
+    assert [page.status for page in pages] == [200] * len(pages)
+    faults = browsed({"pages": [page.url for page in pages]})["faults"]
+    assert faults == {}, json.dumps(faults, indent=1)
