@@ -172,6 +172,9 @@ int stage_turn(Stage *s)
         (void)batch_free(s->last);
         s->last = steal(s->batch);
         batch->now = s->now;
+        /* Only polling shows what other instances have scheduled. A single one goes by its hints, so tests notice a missing hint. */
+        batch->wants_poll |= s->instance_count > 0 && me->polled_second != s->now.us / SPAN_SECOND.us;
+        me->polled_second = s->now.us / SPAN_SECOND.us;
         batch->deliveries_wanted = me->presence.is_stopping ? 0 : s->outbox_room;
         batch->bytes_wanted = INT64_MAX;
         results_add(s, batch);

@@ -33,6 +33,7 @@ typedef struct StageInstance {
         Engine *engine; /* NULL: it does not run */
         WallTime wake_at;
         bool listens; /* something has happened at another one since its last turn */
+        int64_t polled_second;
         bool is_stalled;
         Presence presence;
         Tenure tenure;
