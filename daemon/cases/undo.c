@@ -306,8 +306,8 @@ static void standing_find(const Past *p, const Case *back, int32_t undone, Arena
 int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (s->c.sequence > EVENTS_MAX)
-                return act_refuse(tx->batch, act,
-                                  "too much has happened with it to go through once more; reopen lets it go on");
+                return act_refuse(tx->batch, act, "cannot undo in a case with more than %d events; use reopen",
+                                  EVENTS_MAX);
         Case before, *back = arena_new_of(tx->arena, Case);
         EventRow *events;
         Delivery *messages;

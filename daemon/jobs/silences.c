@@ -129,10 +129,11 @@ static const char *scope_refusal(const Txn *tx, const Silence *s)
                 return "nobody in people.csv has this unit";
         if (text_trim(s->reason).len == 0)
                 return "it takes a reason, for those who wonder why they hear nothing";
-        return session_silences(tx->session).count >= SILENCES_MAX ? "there are too many silences already" : NULL;
+        return session_silences(tx->session).count >= SILENCES_MAX ? "there are too many silences already: at most 256"
+                                                                   : NULL;
 }
 
-_Static_assert(SILENCE_DAYS_MAX == 90, "it is said below");
+_Static_assert(SILENCES_MAX == 256 && SILENCE_DAYS_MAX == 90, "the messages state these limits");
 
 static const char *end_refusal(const Txn *tx, WallTime until)
 {
