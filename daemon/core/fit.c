@@ -221,12 +221,13 @@ static void share_look(Fit *fit, bool is_unhappy, WallTime at, Arena *scratch)
 /* ---- unreadable scores and unknown territories ------------------------------------------------------------------ */
 
 /* A wrong path may lead to a comment, an address or a phone number, which must stay out of the log. */
-static Text example_text(Text value, Arena *scratch)
+static Text example_text(const Response *r, Text value, Arena *scratch)
 {
         size_t digits = 0;
         for (size_t i = 0; i < value.len; i++)
                 digits += char_is_digit(value.data[i]);
-        if (value.len == 0 || value.len > EXAMPLE_BYTES_MAX || memchr(value.data, '@', value.len) || digits > 6)
+        if (r->source->is_confidential || value.len == 0 || value.len > EXAMPLE_BYTES_MAX ||
+            memchr(value.data, '@', value.len) || digits > 6)
                 return TEXT("");
         return arena_join(scratch, TEXT(", for example \""), sink_log(scratch, value), TEXT("\""));
 }
@@ -260,7 +261,7 @@ void fit_look_score(Fit *fit, const RuleSet *rules, const Verdict *verdict, Resp
         Buffer b = buffer_in(scratch);
         buffer_put(&b, arena_join(scratch, unknown_words(r, field, scratch), TEXT(" in ")));
         buffer_put_count(&b, fit->scores.count, "response");
-        buffer_put(&b, example_text(response_raw_text(r, field), scratch));
+        buffer_put(&b, example_text(r, response_raw_text(r, field), scratch));
         sporadic_report(fit, MISFIT_SCORE, r->place.record_time, buffer_text(&b));
 }
 
@@ -273,7 +274,7 @@ void fit_look_territory(Fit *fit, const Roster *roster, Response *r, WallTime no
                 return;
         }
         fit->territories = (FitSporadic){ .count = fit->territories.count + 1 };
-        Text example = example_text(territory, scratch);
+        Text example = example_text(r, territory, scratch);
         sporadic_report(fit, MISFIT_TERRITORY, r->place.record_time,
                         arena_textf(scratch, "unknown territory in %u of the sampled responses" TEXT_F,
                                     fit->territories.count, TEXT_ARG(example)));

@@ -80,10 +80,14 @@ static void misfits_tell(Feed *f, size_t index, NoticeId id)
         Text words = misfits_words(f, index, id, true, committer_arena(f->committer));
         if (words.len == 0)
                 return;
+        /* Operators are not notified: the default route may be meant for these. The value may be a customer's text. */
+        if (id == NOTICE_TERRITORY_UNKNOWN) {
+                notice_log(id, about_topic(source->topic),
+                           "source \"" TEXT_F "\": closedloopctl status shows an example", TEXT_ARG(source->name));
+                return;
+        }
         notice_log(id, about_topic(source->topic), "source \"" TEXT_F "\": " TEXT_F, TEXT_ARG(source->name),
                    TEXT_ARG(words));
-        if (id == NOTICE_TERRITORY_UNKNOWN) /* the default route may be meant for them */
-                return;
         committer_tell(f->committer, "%s, source \"" TEXT_F "\": " TEXT_F ". %s", row->subject, TEXT_ARG(source->name),
                        TEXT_ARG(words), row->cure);
 }

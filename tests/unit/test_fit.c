@@ -146,7 +146,7 @@ static void times_that_cannot_be_read_are_noticed(void **state UNUSED)
 {
         Survey *s = survey();
         look(s, 20, VERDICT_SATISFIED,
-             "{\"response_id\":1,\"submitted_at\":\"20.11.2026 07:00\",\"answers\":{\"nps\":9}}");
+             "{\"response_id\":1,\"submitted_at\":\"10/11/2026 07:00\",\"answers\":{\"nps\":9}}");
         assert_string_equal(wrong(FIELD_SUBMITTED),
                             "submitted is unreadable, the record's time is used, at submitted_at");
         s = survey(); /* local time, said to be UTC */
