@@ -101,10 +101,11 @@ static const char *days_off_make(Loader *l, DaysOff *all, Text holidays, Text cl
         for (Text days; text_split(&closed, '\n', &days);)
                 if (days.len > 0 && !days_parse(days, l->scratch, &first, &last))
                         closure_add(l, all, zone_day_begins(zone, first), zone_day_begins(zone, last + 1), TEXT_NONE);
-        for (Text name; !fault && text_split(&holidays, '\n', &name);) {
+        for (Text name; text_split(&holidays, '\n', &name);) {
                 DaysOff *file;
-                if (days_off_find(l, name, NULL, &file) && name.len > 0)
-                        fault = holidays_read(l, file);
+                const char *unread =
+                        days_off_find(l, name, NULL, &file) && name.len > 0 ? holidays_read(l, file) : NULL;
+                fault = fault ? fault : unread;
                 all->mark = mark_with(all->mark, file->mark);
                 for (size_t i = 0; i < file->events.count; i++) {
                         const IcsEvent *e = &file->events.items[i];
@@ -123,9 +124,10 @@ const char *loader_close(Loader *l, Hours *hours, const Zone *zone, Text holiday
         hours->closures = all->closures;
         hours->closure_count = all->count;
         hours->mark = (int64_t)(all->mark >> 1 | 1);
-        if (!fault && all->count > 0 && wall_since(hours_next_open(hours, zone, l->now), l->now).us > 366 * SPAN_DAY.us)
-                return "the holidays leave no working hour in a whole year";
-        return fault;
+        if (all->count == 0 || wall_since(hours_next_open(hours, zone, l->now), l->now).us <= 366 * SPAN_DAY.us)
+                return fault;
+        hours->closure_count = 0;
+        return fault ? fault : "the holidays leave no working hour in a whole year";
 }
 
 /* ---- units ------------------------------------------------------------------------------------------------------ */

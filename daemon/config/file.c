@@ -93,7 +93,14 @@ Text file_decode(Arena *arena, Text name, Text bytes, Report *report)
         if (line > 0)
                 report_warning(report, name, line,
                                "unknown text encoding, read as Windows-1252; save the file as UTF-8");
-        return text_decode(arena, bytes);
+        Text text = text_decode(arena, bytes);
+        if (text.len == 0 || memchr(text.data, '\n', text.len) || !memchr(text.data, '\r', text.len))
+                return text;
+        /* With only carriage returns, a leading comment would swallow the whole file. */
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < text.len; i++)
+                buffer_put_char(&b, text.data[i] == '\r' ? '\n' : text.data[i]);
+        return buffer_text(&b);
 }
 
 bool file_is_text(Text name, Text *content, Report *report)

@@ -276,10 +276,8 @@ static Hours cell_hours(const RosterRow *row, size_t column, const Unit *unit, c
         const char *fault = NULL;
         if (text.data && !hours_parse(text, &hours, &offset, &fault))
                 row_warning(row, "ignoring hours: %s%s", fault, report_caret(row->l->scratch, text, offset));
-        if ((fault = loader_close(row->l, &hours, zone, holidays, unit->closed))) {
+        if ((fault = loader_close(row->l, &hours, zone, holidays, unit->closed)))
                 row_warning(row, "%s", fault);
-                hours.closure_count = 0;
-        }
         return hours;
 }
 

@@ -47,13 +47,15 @@ typedef struct SurveyReader {
 bool survey_is_csv(Text text)
 {
         Text start = text_trim(text_cut(text, 1 << 20));
-        bool has_separator = false, has_rows = false;
+        bool has_separator = false, has_rows = false, is_quoted = false;
         for (size_t i = 0; i < start.len; i++) {
                 has_separator |= strchr(",;\t|", start.data[i]) != NULL;
                 has_rows |= start.data[i] == '\n' || start.data[i] == '\r';
+                is_quoted ^= start.data[i] == '"';
                 /* JSON after a tool's messages. Qualtrics' third header row may be unquoted JSON too. */
-                if (text_starts(text_from_offset(start, i), TEXT("\n{\"")) &&
-                    !text_starts(text_from_offset(start, i), TEXT("\n{\"ImportId")))
+                Text rest = text_from_offset(start, i);
+                if (!is_quoted && text_starts(rest, TEXT("\n{")) && !text_starts(rest, TEXT("\n{\"ImportId")) &&
+                    rest.len > 2 && strchr("\" \r\n", rest.data[2]))
                         return false;
         }
         return has_separator && has_rows && !strchr("{[<", start.data[0]);
@@ -97,7 +99,7 @@ static bool is_heading(const void *userdata, Text cell)
         for (size_t i = 0; r->source && i < r->source->place_count; i++)
                 if (heading_rank(r, &r->source->places[i], r->source->places[i].paths, cell) >= RANK_FIELD_NAME)
                         return true;
-        for (FieldId field = 0; field < FIELD_KNOWN_MAX; field++)
+        for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
                 if (field_guess(field, cell) > 1)
                         return true;
         return false;

@@ -10,8 +10,8 @@
 static const char *const VERBAL_SCALES[] = {
         "very dissatisfied|dissatisfied|neutral|satisfied|very satisfied",
         "very dissatisfied|somewhat dissatisfied|neither satisfied nor dissatisfied|somewhat satisfied|very satisfied",
-        "extremely dissatisfied|somewhat dissatisfied|neither satisfied nor dissatisfied|somewhat satisfied|extremely "
-        "satisfied",
+        ("extremely dissatisfied|somewhat dissatisfied|neither satisfied nor dissatisfied|"
+         "somewhat satisfied|extremely satisfied"),
         "very poor|poor|neither good nor poor|good|very good",
         "extremely unlikely|unlikely|neither likely nor unlikely|likely|extremely likely",
 };
@@ -209,7 +209,7 @@ bool sample_is_comment(const ResponseSample *s, const SampleLeaf *leaf)
 
 FieldId sample_score_kind(const SampleLeaf *leaf)
 {
-        for (FieldId field = FIELD_NPS; field <= FIELD_CES; field++)
+        for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++)
                 if (field_guess(field, leaf->name) > 0 || field_guess(field, leaf->parent) > 1)
                         return field;
         return FIELD_KNOWN_MAX;
@@ -229,7 +229,7 @@ static int score_rank(Arena *arena, const SampleLeaf *leaf)
         if (leaf->labels || sample_score_kind(leaf) != FIELD_KNOWN_MAX || strstr(name.data, "score") ||
             strstr(name.data, "rating") || strstr(name.data, "stars") || strstr(name.data, "nps"))
                 return 2;
-        for (FieldId field = 0; field < FIELD_KNOWN_MAX; field++)
+        for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
                 if (field_guess(field, leaf->name) > 1)
                         return 0;
         return leaf->min >= 0 && leaf->max <= 10;

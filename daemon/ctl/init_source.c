@@ -81,9 +81,9 @@ static bool is_score(FieldId field)
 /* The paths are the strings before the first semicolon. */
 static bool line_fits(Text line, const ResponseSample *s)
 {
-        Text rest, path;
+        Text rest, before, path;
         (void)text_split(&line, ';', &rest);
-        while (text_split(&rest, '"', &path) && text_split(&rest, '"', &path))
+        while (text_split(&rest, '"', &before) && text_split(&rest, '"', &path))
                 if (sample_has_path(s, path))
                         return true;
         return s->count == 0;
@@ -122,7 +122,7 @@ static void comments_put(Buffer *b, const ResponseSample *s, const SampleLeaf *b
 /* The fields that the preset has not mapped, and the end of the group. */
 static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
 {
-        for (FieldId field = 0; field < FIELD_KNOWN_MAX; field++) {
+        for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++) {
                 const SampleLeaf *leaf = is_score(field) || is_mapped[field] ? NULL : sample_guess(s, field);
                 if (!leaf && field == FIELD_CUSTOMER && !is_mapped[field])
                         leaf = sample_guess(s, FIELD_EMAIL);

@@ -91,7 +91,7 @@ def table(name: str) -> list[dict]:
 def encoded(rng: random.Random, text: str) -> bytes:
     encoding = rng.choice(["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
     form = "NFC" if encoding == "cp1252" else rng.choice(["NFC", "NFD"])
-    return unicodedata.normalize(form, text).replace("\n", rng.choice(["\n", "\r\n"])).encode(encoding)
+    return unicodedata.normalize(form, text).replace("\n", rng.choice(["\n", "\r\n", "\r"])).encode(encoding)
 
 
 def resaved(rng: random.Random, name: str) -> bytes:
@@ -241,7 +241,7 @@ def test_unreadable_scores_are_reported_and_can_be_replayed(env: Env) -> None:
 def test_unknown_territories_are_reported_until_they_are_added(env: Env) -> None:
     company, given = Company(env), steps(12)
     company.send(given["answers"] * given["times"])
-    eventually(lambda: "United Kingdom" in company.says("status") and "United Kingdom" in env.logs(), "status and log name it")
+    eventually(lambda: "United Kingdom" in company.says("status") and "not in territories.csv" in env.logs(), "status and log say so")
     with open(company.main.with_name("territories.csv"), "a") as file:
         file.write("United Kingdom,ben\n")
     company.daemon.ctl("reload", "--yes")
