@@ -65,6 +65,10 @@ def reminders(site):
     return {note["data"]["case"]["number"]: note for note in site.notifications() if note["type"] == "case.reminded"}
 
 
+def chat_reminder(site):
+    return site.receivers.await_records(1, "http", "/chat")[0]["body"]
+
+
 def upgraded(env, release, database="sqlite"):
     site, before = restored(env, release, database)
     eventually(lambda: {5, 6} <= set(reminders(site)), "open cases continue with their next step")
@@ -72,6 +76,7 @@ def upgraded(env, release, database="sqlite"):
     assert not [note for note in site.notifications() if note["type"] == "case.opened"], "no alert is repeated"
     assert_only_grown(before["notifications"][0], reminders(site)[5], "webhook body")
 
+    eventually(lambda: database == "sqlite" or site.query("status")["instances"], "status lists the instance")
     before["output"]["status"]["kafka"]["partitions"] = []      # the release's Kafka cluster is gone
     for command, old in before["output"].items():
         assert_only_grown(old, site.query(command), command)
@@ -92,7 +97,7 @@ def upgraded(env, release, database="sqlite"):
 
 def test_from_3f9903bd(env):
     site, _ = upgraded(env, "3f9903bd")
-    text = json.dumps(reminders(site)[5], ensure_ascii=False)
+    text = chat_reminder(site)
     assert "Bitte anrufen" in text, "a German reader gets the custom template"
     assert "Kommentar: „Nobody called back.“" in text, text
     assert "people.csv" in env.logs(), "the rounded phone number is a warning"
@@ -100,7 +105,7 @@ def test_from_3f9903bd(env):
 
 def test_from_97fe6ed4(env):
     site, before = upgraded(env, "97fe6ed4")
-    assert "Kommentar: “Nobody called back.”" in json.dumps(reminders(site)[5], ensure_ascii=False)
+    assert "Kommentar: “Nobody called back.”" in chat_reminder(site)
     link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
     phone = Phone(f"http://{site.web}{urlsplit(link).path}")
     assert "Zoë Müller" in phone.ask().text

@@ -43,11 +43,13 @@ class Installation:
     def __init__(self, env: Env, release: str, brokers: str, server: Postgres | None):
         self.folder = env.folder
         self.receivers = env.receivers()
+        self.receivers.http("/chat", {"status": 200, "body": "ok"})
         self.web = f"127.0.0.1:{free_port()}"
         store = {"postgresql": server.conninfo(), "folder": str(env.folder), "instance": "one", "lease": "2 seconds"} if server else {
             "sqlite": str(env.folder / "closedloop.db")}
         values = {"BROKERS": brokers, "STORE": " ".join(f'{name} = "{value}";' for name, value in store.items()), "WEB": self.web,
-                  "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook")}
+                  "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook"),
+                  "CHAT": self.receivers.url("/chat")}
         main = shutil.copytree(FIXTURES / release / "etc", env.folder / "etc") / "closedloopd.conf"
         main.write_text(re.sub(r"@([A-Z]+)@", lambda name: values[name[1]], main.read_text()))
         env.secret()
@@ -62,7 +64,7 @@ class Installation:
         return self.daemon.ctl(*(self.folder / word if word.endswith(".json") else word for word in command.split()))
 
     def notifications(self) -> list[dict]:
-        return [json.loads(record["body"]) for record in self.receivers.records("http")]
+        return [json.loads(record["body"]) for record in self.receivers.records("http", "/hook")]
 
 
 def database_dump(site: Installation, server: Postgres | None) -> str:
