@@ -125,6 +125,7 @@ typedef struct GroupCensus {
         int offset_count;
         int64_t gaps, gap_records;
         Text cluster, passed;
+        bool is_passed_stale; /* this instance has changed it since */
         int64_t read;    /* partitions, as the instances say */
         int64_t members; /* of the group, likewise */
 } GroupCensus;

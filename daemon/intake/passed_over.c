@@ -57,6 +57,7 @@ static void passed_save(Feed *f)
         for (size_t i = 0; i < f->passed_count; i++)
                 buffer_putf(&b, "%lld %lld %s\n", (long long)f->passed[i].since.us, (long long)f->passed[i].mapping,
                             f->passed[i].source);
+        f->census.is_passed_stale = true;
         feed_keep(f, PASSED_KEY, buffer_text(&b));
 }
 

@@ -139,7 +139,8 @@ static void census_done(void *userdata)
         if (c->error == 0) {
                 offsets_follow(f, c);
                 cluster_follow(f, c->cluster);
-                passed_set(f, c->passed);
+                if (!c->is_passed_stale)
+                        passed_set(f, c->passed);
                 f->gaps = c->gaps;
                 f->gap_records = c->gap_records;
         }
