@@ -45,14 +45,20 @@ static Text ascii_cut(Text *rest)
         return run;
 }
 
+/* Line by line, so that one unusual character does not send the whole text through the slow path of text_fold(). */
 static Text normalize(Text text, Arena *arena)
 {
-        Text rest = text_fold(arena, text);
         Buffer b = buffer_in(arena);
-        while (rest.len > 0) {
-                buffer_put(&b, ascii_cut(&rest));
-                if (rest.len > 0)
-                        unaccented_put(&b, text_next(&rest).code);
+        Text line;
+        (void)buffer_room(&b, text.len + 1);
+        while (text_split(&text, '\n', &line)) {
+                if (b.len > 0)
+                        buffer_put_char(&b, '\n');
+                for (Text rest = text_fold(arena, line); rest.len > 0;) {
+                        buffer_put(&b, ascii_cut(&rest));
+                        if (rest.len > 0)
+                                unaccented_put(&b, text_next(&rest).code);
+                }
         }
         return buffer_text(&b);
 }

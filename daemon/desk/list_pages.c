@@ -266,7 +266,7 @@ void desk_feedback_page(Ask *q, Turn *turn, WallTime now)
         json_members(
                 &q->json, J_TEXT("period", l.values[FILTER_PERIOD]),
                 J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
-                J_BOOL("has_cases", access_has_team(&l.query.access)),
+                J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", access_has_team(&l.query.access)),
                 J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)),
                 J_TEXT("any_period", query_string(&l, 1U << FILTER_PERIOD | 1U << FILTER_FROM | 1U << FILTER_UNTIL)));
         json_close(&q->json, '}');

@@ -13,6 +13,7 @@ enum {
         FACETS_MAX = 500,        /* units and territories, which come from responses and so may be countless */
         LOOKUPS_MAX = 200,       /* with more candidates one scan of all responses is cheaper */
         SHORT_NUMBER_DIGITS = 3, /* such a number is part of too many ids and phone numbers to be looked for in them */
+        TOPIC_SAMPLE = 5000,     /* topics cost tens of microseconds per comment, and other readers wait meanwhile */
         ROWS_PER_YIELD = 128
 };
 
@@ -32,6 +33,7 @@ typedef struct SearchRun {
         HitList candidates, comments;
         CaseResults results;
         size_t rows;
+        int64_t dated_cases; /* candidates from the period or the previous one */
 } SearchRun;
 
 static void hit_add(SearchRun *run, HitList *list, CaseHit hit)
@@ -180,6 +182,7 @@ static int case_visit(const void *row, void *userdata)
         facet_note(&run->results.territories, key->territory, run->arena);
         if (!case_matches(key, query))
                 return 0;
+        run->dated_cases += is_within(key->asked_at, query->previous_from, query->until);
         owner->cases++;
         owner->waiting += state_matches(key, STATE_FILTER_WAITING, now);
         owner->overdue += state_matches(key, STATE_FILTER_OVERDUE, now);
@@ -249,16 +252,22 @@ static uint64_t searched_fields(const Config *config, const TextSearch *search)
 }
 
 /* Counts a comment for its topics, and returns whether the response passes the topic filter. */
-static bool topics_match(SearchRun *run, const JsonValue *fields, bool is_current)
+static bool topics_match(SearchRun *run, int64_t response, const JsonValue *fields, bool is_current)
 {
         const CaseQuery *query = run->query;
         const Config *config = query->access.config;
+        const int64_t step = run->results.sample_step;
+        /* Fibonacci hashing, so that the sample does not follow a pattern in the order of arrival. */
+        const bool is_counted = query->lists_comments &&
+                                ((uint64_t)response * UINT64_C(0x9e3779b97f4a7c15)) <= UINT64_MAX / (uint64_t)step;
+        if (!is_counted && !query->topic)
+                return true;
         Response r = { 0 };
         response_read_fields(fields, &config->fields, run->scratch, &r);
-        for (size_t i = 0; query->lists_comments && i < config->reports.taxonomy->topic_count; i++) {
+        for (size_t i = 0; is_counted && i < config->reports.taxonomy->topic_count; i++) {
                 TopicTally *tally = &run->results.topics[i];
-                *(is_current ? &tally->current : &tally->previous) +=
-                        expr_eval(config->reports.taxonomy->topics[i].when, &r, run->scratch) == TRUTH_TRUE;
+                if (expr_eval(config->reports.taxonomy->topics[i].when, &r, run->scratch) == TRUTH_TRUE)
+                        *(is_current ? &tally->current : &tally->previous) += step;
         }
         return !query->topic || expr_eval(query->topic, &r, run->scratch) == TRUTH_TRUE;
 }
@@ -285,7 +294,7 @@ static int response_visit(const void *row, void *userdata)
             (query->search.data && !text_matches(run, hit, fields)))
                 return 0;
         run->results.comments += is_current;
-        if ((dates_each_response(query) && !topics_match(run, fields, is_current)) || !is_current)
+        if ((dates_each_response(query) && !topics_match(run, key->number, fields, is_current)) || !is_current)
                 return 0;
         hit->is_match = true;
         if (query->lists_comments) {
@@ -305,6 +314,7 @@ static int responses_scan(Store *store, SearchRun *run)
                                : wall_is_set(query->previous_from) ? query->previous_from
                                                                    : query->from;
         run->searched = run->search.word_count > 0 ? searched_fields(query->access.config, &run->search) : 0;
+        run->results.sample_step = query->search.data ? 1 : 1 + run->dated_cases / TOPIC_SAMPLE;
         qsort(candidates->items, candidates->count, sizeof(CaseHit), hit_order_by_number);
         if (candidates->count > LOOKUPS_MAX)
                 return store_scan_responses(store, 0, since, response_visit, run);

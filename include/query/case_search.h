@@ -74,8 +74,9 @@ typedef struct CaseResults {
         CaseHit *hits;
         size_t count;
         Facets owners, units, territories;
-        TopicTally *topics; /* comments only: one for each configured topic, regardless of the topic filter */
-        int64_t comments;   /* likewise regardless of it */
+        TopicTally *topics;  /* comments only: one for each configured topic, regardless of the topic filter */
+        int64_t comments;    /* likewise regardless of it */
+        int64_t sample_step; /* above 1: the topics are estimated from one comment in so many */
 } CaseResults;
 
 int case_search(Store *store, const CaseQuery *query, Arena *arena, CaseResults *ret) MUST_CHECK;

@@ -210,7 +210,10 @@ def test_exports_suit_the_readers_spreadsheet(env: Env) -> None:
 
 def test_a_long_export_is_streamed_whole_and_survives_clients_that_leave(env: Env) -> None:
     count = 5300        # more than closedloopctl gets in one reply
-    company = Company(env).start(*(complaint(f"Client {i}", "quiet", f"Remark {i}") for i in range(count)))
+    company = Company(env).start(*(complaint(f"Client {i}", "quiet", ("Wrong invoice", "Meh")[i % 2]) for i in range(count)))
+    feed = company.page("pam", "feedback")
+    assert "Estimated" in feed.text and abs(int(spreadsheet(feed.follow("Export topics").body)[0]["Comments"]) - count / 2) < 100
+    assert f"Results: {count // 2} " in feed.follow("billing").text
     download = company.page("pam", "feedback", "export")
     assert download.headers["transfer-encoding"] == "chunked" and len(spreadsheet(download.body)) == count
     for order in ("newest", "urgent"):
