@@ -18,12 +18,12 @@
 #include "base/notice.h"
 #include "core/sink.h"
 #include "deliver/oauth.h"
+#include "engine/change.h"
+#include "engine/engine.h"
 #include "intake/intake.h"
 #include "rehearsal/stories.h"
 #include "service/service.h"
 #include "store/store.h"
-#include "turn/accord.h"
-#include "turn/change.h"
 
 enum {
         JOURNAL_LOOKS_US = 250 * 1000
@@ -248,31 +248,31 @@ static int backup_restore(const Config *config, const char *backup)
         return backup_say(r, message);
 }
 
-static int turn_open(Config *config, Arena *arena, Turn **ret, Text *message)
+static int engine_open(Config *config, Arena *arena, Engine **ret, Text *message)
 {
         CLEANUP(store_freep) Store *store = NULL;
-        CLEANUP(turn_freep) Turn *turn = NULL;
+        CLEANUP(engine_freep) Engine *engine = NULL;
         const PostgresAccess *shared = &config->postgresql;
         const StoreLogin login = { shared->conninfo.data, shared->password.value.data, shared->password.path.data };
         *message = TEXT("could not open the store");
         int r = shared->conninfo.data ? store_open_postgres(&login, arena, &store, message)
                                       : store_open(config->sqlite_path.data, arena, &store, message);
         if (r >= 0)
-                r = turn_new(store, arena, &turn, message);
+                r = engine_new(store, arena, &engine, message);
         if (r < 0)
                 return r;
-        store = NULL; /* the turn's now */
+        store = NULL; /* the engine's now */
         *message = TEXT_NONE;
-        r = shared->conninfo.data ? turn_start_among(turn, config, arena, message)
-                                  : turn_start(turn, config, clock_wall(), arena, message);
+        r = shared->conninfo.data ? engine_start_shared(engine, config, arena, message)
+                                  : engine_start(engine, config, clock_wall(), arena, message);
         if (r < 0)
                 return r;
-        *ret = steal(turn);
+        *ret = steal(engine);
         return 0;
 }
 
 /* A database that is away is waited for, however long. No signal is caught yet: each ends the process. */
-static int turn_make(Config *config, Arena *arena, Turn **ret)
+static int engine_make(Config *config, Arena *arena, Engine **ret)
 {
         enum {
                 AGAIN_US = 500 * 1000
@@ -280,7 +280,7 @@ static int turn_make(Config *config, Arena *arena, Turn **ret)
         Text message;
         uint64_t said = 0;
         int r;
-        while ((r = turn_open(config, arena, ret, &message)) == -ENOTCONN) {
+        while ((r = engine_open(config, arena, ret, &message)) == -ENOTCONN) {
                 if (said != text_hash(message))
                         notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(message));
                 said = text_hash(message);
@@ -319,12 +319,12 @@ static int run(const char *path, Config *config)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         CLEANUP(service_freep) Service *service = NULL;
-        Turn *turn = NULL;
+        Engine *engine = NULL;
         Text message;
-        int code = turn_make(config, arena, &turn);
+        int code = engine_make(config, arena, &engine);
         if (code != 0)
                 return code;
-        int r = service_new(path, config, turn, arena, &service, &message);
+        int r = service_new(path, config, engine_session(engine), arena, &service, &message);
         if (r < 0)
                 return fail(r, message);
         return service_run(service);

@@ -9,9 +9,9 @@
 
 static void figures_count(Txn *tx, const Delivery *told)
 {
-        tx->batch->figures.rungs[told->message]++;
+        tx->batch->result.figures.rungs[told->message]++;
         if (told->rung >= 0)
-                tx->batch->figures.rung_late_us = MAX_OF(tx->batch->figures.rung_late_us, told->late.us);
+                tx->batch->result.figures.rung_late_us = MAX_OF(tx->batch->result.figures.rung_late_us, told->late.us);
 }
 
 /* But for those that are with a transport. */

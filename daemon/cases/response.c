@@ -248,7 +248,7 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, Subject *s
                 r = cohort_add(tx, s, &event, routed->owner);
         answer->opened = before == CASE_NEW;
         if (r >= 0 && !answer->is_drill)
-                answer_count(&tx->batch->figures, before, event.has_steps, &outcome, answer->is_too_old);
+                answer_count(&tx->batch->result.figures, before, event.has_steps, &outcome, answer->is_too_old);
         return r;
 }
 
@@ -263,14 +263,14 @@ static int anonymous_count(Txn *tx, Answer *answer)
                 return 0;
         if (answer_is_complete(answer->response, tx->arena) == TRUTH_FALSE) /* not once a page */
                 return 0;
-        tx->batch->figures.anonymous++;
+        tx->batch->result.figures.anonymous++;
         return store_anonymous_add(tx->store, answer->source->name, row ? row->pattern : TEXT_NONE, tx->now);
 }
 
 int response_skip_duplicate(Txn *tx, Answer *answer)
 {
         answer->is_repeated = true;
-        tx->batch->figures.repeated++;
+        tx->batch->result.figures.repeated++;
         return 0;
 }
 
@@ -302,7 +302,7 @@ int dead_letters_trim(Txn *tx)
         int64_t lost = 0;
         int r = store_dead_letters_trim(tx->store, tx->config->dead_letter_bytes_max,
                                         !tx->config->pauses_for_dead_letters, &lost);
-        tx->batch->figures.dead_dropped += lost;
+        tx->batch->result.figures.dead_dropped += lost;
         return r;
 }
 
@@ -318,12 +318,12 @@ int dead_letter_record(Txn *tx, DeadLetterRow *row)
                 r = store_dead_letter_add(tx->store, &numbered);
         if (r <= 0)
                 return r;
-        tx->batch->figures.dead++;
+        tx->batch->result.figures.dead++;
         if (numbered.state == DEAD_LETTER_PENDING) {
                 Batch *batch = tx->batch;
-                if (!batch->letters)
-                        batch->letters = arena_array(batch->arena, DeadLetterRow, batch->input_count);
-                batch->letters[batch->letter_count++] = numbered;
+                if (!batch->result.letters)
+                        batch->result.letters = arena_array(batch->arena, DeadLetterRow, batch->input_count);
+                batch->result.letters[batch->result.letter_count++] = numbered;
         }
         tx->effects.has_dead_letters = true;
         return 0;

@@ -113,8 +113,8 @@ static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
         error = case_on_response(tx, &answer);
         if (answer.opened) {
                 Settled *settled = arena_new_of(tx->batch->arena, Settled);
-                *settled = (Settled){ tx->batch->figures.settled, answer.rule };
-                tx->batch->figures.settled = settled;
+                *settled = (Settled){ tx->batch->result.figures.settled, answer.rule };
+                tx->batch->result.figures.settled = settled;
         }
         return error;
 }
@@ -286,6 +286,6 @@ int response_ingest(Txn *tx, Answer *answer)
                 g.fields = response_merge(&all, answer->response);
         answer->is_change = g.fields != 0;
         answer->is_repeated = !answer->is_change;
-        tx->batch->figures.repeated += answer->is_repeated;
+        tx->batch->result.figures.repeated += answer->is_repeated;
         return answer->is_change ? row_change(tx, &g, &all, answer->response) : 0;
 }

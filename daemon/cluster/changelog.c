@@ -177,13 +177,14 @@ int cluster_listen(Cluster *me)
 
 void cluster_report(Cluster *me, Batch *batch)
 {
-        batch->tenure = instance_tenure(me);
-        if (!me || batch->error != 0)
+        batch->result.tenure = instance_tenure(me);
+        if (!me || batch->result.error != 0)
                 return;
-        for (size_t i = 0; me->for_loop && i < me->for_loop->withdrawal_count; i++)
-                batch_withdraw(batch, me->for_loop->withdrawals[i]);
+        for (size_t i = 0; me->for_loop && i < me->for_loop->result.withdrawal_count; i++)
+                batch_withdraw(batch, me->for_loop->result.withdrawals[i]);
         me->for_loop = batch_free(me->for_loop);
-        batch->recalls = me->recalls || batch->presence.is_stopping; /* nobody has to wait for its slowest receiver */
+        batch->result.recalls =
+                me->recalls || batch->presence.is_stopping; /* nobody has to wait for its slowest receiver */
         me->recalls = false;
 }
 
@@ -235,7 +236,7 @@ int cluster_commit(Txn *tx)
         if (!me)
                 return store_commit(tx->store);
         int r = news_commit(me, tx);
-        tx->batch->holds_up =
+        tx->batch->result.holds_up =
                 tx->began_at.us != 0 &&
                 (mono_since(clock_boot(), tx->began_at).us > SLOW_TRANSACTION.us || me->elsewhere.count > QUEUE_LONG);
         if (r >= 0)

@@ -220,7 +220,8 @@ static void reach_follow(Txn *tx)
 static size_t claims_next(Cluster *me, const Txn *tx, Claim **ret)
 {
         CLEANUP(number_set_done) NumberSet returned = { 0 };
-        Claim *claims = *ret = arena_array(me->scratch, Claim, me->claim_count + (tx ? tx->batch->delivery_count : 0));
+        Claim *claims = *ret =
+                arena_array(me->scratch, Claim, me->claim_count + (tx ? tx->batch->result.delivery_count : 0));
         size_t count = 0;
         for (size_t i = 0; tx && i < tx->batch->input_count; i++)
                 if (tx->batch->inputs[i].kind == INPUT_RESULT)
@@ -228,7 +229,7 @@ static size_t claims_next(Cluster *me, const Txn *tx, Claim **ret)
         for (size_t i = 0; i < me->claim_count; i++)
                 if (!number_set_has(&returned, me->claims[i].row))
                         claims[count++] = me->claims[i];
-        for (const Delivery *d = tx ? tx->batch->deliveries : NULL; d; d = d->next)
+        for (const Delivery *d = tx ? tx->batch->result.deliveries : NULL; d; d = d->next)
                 claims[count++] = (Claim){ d->row, channels_host(me->channels, d->channel) };
         return count;
 }
@@ -334,7 +335,7 @@ static int dead_remove(Txn *tx)
                         continue;
                 }
                 if (row->seat != me->row.seat)
-                        tx->batch->figures.taken_over = arena_text(tx->batch->arena, row->name);
+                        tx->batch->result.figures.taken_over = arena_text(tx->batch->arena, row->name);
                 r = member_remove(tx, row->id);
         }
         return r < 0 ? r : store_news_trim(tx->store, heard);
@@ -355,7 +356,7 @@ static int row_save(Txn *tx)
         me->row.seen_at = tx->now;
         me->row.expires_at = wall_add(tx->now, me->lease);
         me->row.heard = me->heard;
-        tx->batch->figures.has_rejoined = !me->is_member && me->renewed_at.us != 0;
+        tx->batch->result.figures.has_rejoined = !me->is_member && me->renewed_at.us != 0;
         int r = store_instance_save(tx->store, &me->row);
         for (Duty duty = 0; duty < DUTY_MAX && r >= 0; duty++) {
                 const LeaseRow lease = { text_from(duty_text(duty)), me->row.id };

@@ -5,8 +5,8 @@
 #include "desk/map_test.h"
 #include "report/figures.h"
 
-#define DECLARE_look(function) void function(Ask *q, Turn *turn, WallTime now);
-#define DECLARE_work(function) void function(Ask *q, Turn *turn, WallTime now);
+#define DECLARE_look(function) void function(Ask *q, Session *session, WallTime now);
+#define DECLARE_work(function) void function(Ask *q, Session *session, WallTime now);
 #define DECLARE_act(event)
 #define DECLARE_task(function) bool function(Ask *q);
 #define VERB_DECLARE(id, how, function, least, most, usage, help) DECLARE_##how(function)
@@ -17,15 +17,15 @@ EventKind verb_event(const Verb *verb); /* desk.c: as which an act is done */
 bool act_take(Ask *q, EventKind kind);
 bool ask_texts_fit(Ask *q); /* its options can be stored; else it has failed */
 /* questions.c: r is no error of the store; else it has failed */
-bool store_answered(Ask *q, Turn *turn, int r);
-void desk_cases(Ask *q, Turn *turn, WallTime now); /* the newest, from an index */
+bool store_answered(Ask *q, Session *session, int r);
+void desk_cases(Ask *q, Session *session, WallTime now); /* the newest, from an index */
 /* traces.c: instead of a case, an answer or a customer */
-void desk_traces(Ask *q, Turn *turn);
+void desk_traces(Ask *q, Session *session);
 
 /* page.c: what is shown to whom */
 typedef struct PageView {
         Ask *q;
-        Turn *turn;
+        Session *session;
         const Config *config;
         const Person *reader;
         Reader eyes;   /* theirs */
@@ -33,22 +33,22 @@ typedef struct PageView {
         bool sees_all; /* an operator; others see what is theirs or under them */
         WallTime now;
 } PageView;
-bool page_view(Ask *q, Turn *turn, WallTime now, PageView *ret); /* false: it has failed, there is no such person */
+bool page_view(Ask *q, Session *session, WallTime now, PageView *ret); /* false: it has failed, there is no such person */
 bool page_shows(const PageView *p, Text owner);
 Text page_time(const PageView *p, WallTime t);
 void page_case_write(const PageView *p, const Case *c); /* a line of a list */
 
 /* case_story.c: with a counterpart only among the cases that its reader may see; NULL: all */
 typedef bool (*FactTest)(const Fact *f, const void *userdata);
-void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata);
+void desk_story_among(Ask *q, Session *session, WallTime now, FactTest may_see, const void *userdata);
 
 /* sheet.c */
 bool desk_shows_all(const Config *config, Text id);               /* figures, to them */
 bool desk_has_board(const Config *config, Text id, WallTime now); /* is there anybody under them? */
 
 /* people.c */
-int clock_write(Ask *q, Turn *turn, int64_t number, const Language *language, size_t max, WallTime now) MUST_CHECK;
-void absences_write(Ask *q, Turn *turn, Text person, const Language *language, WallTime now); /* absent: of all */
+int clock_write(Ask *q, Session *session, int64_t number, const Language *language, size_t max, WallTime now) MUST_CHECK;
+void absences_write(Ask *q, Session *session, Text person, const Language *language, WallTime now); /* absent: of all */
 
 /* rows.c */
 void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now); /* absent: left out */

@@ -31,7 +31,7 @@ static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, co
 
 static void owners_write(const PageView *p, const Facets *owners)
 {
-        const Staff staff = turn_staff(p->turn, p->now);
+        const Staff staff = query_staff(p->session, p->now);
         json_field_open(&p->q->json, "owners", '[');
         for (size_t i = 0; i < owners->count; i++) {
                 const Facet *f = &owners->items[i];
@@ -50,7 +50,7 @@ static int open_cases_write(const PageView *p, const SheetReader *reader)
         JsonWriter *w = &p->q->json;
         const CaseQuery query = { .access = page_access(p), .state = STATE_FILTER_OPEN, .scope = SCOPE_FILTER_TEAM };
         CaseResults open;
-        int r = case_search(turn_store(p->turn), &query, p->q->arena, &open);
+        int r = case_search(session_store(p->session), &query, p->q->arena, &open);
         if (r < 0)
                 return r;
         /* The counts of a report reader include cases that they may not list. */
@@ -61,7 +61,7 @@ static int open_cases_write(const PageView *p, const SheetReader *reader)
         for (size_t i = 0, written = 0;
              i < open.count && open.hits[i].state == CASE_OPEN && written < OLDEST_MAX && r >= 0; i++) {
                 Case c;
-                r = store_case_load(turn_store(p->turn), open.hits[i].number, p->q->arena, &c);
+                r = store_case_load(session_store(p->session), open.hits[i].number, p->q->arena, &c);
                 if (r >= 0 && c.mode != MODE_UNIT) {
                         page_case_write(p, &c);
                         written++;
@@ -75,7 +75,7 @@ static int broken_write(const PageView *p)
 {
         Waiting *waits = arena_array(p->q->arena, Waiting, BROKEN_MAX);
         size_t count = 0;
-        int r = turn_waiting(p->turn, p->now, p->q->arena, waits, BROKEN_MAX, &count);
+        int r = query_waiting(p->session, p->now, p->q->arena, waits, BROKEN_MAX, &count);
         json_field_open(&p->q->json, "broken", '[');
         for (size_t i = 0; i < count; i++)
                 json_object(&p->q->json, J_TEXT("channel", waits[i].channel), J_INTEGER("messages", waits[i].count),
@@ -102,9 +102,9 @@ static int weeks_write(const PageView *p, const SheetReader *reader)
                                    .by = { BY_TERRITORY, BY_UNIT } };
         const FigureQuery last = { zone_day_begins(reader->zone, monday - 7), this.from, p->now,
                                    .under = reader->under };
-        int r = figures_make(turn_store(p->turn), p->config, &this, p->q->arena, &week);
+        int r = figures_make(session_store(p->session), p->config, &this, p->q->arena, &week);
         if (r >= 0)
-                r = figures_make(turn_store(p->turn), p->config, &last, p->q->arena, &before);
+                r = figures_make(session_store(p->session), p->config, &last, p->q->arena, &before);
         if (r < 0)
                 return r;
         figures_write(w, &week.all, &reader->notation);
@@ -115,11 +115,11 @@ static int weeks_write(const PageView *p, const SheetReader *reader)
         return 0;
 }
 
-void desk_board(Ask *q, Turn *turn, WallTime now)
+void desk_board(Ask *q, Session *session, WallTime now)
 {
         PageView p;
         SheetReader reader;
-        if (!page_view(q, turn, now, &p) || !sheet_reader(q, p.config, now, &reader))
+        if (!page_view(q, session, now, &p) || !sheet_reader(q, p.config, now, &reader))
                 return;
         json_open(&q->json, '{');
         json_field_text(&q->json, "reader", p.reader->name);

@@ -8,7 +8,7 @@
 #include "answers.h"
 #include "core/outside.h"
 #include "report/figures.h"
-#include "turn/credit.h"
+#include "txn/credit.h"
 
 enum {
         NEAR_DAYS = 90,      /* before and after, in which the counterpart is looked for */
@@ -22,7 +22,7 @@ enum {
 
 typedef struct Teller {
         Ask *q;
-        Turn *turn;
+        Session *session;
         const Config *config;
         Reader eyes;
         Notation notation;
@@ -105,7 +105,7 @@ static int candidate_look(const Fact *f, void *userdata)
 /* 0: there is none. */
 static int counterpart_find(const Tale *tale, Case *ret)
 {
-        Store *store = turn_store(tale->by->turn);
+        Store *store = session_store(tale->by->session);
         const Span near = span_times(SPAN_DAY, NEAR_DAYS);
         CounterpartSearch s = { .of = tale };
         int r = store_facts(store, wall_sub(tale->fact.asked_at, near), wall_add(tale->fact.asked_at, near),
@@ -144,7 +144,7 @@ static int messages_add(Tale *tale)
         Delivery *rows;
         bool is_told[2] = { false, false };
         const DeliveryFilter filter = { .case_number = tale->c.number, .limit = MESSAGES_MAX };
-        int count = store_deliveries(turn_store(tale->by->turn), &filter, tale->by->q->arena, &rows);
+        int count = store_deliveries(session_store(tale->by->session), &filter, tale->by->q->arena, &rows);
         for (int i = count - 1; i >= 0; i--) {
                 const Delivery *d = &rows[i];
                 bool is_alert = is_owner_alert(d->message, d->why);
@@ -205,9 +205,10 @@ static int tale_read(Tale *tale)
         const Teller *t = tale->by;
         const Deeds *deeds = &tale->deeds;
         const WallTime at = tale->c.measure.asked_at;
-        int r = store_facts(turn_store(t->turn), at, wall_add(at, SPAN_SECOND), fact_take, tale);
+        int r = store_facts(session_store(t->session), at, wall_add(at, SPAN_SECOND), fact_take, tale);
         if (r >= 0)
-                r = tale->fact.number > 0 ? turn_deeds(t->turn, &tale->c, t->now, t->q->arena, &tale->deeds) : -ENOENT;
+                r = tale->fact.number > 0 ? deeds_load(t->session, &tale->c, t->now, t->q->arena, &tale->deeds)
+                                          : -ENOENT;
         if (r < 0)
                 return r;
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
@@ -346,9 +347,9 @@ static int tales_write(const Teller *t, const Case *c)
         return 0;
 }
 
-void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const void *userdata)
+void desk_story_among(Ask *q, Session *session, WallTime now, FactTest may_see, const void *userdata)
 {
-        const Config *config = turn_config(turn);
+        const Config *config = session_config(session);
         const Text id = text_is(q->door, "page") ? q->caller : ask_option(q, "for");
         const Person *reader = id.data ? roster_person(&config->roster, id, now) : NULL;
         const Reader eyes =
@@ -359,18 +360,18 @@ void desk_story_among(Ask *q, Turn *turn, WallTime now, FactTest may_see, const 
         if (!ask_number(q, q->operands[0], &number) ||
             (id.data && !reader && !ask_fail(q, EX_NOINPUT, "there is no such person")))
                 return;
-        int r = store_case_load(turn_store(turn), number, q->arena, &c);
+        int r = store_case_load(session_store(session), number, q->arena, &c);
         if (r >= 0 && (c.is_drill || c.mode == MODE_UNIT || case_is_forgotten(&c)))
                 (void)ask_fail(q, EX_DATAERR, "there is no story to tell: %s",
                                case_is_forgotten(&c) ? "the customer's data was erased" : "this case is no customer's");
         else if (r >= 0)
-                r = tales_write(&(Teller){ q, turn, config, eyes, notation, now, may_see, userdata }, &c);
+                r = tales_write(&(Teller){ q, session, config, eyes, notation, now, may_see, userdata }, &c);
         if (r < 0)
                 (void)ask_fail(q, r == -ENOENT ? EX_NOINPUT : EX_IOERR, "%s",
-                               r == -ENOENT ? "there is no such case" : store_error(turn_store(turn)));
+                               r == -ENOENT ? "there is no such case" : store_error(session_store(session)));
 }
 
-void desk_story(Ask *q, Turn *turn, WallTime now)
+void desk_story(Ask *q, Session *session, WallTime now)
 {
-        desk_story_among(q, turn, now, NULL, NULL);
+        desk_story_among(q, session, now, NULL, NULL);
 }

@@ -2,8 +2,9 @@
 #include <sysexits.h>
 
 #include "answers.h"
+#include "cases/erasure.h"
+#include "jobs/commands.h"
 #include "store/id.h"
-#include "turn/forget.h"
 
 enum {
         ROWS_AT_ONCE = 64,
@@ -24,7 +25,7 @@ typedef struct Inquiry {
         Ask *q;
         Text customer;
         bool is_export; /* else only what there is is said, and nothing of what it says */
-        Turn *turn;
+        Session *session;
         Arena *scratch;
         WallTime now;
         FoundLetters letters;
@@ -68,7 +69,8 @@ static void answer_find(Inquiry *n, const ResponseRow *row)
                              J_RAW("trail", row->trail), J_TEXT("traceparent", row->traceparent));
         else if (json_read_in(n->scratch, row->fields, &fields) == JSON_FAULT_NONE)
                 for (JsonWalk walk = json_walk(fields); json_next(&walk);)
-                        if (field_is_erased(turn_config(n->turn), row->source, walk.key, walk.value, ERASURE_PERSON))
+                        if (field_is_erased(session_config(n->session), row->source, walk.key, walk.value,
+                                            ERASURE_PERSON))
                                 census_add(&n->fields, walk.key, n->q->arena);
         json_close(w, '}');
 }
@@ -79,7 +81,8 @@ static int answers_find(Inquiry *n, int64_t case_number)
         json_field_open(&n->q->json, "responses", '[');
         for (int64_t after = 0; count == ROWS_AT_ONCE; arena_reset(n->scratch)) {
                 ResponseRow *rows;
-                count = store_responses_after(turn_store(n->turn), case_number, after, ROWS_AT_ONCE, n->scratch, &rows);
+                count = store_responses_after(session_store(n->session), case_number, after, ROWS_AT_ONCE, n->scratch,
+                                              &rows);
                 for (int i = 0; i < count; after = rows[i++].row)
                         answer_find(n, &rows[i]);
         }
@@ -94,7 +97,8 @@ static int events_find(Inquiry *n, int64_t case_number)
                 json_field_open(&n->q->json, "events", '[');
         for (int32_t after = 0; count == ROWS_AT_ONCE; arena_reset(n->scratch)) {
                 EventRow *rows;
-                count = store_events_after(turn_store(n->turn), case_number, after, ROWS_AT_ONCE, n->scratch, &rows);
+                count = store_events_after(session_store(n->session), case_number, after, ROWS_AT_ONCE, n->scratch,
+                                           &rows);
                 for (int i = 0; i < count; after = rows[i++].sequence) {
                         n->notes += rows[i].event.note.data && !text_is(rows[i].event.note, WORDS_ERASED);
                         if (n->is_export)
@@ -109,7 +113,7 @@ static int events_find(Inquiry *n, int64_t case_number)
 /* Also one that was not accepted may have arrived, and one that is due may be on its way. Rooms hear no names. */
 static void reader_add(Inquiry *n, const Delivery *d)
 {
-        const Channel *channel = config_channel(turn_config(n->turn), d->channel);
+        const Channel *channel = config_channel(session_config(n->session), d->channel);
         bool is_due = d->state == DELIVERY_PENDING && d->next_at.us <= n->now.us;
         if ((d->state == DELIVERY_ACCEPTED || d->attempts > 0 || is_due) && !d->changes.data &&
             !(channel && channel->is_shared))
@@ -130,7 +134,7 @@ static int deliveries_find(Inquiry *n, const char *key, Delivery *newest, int co
         while (count-- > 0 && r >= 0) {
                 Delivery *ways = &newest[count];
                 n->unsent += ways->state == DELIVERY_PENDING;
-                r = ways->list > 0 ? store_list(turn_store(n->turn), ways->list, n->scratch, &ways) : 1;
+                r = ways->list > 0 ? store_list(session_store(n->session), ways->list, n->scratch, &ways) : 1;
                 for (int i = 0; i < r; i++)
                         reader_add(n, &ways[i]);
         }
@@ -140,7 +144,7 @@ static int deliveries_find(Inquiry *n, const char *key, Delivery *newest, int co
 static int second_score_find(Inquiry *n, int64_t number)
 {
         SecondScore second;
-        int r = store_second_score_of(turn_store(n->turn), number, &second);
+        int r = store_second_score_of(session_store(n->session), number, &second);
         if (r >= 0 && second.score.is_known) {
                 json_field_number(&n->q->json, "second_score", second.score.number);
                 json_field_time(&n->q->json, "second_at", second.at);
@@ -166,11 +170,12 @@ static int case_find(Inquiry *n, const Case *c)
         if (r >= 0)
                 r = events_find(n, c->number);
         if (r >= 0)
-                r = store_deliveries(turn_store(n->turn), &(DeliveryFilter){ .case_number = c->number }, n->scratch,
-                                     &rows);
+                r = store_deliveries(session_store(n->session), &(DeliveryFilter){ .case_number = c->number },
+                                     n->scratch, &rows);
         if (r >= 0)
                 r = deliveries_find(n, "deliveries", rows, r);
-        if (r >= 0 && n->is_export && (r = store_confirmation(turn_store(n->turn), c->number)) > CONFIRMATION_ASKED)
+        if (r >= 0 && n->is_export &&
+            (r = store_confirmation(session_store(n->session), c->number)) > CONFIRMATION_ASKED)
                 json_field_text(w, "confirmed", r == CONFIRMATION_YES ? TEXT("yes") : TEXT("no"));
         json_close(w, '}');
         return MIN_OF(r, 0);
@@ -185,7 +190,7 @@ static int cases_find(Inquiry *n)
         do {
                 Case *cases;
                 arena_reset(page);
-                r = count = store_cases(turn_store(n->turn), &filter, page, &cases);
+                r = count = store_cases(session_store(n->session), &filter, page, &cases);
                 for (int i = 0; i < count && r >= 0; filter.before = cases[i++].number)
                         r = case_find(n, &cases[i]);
         } while (count == (int)filter.limit && r >= 0);
@@ -212,16 +217,16 @@ static void letters_write(const Inquiry *n)
 }
 
 /* With the reader. The answer's object stays open. */
-static void inquiry_run(void *userdata, Turn *turn, WallTime now)
+static void inquiry_run(void *userdata, Session *session, WallTime now)
 {
         Inquiry *n = userdata;
         Ask *q = n->q;
         Delivery *thanks;
         WallTime before = WALL_NONE;
-        n->turn = turn;
+        n->session = session;
         n->now = now;
         n->scratch = arena_new(1 << 16);
-        int r = turn_forgotten_at(turn, n->customer, q->arena, &before);
+        int r = erasure_requested_at(session, n->customer, q->arena, &before);
         json_open(&q->json, '{');
         json_members(&q->json, J_TEXT("customer", n->customer), J_TIME("at", now), J_TEXT("by", q->caller),
                      J_TIME("forgotten_before_at", before));
@@ -229,15 +234,15 @@ static void inquiry_run(void *userdata, Turn *turn, WallTime now)
                 r = cases_find(n);
         json_key(&q->json, "beside");
         if (r >= 0)
-                r = store_beside_write(turn_store(turn), n->customer, n->is_export, n->scratch, &q->json);
+                r = store_beside_write(session_store(session), n->customer, n->is_export, n->scratch, &q->json);
         if (r >= 0)
-                r = store_thanks_of_customer(turn_store(turn), n->customer, n->scratch, &thanks);
+                r = store_thanks_of_customer(session_store(session), n->customer, n->scratch, &thanks);
         if (r >= 0)
                 r = deliveries_find(n, "thanks", thanks, r);
         if (r >= 0)
-                r = turn_letters_find(turn, n->customer, q->arena, &n->letters);
+                r = erasure_find_letters(session, n->customer, q->arena, &n->letters);
         if (r < 0)
-                ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(turn_store(turn)));
+                ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(session_store(session)));
         n->scratch = arena_free(n->scratch);
 }
 
@@ -277,9 +282,9 @@ static void inquiry_end(const Inquiry *n)
 
 /* ---- erasing it ------------------------------------------------------------------------------------------------- */
 
-static void state_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void state_run(void *userdata, Session *session, WallTime now UNUSED)
 {
-        ((Inquiry *)userdata)->state = turn_forget_state(turn);
+        ((Inquiry *)userdata)->state = erasure_state(session);
 }
 
 static void state_done(void *userdata);
@@ -307,13 +312,13 @@ static void state_done(void *userdata)
         inquiry_end(n);
 }
 
-static void wish_run(void *userdata, Turn *turn, WallTime now)
+static void wish_run(void *userdata, Session *session, WallTime now)
 {
         Inquiry *n = userdata;
-        if (turn_forget(turn, n->customer, now, n->q->arena, &n->letters) < 0)
+        if (erasure_request(session, n->customer, now, n->q->arena, &n->letters) < 0)
                 ask_fail(n->q, EX_TEMPFAIL, "%s: the store could not be written to: %s",
-                         store_doubt(turn_store(turn)) ? "give the command again" : "nothing was erased",
-                         store_error(turn_store(turn)));
+                         store_doubt(session_store(session)) ? "give the command again" : "nothing was erased",
+                         store_error(session_store(session)));
         else
                 n->state = FORGET_IN_TABLES;
 }

@@ -7,13 +7,14 @@
 #include "deliver/link.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
+#include "jobs/commands.h"
 #include "report/digest.h"
 #include "templates.h"
 
 static int digest_prepare(Digesting *g)
 {
-        g->has_board = desk_has_board(turn_config(g->turn), g->digest.reader, g->now);
-        g->sees_all = desk_shows_all(turn_config(g->turn), g->digest.reader);
+        g->has_board = desk_has_board(session_config(g->session), g->digest.reader, g->now);
+        g->sees_all = desk_shows_all(session_config(g->session), g->digest.reader);
         return digest_choose(g);
 }
 
@@ -32,16 +33,16 @@ static int digest_make(Digesting *g, Rating tapped, JsonWriter *w)
 
 /* ---- the mail --------------------------------------------------------------------------------------------------- */
 
-void digest_fill(const Delivery *d, Turn *turn, WallTime now)
+void digest_fill(const Delivery *d, Session *session, WallTime now)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
-        Digesting g = { turn, arena, now, .links_until = wall_add(now, LINK_LASTS) };
+        Digesting g = { session, arena, now, .links_until = wall_add(now, LINK_LASTS) };
         Buffer data = buffer_in(arena), text = buffer_in(arena), html = buffer_in(arena);
         JsonWriter w = json_writer(&data);
         const JsonValue *root;
         *d->about->digest = (AboutDigest){ 0 };
-        if (!digest_reader(&turn_config(turn)->digest, d->recipient) || /* handed out during a reload */
-            store_digest_load(turn_store(turn), d->occurrence, arena, &g.digest) < 0 ||
+        if (!digest_reader(&session_config(session)->digest, d->recipient) || /* handed out during a reload */
+            store_digest_load(session_store(session), d->occurrence, arena, &g.digest) < 0 ||
             digest_make(&g, RATING_NONE, &w) < 0)
                 return;
         must(json_read_in(arena, buffer_text(&data), &root) == JSON_FAULT_NONE);
@@ -63,7 +64,7 @@ static void digest_answer(Ask *q, Digesting *g, Rating tapped)
         if (r == -E2BIG)
                 (void)ask_fail(q, EX_UNAVAILABLE, "these days have more cases than there is memory for");
         else
-                (void)!store_answered(q, g->turn, r);
+                (void)!store_answered(q, g->session, r);
 }
 
 /* The one that the link is of. False: the ask has failed. */
@@ -71,12 +72,12 @@ static bool digest_find(Ask *q, Digesting *g)
 {
         PageView p;
         int64_t number = 0;
-        if (!page_view(q, g->turn, g->now, &p))
+        if (!page_view(q, g->session, g->now, &p))
                 return false;
         g->links_until = p.until;
         (void)text_integer(q->operands[1], &number);
-        int r = store_digest_load(turn_store(g->turn), number, q->arena, &g->digest);
-        if (r != -ENOENT && !store_answered(q, g->turn, r))
+        int r = store_digest_load(session_store(g->session), number, q->arena, &g->digest);
+        if (r != -ENOENT && !store_answered(q, g->session, r))
                 return false;
         return (r >= 0 && text_equal(g->digest.reader, q->caller) && digest_reader(&p.config->digest, q->caller)) ||
                ask_fail(q, EX_NOINPUT, "they have no such digest");
@@ -88,25 +89,25 @@ static Rating rating_said(Text word)
         return rating_parse(word, &rating) && rating != RATING_OPENED ? rating : RATING_NONE;
 }
 
-void desk_page_of_digest(Ask *q, Turn *turn, WallTime now)
+void desk_page_of_digest(Ask *q, Session *session, WallTime now)
 {
-        Digesting g = { turn, q->arena, now };
+        Digesting g = { session, q->arena, now };
         if (digest_find(q, &g))
                 digest_answer(q, &g, rating_said(q->operands[0]));
 }
 
-void desk_page_of_story(Ask *q, Turn *turn, WallTime now)
+void desk_page_of_story(Ask *q, Session *session, WallTime now)
 {
-        Digesting g = { turn, q->arena, now };
+        Digesting g = { session, q->arena, now };
         int64_t number = 0;
         bool is_of_it = false;
-        if (!digest_find(q, &g) || !store_answered(q, turn, digest_prepare(&g)))
+        if (!digest_find(q, &g) || !store_answered(q, session, digest_prepare(&g)))
                 return;
         (void)text_integer(q->operands[0], &number);
         for (size_t i = 0; i < g.won.count; i++)
                 is_of_it |= g.won.items[i].number == number && !g.won.items[i].is_forgotten;
         if (is_of_it)
-                desk_story_among(q, turn, now, digest_covers, &g);
+                desk_story_among(q, session, now, digest_covers, &g);
         else
                 (void)ask_fail(q, EX_NOINPUT, "this is no story of their digest");
 }
@@ -117,23 +118,23 @@ static int rating_keep(Store *store, int64_t number, Text reader, Rating rating)
         return store_end(store, r < 0 ? r : store_digest_rate(store, number, reader, rating));
 }
 
-void desk_digest_rate(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_digest_rate(Ask *q, Session *session, WallTime now UNUSED)
 {
         const Rating rating = rating_said(q->operands[0]);
         int64_t number;
         if (rating == RATING_NONE || !text_integer(q->operands[1], &number))
                 (void)ask_fail(q, EX_USAGE, "a digest is useful or not-useful");
         else
-                (void)!store_answered(q, turn, rating_keep(turn_store(turn), number, q->caller, rating));
+                (void)!store_answered(q, session, rating_keep(session_store(session), number, q->caller, rating));
 }
 
-int digest_opened(Turn *turn, Text reader, const Text *addresses, size_t count, Arena *arena)
+int digest_opened(Session *session, Text reader, const Text *addresses, size_t count, Arena *arena)
 {
         Link link;
         for (size_t i = 0; i < count; i++)
-                if (link_address_read(turn_reply_key(turn), addresses[i], reader, arena, &link) &&
+                if (link_address_read(session_reply_key(session), addresses[i], reader, arena, &link) &&
                     link.case_number == 0)
-                        return rating_keep(turn_store(turn), link.sequence, reader, RATING_OPENED);
+                        return rating_keep(session_store(session), link.sequence, reader, RATING_OPENED);
         return 0;
 }
 
@@ -156,20 +157,20 @@ static bool digest_take(Ask *q, const Config *config, WallTime now, Digest *ret)
         return ret->end > civil_days(2000, 1, 1) || ask_fail(q, EX_USAGE, "--until is too long ago");
 }
 
-void desk_digest(Ask *q, Turn *turn, WallTime now)
+void desk_digest(Ask *q, Session *session, WallTime now)
 {
-        Digesting g = { turn, q->arena, now };
-        if (digest_take(q, turn_config(turn), now, &g.digest))
+        Digesting g = { session, q->arena, now };
+        if (digest_take(q, session_config(session), now, &g.digest))
                 digest_answer(q, &g, RATING_NONE);
 }
 
-void desk_digest_send(Ask *q, Turn *turn, WallTime now)
+void desk_digest_send(Ask *q, Session *session, WallTime now)
 {
         Digest digest = { 0 };
-        if (!digest_take(q, turn_config(turn), now, &digest))
+        if (!digest_take(q, session_config(session), now, &digest))
                 return;
-        if (!digest_reader(&turn_config(turn)->digest, digest.reader))
+        if (!digest_reader(&session_config(session)->digest, digest.reader))
                 (void)ask_fail(q, EX_CONFIG, "they are not among digest.readers in closedloopd.conf");
-        else if (store_answered(q, turn, turn_digest_send(turn, &digest, now)))
+        else if (store_answered(q, session, digest_request(session, &digest, now)))
                 json_object(&q->json, J_INTEGER("digest", digest.row), J_TEXT("reader", digest.reader));
 }

@@ -3,6 +3,7 @@
 #include <sysexits.h>
 
 #include "answers.h"
+#include "jobs/commands.h"
 
 static void drill_write(JsonWriter *w, const DrillRow *d)
 {
@@ -12,30 +13,30 @@ static void drill_write(JsonWriter *w, const DrillRow *d)
                     J_TIME("until", d->until), J_TEXT("fault", d->fault));
 }
 
-void desk_drill(Ask *q, Turn *turn, WallTime now)
+void desk_drill(Ask *q, Session *session, WallTime now)
 {
         DrillRow d;
-        int r = turn_drill(turn, now, q->arena, &d);
+        int r = drill_request(session, now, q->arena, &d);
         if (r == -ENOENT)
                 ask_fail(q, EX_CONFIG,
                          "closedloopd.conf does not say what to send: drill = { source = \"NAME\"; "
                          "answer = \"FILE\"; };");
         else if (r < 0)
-                ask_fail(q, EX_TEMPFAIL, "could not store it: %s", store_error(turn_store(turn)));
+                ask_fail(q, EX_TEMPFAIL, "could not store it: %s", store_error(session_store(session)));
         else
                 drill_write(&q->json, &d);
 }
 
-void desk_drills(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_drills(Ask *q, Session *session, WallTime now UNUSED)
 {
         enum {
                 NEWEST = 20
         };
         DrillRow *rows;
-        int count = store_drills(turn_store(turn), NEWEST, q->arena, &rows);
+        int count = store_drills(session_store(session), NEWEST, q->arena, &rows);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++)
                 drill_write(&q->json, &rows[i]);
         json_close(&q->json, ']');
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }

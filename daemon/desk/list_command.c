@@ -64,15 +64,15 @@ static int csv_piece_write(const Listing *l, size_t skip, size_t limit)
         return r;
 }
 
-void desk_case_list(Ask *q, Turn *turn, WallTime now)
+void desk_case_list(Ask *q, Session *session, WallTime now)
 {
-        const Config *config = turn_config(turn);
+        const Config *config = session_config(session);
         const Text person = ask_option(q, "for");
-        Listing l = { .view = { .q = q, .turn = turn, .config = config, .eyes.zone = config->zone, .now = now },
+        Listing l = { .view = { .q = q, .session = session, .config = config, .eyes.zone = config->zone, .now = now },
                       .query.is_newest_first = true };
         int64_t limit = 0, skip = 0;
         if (is_indexed(q)) {
-                desk_cases(q, turn, now);
+                desk_cases(q, session, now);
                 return;
         }
         l.view.reader = person.data ? roster_person(&config->roster, person, now) : NULL;
@@ -87,7 +87,7 @@ void desk_case_list(Ask *q, Turn *turn, WallTime now)
             !number_read(q, "before", &l.query.before) || !listing_run(&l))
                 return;
         const size_t first = MIN_OF((size_t)skip, l.results.count), most = (size_t)MIN_OF(limit, (int64_t)LIMIT_MAX);
-        (void)store_answered(q, turn,
+        (void)store_answered(q, session,
                              ask_option(q, "csv").data ? csv_piece_write(&l, first, most)
                                                        : json_rows_write(&l, first, most > 0 ? most : LIMIT_DEFAULT));
 }

@@ -138,16 +138,16 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
         return 0;
 }
 
-void list_export_begin(Ask *q, Turn *turn, WallTime now, ListExport *export)
+void list_export_begin(Ask *q, Session *session, WallTime now, ListExport *export)
 {
         Listing l;
-        if (listing_run_for_page(q, turn, now, export->lists_comments, &l))
+        if (listing_run_for_page(q, session, now, export->lists_comments, &l))
                 list_export_header(&l, &q->data, export);
 }
 
-void list_export_next(Ask *q, Turn *turn, WallTime now, ListExport *export)
+void list_export_next(Ask *q, Session *session, WallTime now, ListExport *export)
 {
         PageView p;
-        if (page_view(q, turn, now, &p))
-                (void)store_answered(q, turn, list_export_rows(&p, export, ROWS_PER_PIECE, &q->data));
+        if (page_view(q, session, now, &p))
+                (void)store_answered(q, session, list_export_rows(&p, export, ROWS_PER_PIECE, &q->data));
 }

@@ -203,7 +203,8 @@ bool listing_run(Listing *l)
         if (l->query.lists_comments && !access_has_feedback(&l->query.access))
                 return ask_fail(p->q, EX_NOINPUT, "they manage nobody and are not among reports.feedback_readers");
         return filters_read(l) &&
-               store_answered(p->q, p->turn, case_search(turn_store(p->turn), &l->query, p->q->arena, &l->results)) &&
+               store_answered(p->q, p->session,
+                              case_search(session_store(p->session), &l->query, p->q->arena, &l->results)) &&
                names_exist(l);
 }
 
@@ -217,10 +218,10 @@ static bool parameter_is_known(Text name)
         return text_is_one_of(name, OTHERS);
 }
 
-bool listing_run_for_page(Ask *q, Turn *turn, WallTime now, bool lists_comments, Listing *ret)
+bool listing_run_for_page(Ask *q, Session *session, WallTime now, bool lists_comments, Listing *ret)
 {
         *ret = (Listing){ .query.lists_comments = lists_comments };
-        if (!page_view(q, turn, now, &ret->view))
+        if (!page_view(q, session, now, &ret->view))
                 return false;
         for (size_t i = 0; i < q->option_count; i++) {
                 const Text name = q->options[i].name;

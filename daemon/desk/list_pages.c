@@ -177,7 +177,7 @@ static bool listing_write(const Listing *l)
         for (size_t i = (page - 1) * PAGE_ROWS; i < MIN_OF(page * PAGE_ROWS, l->results.count); i++) {
                 ListRow row;
                 arena_reset(scratch);
-                if (!store_answered(q, l->view.turn,
+                if (!store_answered(q, l->view.session,
                                     list_row_load(&l->view, &l->query.access, &l->results.hits[i], scratch, &row)))
                         return false;
                 row_write(l, &row, scratch);
@@ -208,11 +208,11 @@ static int bulk_form_write(const Listing *l)
         return present;
 }
 
-void desk_cases_page(Ask *q, Turn *turn, WallTime now)
+void desk_cases_page(Ask *q, Session *session, WallTime now)
 {
         Listing l;
-        if (listing_run_for_page(q, turn, now, false, &l) && listing_write(&l) &&
-            store_answered(q, turn, bulk_form_write(&l)))
+        if (listing_run_for_page(q, session, now, false, &l) && listing_write(&l) &&
+            store_answered(q, session, bulk_form_write(&l)))
                 json_close(&q->json, '}');
 }
 
@@ -257,10 +257,10 @@ static void topics_write(const Listing *l)
         json_close(w, ']');
 }
 
-void desk_feedback_page(Ask *q, Turn *turn, WallTime now)
+void desk_feedback_page(Ask *q, Session *session, WallTime now)
 {
         Listing l;
-        if (!listing_run_for_page(q, turn, now, true, &l) || !listing_write(&l))
+        if (!listing_run_for_page(q, session, now, true, &l) || !listing_write(&l))
                 return;
         topics_write(&l);
         json_members(

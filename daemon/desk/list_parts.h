@@ -43,7 +43,7 @@ typedef struct Listing {
 /* list_filters.c. False: the request has failed. */
 /* Reads the filters and searches. The caller has set the view, and what the query has beside filters. */
 bool listing_run(Listing *l);
-bool listing_run_for_page(Ask *q, Turn *turn, WallTime now, bool lists_comments, Listing *ret);
+bool listing_run_for_page(Ask *q, Session *session, WallTime now, bool lists_comments, Listing *ret);
 bool listing_reject(const Listing *l, Text name, Text value);
 
 /* list_rows.c. A case or comment, without whatever its reader may not see. */

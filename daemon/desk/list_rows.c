@@ -7,7 +7,7 @@
 
 int page_response_load(const PageView *p, int64_t case_number, int64_t row, Arena *arena, Response *ret)
 {
-        Store *store = turn_store(p->turn);
+        Store *store = session_store(p->session);
         ResponseRow stored = { 0 };
         const JsonValue *fields = NULL;
         const int r = row > 0 ? store_response_by_number(store, row, arena, &stored)
@@ -40,7 +40,7 @@ static void status_describe(const PageView *p, ListRow *row)
 static int comment_mask(const PageView *p, Arena *arena, ListRow *row)
 {
         Deeds deeds;
-        const int r = turn_deeds(p->turn, &row->c, p->now, arena, &deeds);
+        const int r = deeds_load(p->session, &row->c, p->now, arena, &deeds);
         if (r < 0)
                 return r;
         Mask mask = deeds_mask(&deeds, p->config, !deeds.may_quote, arena);
@@ -58,7 +58,7 @@ int list_row_load(const PageView *p, const Access *access, const CaseHit *hit, A
 {
         ListRow row = { 0 };
         const Case *c = &row.c;
-        int r = store_case_load(turn_store(p->turn), hit->number, arena, &row.c);
+        int r = store_case_load(session_store(p->session), hit->number, arena, &row.c);
         if (r >= 0)
                 r = page_response_load(p, hit->number, hit->response, arena, &row.response);
         if (r < 0)

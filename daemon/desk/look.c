@@ -1,10 +1,10 @@
 /* look.c - an ask goes to where the store is, and comes back. */
 #include "desk/sheet.h"
 
-static void ask_run(void *userdata, Turn *turn, WallTime now)
+static void ask_run(void *userdata, Session *session, WallTime now)
 {
         Ask *q = userdata;
-        q->run(q, turn, now);
+        q->run(q, session, now);
 }
 
 static void ask_done(void *userdata)

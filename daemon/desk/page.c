@@ -7,6 +7,7 @@
 #include "answers.h"
 #include "core/details.h"
 #include "deliver/link.h"
+#include "outbox/commands.h"
 #include "page_parts.h"
 #include "report/shifts.h"
 
@@ -63,7 +64,7 @@ static Text token_if_theirs(const void *userdata, int64_t number)
 {
         const PageView *p = userdata;
         Case c;
-        if (store_case_load(turn_store(p->turn), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
+        if (store_case_load(session_store(p->session), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
             !page_shows(p, c.owner))
                 return TEXT_NONE;
         return page_token(p, number, c.sequence);
@@ -85,7 +86,7 @@ void page_case_write(const PageView *p, const Case *c)
 {
         CaseSight s;
         JsonWriter *w = &p->q->json;
-        if (turn_sight(p->turn, c->number, p->reader->id, p->now, p->q->arena, &s) < 0)
+        if (query_case(p->session, c->number, p->reader->id, p->now, p->q->arena, &s) < 0)
                 return;
         json_open(w, '{');
         customer_write(w, &s);
@@ -110,7 +111,7 @@ static int cases_add(const PageView *p, Text owner, Case *cases, int count, int 
 {
         for (int of_units = 0; of_units < 2; of_units++) {
                 Case *more = NULL;
-                int found = (of_units ? store_cases_of_units : store_cases_of_owner)(turn_store(p->turn), owner,
+                int found = (of_units ? store_cases_of_units : store_cases_of_owner)(session_store(p->session), owner,
                                                                                      (size_t)max, p->q->arena, &more);
                 if (found < 0)
                         return found;
@@ -145,7 +146,7 @@ static int earlier_write(const PageView *p, const Case *c)
 {
         Case *cases;
         const CaseFilter filter = { .now = p->now, .customer = c->customer, .limit = EARLIER_MAX };
-        int count = c->customer.data ? store_cases(turn_store(p->turn), &filter, p->q->arena, &cases) : 0;
+        int count = c->customer.data ? store_cases(session_store(p->session), &filter, p->q->arena, &cases) : 0;
         json_field_open(&p->q->json, "earlier", '[');
         for (int i = 0; i < count; i++)
                 if (cases[i].number != c->number)
@@ -224,9 +225,9 @@ static int history_end_find(const PageView *p, const CaseSight *s, int32_t *ret)
         EventRow *events;
         const bool is_responsible = s->role == RECIPIENT_OWNER || s->role == RECIPIENT_MANAGER ||
                                     s->role == RECIPIENT_DIRECTOR || page_shows(p, s->outlook.c.owner);
-        const int count =
-                is_responsible ? 0
-                               : store_events(turn_store(p->turn), s->outlook.c.number, PAGE_ALL, p->q->arena, &events);
+        const int count = is_responsible ? 0
+                                         : store_events(session_store(p->session), s->outlook.c.number, PAGE_ALL,
+                                                        p->q->arena, &events);
         const Access access = page_access(p);
         bool is_owner = false;
         *ret = INT32_MAX;
@@ -326,7 +327,7 @@ static void silence_write(const PageView *p, const CaseSight *s)
 static int linked_write(const PageView *p, const Case *c)
 {
         Linked *linked;
-        int count = turn_linked(p->turn, c, p->now, p->q->arena, &linked);
+        int count = query_linked(p->session, c, p->now, p->q->arena, &linked);
         json_field_open(&p->q->json, "linked", '[');
         for (int i = 0; i < MIN_OF(count, (int)EARLIER_MAX); i++)
                 json_put_text(&p->q->json, wording_linked(p->q->arena, &p->eyes, p->now, &linked[i]));
@@ -384,7 +385,7 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
                 json_field_text(w, "cover",
                                 wording_cover(p->q->arena, &p->config->roster, p->reader, c->cover, p->now));
         json_key(w, "clock");
-        int r = clock_write(p->q, p->turn, c->number, p->eyes.language, SHOWN_MAX, p->now);
+        int r = clock_write(p->q, p->session, c->number, p->eyes.language, SHOWN_MAX, p->now);
         if (r >= 0)
                 r = linked_write(p, c);
         if (r >= 0)
@@ -392,17 +393,17 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         if (r >= 0 && has_words && !is_cut)
                 r = details_write(p, c);
         if (r >= 0)
-                r = case_shift_write(
-                        w, c,
-                        &(ShiftReader){ turn_store(p->turn), p->config, p->now, p->eyes.language, token_if_theirs, p });
+                r = case_shift_write(w, c,
+                                     &(ShiftReader){ session_store(p->session), p->config, p->now, p->eyes.language,
+                                                     token_if_theirs, p });
         return r < 0 ? r : earlier_write(p, c);
 }
 
-bool page_view(Ask *q, Turn *turn, WallTime now, PageView *ret)
+bool page_view(Ask *q, Session *session, WallTime now, PageView *ret)
 {
-        const Config *config = turn_config(turn);
+        const Config *config = session_config(session);
         const Person *reader = roster_person(&config->roster, q->caller, now);
-        *ret = (PageView){ .q = q, .turn = turn, .config = config, .reader = reader, .now = now };
+        *ret = (PageView){ .q = q, .session = session, .config = config, .reader = reader, .now = now };
         if (reader)
                 ret->eyes = (Reader){ reader->zone, language_find(reader->language) };
         int64_t until = 0; /* what a page leads to ends with the link that led to it */
@@ -431,7 +432,9 @@ static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, 
         EventRow *events;
         bool is_informed = s->role == RECIPIENT_INFORM,
              has_it = (!is_informed && s->role != RECIPIENT_DELEGATE) || page_shows(p, s->outlook.c.owner);
-        int count = has_it ? 0 : store_events(turn_store(p->turn), s->outlook.c.number, PAGE_ALL, p->q->arena, &events);
+        int count =
+                has_it ? 0
+                       : store_events(session_store(p->session), s->outlook.c.number, PAGE_ALL, p->q->arena, &events);
         if (count < 0)
                 return count;
         const EventRow *got = has_it ? NULL : owner_event(events, count);
@@ -441,24 +444,25 @@ static int theirs_find(const PageView *p, const CaseSight *s, int64_t sequence, 
         return 0;
 }
 
-static bool reply_find(const Ask *q, Turn *turn, Link *ret)
+static bool reply_find(const Ask *q, Session *session, Link *ret)
 {
-        Text key = turn_reply_key(turn);
+        Text key = session_reply_key(session);
         for (size_t i = 0; i < q->operand_count; i++)
                 if (link_address_read(key, q->operands[i], q->caller, q->arena, ret) && ret->case_number > 0)
                         return true;
         return false;
 }
 
-void desk_mail(Ask *q, Turn *turn, WallTime now)
+void desk_mail(Ask *q, Session *session, WallTime now)
 {
         PageView p;
         CaseSight s;
         Link link = { 0 };
         bool has_it = false;
-        if (!page_view(q, turn, now, &p))
+        if (!page_view(q, session, now, &p))
                 return;
-        int r = reply_find(q, turn, &link) ? turn_sight(turn, link.case_number, q->caller, now, q->arena, &s) : -ENOENT;
+        int r = reply_find(q, session, &link) ? query_case(session, link.case_number, q->caller, now, q->arena, &s)
+                                              : -ENOENT;
         if (r >= 0)
                 r = theirs_find(&p, &s, link.sequence, &has_it);
         if (r < 0 && r != -ENOENT) {
@@ -470,17 +474,17 @@ void desk_mail(Ask *q, Turn *turn, WallTime now)
                     J_TEXT("customer", r >= 0 ? s.values[WORDING_CUSTOMER] : TEXT_NONE));
 }
 
-void desk_page(Ask *q, Turn *turn, WallTime now)
+void desk_page(Ask *q, Session *session, WallTime now)
 {
         PageView p;
         CaseSight s;
         EventRow *events;
         int64_t number, sequence = 0;
         bool has_it = false;
-        if (!page_view(q, turn, now, &p) || !ask_number(q, q->operands[0], &number))
+        if (!page_view(q, session, now, &p) || !ask_number(q, q->operands[0], &number))
                 return;
         (void)text_integer(q->operands[1], &sequence);
-        int r = turn_sight(turn, number, q->caller, now, q->arena, &s);
+        int r = query_case(session, number, q->caller, now, q->arena, &s);
         if (r >= 0)
                 r = theirs_find(&p, &s, sequence, &has_it);
         int32_t history_end = INT32_MAX;
@@ -488,7 +492,9 @@ void desk_page(Ask *q, Turn *turn, WallTime now)
                 r = history_end_find(&p, &s, &history_end);
         if (history_end != INT32_MAX) /* the customer may have written it since */
                 s.comment = TEXT_NONE;
-        int count = r < 0 ? r : store_events(turn_store(turn), number, (Page){ .limit = STORY_MAX }, q->arena, &events);
+        int count =
+                r < 0 ? r
+                      : store_events(session_store(session), number, (Page){ .limit = STORY_MAX }, q->arena, &events);
         if (count < 0) {
                 (void)ask_fail(q, count == -ENOENT ? EX_NOINPUT : EX_IOERR, "the case could not be read");
                 return;
@@ -508,15 +514,15 @@ void desk_page(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_IOERR, "the store could not be read");
 }
 
-void desk_page_of_person(Ask *q, Turn *turn, WallTime now)
+void desk_page_of_person(Ask *q, Session *session, WallTime now)
 {
         PageView p;
-        if (!page_view(q, turn, now, &p))
+        if (!page_view(q, session, now, &p))
                 return;
         json_open(&q->json, '{');
         json_members(&q->json, J_TEXT("reader", p.reader->name));
         json_key(&q->json, "absences");
-        absences_write(q, turn, p.reader->id, p.eyes.language, now);
+        absences_write(q, session, p.reader->id, p.eyes.language, now);
         int r = own_write(&p, "own", 0, SHOWN_MAX);
         if (r >= 0)
                 r = page_colleagues_write(&p, p.reader->id, false);
@@ -533,7 +539,7 @@ static int promoter_write(const PageView *p, const Delivery *entry)
 {
         CaseSight s;
         JsonWriter *w = &p->q->json;
-        int r = turn_sight_of_promoter(p->turn, entry->occurrence, p->reader, p->now, p->q->arena, &s);
+        int r = query_promoter(p->session, entry->occurrence, p->reader, p->now, p->q->arena, &s);
         if (r < 0)
                 return r;
         json_open(w, '{');
@@ -550,7 +556,7 @@ static int entry_write(const PageView *p, const Delivery *entry)
         CaseSight s;
         JsonWriter *w = &p->q->json;
         bool is_theirs = false;
-        int r = turn_sight(p->turn, entry->case_number, p->reader->id, p->now, p->q->arena, &s);
+        int r = query_case(p->session, entry->case_number, p->reader->id, p->now, p->q->arena, &s);
         if (r >= 0)
                 r = theirs_find(p, &s, entry->sequence, &is_theirs);
         if (r < 0)
@@ -570,18 +576,18 @@ static int entry_write(const PageView *p, const Delivery *entry)
         return 0;
 }
 
-void desk_page_of_list(Ask *q, Turn *turn, WallTime now)
+void desk_page_of_list(Ask *q, Session *session, WallTime now)
 {
         PageView p;
         Delivery *rows;
         int64_t list = 0, skip = 0;
-        if (!page_view(q, turn, now, &p))
+        if (!page_view(q, session, now, &p))
                 return;
         (void)text_integer(q->operands[1], &list);
         if (!text_integer(q->operands[0], &skip) || skip < 0)
                 skip = 0;
-        int count =
-                store_entries(turn_store(turn), list, false, (Page){ (size_t)skip, SHOWN_MAX + 1 }, q->arena, &rows);
+        int count = store_entries(session_store(session), list, false, (Page){ (size_t)skip, SHOWN_MAX + 1 }, q->arena,
+                                  &rows);
         int r = MIN_OF(count, 0);
         json_open(&q->json, '{');
         json_members(&q->json, J_INTEGER("more", count > SHOWN_MAX ? skip + SHOWN_MAX : 0));
@@ -597,15 +603,15 @@ void desk_page_of_list(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_IOERR, "the store could not be read");
 }
 
-void desk_thanked(Ask *q, Turn *turn, WallTime now)
+void desk_thanked(Ask *q, Session *session, WallTime now)
 {
         int64_t number;
         if (!text_integer(q->operands[0], &number))
                 return;
-        int r = store_begin(turn_store(turn));
+        int r = store_begin(session_store(session));
         if (r >= 0)
-                r = store_promoter_thank(turn_store(turn), number, q->caller, now);
-        if (store_end(turn_store(turn), r) < 0)
+                r = store_promoter_thank(session_store(session), number, q->caller, now);
+        if (store_end(session_store(session), r) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
@@ -622,11 +628,11 @@ const Person *page_person(const Roster *roster, Text address, WallTime now)
         return NULL;
 }
 
-void desk_send_link(Ask *q, Turn *turn, WallTime now)
+void desk_send_link(Ask *q, Session *session, WallTime now)
 {
-        const Roster *roster = &turn_config(turn)->roster;
+        const Roster *roster = &session_config(session)->roster;
         const Person *person = q->caller.data ? roster_person(roster, q->caller, now)
                                               : page_person(roster, text_trim(q->operands[0]), now);
-        if (person && turn_send_link(turn, person->id, now) < 0)
+        if (person && outbox_send_link(session, person->id, now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }

@@ -69,11 +69,11 @@ static int64_t load_of(const OwnerLoad *loads, int count, Text owner)
 int page_colleagues_write(const PageView *p, Text except, bool with_groups)
 {
         const Access access = page_access(p);
-        const Staff staff = turn_staff(p->turn, p->now);
+        const Staff staff = query_staff(p->session, p->now);
         const Parties colleagues = colleagues_find(p, &access, except, with_groups);
         OwnerLoad *loads = NULL;
         const int load_count =
-                access_has_team(&access) ? store_owner_loads(turn_store(p->turn), p->q->arena, &loads) : 0;
+                access_has_team(&access) ? store_owner_loads(session_store(p->session), p->q->arena, &loads) : 0;
         int present = 0;
         json_field_open(&p->q->json, "colleagues", '[');
         for (size_t i = 0; i < colleagues.count; i++) {
@@ -128,7 +128,7 @@ static bool can_ask_for_help(const PageView *p, const Staff *staff, const Case *
 static void closing_write(const PageView *p, const Case *c)
 {
         JsonWriter *w = &p->q->json;
-        const Policy *policy = turn_policy(p->turn, c->policy_name, c->policy_version);
+        const Policy *policy = session_policy(p->session, c->policy_name, c->policy_version);
         const int needed = policy ? policy->unreachable_after : 0;
         const bool has_dead_number =
                 text_is(c->last_attempt_result, "bounced") && text_is(c->last_attempt_channel, "phone");
@@ -145,7 +145,7 @@ static void closing_write(const PageView *p, const Case *c)
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner)
 {
         const Case *c = &s->outlook.c;
-        const Staff staff = turn_staff(p->turn, p->now);
+        const Staff staff = query_staff(p->session, p->now);
         const int present = page_colleagues_write(p, c->owner, true);
         const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
         json_members(&p->q->json, J_BOOL("is_former_owner", is_former_owner), J_BOOL("can_reroute", can_reroute),

@@ -48,7 +48,7 @@ static int commitment_order(const void *a, const void *b)
 int page_commitments_write(const PageView *p)
 {
         OpenCommitments list = { .access = page_access(p), .arena = p->q->arena };
-        int r = store_scan_follow_ups(turn_store(p->turn), case_visit, &list);
+        int r = store_scan_follow_ups(session_store(p->session), case_visit, &list);
         if (r < 0 || list.count == 0)
                 return r;
         qsort(list.items, list.count, sizeof(OpenCommitment), commitment_order);
@@ -56,7 +56,7 @@ int page_commitments_write(const PageView *p)
         for (size_t i = 0; i < MIN_OF(list.count, (size_t)COMMITMENTS_MAX); i++) {
                 const FollowUp *f = &list.items[i].follow_up;
                 CaseSight s;
-                r = turn_sight(p->turn, list.items[i].case_number, p->reader->id, p->now, p->q->arena, &s);
+                r = query_case(p->session, list.items[i].case_number, p->reader->id, p->now, p->q->arena, &s);
                 if (r < 0)
                         return r;
                 json_object(&p->q->json, J_TEXT("customer", s.values[WORDING_CUSTOMER_FIRST]), J_TEXT("what", f->what),

@@ -5,6 +5,7 @@
 
 #include "answers.h"
 #include "query/case_search.h"
+#include "query/query.h"
 
 /* page.c */
 Access page_access(const PageView *p);

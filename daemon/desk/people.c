@@ -6,6 +6,8 @@
 #include "config/date.h"
 #include "core/spelling.h"
 #include "core/timestamp.h"
+#include "jobs/commands.h"
+#include "query/query.h"
 
 /* ---- working time ----------------------------------------------------------------------------------------------- */
 
@@ -34,10 +36,10 @@ static void line_write(Ask *q, const Reader *eyes, const ClockLine *line)
                     J_TEXT("after", line->after), J_WORD("message", line->message));
 }
 
-int clock_write(Ask *q, Turn *turn, int64_t number, const Language *language, size_t max, WallTime now)
+int clock_write(Ask *q, Session *session, int64_t number, const Language *language, size_t max, WallTime now)
 {
         CaseClock clock;
-        int r = turn_explain(turn, number, now, max, q->arena, &clock);
+        int r = query_working_time(session, number, now, max, q->arena, &clock);
         if (r < 0)
                 return r;
         const Reader eyes = { party_zone(clock.owner), language };
@@ -52,23 +54,23 @@ int clock_write(Ask *q, Turn *turn, int64_t number, const Language *language, si
         return 0;
 }
 
-void desk_explain(Ask *q, Turn *turn, WallTime now)
+void desk_explain(Ask *q, Session *session, WallTime now)
 {
         enum {
                 SPANS_MAX = 2500 /* a year of them */
         };
         int64_t number;
-        int r = ask_number(q, q->operands[0], &number) ? clock_write(q, turn, number, NULL, SPANS_MAX, now) : 0;
+        int r = ask_number(q, q->operands[0], &number) ? clock_write(q, session, number, NULL, SPANS_MAX, now) : 0;
         if (r < 0)
-                (void)ask_fail(q, r == -ENOENT ? EX_NOINPUT : EX_IOERR, "%s", store_error(turn_store(turn)));
+                (void)ask_fail(q, r == -ENOENT ? EX_NOINPUT : EX_IOERR, "%s", store_error(session_store(session)));
 }
 
 /* ---- absences --------------------------------------------------------------------------------------------------- */
 
 /* Who stands in is said of its first moment that is still to come. */
-void absences_write(Ask *q, Turn *turn, Text person, const Language *language, WallTime now)
+void absences_write(Ask *q, Session *session, Text person, const Language *language, WallTime now)
 {
-        Staff staff = turn_staff(turn, now);
+        Staff staff = query_staff(session, now);
         json_open(&q->json, '[');
         for (size_t i = 0; i < staff.absences.count; i++) {
                 const Absence *a = &staff.absences.items[i];
@@ -131,9 +133,9 @@ static bool absence_take(Ask *q, const Roster *roster, WallTime now, Absence *a)
         return true;
 }
 
-static void away_run(Ask *q, Turn *turn, WallTime now)
+static void away_run(Ask *q, Session *session, WallTime now)
 {
-        const Roster *roster = &turn_config(turn)->roster;
+        const Roster *roster = &session_config(session)->roster;
         Absence a = { .person = q->operand_count > 0 ? roster_canonical_id(roster, q->operands[0]) : TEXT_NONE,
                       .from = now,
                       .delegate = ask_option(q, "delegate") };
@@ -145,10 +147,10 @@ static void away_run(Ask *q, Turn *turn, WallTime now)
                 return;
         a.until = wall_later(a.until, wall_add(a.from, SPAN_SECOND)); /* --back: the one of that moment */
         if (q->option_count > 0 &&
-            turn_absences_replace(turn, &a, (AbsenceList){ &a, !ask_option(q, "back").data }, now) < 0)
-                (void)ask_fail(q, EX_IOERR, "%s", store_error(turn_store(turn)));
+            absences_replace(session, &a, (AbsenceList){ &a, !ask_option(q, "back").data }, now) < 0)
+                (void)ask_fail(q, EX_IOERR, "%s", store_error(session_store(session)));
         else
-                absences_write(q, turn, a.person, NULL, now);
+                absences_write(q, session, a.person, NULL, now);
 }
 
 bool desk_away(Ask *q)

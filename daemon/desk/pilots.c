@@ -6,9 +6,9 @@
 #include "report/pilot_report.h"
 
 /* False: the ask has failed. */
-static bool pilot_take(Ask *q, Turn *turn, WallTime now, PilotSheet *s)
+static bool pilot_take(Ask *q, Session *session, WallTime now, PilotSheet *s)
 {
-        const Config *config = turn_config(turn);
+        const Config *config = session_config(session);
         const int64_t tomorrow = zone_day(config->zone, now) + 1;
         WallTime from = WALL_NONE, until = zone_day_begins(config->zone, tomorrow);
         SheetReader reader;
@@ -20,22 +20,23 @@ static bool pilot_take(Ask *q, Turn *turn, WallTime now, PilotSheet *s)
         if (!config->pilot.is_on)
                 return ask_fail(q, EX_CONFIG, "no customer is followed until closedloopd.conf says: pilot = { };");
         s->notation = reader.notation;
-        return store_answered(q, turn,
-                              pilot_make(turn_store(turn), config, wall_is_set(from) ? zone_day(config->zone, from) : 0,
+        return store_answered(q, session,
+                              pilot_make(session_store(session), config,
+                                         wall_is_set(from) ? zone_day(config->zone, from) : 0,
                                          MIN_OF(zone_day(config->zone, until), tomorrow), now, q->arena, &s->pilot));
 }
 
-void desk_pilot(Ask *q, Turn *turn, WallTime now)
+void desk_pilot(Ask *q, Session *session, WallTime now)
 {
         PilotSheet s;
-        if (pilot_take(q, turn, now, &s))
+        if (pilot_take(q, session, now, &s))
                 pilot_report_write(&s);
 }
 
-void desk_baseline(Ask *q, Turn *turn, WallTime now)
+void desk_baseline(Ask *q, Session *session, WallTime now)
 {
         PilotSheet s;
-        if (pilot_take(q, turn, now, &s) &&
-            store_answered(q, turn, pilot_baseline(turn_store(turn), s.config, now, s.arena, &s.pilot)))
+        if (pilot_take(q, session, now, &s) &&
+            store_answered(q, session, pilot_baseline(session_store(session), s.config, now, s.arena, &s.pilot)))
                 pilot_baseline_write(&s);
 }

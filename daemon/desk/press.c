@@ -3,6 +3,7 @@
 #include <sysexits.h>
 
 #include "base/clock.h"
+#include "outbox/commands.h"
 
 void press_abandon(Press *p)
 {
@@ -20,11 +21,11 @@ static void on_confirmed(Ask *q)
         press_end(q->userdata);
 }
 
-static void confirm_run(Ask *q, Turn *turn, WallTime now)
+static void confirm_run(Ask *q, Session *session, WallTime now)
 {
         const Press *p = q->userdata;
         const MessageReply *r = &p->reply;
-        if (turn_answer(turn, r->case_number, r->person->id, p->type, r->key, text_from(r->said), now) < 0)
+        if (outbox_reply(session, r->case_number, r->person->id, p->type, r->key, text_from(r->said), now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 

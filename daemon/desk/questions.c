@@ -5,6 +5,8 @@
 #include "answers.h"
 #include "core/ladder.h"
 #include "deliver/webhook.h"
+#include "outbox/commands.h"
+#include "query/query.h"
 #include "report/shifts.h"
 
 enum {
@@ -45,27 +47,27 @@ static void page_write(JsonWriter *w, Page page, size_t count, int64_t all)
                     J_INTEGER("all", all), J_BOOL("has_older", last < all));
 }
 
-bool store_answered(Ask *q, Turn *turn, int r)
+bool store_answered(Ask *q, Session *session, int r)
 {
         if (r == -ENOENT) /* only one case is ever looked for by its number */
                 return ask_fail(q, EX_NOINPUT, "there is no case " TEXT_F, TEXT_ARG(q->operands[0]));
-        return r >= 0 || ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(turn_store(turn)));
+        return r >= 0 || ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(session_store(session)));
 }
 
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
 /* As the newest answer says it. */
-static Text customer_name(Turn *turn, const Case *c, Arena *arena)
+static Text customer_name(Session *session, const Case *c, Arena *arena)
 {
         ResponseRow row;
         const JsonValue *fields;
-        if (store_response_of_case(turn_store(turn), c->number, arena, &row) < 0 ||
+        if (store_response_of_case(session_store(session), c->number, arena, &row) < 0 ||
             json_read_in(arena, row.fields, &fields) != JSON_FAULT_NONE)
                 return TEXT_NONE;
         return json_text(json_get(fields, TEXT("name")));
 }
 
-void desk_cases(Ask *q, Turn *turn, WallTime now)
+void desk_cases(Ask *q, Session *session, WallTime now)
 {
         CaseFilter filter = {
                 .only_open = ask_option(q, "open").data != NULL,
@@ -80,29 +82,29 @@ void desk_cases(Ask *q, Turn *turn, WallTime now)
         Text before = ask_option(q, "before");
         if (!take_limit(q, &filter.limit) || (before.data && !ask_number(q, before, &filter.before)))
                 return;
-        int count = store_cases(turn_store(turn), &filter, q->arena, &cases);
+        int count = store_cases(session_store(session), &filter, q->arena, &cases);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++) {
                 arena_reset(scratch);
-                case_write(&q->json, &cases[i], customer_name(turn, &cases[i], scratch), now);
+                case_write(&q->json, &cases[i], customer_name(session, &cases[i], scratch), now);
         }
         json_close(&q->json, ']');
         if (count == (int)filter.limit)
                 buffer_put_literal(&q->about, "{\"is_cut\":true}");
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }
 
 /* ---- one case --------------------------------------------------------------------------------------------------- */
 
 /* With what the ladder knows only when it looks at the case. */
-static bool outlook_take(Ask *q, Turn *turn, WallTime now, CaseOutlook *ret)
+static bool outlook_take(Ask *q, Session *session, WallTime now, CaseOutlook *ret)
 {
         enum {
                 MESSAGES_MAX = 64
         };
         int64_t number;
         return ask_number(q, q->operands[0], &number) &&
-               store_answered(q, turn, turn_forecast(turn, number, now, MESSAGES_MAX, q->arena, ret));
+               store_answered(q, session, query_forecast(session, number, now, MESSAGES_MAX, q->arena, ret));
 }
 
 static void events_write(Ask *q, const char *key, const EventRow *newest, int count)
@@ -113,15 +115,15 @@ static void events_write(Ask *q, const char *key, const EventRow *newest, int co
         json_close(&q->json, ']');
 }
 
-static int deliveries_write(Ask *q, Turn *turn, const DeliveryFilter *filter)
+static int deliveries_write(Ask *q, Session *session, const DeliveryFilter *filter)
 {
         Delivery *rows;
-        int count = store_deliveries(turn_store(turn), filter, q->arena, &rows);
+        int count = store_deliveries(session_store(session), filter, q->arena, &rows);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++) {
                 Delivery list;
                 if (rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
-                    store_delivery_load(turn_store(turn), rows[i].list, q->arena, &list) >= 0)
+                    store_delivery_load(session_store(session), rows[i].list, q->arena, &list) >= 0)
                         rows[i].next_at = list.next_at;
                 delivery_write(&q->json, &rows[i]);
         }
@@ -129,42 +131,43 @@ static int deliveries_write(Ask *q, Turn *turn, const DeliveryFilter *filter)
         return count;
 }
 
-static bool linked_write(Ask *q, Turn *turn, const Case *c, WallTime now)
+static bool linked_write(Ask *q, Session *session, const Case *c, WallTime now)
 {
         Linked *linked;
-        int count = turn_linked(turn, c, now, q->arena, &linked);
+        int count = query_linked(session, c, now, q->arena, &linked);
         json_field_open(&q->json, "linked", '[');
         for (int i = 0; i < count; i++)
                 webhook_put_linked(&q->json, &linked[i]);
         json_close(&q->json, ']');
-        return store_answered(q, turn, count);
+        return store_answered(q, session, count);
 }
 
-void desk_case(Ask *q, Turn *turn, WallTime now)
+void desk_case(Ask *q, Session *session, WallTime now)
 {
         CaseOutlook outlook;
         EventRow *events;
         Page page;
-        if (!take_page(q, &page) || !outlook_take(q, turn, now, &outlook))
+        if (!take_page(q, &page) || !outlook_take(q, session, now, &outlook))
                 return;
         Case c = outlook.c;
         c.due_at = outlook.said.count > 0 ? outlook.said.items[0].due_at : WALL_NONE;
         json_open(&q->json, '{');
         json_key(&q->json, "case");
-        case_write(&q->json, &c, customer_name(turn, &c, q->arena), now);
-        if (!linked_write(q, turn, &c, now) ||
-            !store_answered(q, turn,
-                            case_shift_write(&q->json, &c, &(ShiftReader){ turn_store(turn), turn_config(turn), now })))
+        case_write(&q->json, &c, customer_name(session, &c, q->arena), now);
+        if (!linked_write(q, session, &c, now) ||
+            !store_answered(q, session,
+                            case_shift_write(&q->json, &c,
+                                             &(ShiftReader){ session_store(session), session_config(session), now })))
                 return;
-        int count = store_events(turn_store(turn), c.number, page, q->arena, &events);
-        if (!store_answered(q, turn, count))
+        int count = store_events(session_store(session), c.number, page, q->arena, &events);
+        if (!store_answered(q, session, count))
                 return;
         events_write(q, "events", events, count);
         page_write(&q->json, page, (size_t)count, c.sequence);
         json_key(&q->json, "deliveries");
-        count = deliveries_write(q, turn, &(DeliveryFilter){ .case_number = c.number, .limit = page.limit });
+        count = deliveries_write(q, session, &(DeliveryFilter){ .case_number = c.number, .limit = page.limit });
         json_close(&q->json, '}');
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }
 
 /* ---- why -------------------------------------------------------------------------------------------------------- */
@@ -180,7 +183,7 @@ static void why_write(JsonWriter *w, const ResponseRow *row)
 }
 
 /* In bites, so that it is only the answer that grows; and that has an end. Gives how many there are. */
-static int why_put(Ask *q, Turn *turn, int64_t case_number, Page page)
+static int why_put(Ask *q, Session *session, int64_t case_number, Page page)
 {
         enum {
                 BITE = 16,
@@ -193,45 +196,45 @@ static int why_put(Ask *q, Turn *turn, int64_t case_number, Page page)
                 Page bite = { page.skip + put, MIN_OF((size_t)BITE, page.limit - put) };
                 ResponseRow *rows;
                 arena_reset(scratch);
-                count = store_responses_of_case(turn_store(turn), case_number, bite, scratch, &rows);
+                count = store_responses_of_case(session_store(session), case_number, bite, scratch, &rows);
                 for (int i = 0; i < count; i++, put++)
                         why_write(&q->json, &rows[i]);
         }
         return count < 0 ? count : (int)put;
 }
 
-void desk_why(Ask *q, Turn *turn, WallTime now)
+void desk_why(Ask *q, Session *session, WallTime now)
 {
         Page page;
         Case c;
         int64_t number;
         EventRow *acts;
         if (q->operand_count == 0) {
-                desk_traces(q, turn);
+                desk_traces(q, session);
                 return;
         }
         if (!take_page(q, &page) || !ask_number(q, q->operands[0], &number) ||
-            !store_answered(q, turn, store_case_load(turn_store(turn), number, q->arena, &c)))
+            !store_answered(q, session, store_case_load(session_store(session), number, q->arena, &c)))
                 return;
         json_open(&q->json, '{');
         json_key(&q->json, "case");
         case_write(&q->json, &c, TEXT_NONE, now);
-        if (!linked_write(q, turn, &c, now))
+        if (!linked_write(q, session, &c, now))
                 return;
         json_field_open(&q->json, "responses", '[');
-        int count = why_put(q, turn, c.number, page);
+        int count = why_put(q, session, c.number, page);
         json_close(&q->json, ']');
-        if (!store_answered(q, turn, count))
+        if (!store_answered(q, session, count))
                 return;
         page_write(&q->json, page, (size_t)count, c.responses);
         CaseEvent first;
-        if (store_case_then(turn_store(turn), c.number, 1, q->arena, &first, &(Case){ 0 }) >= 0)
+        if (store_case_then(session_store(session), c.number, 1, q->arena, &first, &(Case){ 0 }) >= 0)
                 json_field_text(&q->json, "choice", first.choice);
         /* what people did: it may have handed the case over, or ended it */
-        count = store_acts(turn_store(turn), c.number, (Page){ .limit = ACTS_MAX }, q->arena, &acts);
+        count = store_acts(session_store(session), c.number, (Page){ .limit = ACTS_MAX }, q->arena, &acts);
         events_write(q, "acts", acts, count);
         json_close(&q->json, '}');
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }
 
 /* ---- when ------------------------------------------------------------------------------------------------------- */
@@ -277,13 +280,13 @@ static bool is_shown(const StepList *said, size_t index)
         return false;
 }
 
-void desk_when(Ask *q, Turn *turn, WallTime now)
+void desk_when(Ask *q, Session *session, WallTime now)
 {
         CaseOutlook outlook;
-        if (!outlook_take(q, turn, now, &outlook))
+        if (!outlook_take(q, session, now, &outlook))
                 return;
         const Case c = outlook.c;
-        const Policy *policy = turn_policy(turn, c.policy_name, c.policy_version);
+        const Policy *policy = session_policy(session, c.policy_name, c.policy_version);
         json_open(&q->json, '{');
         json_members(&q->json, J_INTEGER("case", c.number), J_WORD("state", case_state_text(c.state)),
                      J_WORD("mode", case_mode_text(c.mode)), J_TIME("window_ends_at", c.window_ends_at),
@@ -311,63 +314,63 @@ void desk_when(Ask *q, Turn *turn, WallTime now)
 
 /* ---- deliveries, dead letters ----------------------------------------------------------------------------------- */
 
-void desk_deliveries(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_deliveries(Ask *q, Session *session, WallTime now UNUSED)
 {
         DeliveryFilter filter = { .only_failed = ask_option(q, "failed").data != NULL };
         Text number = ask_option(q, "case"), list = ask_option(q, "list");
         if (!take_limit(q, &filter.limit) || (list.data && !ask_number(q, list, &filter.list)) ||
             (number.data && !ask_number(q, number, &filter.case_number)))
                 return;
-        (void)!store_answered(q, turn, deliveries_write(q, turn, &filter));
+        (void)!store_answered(q, session, deliveries_write(q, session, &filter));
 }
 
-static void failed_retry(Ask *q, Turn *turn, WallTime now)
+static void failed_retry(Ask *q, Session *session, WallTime now)
 {
         const Text channel = ask_option(q, "channel");
         RetryCounts counts;
         if (q->operand_count > 0 || !ask_option(q, "failed").data)
                 ask_misused(q, TEXT("give either a delivery number or --failed"));
-        else if (channel.data && !config_channel(turn_config(turn), channel))
+        else if (channel.data && !config_channel(session_config(session), channel))
                 ask_fail(q, EX_DATAERR, "there is no channel \"" TEXT_F "\"", TEXT_ARG(channel));
-        else if (store_answered(q, turn, outbox_retry_failed(turn, channel, now, &counts)))
+        else if (store_answered(q, session, outbox_retry_failed(session, channel, now, &counts)))
                 json_object(&q->json, J_INTEGER("queued", counts.queued), J_INTEGER("skipped", counts.skipped));
 }
 
-void desk_retry(Ask *q, Turn *turn, WallTime now)
+void desk_retry(Ask *q, Session *session, WallTime now)
 {
         int64_t delivery;
         if (q->operand_count == 0 || q->option_count > 0) {
-                failed_retry(q, turn, now);
+                failed_retry(q, session, now);
                 return;
         }
         if (!ask_number(q, q->operands[0], &delivery))
                 return;
-        int r = turn_retry(turn, delivery, now);
+        int r = outbox_retry(session, delivery, now);
         if (r == -ENOENT)
                 ask_fail(q, EX_NOINPUT, "there is no delivery %lld", (long long)delivery);
         else if (r == -EINVAL)
                 ask_fail(q, EX_DATAERR, "delivery %lld has not failed: only failed ones can be tried again",
                          (long long)delivery);
-        else if (store_answered(q, turn, r))
+        else if (store_answered(q, session, r))
                 json_object(&q->json, J_INTEGER("delivery", delivery));
 }
 
-void desk_clock_trust(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_clock_trust(Ask *q, Session *session, WallTime now UNUSED)
 {
-        json_object(&q->json, J_BOOL("was_in_doubt", turn_clock_trust(turn)));
+        json_object(&q->json, J_BOOL("was_in_doubt", engine_trust_clock(engine_of(session))));
 }
 
 /* Nobody is reminded of it any more. */
-static void letter_leave(Ask *q, Turn *turn, WallTime now UNUSED)
+static void letter_leave(Ask *q, Session *session, WallTime now UNUSED)
 {
         int64_t number;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         if (!ask_number(q, ask_option(q, "leave"), &number))
                 return;
         int r = store_begin(store), changed = 0;
         if (r >= 0)
                 r = changed = store_dead_letter_save(store, number, DEAD_LETTER_LEFT);
-        if (!store_answered(q, turn, store_end(store, r)))
+        if (!store_answered(q, session, store_end(store, r)))
                 return;
         if (changed == 0)
                 ask_fail(q, EX_NOINPUT, "there is no dead letter %lld", (long long)number);
@@ -375,13 +378,13 @@ static void letter_leave(Ask *q, Turn *turn, WallTime now UNUSED)
                 json_object(&q->json, J_INTEGER("left", number));
 }
 
-static void letters_look(Ask *q, Turn *turn, WallTime now UNUSED)
+static void letters_look(Ask *q, Session *session, WallTime now UNUSED)
 {
         size_t limit;
         if (!take_limit(q, &limit))
                 return;
         DeadLetterRow *rows;
-        int count = store_dead_letters_all(turn_store(turn), limit, q->arena, &rows);
+        int count = store_dead_letters_all(session_store(session), limit, q->arena, &rows);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++)
                 json_object(&q->json, J_INTEGER("dead_letter", rows[i].row), J_TEXT("topic", rows[i].place.topic),
@@ -390,7 +393,7 @@ static void letters_look(Ask *q, Turn *turn, WallTime now UNUSED)
                             J_WORD("state", dead_letter_state_text(rows[i].state)),
                             J_TIME("recorded_at", rows[i].recorded_at));
         json_close(&q->json, ']');
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }
 
 bool desk_dead_letters(Ask *q)

@@ -31,14 +31,14 @@ static bool period_take(Ask *q, ReportRequest *request)
         return true;
 }
 
-static bool request_take(Ask *q, Turn *turn, WallTime now, ReportRequest *ret)
+static bool request_take(Ask *q, Session *session, WallTime now, ReportRequest *ret)
 {
         SheetReader reader;
-        if (!sheet_reader(q, turn_config(turn), now, &reader))
+        if (!sheet_reader(q, session_config(session), now, &reader))
                 return false;
         *ret = (ReportRequest){
-                .store = turn_store(turn),
-                .config = turn_config(turn),
+                .store = session_store(session),
+                .config = session_config(session),
                 .arena = q->arena,
                 .json = &q->json,
                 .now = now,
@@ -85,13 +85,13 @@ static bool is_scope_allowed(Ask *q, const ReportRequest *request, const FigureQ
                ask_fail(q, EX_USAGE, "this page is not for you: go back to your digest, or to your board");
 }
 
-void desk_report(Ask *q, Turn *turn, WallTime now)
+void desk_report(Ask *q, Session *session, WallTime now)
 {
         ReportRequest request;
         FigureQuery query = { .by = { BY_UNIT } };
         Text scope;
-        if (!request_take(q, turn, now, &request) || !only_take(q, &scope, &query.name) || !period_take(q, &request) ||
-            !grouping_take(q, request.config, ask_option(q, "by"), &query, &query.by[0]) ||
+        if (!request_take(q, session, now, &request) || !only_take(q, &scope, &query.name) ||
+            !period_take(q, &request) || !grouping_take(q, request.config, ask_option(q, "by"), &query, &query.by[0]) ||
             !grouping_take(q, request.config, scope, &query, &query.scope) || !is_scope_allowed(q, &request, &query))
                 return;
         const int r = summary_write(&request, &query);
@@ -99,7 +99,7 @@ void desk_report(Ask *q, Turn *turn, WallTime now)
                 (void)ask_fail(q, EX_USAGE,
                                "this period has more cases than there is memory for: ask for a shorter one");
         else
-                (void)!store_answered(q, turn, r);
+                (void)!store_answered(q, session, r);
 }
 
 static bool score_grouping_take(Ask *q, Text said, ScoreGrouping *ret)
@@ -109,23 +109,23 @@ static bool score_grouping_take(Ask *q, Text said, ScoreGrouping *ret)
                         "a grouping is one of unit, territory, department, source, day, week, month, quarter, year");
 }
 
-void desk_scores(Ask *q, Turn *turn, WallTime now)
+void desk_scores(Ask *q, Session *session, WallTime now)
 {
         ReportRequest request;
         ScoreSelection selection = { .by = SCORES_BY_UNIT };
         Text scope;
-        if (!request_take(q, turn, now, &request))
+        if (!request_take(q, session, now, &request))
                 return;
         request.zone = request.config->zone; /* the histograms are by the company's days */
         if (period_take(q, &request) && only_take(q, &scope, &selection.name) &&
             score_grouping_take(q, ask_option(q, "by"), &selection.by) &&
             score_grouping_take(q, scope, &selection.scope))
-                (void)!store_answered(q, turn, scores_write(&request, &selection));
+                (void)!store_answered(q, session, scores_write(&request, &selection));
 }
 
-void desk_topics(Ask *q, Turn *turn, WallTime now)
+void desk_topics(Ask *q, Session *session, WallTime now)
 {
         ReportRequest request;
-        if (request_take(q, turn, now, &request) && period_take(q, &request))
-                (void)!store_answered(q, turn, topics_write(&request));
+        if (request_take(q, session, now, &request) && period_take(q, &request))
+                (void)!store_answered(q, session, topics_write(&request));
 }

@@ -14,7 +14,7 @@ enum {
 
 typedef struct Charting {
         Ask *q;
-        Turn *turn;
+        Session *session;
         const Config *config;
         SheetReader reader;
         Text unit;
@@ -22,25 +22,25 @@ typedef struct Charting {
         int64_t today;
 } Charting;
 
-static bool is_configured(Ask *q, Turn *turn)
+static bool is_configured(Ask *q, Session *session)
 {
-        return turn_config(turn)->signals.reader_count > 0 ||
+        return session_config(session)->signals.reader_count > 0 ||
                ask_fail(q, EX_CONFIG,
                         "nothing is counted until closedloopd.conf says: signals = { tell = [ \"PERSON\" ]; };");
 }
 
-void desk_signals(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_signals(Ask *q, Session *session, WallTime now UNUSED)
 {
         SignalRow *rows;
-        if (!is_configured(q, turn))
+        if (!is_configured(q, session))
                 return;
-        int count = store_signals(turn_store(turn), q->arena, &rows);
+        int count = store_signals(session_store(session), q->arena, &rows);
         json_open(&q->json, '[');
         for (int i = 0; i < count; i++)
                 json_object(&q->json, J_WORD("kind", tally_kind_text(rows[i].kind)), J_TEXT("name", rows[i].name),
                             J_TEXT("found", tally_day_text(q->arena, rows[i].day)), J_TEXT("words", rows[i].words));
         json_close(&q->json, ']');
-        (void)!store_answered(q, turn, count);
+        (void)!store_answered(q, session, count);
 }
 
 static Text percent(const Ask *q, double share)
@@ -97,7 +97,7 @@ static int series_write(const Charting *k, Text cause, Chart *chart)
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         PlotPoint points[COUNT_OF(chart->points)];
         ChartSeries series = { k->unit, cause };
-        int r = series_load(turn_store(k->turn), &series, arena);
+        int r = series_load(session_store(k->session), &series, arena);
         if (r < 0)
                 return r;
         series_chart(&series, k->config, k->today, chart);
@@ -134,7 +134,7 @@ static int waits_write(const Charting *k)
         PlotPoint points[WEEKS];
         double values[WEEKS];
         size_t known = 0;
-        int r = figures_make(turn_store(k->turn), k->config, &query, k->q->arena, &table);
+        int r = figures_make(session_store(k->session), k->config, &query, k->q->arena, &table);
         if (r < 0 || table.by[0].count == 0)
                 return r;
         const size_t count = MIN_OF(table.by[0].count, (size_t)WEEKS);
@@ -160,9 +160,9 @@ static int waits_write(const Charting *k)
 
 static int shifts_write(const Charting *k)
 {
-        const ShiftReader reader = { turn_store(k->turn), k->config, k->now, k->reader.notation.language };
+        const ShiftReader reader = { session_store(k->session), k->config, k->now, k->reader.notation.language };
         Shift *shifts;
-        int count = store_shifts(turn_store(k->turn), k->unit, INT64_MAX, SHIFTS_SHOWN, k->q->arena, &shifts),
+        int count = store_shifts(session_store(k->session), k->unit, INT64_MAX, SHIFTS_SHOWN, k->q->arena, &shifts),
             r = count;
         json_field_open(&k->q->json, "shifts", '[');
         for (int i = 0; i < count && r >= 0; i++)
@@ -188,17 +188,17 @@ static bool units_write(Charting *k)
                ask_fail(k->q, EX_NOINPUT, "nobody %s has this unit", under.data ? "of theirs" : "in people.csv");
 }
 
-void desk_chart(Ask *q, Turn *turn, WallTime now)
+void desk_chart(Ask *q, Session *session, WallTime now)
 {
-        const Config *config = turn_config(turn);
-        Charting k = { q,          turn,
+        const Config *config = session_config(session);
+        Charting k = { q,          session,
                        config,     .unit = q->operand_count > 0 ? q->operands[0] : ask_option(q, "unit"),
                        .now = now, .today = zone_day(config->zone, now) };
         const Text limit = ask_option(q, "limit");
         int64_t shown = INT64_MAX;
         Chart chart = { 0 }, of_cause;
         json_open(&q->json, '{');
-        if (!sheet_reader(q, config, now, &k.reader) || !units_write(&k) || !is_configured(q, turn) ||
+        if (!sheet_reader(q, config, now, &k.reader) || !units_write(&k) || !is_configured(q, session) ||
             (limit.data && !ask_number(q, limit, &shown)))
                 return;
         json_members(&q->json, J_TEXT("unit", k.unit), J_WORD("language", language_tag(k.reader.notation.language)));
@@ -209,7 +209,7 @@ void desk_chart(Ask *q, Turn *turn, WallTime now)
         for (size_t i = 0; i < config->cause_count && r >= 0; i++)
                 r = series_write(&k, config->causes[i], &of_cause);
         json_close(&q->json, ']');
-        if (!store_answered(q, turn, r < 0 ? r : shifts_write(&k)))
+        if (!store_answered(q, session, r < 0 ? r : shifts_write(&k)))
                 return;
         points_write(q, &chart, (size_t)shown);
         json_close(&q->json, '}');

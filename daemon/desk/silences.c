@@ -3,11 +3,12 @@
 
 #include "answers.h"
 #include "core/timestamp.h"
+#include "jobs/commands.h"
 
-static int silence_write(Ask *q, Turn *turn, const Silence *s)
+static int silence_write(Ask *q, Session *session, const Silence *s)
 {
         int64_t held = 0;
-        int r = store_count_silenced(turn_store(turn), s->number, &held);
+        int r = store_count_silenced(session_store(session), s->number, &held);
         json_object(&q->json, J_INTEGER("silence", s->number), J_WORD("state", silence_state_text(s->state)),
                     J_TEXT("scope", silence_scope(s, q->arena)), J_TEXT("rule", s->rule), J_TEXT("source", s->source),
                     J_TEXT("territory", s->territory), J_TEXT("customer", s->customer), J_TEXT("unit", s->unit),
@@ -36,7 +37,7 @@ static bool take_end(Ask *q, const Config *config, WallTime now, WallTime *ret)
         return true;
 }
 
-void desk_silence(Ask *q, Turn *turn, WallTime now)
+void desk_silence(Ask *q, Session *session, WallTime now)
 {
         const char *refusal;
         Silence s = {
@@ -49,25 +50,27 @@ void desk_silence(Ask *q, Turn *turn, WallTime now)
                 .author = ask_option(q, "by"),
                 .reason = ask_option(q, "reason"),
         };
-        if (!ask_texts_fit(q) || !take_end(q, turn_config(turn), now, &s.until) ||
+        if (!ask_texts_fit(q) || !take_end(q, session_config(session), now, &s.until) ||
             (q->operand_count > 0 && !ask_number(q, q->operands[0], &s.number)))
                 return;
-        if (turn_silence(turn, &s, now, q->arena, &refusal) < 0)
+        if (silence_request(session, &s, now, q->arena, &refusal) < 0)
                 ask_fail(q, EX_TEMPFAIL, "could not store it%s: %s",
-                         store_doubt(turn_store(turn)) ? "" : ", nothing has changed", store_error(turn_store(turn)));
+                         store_doubt(session_store(session)) ? "" : ", nothing has changed",
+                         store_error(session_store(session)));
         else if (refusal)
                 ask_misused(q, text_from(refusal));
         else
-                (void)!store_answered(q, turn, silence_write(q, turn, &s));
+                (void)!store_answered(q, session, silence_write(q, session, &s));
 }
 
-void desk_silences(Ask *q, Turn *turn, WallTime now UNUSED)
+void desk_silences(Ask *q, Session *session, WallTime now UNUSED)
 {
         Silence *rows;
-        int count = store_silences(turn_store(turn), ask_option(q, "all").data != NULL, q->arena, &rows), r = count;
+        int count = store_silences(session_store(session), ask_option(q, "all").data != NULL, q->arena, &rows),
+            r = count;
         json_open(&q->json, '[');
         for (int i = 0; i < count && r >= 0; i++)
-                r = silence_write(q, turn, &rows[i]);
+                r = silence_write(q, session, &rows[i]);
         json_close(&q->json, ']');
-        (void)!store_answered(q, turn, r);
+        (void)!store_answered(q, session, r);
 }

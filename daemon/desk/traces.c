@@ -86,12 +86,12 @@ static void found_match(Found *f, Store *store, Arena *arena)
                 rows[i].place.partition != f->row.place.partition || rows[i].place.offset != f->row.place.offset;
 }
 
-static void traces_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void traces_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Trace *t = userdata;
         for (size_t i = 0; i < t->found_count; i++)
                 if (t->found[i].row.id.data)
-                        found_match(&t->found[i], turn_store(turn), t->q->arena);
+                        found_match(&t->found[i], session_store(session), t->q->arena);
 }
 
 static void traces_done(void *userdata)
@@ -188,7 +188,7 @@ static void look_back(Ask *q)
         source_look(t);
 }
 
-void desk_traces(Ask *q, Turn *turn)
+void desk_traces(Ask *q, Session *session)
 {
         Text id = ask_option(q, "response"), customer = ask_option(q, "customer");
         WallTime since;
@@ -198,10 +198,11 @@ void desk_traces(Ask *q, Turn *turn)
                 return;
         json_open(&q->json, '{');
         json_field_open(&q->json, id.data ? "answers" : "cases", '[');
-        int count = id.data ? answers_write(q, turn_store(turn), id) : cases_write(q, turn_store(turn), customer);
+        int count = id.data ? answers_write(q, session_store(session), id)
+                            : cases_write(q, session_store(session), customer);
         json_close(&q->json, ']');
         if (count < 0)
-                ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(turn_store(turn)));
+                ask_fail(q, EX_IOERR, "could not read the store: %s", store_error(session_store(session)));
         else if (id.data && count > 0 && !ask_option(q, "since").data)
                 json_close(&q->json, '}');
         else

@@ -102,29 +102,29 @@ static void timers_reset(const ClockGuard *guard)
 
 static void clock_look(ClockGuard *guard, Batch *batch, ClockReading now)
 {
-        batch->clock_news = doubt_look(&guard->doubt, now, session_config(guard->session)->clock);
+        batch->result.clock_news = doubt_look(&guard->doubt, now, session_config(guard->session)->clock);
         if (guard->is_trusted && guard->doubt.is_open)
-                batch->clock_news = doubt_trust(&guard->doubt);
+                batch->result.clock_news = doubt_trust(&guard->doubt);
         guard->is_trusted = false;
         guard->shift.us += guard->doubt.stepped.us;
-        bool is_old = batch->clock_news == DOUBT_BEGAN && guard->doubt.is_resumed; /* told before the restart */
-        bool is_turn = batch->clock_news == DOUBT_BEGAN || batch->clock_news == DOUBT_ENDED;
+        bool is_old = batch->result.clock_news == DOUBT_BEGAN && guard->doubt.is_resumed; /* told before the restart */
+        bool is_turn = batch->result.clock_news == DOUBT_BEGAN || batch->result.clock_news == DOUBT_ENDED;
         if (is_turn && !is_old && !guard->doubt.is_quiet)
-                guard->says = batch->clock_news;
-        if (guard->doubt.stepped.us != 0 || batch->clock_news != DOUBT_SAME) {
+                guard->says = batch->result.clock_news;
+        if (guard->doubt.stepped.us != 0 || batch->result.clock_news != DOUBT_SAME) {
                 timers_reset(guard);
                 guard->saved_at = WALL_NONE;
         }
-        batch->clock = guard->doubt;
+        batch->result.clock = guard->doubt;
 }
 
 void clock_guard_check(ClockGuard *guard, Batch *batch)
 {
-        batch->clock_news = DOUBT_SAME;
-        batch->cases_held = -1;
+        batch->result.clock_news = DOUBT_SAME;
+        batch->result.cases_held = -1;
         if (session_writer(guard->session)->cluster) {
                 batch->is_synchronised = false; /* that is this machine's */
-                batch->clock = guard->doubt;
+                batch->result.clock = guard->doubt;
         } else if (batch->boot.us != 0) {
                 clock_look(guard, batch,
                            (ClockReading){ batch->now, batch->boot, batch->boot_id, batch->is_synchronised });
@@ -206,10 +206,10 @@ static int database_look(Txn *tx, ClockGuard *guard)
         if (guard->says != DOUBT_SAME || guard->shift.us != 0)
                 cluster_invalidate(tx->writer->cluster, STALE_CLOCK);
         if (was_open == guard->doubt.is_open) {
-                tx->batch->clock_news = DOUBT_SAME;
-        } else if (tx->batch->clock_news == DOUBT_SAME) {
-                tx->batch->clock_news = DOUBT_ENDED;
-                tx->batch->clock.end = DOUBT_ELSEWHERE;
+                tx->batch->result.clock_news = DOUBT_SAME;
+        } else if (tx->batch->result.clock_news == DOUBT_SAME) {
+                tx->batch->result.clock_news = DOUBT_ENDED;
+                tx->batch->result.clock.end = DOUBT_ELSEWHERE;
         }
         if (c->unsaved.us != 0 || was_open != guard->doubt.is_open)
                 timers_reset(guard);

@@ -184,12 +184,12 @@ static void config_follow(Engine *engine, Batch *batch)
 {
         Txn tx = txn_new(engine->session, batch->arena, batch->now);
         CLEANUP(config_unrefp) Config *config = NULL;
-        batch->error_text = TEXT_NONE;
-        int r = config_sync_load(&tx, config_sync_own(engine->sync), &config, &batch->error_text);
+        batch->result.error_text = TEXT_NONE;
+        int r = config_sync_load(&tx, config_sync_own(engine->sync), &config, &batch->result.error_text);
         if (r >= 0 && !text_equal(config->edition.mark, tx.config->edition.mark))
-                r = engine_reload(engine, config, batch->now, batch->arena, &batch->error_text);
-        batch->error = r < 0 ? r : -ESTALE;
-        batch->in_force = r < 0 ? NULL : session_config(engine->session);
+                r = engine_reload(engine, config, batch->now, batch->arena, &batch->result.error_text);
+        batch->result.error = r < 0 ? r : -ESTALE;
+        batch->result.in_force = r < 0 ? NULL : session_config(engine->session);
 }
 
 static void change_apply(Session *session, const ClusterEvent *item)
@@ -306,9 +306,9 @@ static void batch_rewind(Batch *batch, ArenaMark start)
                         act_clear(input->act);
                 }
         }
-        batch->letters = NULL;
-        batch->withdrawals = NULL;
-        batch->withdrawal_count = batch->withdrawal_capacity = 0;
+        batch->result.letters = NULL;
+        batch->result.withdrawals = NULL;
+        batch->result.withdrawal_count = batch->result.withdrawal_capacity = 0;
         arena_rewind(batch->arena, start);
 }
 
@@ -317,17 +317,17 @@ static void transaction_rollback(Txn *tx, int error, ArenaMark start)
         Batch *batch = tx->batch;
         outbox_rolled_back(tx);
         batch_rewind(batch, start);
-        batch->error = error;
-        batch->error_text = arena_textf(batch->arena, "%s", store_error(tx->store));
+        batch->result.error = error;
+        batch->result.error_text = arena_textf(batch->arena, "%s", store_error(tx->store));
         if (store_doubt(tx->store) != 0 && !inputs_are_stored(tx)) {
-                batch->doubt = store_doubt(tx->store);
-                batch->figures_in_doubt = batch->figures;
+                batch->result.doubt = store_doubt(tx->store);
+                batch->result.figures_in_doubt = batch->result.figures;
         }
         store_rollback(tx->store);
-        batch->delivery_count = batch->letter_count = 0;
-        batch->delivery_bytes = 0;
-        batch->figures = (BatchCounts){ 0 };
-        batch->has_more = false;
+        batch->result.delivery_count = batch->result.letter_count = 0;
+        batch->result.delivery_bytes = 0;
+        batch->result.figures = (BatchCounts){ 0 };
+        batch->result.has_more = false;
         cluster_rolled_back(tx->writer->cluster);
         (void)modules_invalidate(tx->session, STALE_UNCOMMITTED);
 }
@@ -337,13 +337,13 @@ static int transaction_try(Engine *engine, Batch *batch)
         Txn tx = txn_new(engine->session, session_scratch(engine->session), batch->now);
         tx.batch = batch;
         tx.config = batch->config;
-        batch->error = 0;
-        batch->error_text = TEXT_NONE;
+        batch->result.error = 0;
+        batch->result.error_text = TEXT_NONE;
         const ArenaMark start = arena_mark(batch->arena);
         const size_t deliveries_wanted = batch->deliveries_wanted;
         const MonoTime started = clock_mono();
         int r = transaction_run(engine, &tx);
-        batch->commit_took = mono_since(clock_mono(), started);
+        batch->result.commit_took = mono_since(clock_mono(), started);
         batch->deliveries_wanted = deliveries_wanted; /* the escalation job lowers it during a backlog */
         if (r < 0) {
                 transaction_rollback(&tx, r, start);
@@ -396,8 +396,8 @@ static int database_poll(Engine *engine, const Batch *batch)
 /* Not after a failure that ends the process, nor when the whole batch is run again at once. */
 static void calls_run(Engine *engine, Batch *batch)
 {
-        batch->calls_ran = batch->error != -ESTALE && store_failure(engine->store) == 0;
-        for (size_t i = 0; i < batch->input_count && batch->calls_ran; i++)
+        batch->result.calls_ran = batch->result.error != -ESTALE && store_failure(engine->store) == 0;
+        for (size_t i = 0; i < batch->input_count && batch->result.calls_ran; i++)
                 if (batch->inputs[i].kind == INPUT_CALL && batch->inputs[i].call.run)
                         batch->inputs[i].call.run(batch->inputs[i].call.userdata, engine->session, batch->now);
 }
@@ -406,22 +406,23 @@ void engine_run(Engine *engine, Batch *batch)
 {
         must(session_config(engine->session) != NULL);
         clock_guard_check(engine->clock, batch);
-        batch->error = database_poll(engine, batch);
-        batch->error_text = TEXT_NONE;
-        if (batch->error == 0 && batch_writes(engine, batch) && reserve_release(engine, transaction_try(engine, batch)))
+        batch->result.error = database_poll(engine, batch);
+        batch->result.error_text = TEXT_NONE;
+        if (batch->result.error == 0 && batch_writes(engine, batch) &&
+            reserve_release(engine, transaction_try(engine, batch)))
                 (void)transaction_try(engine, batch);
-        if (batch->error == -EKEYEXPIRED)
+        if (batch->result.error == -EKEYEXPIRED)
                 config_follow(engine, batch);
-        if (batch->error != 0 && !batch->error_text.data)
-                batch->error_text = arena_textf(batch->arena, "%s", store_error(engine->store));
+        if (batch->result.error != 0 && !batch->result.error_text.data)
+                batch->result.error_text = arena_textf(batch->arena, "%s", store_error(engine->store));
         const WallTime wipe_at = retention_wipe(engine->session, batch->now);
         calls_run(engine, batch);
-        if (engine->modules.doubt->is_open && batch->wants_probe && batch->error == 0)
-                batch->error = store_count_due(engine->store, batch->now, &batch->cases_held);
-        batch->wake_at = wall_earlier(wipe_at, engine_wake_at(engine, batch));
+        if (engine->modules.doubt->is_open && batch->wants_probe && batch->result.error == 0)
+                batch->result.error = store_count_due(engine->store, batch->now, &batch->result.cases_held);
+        batch->result.wake_at = wall_earlier(wipe_at, engine_wake_at(engine, batch));
         cluster_report(engine->modules.cluster, batch);
-        batch->is_low = engine->is_low;
-        batch->store_failure = store_failure(engine->store);
-        if (batch->store_failure != 0 && batch->error == 0)
-                batch->error_text = arena_textf(batch->arena, "%s", store_error(engine->store));
+        batch->result.is_low = engine->is_low;
+        batch->result.store_failure = store_failure(engine->store);
+        if (batch->result.store_failure != 0 && batch->result.error == 0)
+                batch->result.error_text = arena_textf(batch->arena, "%s", store_error(engine->store));
 }

@@ -10,14 +10,15 @@
 /* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */
 bool inputs_are_stored(const Txn *tx)
 {
-        return tx->batch->doubt != 0 && store_was_committed(tx->store, tx->batch->doubt);
+        return tx->batch->result.doubt != 0 && store_was_committed(tx->store, tx->batch->result.doubt);
 }
 
 /* How far Kafka was written and read. */
 int offsets_store(Txn *tx)
 {
         if (inputs_are_stored(tx)) {
-                memcpy(&tx->batch->figures, &tx->batch->figures_in_doubt, offsetof(BatchCounts, drill_key));
+                memcpy(&tx->batch->result.figures, &tx->batch->result.figures_in_doubt,
+                       offsetof(BatchCounts, drill_key));
                 return 0;
         }
         prefetch_inputs(tx);

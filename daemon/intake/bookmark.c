@@ -62,12 +62,12 @@ static void bookmarks_forget(Feed *f)
         f->wants_hold = false;
 }
 
-static void footing_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void footing_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Footing *footing = &((Feed *)userdata)->footing;
-        footing->offset_count = store_offsets(turn_store(turn), footing->arena, &footing->offsets);
+        footing->offset_count = store_offsets(session_store(session), footing->arena, &footing->offsets);
         if (footing->offset_count >= 0)
-                footing->suspect_count = store_attempts(turn_store(turn), footing->arena, &footing->suspects);
+                footing->suspect_count = store_attempts(session_store(session), footing->arena, &footing->suspects);
 }
 
 static int footing_take(Feed *f)
@@ -83,10 +83,10 @@ static int footing_take(Feed *f)
         return MIN_OF(r, 0);
 }
 
-int bookmarks_load(Feed *f, Turn *turn)
+int bookmarks_load(Feed *f, Session *session)
 {
         f->footing.arena = arena_new(4096);
-        footing_run(f, turn, WALL_NONE);
+        footing_run(f, session, WALL_NONE);
         return footing_take(f);
 }
 
@@ -127,10 +127,10 @@ typedef struct MetaCall {
         Text value;
 } MetaCall;
 
-static void meta_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void meta_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         const MetaCall *call = userdata;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         int r = store_begin(store);
         if (r >= 0)
                 r = store_meta_set(store, call->key, call->value);

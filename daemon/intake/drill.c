@@ -8,7 +8,7 @@ void on_drill(void *userdata UNUSED, int64_t number UNUSED, int error)
                            topic_error_words(error));
 }
 
-void feed_drill(Feed *f, const TurnFigures *figures)
+void feed_drill(Feed *f, const BatchCounts *figures)
 {
         if (figures->drill_fault.data)
                 notice_log(NOTICE_DRILL_FAILED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(figures->drill_fault));

@@ -28,18 +28,18 @@ static int event_make(Store *store, Text source, const EventOut *out, Arena *scr
         return 0;
 }
 
-static void page_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void page_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Feed *f = userdata;
         EventPage *p = &f->events.page;
         EventOut *rows;
         CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
-        Text source = arena_textf(p->arena, "/closedloopd/" TEXT_F, TEXT_ARG(turn_installation(turn)));
-        int count = store_events_out(turn_store(turn), f->events.arrived, EVENTS_AT_ONCE, p->arena, &rows);
+        Text source = arena_textf(p->arena, "/closedloopd/" TEXT_F, TEXT_ARG(session_installation(session)));
+        int count = store_events_out(session_store(session), f->events.arrived, EVENTS_AT_ONCE, p->arena, &rows);
         p->events = arena_array(p->arena, OutEvent, (size_t)MAX_OF(count, 0));
         for (int i = 0, r; i < count; i++) {
                 arena_reset(scratch);
-                r = event_make(turn_store(turn), source, &rows[i], scratch, p->arena, &p->events[i]);
+                r = event_make(session_store(session), source, &rows[i], scratch, p->arena, &p->events[i]);
                 if (r < 0)
                         count = r;
                 p->end = MAX_OF(p->end, rows[i].row);

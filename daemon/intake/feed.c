@@ -38,10 +38,10 @@ static void starts_find(void *userdata)
                                       KAFKA_REQUEST_TIMEOUT, l->offsets);
 }
 
-static void starts_store(void *userdata, Turn *turn, WallTime now UNUSED)
+static void starts_store(void *userdata, Session *session, WallTime now UNUSED)
 {
         StartLookup *l = userdata;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         int r = store_begin(store);
         while (l->added < l->count && r >= 0) {
                 OffsetRow row = start_row(l, l->added);
@@ -92,10 +92,10 @@ static void starts_found(void *userdata)
                 committer_call(l->feed->committer, (Call){ .run = starts_store, .done = starts_done, .userdata = l });
 }
 
-static void start_time_read(void *userdata, Turn *turn, WallTime now UNUSED)
+static void start_time_read(void *userdata, Session *session, WallTime now UNUSED)
 {
         StartLookup *l = userdata;
-        l->error = start_time_get(turn_store(turn), l->source.topic, l->source.start_time, &l->source.start_time);
+        l->error = start_time_get(session_store(session), l->source.topic, l->source.start_time, &l->source.start_time);
 }
 
 static void starts_ask(void *userdata)
@@ -385,9 +385,9 @@ static bool has_new_latest_source(const Feed *f)
         return false;
 }
 
-int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdata, Feed **ret)
+int feed_new(const Config *config, Session *session, const FeedOps *ops, void *userdata, Feed **ret)
 {
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         Feed *f = calloc(1, sizeof(*f));
         must(f != NULL);
         *f = (Feed){
@@ -398,7 +398,7 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         f->decoding = arena_new(64 * 1024);
         f->judge = judge_new();
         judge_count(f->judge);
-        f->growing = turn_growing(turn);
+        f->growing = session_writer(session)->growing;
         judge_follow(f->judge, f->growing);
         f->letters.gather_bytes_max = (size_t)memory_share(32, 1 << 20, 4 << 20);
         fits_renew(f, NULL);
@@ -408,7 +408,7 @@ int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdat
         if (r >= 0)
                 r = death_load(f, store);
         if (r >= 0)
-                r = bookmarks_load(f, turn);
+                r = bookmarks_load(f, session);
         if (r >= 0 && has_new_latest_source(f))
                 start_times_record(store, config);
         if (r < 0)

@@ -3,10 +3,10 @@
 
 #include <stdatomic.h>
 
+#include "base/number_set.h"
 #include "intake/feed.h"
 #include "lookback.h"
 #include "mark.h"
-#include "turn/number_set.h"
 
 enum {
         SOURCES_MAX = 64,
@@ -208,7 +208,7 @@ struct Feed {
 };
 
 /* bookmark.c */
-int bookmarks_load(Feed *f, Turn *turn) MUST_CHECK; /* and the suspects; before the turn thread has the store */
+int bookmarks_load(Feed *f, Session *session) MUST_CHECK; /* and the suspects; before the turn thread has the store */
 Bookmark *bookmark_add(Feed *f, const OffsetRow *row);
 Bookmark *bookmark_find(Feed *f, Text topic, int32_t partition); /* NULL */
 void bookmark_resume(Feed *f, Bookmark *b);                      /* reads on from there */

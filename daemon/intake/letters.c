@@ -82,10 +82,10 @@ enum {
         LETTERS_TICKS = 60
 };
 
-static void letters_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void letters_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         LetterList *list = &((Feed *)userdata)->letters.pending;
-        list->count = store_dead_letters_pending(turn_store(turn), LETTERS_AT_ONCE, list->arena, &list->rows);
+        list->count = store_dead_letters_pending(session_store(session), LETTERS_AT_ONCE, list->arena, &list->rows);
 }
 
 /* What the same batch has set aside is on its way already, and among the pending ones: later then. */

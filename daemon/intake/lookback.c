@@ -4,8 +4,8 @@
 #include <stdio.h>
 
 #include "base/clock.h"
+#include "base/job_thread.h"
 #include "reading.h"
-#include "turn/job_thread.h"
 
 enum {
         POLL_MS = 200,

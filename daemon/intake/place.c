@@ -242,10 +242,10 @@ static int place_store(const Placement *p, Store *store, WallTime now)
                                                .found_at = now });
 }
 
-static void place_run(void *userdata, Turn *turn, WallTime now)
+static void place_run(void *userdata, Session *session, WallTime now)
 {
         Placement *p = userdata;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         int r = store_begin(store);
         if (r >= 0)
                 r = place_find(p, store);

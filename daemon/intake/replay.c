@@ -72,11 +72,11 @@ static void letter_judge(Replay *replay, const Source *source, const DeadLetterR
                 letter_decide(f, row->row, DEAD_LETTER_REPLAYED);
 }
 
-static void replay_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void replay_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Replay *replay = userdata;
         arena_reset(replay->list.arena);
-        replay->list.count = store_dead_letters_after(turn_store(turn), replay->after, LETTERS_AT_ONCE,
+        replay->list.count = store_dead_letters_after(session_store(session), replay->after, LETTERS_AT_ONCE,
                                                       replay->list.arena, &replay->list.rows);
 }
 

@@ -83,11 +83,11 @@ static void registry_ask(void *userdata)
 }
 
 /* A schema that is cached already has failed to decode a record; only the registry can tell whether it is outdated. */
-static void store_ask(void *userdata, Turn *turn, WallTime now UNUSED)
+static void store_ask(void *userdata, Session *session, WallTime now UNUSED)
 {
         SchemaLookup *l = userdata;
         l->is_stored = !schema_cache_get(l->url, l->results).schema &&
-                       stored_schema_load(turn_store(turn), l->url, l->results) > 0;
+                       stored_schema_load(session_store(session), l->url, l->results) > 0;
 }
 
 static void store_answered(void *userdata)

@@ -81,10 +81,10 @@ static int readers_count(GroupCensus *c, Store *store, WallTime now)
         return count;
 }
 
-static void census_run(void *userdata, Turn *turn, WallTime now)
+static void census_run(void *userdata, Session *session, WallTime now)
 {
         GroupCensus *c = &((Feed *)userdata)->census;
-        Store *store = turn_store(turn);
+        Store *store = session_store(session);
         int r = c->offset_count = store_offsets(store, c->arena, &c->offsets);
         if (r >= 0)
                 r = store_gaps_count(store, &c->gaps, &c->gap_records);

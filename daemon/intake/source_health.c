@@ -112,14 +112,14 @@ void source_health_duplicate(Feed *f, Response *r)
         batch->count++;
 }
 
-static void duplicates_compare(void *userdata, Turn *turn, WallTime now UNUSED)
+static void duplicates_compare(void *userdata, Session *session, WallTime now UNUSED)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
         for (Duplicate *d = ((Feed *)userdata)->health.comparing->list; d; d = d->next) {
                 ResponseRow row;
                 const JsonValue *fields;
                 arena_reset(scratch);
-                if (store_response_find(turn_store(turn), d->source, d->id, scratch, &row) < 0 ||
+                if (store_response_find(session_store(session), d->source, d->id, scratch, &row) < 0 ||
                     json_read_in(scratch, row.fields, &fields) != JSON_FAULT_NONE)
                         continue;
                 const Text customer = json_text(json_get(fields, TEXT("customer")));

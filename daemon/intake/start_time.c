@@ -27,9 +27,9 @@ void start_times_record(Store *store, const Config *config)
                         (void)!start_time_get(store, config->sources[i].topic, config->loaded_at, &ignored);
 }
 
-static void record_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void record_run(void *userdata, Session *session, WallTime now UNUSED)
 {
-        start_times_record(turn_store(turn), userdata);
+        start_times_record(session_store(session), userdata);
 }
 
 static void record_done(void *userdata)

@@ -46,7 +46,7 @@ static Text drill_key(const Txn *tx, const DrillRow *d, Arena *arena)
 
 static int drill_fail(Txn *tx, DrillRow *d, Text fault)
 {
-        d->fault = tx->batch->figures.drill_fault = arena_text(tx->batch->arena, fault);
+        d->fault = tx->batch->result.figures.drill_fault = arena_text(tx->batch->arena, fault);
         int r = store_drill_save(tx->store, d);
         if (r < 0)
                 return r;
@@ -160,7 +160,7 @@ static int record_await(Txn *tx, DrillJob *job, DrillRow *d, bool is_time_over)
                 return drill_fail(tx, d, TEXT("its answer did not come back from Kafka"));
         if (job->produced == d->row)
                 return 0;
-        tx->batch->figures.drill_key = drill_key(tx, d, tx->batch->arena);
+        tx->batch->result.figures.drill_key = drill_key(tx, d, tx->batch->arena);
         cluster_publish(tx->writer->cluster, &(ClusterEvent){ CLUSTER_DRILL, { d->row } });
         job->produced = d->row;
         return 0;

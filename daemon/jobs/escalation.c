@@ -34,14 +34,14 @@ static int escalation_run(Txn *tx, void *state)
         const int most = job->backlog_runs > 0 ? BACKLOG_CASES_MAX : CASES_MAX;
         int count = store_cases_due(tx->store, job->after, tx->now, (size_t)most, tx->arena, &due);
         if (count == most && job->backlog_runs % BACKLOG_SEND_EVERY != 0)
-                tx->batch->deliveries_wanted = tx->batch->delivery_count;
+                tx->batch->deliveries_wanted = tx->batch->result.delivery_count;
         prefetch_due(tx, due, count);
         const MonoTime end = txn_slice(tx);
         int done = 0, r = MIN_OF(count, 0);
         while (done < count && r >= 0 && (done == 0 || !slice_is_over(end)))
                 r = case_on_timer(tx, due[done++].number);
         tx->effects.has_backlog = count == most || done < count;
-        tx->batch->has_more |= tx->effects.has_backlog;
+        tx->batch->result.has_more |= tx->effects.has_backlog;
         job->backlog_runs = tx->effects.has_backlog ? job->backlog_runs + 1 : 0;
         if (done > 0 && txn_clock_in_doubt(tx))
                 job->after = due[done - 1];

@@ -228,7 +228,7 @@ static int retention_run(Txn *tx, void *state)
         int left = ROWS_A_TURN, r = request_find(tx, job);
         if (r > 0) {
                 r = kind_age(tx, job, AGEING_ASKED, &left);
-                tx->batch->has_forgotten = true;
+                tx->batch->result.has_forgotten = true;
                 job->is_asked = left <= 0;
                 job->is_in_files |= !job->is_asked;
         } else if (r == 0 && tx->config == session_config(tx->session)) {

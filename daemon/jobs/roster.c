@@ -183,7 +183,7 @@ static int roster_run(Txn *tx, void *state)
         }
         if (r >= 0)
                 r = count == CASES_AT_ONCE || is_cut ? 1 : reached_hand_over(tx);
-        tx->batch->has_more |= r > 0;
+        tx->batch->result.has_more |= r > 0;
         return r == 0 ? round_end(tx, job) : MIN_OF(r, 0);
 }
 

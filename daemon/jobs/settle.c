@@ -26,7 +26,7 @@ static int settle_run(Txn *tx, void *state UNUSED)
                 r = response_settle_next(tx);
                 arena_rewind(tx->arena, start);
         }
-        tx->batch->has_more |= r > 0;
+        tx->batch->result.has_more |= r > 0;
         return r;
 }
 

@@ -44,7 +44,7 @@ static int filter_run(Txn *tx, void *state)
         }
         job->before = goes_on ? rows[count - 1].row : 0;
         growing_set_whole(tx->writer->growing, !goes_on);
-        tx->batch->has_more |= goes_on;
+        tx->batch->result.has_more |= goes_on;
         return 0;
 }
 

@@ -11,6 +11,7 @@
 #include "desk/page.h"
 #include "mail/mailbox.h"
 #include "mail/message.h"
+#include "outbox/commands.h"
 #include "store/id.h"
 
 typedef struct Letter Letter;
@@ -69,11 +70,12 @@ static void letter_work(Letter *d, AskRun run)
         ask_work(&d->ask, run);
 }
 
-static void answer_run(Ask *q, Turn *turn, WallTime now)
+static void answer_run(Ask *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         const MessageReply *r = &d->reply;
-        if (turn_answer(turn, r->case_number, r->person->id, CHANNEL_EMAIL, d->answer_key, text_from(r->said), now) < 0)
+        if (outbox_reply(session, r->case_number, r->person->id, CHANNEL_EMAIL, d->answer_key, text_from(r->said),
+                         now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
@@ -84,7 +86,7 @@ static bool has_address(const Person *person, Text address)
 }
 
 /* If the unknown address is one that the person's mail is forwarded to, their own stays in use. */
-static void bounce_run(Ask *q, Turn *turn, WallTime now)
+static void bounce_run(Ask *q, Session *session, WallTime now)
 {
         const Letter *d = q->userdata;
         const MailMessage *m = &d->mail;
@@ -92,19 +94,19 @@ static void bounce_run(Ask *q, Turn *turn, WallTime now)
         bool is_gone = m->is_address_unknown && (!m->failed_recipient.data || has_address(person, m->failed_recipient));
         Text detail =
                 arena_join(q->arena, TEXT("the mail came back: "), m->status.data ? m->status : TEXT("no status code"));
-        if (outbox_bounce(turn, d->addressee.case_number, person->id, is_gone ? FATE_GONE : FATE_PERMANENT, detail,
+        if (outbox_bounce(session, d->addressee.case_number, person->id, is_gone ? FATE_GONE : FATE_PERMANENT, detail,
                           now) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
-static void receipt_run(Ask *q, Turn *turn, WallTime now UNUSED)
+static void receipt_run(Ask *q, Session *session, WallTime now UNUSED)
 {
         const Letter *d = q->userdata;
         Text addresses[REPLY_ADDRESSES_MAX];
         size_t count = MIN_OF(d->mail.to_count, COUNT_OF(addresses) - 1);
         memcpy(addresses, d->mail.to, count * sizeof(*addresses));
         addresses[count++] = d->mail.in_reply_to;
-        if (digest_opened(turn, d->sender->id, addresses, count, q->arena) < 0)
+        if (digest_opened(session, d->sender->id, addresses, count, q->arena) < 0)
                 (void)ask_fail(q, EX_IOERR, "the store could not be written to");
 }
 
@@ -160,16 +162,16 @@ static void on_reply(MessageReply *r)
 }
 
 /* Without a signature, "#12" in the subject is enough to tell the case's owner that their mail was not recorded. */
-static void addressee_run(Ask *q, Turn *turn, WallTime now)
+static void addressee_run(Ask *q, Session *session, WallTime now)
 {
         Letter *d = q->userdata;
-        d->addressee = addressee_find(&d->mail, &d->config->roster, d->sender, turn_reply_key(turn), now);
+        d->addressee = addressee_find(&d->mail, &d->config->roster, d->sender, session_reply_key(session), now);
         const char *hash = d->mail.subject.data ? strrchr(arena_text(q->arena, d->mail.subject).data, '#') : NULL;
         int64_t number;
         Case c;
         if (!d->addressee.person && d->sender && !d->mail.is_report && hash &&
             text_integer((Text){ hash + 1, strspn(hash + 1, "0123456789") }, &number) &&
-            store_case_load(turn_store(turn), number, q->arena, &c) >= 0 && text_equal(c.owner, d->sender->id))
+            store_case_load(session_store(session), number, q->arena, &c) >= 0 && text_equal(c.owner, d->sender->id))
                 d->addressee = (Addressee){ .person = d->sender, .case_number = number };
 }
 

@@ -5,11 +5,11 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
+#include "base/job_thread.h"
 #include "base/notice.h"
 #include "core/retry.h"
 #include "mail/probe.h"
 #include "reader.h"
-#include "turn/job_thread.h"
 
 /* A thread that waits for the server, instead of libcurl on the loop as for messages: there is one mail at a time, each
  * takes several commands in turn, and none of them is in a hurry. */

@@ -128,7 +128,7 @@ int outbox_enqueue_too_old(Txn *tx, Subject *s, const Case *c)
                         .message = MESSAGE_TOO_OLD,
                         .due_at = tx->now,
                 };
-                tx->batch->figures.rungs[MESSAGE_TOO_OLD]++;
+                tx->batch->result.figures.rungs[MESSAGE_TOO_OLD]++;
                 r = outbox_enqueue(tx, s, c, &told);
         }
         return r;

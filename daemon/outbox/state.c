@@ -69,10 +69,10 @@ int outbox_reload(Session *session, unsigned stale)
 void outbox_hand_over(Txn *tx, Delivery *d)
 {
         Outbox *outbox = tx->writer->outbox;
-        if (tx->batch->deliveries)
+        if (tx->batch->result.deliveries)
                 outbox->last->next = d;
         else
-                tx->batch->deliveries = d;
+                tx->batch->result.deliveries = d;
         outbox->last = d;
         number_set_add(&outbox->in_flight, d->row);
         channels_hand_out(tx->channels, d->channel);
@@ -87,9 +87,9 @@ void outbox_committed(Txn *tx)
 
 void outbox_rolled_back(Txn *tx)
 {
-        while (tx->batch->deliveries) {
-                Delivery *d = tx->batch->deliveries;
-                tx->batch->deliveries = d->next;
+        while (tx->batch->result.deliveries) {
+                Delivery *d = tx->batch->result.deliveries;
+                tx->batch->result.deliveries = d->next;
                 number_set_remove(&tx->writer->outbox->in_flight, d->row);
                 channels_take_back(tx->channels, d->channel);
                 (void)delivery_free(d);

@@ -21,7 +21,7 @@ void check(World *w, int error, const char *what)
 {
         if (error < 0)
                 fail(w, "could not %s: %s: %s", what, strerror(-error),
-                     w->stage.turn ? store_error(turn_store(w->stage.turn)) : "");
+                     w->stage.session ? store_error(session_store(w->stage.session)) : "");
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */

@@ -3,8 +3,9 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "turn/number_set.h"
-#include "turn/turn.h"
+#include "base/number_set.h"
+#include "query/query.h"
+#include "txn/batch.h"
 
 enum {
         OUTBOX_ROOM = 4096,
@@ -67,7 +68,7 @@ static bool call_takes_place(Rehearsal *r, const PlannedCall *call)
 {
         return r->cases[call->case_number].reached_epoch < call->epoch &&
                roster_person(&r->stage.config->roster, call->by->id, call->at) &&
-               !absence_at(turn_staff(r->stage.turn, call->at).absences, call->by->id, call->at);
+               !absence_at(query_staff(r->stage.session, call->at).absences, call->by->id, call->at);
 }
 
 /* Who calls reaches the customer, and closes the case. */
@@ -172,7 +173,7 @@ static void request_count(Rehearsal *r, const Case *c, const Delivery *d, const 
 /* All of them: the message shows the first few. */
 static int entries_count(Rehearsal *r, const Delivery *list)
 {
-        Store *store = turn_store(r->stage.turn);
+        Store *store = session_store(r->stage.session);
         CLEANUP(arena_freep) Arena *arena = arena_new(16 * 1024);
         int count = STORE_LIST_MAX;
         for (Page page = { 0, STORE_LIST_MAX }; count == STORE_LIST_MAX; page.skip += page.limit) {
@@ -212,12 +213,12 @@ static WallTime message_count(void *userdata, const Delivery *d)
 static void turn_review(void *userdata, const Batch *batch)
 {
         Rehearsal *r = userdata;
-        r->turns.opened += batch->figures.opened;
-        r->turns.joined += batch->figures.joined;
-        r->turns.reopened += batch->figures.reopened;
-        r->turns.repeated += batch->figures.repeated;
-        r->turns.anonymous += batch->figures.anonymous;
-        r->turns.too_old += batch->figures.too_old;
+        r->turns.opened += batch->result.figures.opened;
+        r->turns.joined += batch->result.figures.joined;
+        r->turns.reopened += batch->result.figures.reopened;
+        r->turns.repeated += batch->result.figures.repeated;
+        r->turns.anonymous += batch->result.figures.anonymous;
+        r->turns.too_old += batch->result.figures.too_old;
         r->stage.wake_at = wall_earlier(r->stage.wake_at, heap_next_at(&r->calls));
 }
 
@@ -253,7 +254,7 @@ static int case_count(const Fact *fact, void *userdata)
 
 static int cases_count(Rehearsal *r)
 {
-        Store *store = turn_store(r->stage.turn);
+        Store *store = session_store(r->stage.session);
         FigureTable table;
         int error = figures_make(store, r->stage.config, &(FigureQuery){ .now = r->until }, r->stage.arena, &table);
         if (error < 0)

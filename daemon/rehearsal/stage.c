@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "turn/change.h"
+#include "engine/change.h"
 
 enum {
         TURNS_AT_ONCE_MAX = 2000
@@ -20,7 +20,7 @@ void stage_switch(Stage *s, size_t instance)
         s->instances[s->instance].wake_at = s->wake_at;
         s->instance = instance % STAGE_INSTANCES_MAX;
         s->engine = s->instances[s->instance].engine;
-        s->turn = s->engine ? engine_session(s->engine) : NULL;
+        s->session = s->engine ? engine_session(s->engine) : NULL;
         s->wake_at = s->instances[s->instance].wake_at;
 }
 
@@ -121,7 +121,7 @@ Judged stage_record(Stage *s, const Source *source, const Place *place, Text val
         Answer answer;
         const char *reason = NULL;
         (void)!engine_listen(s->engine, s->now); /* what fails here fails the turn, too */
-        judge_follow(s->judge, turn_growing(s->turn));
+        judge_follow(s->judge, session_writer(s->session)->growing);
         Judged judged = judge_record(s->judge, s->config, source, place, value, s->now, &answer, &reason);
         if (answer.memory)
                 batch_add(stage_batch(s), INPUT_ANSWER)->answer = answer;
@@ -144,17 +144,17 @@ static void results_add(Stage *s, Batch *batch)
                 d->fate = (Fate){ .kind = FATE_ACCEPTED, .code = 200, .detail = "accepted" };
                 if (s->hooks.answer)
                         s->hooks.answer(s->userdata, d);
-                channels_learn(turn_channels(s->turn), d, s->now, &news);
+                channels_learn(session_channels(s->session), d, s->now, &news);
                 batch_add(batch, INPUT_RESULT)->sent = d;
         }
 }
 
 static void flights_begin(Stage *s, Batch *batch)
 {
-        while (batch->deliveries) {
-                Delivery *d = batch->deliveries;
+        while (batch->result.deliveries) {
+                Delivery *d = batch->result.deliveries;
                 WallTime answer_at = s->hooks.send ? s->hooks.send(s->userdata, d) : s->now;
-                batch->deliveries = d->next;
+                batch->result.deliveries = d->next;
                 s->flights =
                         arena_grow(s->arena, s->flights, s->flight_count, &s->flight_capacity, sizeof(StageFlight));
                 s->flights[s->flight_count++] = (StageFlight){ d, answer_at, s->instance };
@@ -182,17 +182,17 @@ int stage_turn(Stage *s)
         if (s->hooks.prepare)
                 s->hooks.prepare(s->userdata, batch);
         engine_run(s->engine, batch);
-        if (batch->error != 0) {
-                s->fault = arena_textf(s->arena, "a turn failed: %s: " TEXT_F, strerror(-batch->error),
-                                       TEXT_ARG(batch->error_text));
-                return batch->error;
+        if (batch->result.error != 0) {
+                s->fault = arena_textf(s->arena, "a turn failed: %s: " TEXT_F, strerror(-batch->result.error),
+                                       TEXT_ARG(batch->result.error_text));
+                return batch->result.error;
         }
         flights_end(s, s->instance, s->now);
         flights_begin(s, batch);
-        s->wake_at = batch->has_more ? s->now : batch->wake_at;
-        me->tenure = batch->tenure;
+        s->wake_at = batch->result.has_more ? s->now : batch->result.wake_at;
+        me->tenure = batch->result.tenure;
         me->listens = false;
-        if (only_listens && batch->commit_took.us == 0)
+        if (only_listens && batch->result.commit_took.us == 0)
                 return 0;
         for (size_t i = 0; i < s->instance_count; i++)
                 s->instances[i].listens = i != s->instance;

@@ -1,6 +1,8 @@
 /* statement.c - the language of stories (.scn files), played over virtual time against the real bands: configuration,
  * rules, cases, store. No threads, no network, no real clock. Time moves only by `at` and `after`; on the way everything
  * that becomes due is done at its exact time, and each message is answered at once as the story says. */
+#include "jobs/commands.h"
+#include "outbox/commands.h"
 #include "rehearsal/world.h"
 
 /* ---- statements: time and configuration ------------------------------------------------------------------------- */
@@ -75,7 +77,7 @@ static void do_clock_jumps(World *w, StoryLine *line)
 static void do_clock_synchronised(World *w, StoryLine *line UNUSED)
 {
         if (w->stage.instance_count > 0) /* of a database's clock only an operator can say so */
-                (void)turn_clock_trust(w->stage.turn);
+                (void)engine_trust_clock(w->stage.engine);
         w->is_synchronised = true;
         w->stage.wake_at = w->stage.now;
         world_settle(w);
@@ -85,7 +87,7 @@ static void do_clock_trusted(World *w, StoryLine *line UNUSED)
 {
         w->stage.wake_at = w->stage.now;
         world_settle(w);
-        if (!turn_clock_trust(w->stage.turn))
+        if (!engine_trust_clock(w->stage.engine))
                 fail(w, "nobody doubts the clock");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
@@ -151,7 +153,8 @@ static void reload_expect(World *w, Text name, Text refusal, bool is_meant)
         Change change;
         Text message = TEXT_NONE;
         Config *config = w->venue->config(w, name);
-        check(w, turn_change(w->stage.turn, config, w->stage.now, w->arena, &change), "find out what a reload changes");
+        check(w, change_plan(w->stage.session, config, w->stage.now, w->arena, &change),
+              "find out what a reload changes");
         int r = change_check(&change, is_meant, w->arena, &message);
         if (r >= 0)
                 r = stage_adopt(&w->stage, config, &message);
@@ -401,7 +404,7 @@ static void act_read(World *w, const StoryLine *line, Act *act)
         Text at = option_of(line, "told_at"), due = option_of(line, "due"), written = option_of(line, "written_at");
         Case c;
         bool is_owner = text_is(line->words[0], "owner") &&
-                        store_case_load(turn_store(w->stage.turn), act->case_number, w->arena, &c) >= 0;
+                        store_case_load(session_store(w->stage.session), act->case_number, w->arena, &c) >= 0;
         act->by = is_owner ? c.owner : line->words[0];
         act->key = option_of(line, "key");
         act->note = option_of(line, "note");
@@ -499,7 +502,7 @@ static void do_silence(World *w, StoryLine *line)
                 Moment m = moment_of(w, until);
                 s.until = moment_instant(w, &m);
         }
-        check(w, turn_silence(w->stage.turn, &s, w->stage.now, w->arena, &w->reason), "store a silence");
+        check(w, silence_request(w->stage.session, &s, w->stage.now, w->arena, &w->reason), "store a silence");
         w->refusal_is_open = w->reason != NULL;
         w->stage.wake_at = w->stage.now;
         world_settle(w);
@@ -508,7 +511,7 @@ static void do_silence(World *w, StoryLine *line)
 static void do_drill(World *w, StoryLine *line UNUSED)
 {
         DrillRow row;
-        check(w, turn_drill(w->stage.turn, w->stage.now, w->arena, &row), "begin a drill");
+        check(w, drill_request(w->stage.session, w->stage.now, w->arena, &row), "begin a drill");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
@@ -517,7 +520,7 @@ static void do_drill(World *w, StoryLine *line UNUSED)
 
 static void absences_tell(World *w, Absence a, size_t count)
 {
-        check(w, turn_absences_replace(w->stage.turn, &a, (AbsenceList){ &a, count }, w->stage.now), "tell an absence");
+        check(w, absences_replace(w->stage.session, &a, (AbsenceList){ &a, count }, w->stage.now), "tell an absence");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
 }
@@ -553,7 +556,8 @@ static void do_plan(World *w, StoryLine *line)
         Change change;
         Buffer b = buffer_in(w->arena);
         Config *config = w->venue->config(w, line->stars[0]);
-        check(w, turn_change(w->stage.turn, config, w->stage.now, w->arena, &change), "find out what a reload changes");
+        check(w, change_plan(w->stage.session, config, w->stage.now, w->arena, &change),
+              "find out what a reload changes");
         change_put(&change, &b);
         (void)config_unref(config);
         words_expect(w, buffer_text(&b), line->stars[1]);
@@ -564,7 +568,7 @@ static void do_expect_why(World *w, StoryLine *line)
         EventRow *events;
         int64_t number = 0;
         (void)text_integer(line->stars[0], &number);
-        int count = store_events(turn_store(w->stage.turn), number, PAGE_ALL, w->arena, &events), i = 0;
+        int count = store_events(session_store(w->stage.session), number, PAGE_ALL, w->arena, &events), i = 0;
         while (i < count && !events[i].event.owner.data)
                 i++;
         words_expect(w, i < count ? events[i].event.choice : TEXT_NONE, line->stars[1]);
@@ -603,10 +607,10 @@ static void do_deliveries(World *w, StoryLine *line)
 static void do_retry(World *w, StoryLine *line UNUSED)
 {
         Delivery *failed;
-        if (store_deliveries(turn_store(w->stage.turn), &(DeliveryFilter){ .only_failed = true }, w->arena, &failed) <
-            1)
+        if (store_deliveries(session_store(w->stage.session), &(DeliveryFilter){ .only_failed = true }, w->arena,
+                             &failed) < 1)
                 fail(w, "no message has failed");
-        check(w, turn_retry(w->stage.turn, failed->list > 0 ? failed->list : failed->row, w->stage.now),
+        check(w, outbox_retry(w->stage.session, failed->list > 0 ? failed->list : failed->row, w->stage.now),
               "try it again");
         w->stage.wake_at = w->stage.now;
         world_settle(w);
@@ -764,7 +768,7 @@ static Case case_read(World *w, Text number)
 {
         Case c;
         int64_t n = 0;
-        if (!text_integer(number, &n) || store_case_load(turn_store(w->stage.turn), n, w->arena, &c) < 0)
+        if (!text_integer(number, &n) || store_case_load(session_store(w->stage.session), n, w->arena, &c) < 0)
                 fail(w, "there is no case " TEXT_F, TEXT_ARG(number));
         return c;
 }

@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "config/file.h"
+#include "query/query.h"
 #include "rehearsal/world.h"
 
 enum {
@@ -44,7 +45,7 @@ static void case_explain(World *w, const Case *c)
                     (long long)c->number, case_state_text(c->state),
                     case_mode_tells_nobody(c->mode) ? "its route is not live: nobody is told" : case_mode_text(c->mode),
                     TEXT_ARG(c->rule), TEXT_ARG(c->owner), TEXT_ARG(c->policy_name), c->policy_version);
-        if (turn_forecast(w->stage.turn, c->number, w->stage.now, 2, w->arena, &outlook) < 0)
+        if (query_forecast(w->stage.session, c->number, w->stage.now, 2, w->arena, &outlook) < 0)
                 return;
         for (size_t i = 0; i < outlook.said.count; i++) {
                 const Step *s = &outlook.said.items[i];
@@ -68,7 +69,8 @@ static void failure_explain(World *w)
                                                      : "Sent so far:");
         for (size_t i = w->told_count - MIN_OF(w->told_count, (size_t)SHOWN_MESSAGES); i < w->told_count; i++)
                 buffer_putf(w->said, "        " TEXT_F "\n", TEXT_ARG(told_text(w, &w->told[i])));
-        for (int i = store_cases(turn_store(w->stage.turn), &(CaseFilter){ .limit = SHOWN_CASES }, w->arena, &cases);
+        for (int i = store_cases(session_store(w->stage.session), &(CaseFilter){ .limit = SHOWN_CASES }, w->arena,
+                                 &cases);
              i-- > 0;)
                 case_explain(w, &cases[i]);
 }

@@ -118,7 +118,7 @@ static void on_answer(void *userdata, Delivery *d)
 
 /* ---- turns ------------------------------------------------------------------------------------------------------ */
 
-static void figures_add(World *w, const TurnFigures *more)
+static void figures_add(World *w, const BatchCounts *more)
 {
         w->figures.opened += more->opened;
         w->figures.joined += more->joined;
@@ -154,11 +154,11 @@ static void on_review(void *userdata, const Batch *batch)
 {
         World *w = userdata;
         world_spend(w);
-        figures_add(w, &batch->figures);
-        w->in_doubt = batch->clock.is_open;
+        figures_add(w, &batch->result.figures);
+        w->in_doubt = batch->result.clock.is_open;
         if (!w->in_doubt)
                 w->believed = w->jumped;
-        w->drill_key = arena_text(w->arena, batch->figures.drill_key);
+        w->drill_key = arena_text(w->arena, batch->result.figures.drill_key);
         if (w->drill_key.data)
                 w->stage.wake_at = w->stage.now;
         if (w->venue->turned)
@@ -192,7 +192,7 @@ void world_settle(World *w)
 CaseList cases_read(World *w, Arena *arena)
 {
         CaseList list = { .arena = arena };
-        int count = store_cases(turn_store(w->stage.turn), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
+        int count = store_cases(session_store(w->stage.session), &(CaseFilter){ .limit = 256 }, arena, &list.cases);
         check(w, MIN_OF(count, 0), "list cases");
         list.count = (size_t)count;
         return list;
@@ -210,7 +210,7 @@ void config_swap(World *w, Config *config)
 
 static void topics_make(World *w)
 {
-        Store *store = turn_store(w->stage.turn);
+        Store *store = session_store(w->stage.session);
         w->topics = arena_array(w->arena, StoryTopic, w->stage.config->source_count);
         check(w, store_begin(store), "begin");
         for (size_t i = 0; i < w->stage.config->source_count; i++) {

@@ -5,7 +5,7 @@
 #include "core/outside.h"
 #include "report/digest.h"
 #include "report/pilot_report.h"
-#include "turn/credit.h"
+#include "txn/credit.h"
 
 enum {
         WORDS_CHARACTERS = 120
@@ -71,18 +71,19 @@ static int tables_make(Digesting *g)
                 const FigureQuery query = i == 0 ? g->query
                                                  : figures_before(g->query, zone_day_begins(zone, g->days[i + 1]),
                                                                   zone_day_begins(zone, g->days[i]));
-                r = figures_make(turn_store(g->turn), g->config, &query, g->arena, &g->tables[i]);
+                r = figures_make(session_store(g->session), g->config, &query, g->arena, &g->tables[i]);
         }
         if (r >= 0 && (g->role == ROLE_DIRECTOR || g->role == ROLE_FINANCE) &&
             g->tables[0].all.of[FIGURE_KEPT].is_enough)
-                r = pilot_return_words(turn_store(g->turn), g->config, &g->query, &g->notation, g->arena, &g->added);
+                r = pilot_return_words(session_store(g->session), g->config, &g->query, &g->notation, g->arena,
+                                       &g->added);
         return r;
 }
 
 static int feedback_find(Digesting *g)
 {
         ReportRequest request = {
-                .store = turn_store(g->turn),
+                .store = session_store(g->session),
                 .config = g->config,
                 .arena = g->arena,
                 .now = g->now,
@@ -197,9 +198,9 @@ static int voice_read(const Digesting *g, Voice *v)
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Case c;
         Deeds deeds;
-        int r = store_case_load(turn_store(g->turn), v->number, scratch, &c);
+        int r = store_case_load(session_store(g->session), v->number, scratch, &c);
         if (r >= 0)
-                r = turn_deeds(g->turn, &c, g->now, scratch, &deeds);
+                r = deeds_load(g->session, &c, g->now, scratch, &deeds);
         if (r < 0)
                 return r;
         for (size_t i = deeds.act_count; i-- > 0 && !v->caller.data;) {
@@ -247,7 +248,7 @@ static int caller_note(int64_t number, Text by, void *userdata)
 
 static int customers_find(Digesting *g)
 {
-        Store *store = turn_store(g->turn);
+        Store *store = session_store(g->session);
         const WallTime since = zone_day_begins(g->reader->zone, MIN_OF(g->days[1], g->days[0] - RULE_DAYS));
         int r = store_fact_acts(store, since, g->query.until, EVENT_CLOSE, consent_note, g);
         if (r >= 0)
@@ -284,7 +285,7 @@ static int commitments_offer(const Fact *f, void *userdata)
         Digesting *g = userdata;
         Case c;
         const ArenaMark mark = arena_mark(g->arena);
-        int r = store_case_load(turn_store(g->turn), f->number, g->arena, &c);
+        int r = store_case_load(session_store(g->session), f->number, g->arena, &c);
         for (size_t i = 0; r >= 0 && i < c.follow_ups.count; i++)
                 if (c.follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
                         promise_offer(g, f, c.follow_ups.items[i].due_at, false);
@@ -294,8 +295,8 @@ static int commitments_offer(const Fact *f, void *userdata)
 
 int digest_choose(Digesting *g)
 {
-        Store *store = turn_store(g->turn);
-        g->config = turn_config(g->turn);
+        Store *store = session_store(g->session);
+        g->config = session_config(g->session);
         g->reader = roster_person(&g->config->roster, g->digest.reader, g->now);
         if (!g->reader)
                 return -ENOENT;

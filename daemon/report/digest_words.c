@@ -5,10 +5,11 @@
 #include "core/grapheme.h"
 #include "core/sink.h"
 #include "deliver/link.h"
+#include "query/query.h"
 #include "report/digest.h"
 #include "report/summary.h"
 #include "stats/shifts.h"
-#include "turn/credit.h"
+#include "txn/credit.h"
 
 enum {
         NUMBERS = 3,
@@ -183,7 +184,7 @@ static void bars_write(const Digesting *g)
 static int customer_text(const Digesting *g, const Voice *v, Text *ret)
 {
         CaseSight s;
-        int r = turn_sight(g->turn, v->number, g->reader->id, g->now, g->arena, &s);
+        int r = query_case(g->session, v->number, g->reader->id, g->now, g->arena, &s);
         if (r < 0)
                 return r;
         *ret = v->may_quote ? both(g, s.values[WORDING_CUSTOMER_FIRST], ", ", s.values[WORDING_ACCOUNT])
@@ -394,7 +395,7 @@ static int variation_write(const Digesting *g)
                 const Text cause = g->config->causes[i], said = cause_text(g, cause);
                 Variation most = VARIATION_UNKNOWN, found;
                 for (size_t j = 0; j < count; j++) {
-                        int r = series_variation(turn_store(g->turn), g->config, (ChartSeries){ units[j], cause },
+                        int r = series_variation(session_store(g->session), g->config, (ChartSeries){ units[j], cause },
                                                  g->days[1], g->days[0], &found);
                         if (r < 0)
                                 return r;
@@ -436,7 +437,7 @@ static void rules_write(const Digesting *g)
 static int rating_find(const Digesting *g, Text id, Rating *ret)
 {
         Digest *got;
-        int count = store_digests_got(turn_store(g->turn), id, 2 * UNANSWERED, g->arena, &got), unanswered = 0;
+        int count = store_digests_got(session_store(g->session), id, 2 * UNANSWERED, g->arena, &got), unanswered = 0;
         Rating silence = RATING_NONE;
         *ret = RATING_MAX;
         for (int i = 0; i < count && *ret == RATING_MAX; i++) {

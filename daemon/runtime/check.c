@@ -3,10 +3,10 @@
 #include "base/notice.h"
 #include "runtime/maintenance.h"
 
-static void check_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void check_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Maintenance *m = userdata;
-        (void)!store_check_step(turn_store(turn), &m->check_found); /* damage ends the process: store_failure() */
+        (void)!store_check_step(session_store(session), &m->check_found); /* damage ends the process: store_failure() */
 }
 
 static void check_done(void *userdata)

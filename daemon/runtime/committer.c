@@ -68,7 +68,7 @@ static void batch_lend(Committer *c, Batch *batch)
         c->lent_at = clock_mono();
         batch->presence = c->presence;
         batch->presence.config = batch->presence.state = TEXT_NONE;
-        if (c->is_shared && batch->error == 0) { /* one that is tried for days does not grow */
+        if (c->is_shared && batch->result.error == 0) { /* one that is tried for days does not grow */
                 batch->presence.config = arena_text(batch->arena, c->presence.config);
                 batch->presence.state = arena_text(batch->arena, c->presence.state);
         }
@@ -310,12 +310,12 @@ void committer_forget_records(Committer *c)
 /* An instant in the past fires at once, a step of the clock moves with it. */
 static void due_arm(Committer *c, const Batch *batch)
 {
-        if (batch->has_more) {
+        if (batch->result.has_more) {
                 c->wants_turn = true;
                 return;
         }
-        bool is_never = batch->wake_at.us == WALL_NEVER.us;
-        int64_t at = MAX_OF(batch->wake_at.us, INT64_C(1));
+        bool is_never = batch->result.wake_at.us == WALL_NEVER.us;
+        int64_t at = MAX_OF(batch->result.wake_at.us, INT64_C(1));
         if (c->is_shared) /* the kernel does not know the database's clock */
                 at = clock_mono().us + MAX_OF(at - clock_wall().us, INT64_C(0));
         (void)sd_event_source_set_time(c->due, (uint64_t)at);
@@ -329,7 +329,7 @@ static void urgent_done(Batch *batch)
                 if (act && act->done)
                         act->done(act->userdata, act);
         }
-        for (size_t i = 0; i < batch->input_count && batch->calls_ran; i++) {
+        for (size_t i = 0; i < batch->input_count && batch->result.calls_ran; i++) {
                 const Input *input = &batch->inputs[i];
                 if (input->kind == INPUT_CALL && input->call.done)
                         input->call.done(input->call.userdata);
@@ -344,9 +344,9 @@ static void trouble_set(Committer *c, const char *words, Text why)
 /* The turn has given up what was kept for a full disk, or could keep it again. */
 static void low_follow(Committer *c, const Batch *batch)
 {
-        if (batch->is_low == c->is_low)
+        if (batch->result.is_low == c->is_low)
                 return;
-        c->is_low = batch->is_low;
+        c->is_low = batch->result.is_low;
         if (c->is_low) {
                 trouble_set(c, "the disk is full: no answer is read; what people do is still recorded", TEXT_NONE);
                 notice_log_plain(NOTICE_STORE_LOW, ABOUT_NOTHING);
@@ -357,15 +357,15 @@ static void instances_follow(Committer *c, const Batch *batch)
 {
         if (!c->is_shared)
                 return;
-        if (batch->holds_up)
+        if (batch->result.holds_up)
                 c->answers_max = MAX_OF(c->answers_max / 2, (size_t)ANSWERS_LEAST);
         else if (batch->answer_count >= c->answers_max)
                 c->answers_max += c->answers_max / 2;
-        c->tenure = batch->tenure;
+        c->tenure = batch->result.tenure;
         c->tenure.duties &= c->presence.duties;
-        if (batch->figures.taken_over.data)
-                notice_log(NOTICE_INSTANCE_GONE, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->figures.taken_over));
-        if (batch->figures.has_rejoined)
+        if (batch->result.figures.taken_over.data)
+                notice_log(NOTICE_INSTANCE_GONE, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.figures.taken_over));
+        if (batch->result.figures.has_rejoined)
                 notice_log_plain(NOTICE_INSTANCE_BACK, ABOUT_NOTHING);
         (void)sd_event_source_set_time_relative(c->listen, LISTEN_US);
         (void)sd_event_source_set_enabled(c->listen, SD_EVENT_ONESHOT);
@@ -420,8 +420,8 @@ static void urgent_answer(Batch *batch)
                         continue;
                 act->is_done = act->is_repeated = false;
                 act->is_put_off = true;
-                act->is_in_doubt = batch->doubt != 0;
-                act->reason = arena_textf(batch->arena, TEXT_F, TEXT_ARG(batch->error_text)).data;
+                act->is_in_doubt = batch->result.doubt != 0;
+                act->reason = arena_textf(batch->arena, TEXT_F, TEXT_ARG(batch->result.error_text)).data;
         }
         urgent_done(batch);
         size_t kept = 0;
@@ -434,14 +434,15 @@ static void urgent_answer(Batch *batch)
 /* The files stay as they are. What was not committed is read again from Kafka after a start. */
 static void store_leave(Committer *c, Batch *batch)
 {
-        bool is_disk = batch->store_failure == -EIO;
+        bool is_disk = batch->result.store_failure == -EIO;
         if (is_disk)
                 notice_log(c->is_shared ? NOTICE_DATABASE_CHANGED : NOTICE_STORE_FAILED, ABOUT_NOTHING, TEXT_F,
-                           TEXT_ARG(batch->error_text));
+                           TEXT_ARG(batch->result.error_text));
         else
-                notice_log(NOTICE_STORE_DAMAGED, ABOUT_NOTHING, TEXT_F ". " STORE_WAY_OUT, TEXT_ARG(batch->error_text));
+                notice_log(NOTICE_STORE_DAMAGED, ABOUT_NOTHING, TEXT_F ". " STORE_WAY_OUT,
+                           TEXT_ARG(batch->result.error_text));
         (void)sd_event_exit(c->event, is_disk ? EX_IOERR : EX_DATAERR);
-        if (batch->error == 0) {
+        if (batch->result.error == 0) {
                 batch_done(c, batch);
                 return;
         }
@@ -453,14 +454,14 @@ static void store_leave(Committer *c, Batch *batch)
 static void batch_failed(Committer *c, Batch *batch, bool was_hanging)
 {
         if (!c->trouble[0] || c->is_low || was_hanging)
-                notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->error_text));
+                notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
         c->is_low = false; /* worse than that */
-        trouble_set(c, "cannot be written to", batch->error_text);
+        trouble_set(c, "cannot be written to", batch->result.error_text);
         urgent_answer(batch);
         if (batch->is_urgent)
                 (void)batch_free(batch);
         else
-                batch_retry(c, batch, batch->error == -ENOTCONN ? RECONNECT_US : RETRY_US);
+                batch_retry(c, batch, batch->result.error == -ENOTCONN ? RECONNECT_US : RETRY_US);
 }
 
 /* Nothing is decided by a configuration that the others have left. */
@@ -468,7 +469,7 @@ static void batch_overruled(Committer *c, Batch *batch)
 {
         Batch *const all[] = { batch, c->failed, c->older, c->gather };
         (void)config_unref(c->config);
-        c->config = config_ref(steal(batch->in_force));
+        c->config = config_ref(steal(batch->result.in_force));
         for (size_t i = 0; i < COUNT_OF(all); i++)
                 if (all[i]) {
                         records_forget(all[i]);
@@ -492,20 +493,20 @@ static void on_returned(void *userdata)
         bool was_hanging = c->is_hanging;
         c->is_hanging = false;
         c->ops->returns(c->userdata, batch);
-        if (batch->store_failure != 0) {
+        if (batch->result.store_failure != 0) {
                 store_leave(c, batch);
                 return;
         }
-        if (batch->error == -ENOKEY) {
-                notice_log(NOTICE_CONFIG_APART, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->error_text));
+        if (batch->result.error == -ENOKEY) {
+                notice_log(NOTICE_CONFIG_APART, ABOUT_NOTHING, TEXT_F, TEXT_ARG(batch->result.error_text));
                 (void)sd_event_exit(c->event, EX_TEMPFAIL);
         }
-        c->is_setting_back = batch->error != 0;
-        if (batch->error == 0)
+        c->is_setting_back = batch->result.error != 0;
+        if (batch->result.error == 0)
                 batch_done(c, batch);
-        else if (batch->in_force)
+        else if (batch->result.in_force)
                 batch_overruled(c, batch);
-        else if (batch->error == -ESTALE)
+        else if (batch->result.error == -ESTALE)
                 batch_fenced(c, batch);
         else
                 batch_failed(c, batch, was_hanging);

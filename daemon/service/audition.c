@@ -5,7 +5,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "turn/child.h"
+#include "base/child.h"
 
 enum {
         PATIENCE_SECONDS = 60, /* systemd waits 90 for a reload */

@@ -6,6 +6,7 @@
 
 #include "base/notice.h"
 #include "clock_watch.h"
+#include "engine/clock_guard.h"
 
 /* A timer that never ends but by that. */
 static void watch_arm(int fd)
@@ -49,21 +50,22 @@ void clock_forget(ClockWatch *c)
 bool clock_note(ClockWatch *c, const Batch *batch)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(256);
-        c->doubt = batch->clock;
+        c->doubt = batch->result.clock;
         if (!c->doubt.is_open)
                 c->cases_held = 0;
-        else if (batch->cases_held >= 0)
-                c->cases_held = batch->cases_held;
+        else if (batch->result.cases_held >= 0)
+                c->cases_held = batch->result.cases_held;
         Text words = clock_words(&c->doubt, arena), hold = span_text(arena, batch->config->clock.hold);
-        if (batch->clock_news == DOUBT_BEGAN)
+        if (batch->result.clock_news == DOUBT_BEGAN)
                 notice_log(batch->config->postgresql.conninfo.data ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
                            ABOUT_NOTHING, TEXT_F ". Reminders and escalations are held, at most " TEXT_F,
                            TEXT_ARG(words), TEXT_ARG(hold));
-        else if (batch->clock_news == DOUBT_ENDED)
+        else if (batch->result.clock_news == DOUBT_ENDED)
                 notice_log(NOTICE_CLOCK_AGAIN, ABOUT_NOTHING, "%s", doubt_end_text(c->doubt.end));
-        else if (batch->clock_news == DOUBT_SET)
+        else if (batch->result.clock_news == DOUBT_SET)
                 notice_log(NOTICE_CLOCK_SET, ABOUT_NOTHING, TEXT_F ", and it is synchronised", TEXT_ARG(words));
-        return (batch->clock_news == DOUBT_BEGAN && !c->doubt.is_resumed) || batch->clock_news == DOUBT_SET;
+        return (batch->result.clock_news == DOUBT_BEGAN && !c->doubt.is_resumed) ||
+               batch->result.clock_news == DOUBT_SET;
 }
 
 void clock_status(const ClockWatch *c, JsonWriter *w)

@@ -3,7 +3,7 @@
  * Called:  from the loop thread. */
 #pragma once
 
-#include "turn/committer.h"
+#include "runtime/committer.h"
 
 typedef struct ClockWatch {
         Committer *committer;

@@ -3,10 +3,10 @@
 
 #include "base/clock.h"
 
-static DrillRow drill_find(Turn *turn, Arena *arena)
+static DrillRow drill_find(Session *session, Arena *arena)
 {
         DrillRow *rows;
-        int count = turn_config(turn)->drill.source ? store_drills(turn_store(turn), 2, arena, &rows) : 0;
+        int count = session_config(session)->drill.source ? store_drills(session_store(session), 2, arena, &rows) : 0;
         for (int i = 0; i < count; i++)
                 if (rows[i].fault.data || wall_is_set(rows[i].told_at))
                         return rows[i];
@@ -14,9 +14,9 @@ static DrillRow drill_find(Turn *turn, Arena *arena)
 }
 
 /* Anew when a case has changed its state, and each minute; but it gets no more than a hundredth of the time. */
-static Recent recent_find(Turn *turn, const Recent *last, const StoreCounts *counts, WallTime now, Arena *arena)
+static Recent recent_find(Session *session, const Recent *last, const StoreCounts *counts, WallTime now, Arena *arena)
 {
-        const Config *config = turn_config(turn);
+        const Config *config = session_config(session);
         const MonoTime began = clock_mono();
         bool is_same = last->overdue == counts->overdue &&
                        memcmp(last->cases, counts->cases, sizeof(last->cases)) == 0 &&
@@ -27,29 +27,29 @@ static Recent recent_find(Turn *turn, const Recent *last, const StoreCounts *cou
         const FigureQuery query = { zone_day_begins(config->zone, end - RECENT_DAYS),
                                     zone_day_begins(config->zone, end), now };
         FigureTable table = { 0 };
-        int r = figures_make(turn_store(turn), config, &query, arena, &table);
+        int r = figures_make(session_store(session), config, &query, arena, &table);
         Recent recent = { table.all, r < 0 ? WALL_NONE : now, .overdue = counts->overdue };
         memcpy(recent.cases, counts->cases, sizeof(recent.cases));
         recent.rests_until = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
         return recent;
 }
 
-static void overview_run(void *userdata, Turn *turn, WallTime now)
+static void overview_run(void *userdata, Session *session, WallTime now)
 {
         Service *s = userdata;
         Overview *o = &s->overview_found;
         *o = (Overview){ .arena = arena_new(4096) };
-        if (store_counts(turn_store(turn), now, &o->counts) < 0)
+        if (store_counts(session_store(session), now, &o->counts) < 0)
                 o->counts = s->overview.counts; /* the last figures stay */
-        if (turn_waiting(turn, now, o->arena, o->waits, WAITS_MAX, &o->wait_count) < 0)
+        if (query_waiting(session, now, o->arena, o->waits, WAITS_MAX, &o->wait_count) < 0)
                 o->wait_count = 0;
-        o->anonymous_count = store_anonymous(turn_store(turn), ANONYMOUS_MAX, o->arena, &o->anonymous);
-        o->silences = turn_silence_count(turn);
-        o->company = company_find(turn_store(turn), now, o->arena);
-        o->consistency = consistency_check(turn, now, s->overview.consistency);
-        o->drill = drill_find(turn, o->arena);
-        if (turn_config(turn)->reports.is_watched)
-                o->recent = recent_find(turn, &s->overview.recent, &o->counts, now, o->arena);
+        o->anonymous_count = store_anonymous(session_store(session), ANONYMOUS_MAX, o->arena, &o->anonymous);
+        o->silences = session_silences(session).count;
+        o->company = company_find(session_store(session), now, o->arena);
+        o->consistency = consistency_check(session, now, s->overview.consistency);
+        o->drill = drill_find(session, o->arena);
+        if (session_config(session)->reports.is_watched)
+                o->recent = recent_find(session, &s->overview.recent, &o->counts, now, o->arena);
 }
 
 static void overview_done(void *userdata)

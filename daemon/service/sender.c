@@ -7,6 +7,7 @@
 #include "base/notice.h"
 #include "deliver/link.h"
 #include "desk/digest.h"
+#include "outbox/commands.h"
 #include "store/id.h"
 
 enum {
@@ -132,10 +133,10 @@ static void test_end(void *userdata)
         (void)delivery_free(&t->delivery);
 }
 
-static void enable_run(void *userdata, Turn *turn, WallTime now UNUSED)
+static void enable_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         const TestSend *t = userdata;
-        (void)!turn_enable_channel(turn, t->delivery.channel, t->delivery.recipient);
+        (void)!outbox_enable_channel(session, t->delivery.channel, t->delivery.recipient);
 }
 
 static void test_sent(const Sender *s, TestSend *t)
@@ -215,10 +216,10 @@ static void sender_send(Sender *s)
 
 static void digest_ask(Sender *s);
 
-static void digest_run(void *userdata, Turn *turn, WallTime now)
+static void digest_run(void *userdata, Session *session, WallTime now)
 {
         const Sender *s = userdata;
-        digest_fill(s->digests, turn, now);
+        digest_fill(s->digests, session, now);
 }
 
 static void digest_done(void *userdata)
@@ -251,8 +252,8 @@ static void digests_take(Sender *s, Batch *batch)
 {
         const bool is_asked = s->digests != NULL;
         Delivery **end = &s->digests;
-        s->digest_is_stale |= batch->has_forgotten;
-        for (Delivery **at = &batch->deliveries, *d; (d = *at);) {
+        s->digest_is_stale |= batch->result.has_forgotten;
+        for (Delivery **at = &batch->result.deliveries, *d; (d = *at);) {
                 if (d->message != MESSAGE_DIGEST) {
                         at = &d->next;
                         continue;
@@ -262,9 +263,9 @@ static void digests_take(Sender *s, Batch *batch)
                 *at = steal(d->next);
                 *end = d;
         }
-        if (batch->recalls)
+        if (batch->result.recalls)
                 s->digests_recalled = 0;
-        for (const Delivery *d = s->digests; d && batch->recalls; d = d->next)
+        for (const Delivery *d = s->digests; d && batch->result.recalls; d = d->next)
                 s->digests_recalled++;
         if (!is_asked)
                 digest_ask(s);
@@ -281,16 +282,17 @@ void sender_room(const Sender *s, Batch *batch)
 
 void sender_take(Sender *s, Batch *batch)
 {
-        Delivery *outdated = batch->has_forgotten ? channels_withdraw(s->channels, names_without_case, NULL) : NULL;
+        Delivery *outdated =
+                batch->result.has_forgotten ? channels_withdraw(s->channels, names_without_case, NULL) : NULL;
         digests_take(s, batch);
-        channels_add(s->channels, steal(batch->deliveries));
-        if (batch->withdrawal_count > 0) /* before a place becomes free for one of them */
+        channels_add(s->channels, steal(batch->result.deliveries));
+        if (batch->result.withdrawal_count > 0) /* before a place becomes free for one of them */
                 deliveries_settle(s, channels_withdraw(s->channels, is_withdrawn, batch), FATE_WITHDRAWN);
         for (size_t i = 0; i < batch->input_count; i++)
                 if (batch->inputs[i].kind == INPUT_RESULT)
                         channels_settle(s->channels, batch->inputs[i].sent);
         deliveries_settle(s, outdated, FATE_UNTRIED);
-        if (batch->recalls) {
+        if (batch->result.recalls) {
                 deliveries_settle(s, channels_withdraw(s->channels, is_any, NULL), FATE_UNTRIED);
                 deliveries_settle(s, channels_returned(s->channels), FATE_UNTRIED);
         }

@@ -6,7 +6,7 @@
 
 #include "deliver/notifier.h"
 #include "desk/tasks.h"
-#include "turn/committer.h"
+#include "runtime/committer.h"
 #include "web/metrics.h"
 
 typedef struct Sender Sender;

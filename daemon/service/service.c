@@ -13,8 +13,9 @@
 #include "base/notice.h"
 #include "deliver/oauth.h"
 #include "desk/told.h"
+#include "engine/engine.h"
+#include "outbox/commands.h"
 #include "parts.h"
-#include "turn/accord.h"
 
 static const uint64_t TICK_US = 900 * 1000,
                       TICK_STOPPING_US = 20 * 1000; /* the loop adds up to a quarter: see on_tick */
@@ -64,29 +65,29 @@ static void reload_end(Reload *reload)
         (void)arena_free(reload->arena); /* it lives there */
 }
 
-static void reload_run(void *userdata, Turn *turn, WallTime now)
+static void reload_run(void *userdata, Session *session, WallTime now)
 {
         Reload *reload = userdata;
         Text words = TEXT_NONE, awaited = TEXT_NONE;
         bool is_plan = reload->wish == RELOAD_PLAN;
-        int r = turn_change(turn, reload->config, now, reload->arena, &reload->change);
+        int r = change_plan(session, reload->config, now, reload->arena, &reload->change);
         reload->has_change = r >= 0;
         if (r >= 0)
                 r = change_check(&reload->change, reload->wish != RELOAD_CAREFULLY, reload->arena, &words);
         if (r >= 0 && !is_plan && service_is_shared(reload->service))
-                r = turn_offer(turn, reload->config, reload->arena, &awaited);
+                r = engine_offer(engine_of(session), reload->config, reload->arena, &awaited);
         if (awaited.data) {
                 reload->words = arena_join(reload->arena, reload->words, TEXT("other files are on "), awaited);
                 reload->end = RELOAD_WAITS;
                 return;
         }
         if (r >= 0 && !is_plan)
-                r = turn_adopt(turn, reload->config, now, reload->arena, &words);
+                r = engine_reload(engine_of(session), reload->config, now, reload->arena, &words);
         if (r >= 0 && !is_plan)
-                r = turn_enable_channel(turn, TEXT_NONE, TEXT_NONE);
+                r = outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
         if (r < 0)
                 reload->words =
-                        words.data ? words : arena_text(reload->arena, text_from(store_error(turn_store(turn))));
+                        words.data ? words : arena_text(reload->arena, text_from(store_error(session_store(session))));
         bool is_wrong = r == -EPROTO || r == -EEXIST /* a policy of before */ || r == -ECANCELED;
         reload->end = is_wrong ? RELOAD_REFUSED : r < 0 ? RELOAD_LATER : is_plan ? RELOAD_PLANNED : RELOAD_TAKEN;
 }
@@ -221,9 +222,9 @@ static int on_hup(sd_event_source *source UNUSED, const struct signalfd_siginfo 
 
 /* ---- the tick --------------------------------------------------------------------------------------------------- */
 
-static void checkpoint_run(void *userdata UNUSED, Turn *turn, WallTime now UNUSED)
+static void checkpoint_run(void *userdata UNUSED, Session *session, WallTime now UNUSED)
 {
-        (void)!store_checkpoint(turn_store(turn));
+        (void)!store_checkpoint(session_store(session));
 }
 
 /* When nothing has happened for some seconds: the write-ahead log goes back into the database. */
@@ -367,11 +368,11 @@ static void on_returned(void *userdata, const Batch *batch)
 static void on_committed(void *userdata, Batch *batch)
 {
         Service *s = userdata;
-        if (batch->commit_took.us > 0)
+        if (batch->result.commit_took.us > 0)
                 s->quiet_ticks = 0;
         sender_take(s->sender, batch);
-        feed_letters_write(s->feed, batch->letters, batch->letter_count);
-        feed_drill(s->feed, &batch->figures);
+        feed_letters_write(s->feed, batch->result.letters, batch->result.letter_count);
+        feed_drill(s->feed, &batch->result.figures);
         service_figures_add(s, batch);
 }
 
@@ -557,44 +558,44 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
 }
 
 /* Two that run on one machine cannot have one socket. */
-static void others_join(Turn *turn, const Config *config, Arena *arena)
+static void others_join(Session *session, const Config *config, Arena *arena)
 {
         const PostgresAccess *access = &config->postgresql;
         const int64_t boot = clock_boot_id() ?: clock_boot().us;
         Text seat = arena_textf(arena, TEXT_F " %lld " TEXT_F, TEXT_ARG(access->instance), (long long)boot,
                                 TEXT_ARG(config->control_socket));
-        if (store_is_shared(turn_store(turn)))
-                turn_join(turn, access->instance, (int64_t)(text_hash(seat) >> 1), access->lease);
+        if (store_is_shared(session_store(session)))
+                engine_join(engine_of(session), access->instance, (int64_t)(text_hash(seat) >> 1), access->lease);
 }
 
-int service_new(const char *config_path, const Config *config, Turn *turn, Arena *arena, Service **ret,
+int service_new(const char *config_path, const Config *config, Session *session, Arena *arena, Service **ret,
                 Text *reterr_message)
 {
         CLEANUP(service_freep) Service *s = calloc(1, sizeof(*s));
         must(s != NULL);
         *reterr_message = TEXT("could not start");
         s->config_path = config_path;
-        s->config = config_ref(turn_config(turn));
+        s->config = config_ref(session_config(session));
         s->own = config_ref(config);
         notice_set_level(s->own->log_level);
         s->started_with = config_ref(config);
         s->metrics = metrics_new();
         s->started_at = s->reloaded_at = clock_wall();
-        s->channels = channels_ref(turn_channels(turn));
-        others_join(turn, config, arena);
+        s->channels = channels_ref(session_channels(session));
+        others_join(session, config, arena);
         int r = sd_event_new(&s->event);
         if (r >= 0)
                 r = signals_add(s);
         if (r >= 0)
-                r = feed_new(s->config, turn, &FEED_OPS, s, &s->feed);
+                r = feed_new(s->config, session, &FEED_OPS, s, &s->feed);
         if (r >= 0)
-                maintenance_load(&s->maintenance, turn_store(turn));
+                maintenance_load(&s->maintenance, session_store(session));
         if (r >= 0)
                 r = job_thread_new(s->event, "worker", 0, &s->worker);
         if (r >= 0)
-                r = viewer_new(s->event, turn, &s->viewer);
+                r = viewer_new(s->event, session, &s->viewer);
         if (r >= 0)
-                r = committer_new(s->event, turn, s->config, &COMMITTER_OPS, s, &s->committer);
+                r = committer_new(s->event, session, s->config, &COMMITTER_OPS, s, &s->committer);
         if (r >= 0)
                 r = edges_add(s, arena, reterr_message);
         if (r >= 0)

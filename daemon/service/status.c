@@ -42,7 +42,7 @@ static void act_count(Service *s, const Act *act)
 
 void service_figures_add(Service *s, const Batch *batch)
 {
-        const TurnFigures *f = &batch->figures;
+        const BatchCounts *f = &batch->result.figures;
         feed_letters_budget(s->feed, s->overview.counts.dead_letter_bytes, f->dead_dropped);
         for (size_t i = 0; i < batch->input_count; i++) {
                 const Input *input = &batch->inputs[i];
@@ -59,8 +59,8 @@ void service_figures_add(Service *s, const Batch *batch)
                                     (double)f->rungs[i]);
         if (f->rung_late_us > 0)
                 metrics_observe(s->metrics, METRIC_RUNG_LATENESS, TEXT_NONE, (double)f->rung_late_us / 1e6);
-        if (batch->commit_took.us > 0)
-                metrics_observe(s->metrics, METRIC_STORE_COMMIT, TEXT_NONE, (double)batch->commit_took.us / 1e6);
+        if (batch->result.commit_took.us > 0)
+                metrics_observe(s->metrics, METRIC_STORE_COMMIT, TEXT_NONE, (double)batch->result.commit_took.us / 1e6);
 }
 
 /* Each answer counts once: what was flagged when it was read is counted when it is stored, by what it then was. All

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "deliver/oauth.h"
+#include "engine/clock_guard.h"
 #include "parts.h"
 
 enum {

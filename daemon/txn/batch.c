@@ -8,7 +8,7 @@ Batch *batch_new(const Config *config)
         Batch *batch = arena_new_of(arena, Batch);
         batch->arena = arena;
         batch->config = config_ref(config);
-        batch->wake_at = WALL_NEVER;
+        batch->result.wake_at = WALL_NEVER;
         return batch;
 }
 
@@ -21,7 +21,7 @@ Batch *batch_free(Batch *batch)
                         (void)arena_free(batch->inputs[i].answer.memory);
                         (void)config_unref(batch->inputs[i].answer.judged_by);
                 }
-        for (Delivery *d = batch->deliveries; d;) {
+        for (Delivery *d = batch->result.deliveries; d;) {
                 Delivery *next = d->next;
                 (void)delivery_free(d);
                 d = next;
@@ -64,17 +64,17 @@ bool batch_is_empty(const Batch *batch)
 
 size_t batch_room(const Batch *batch)
 {
-        bool is_full =
-                batch->delivery_count >= batch->deliveries_wanted || batch->delivery_bytes >= batch->bytes_wanted;
-        return is_full ? 0 : batch->deliveries_wanted - batch->delivery_count;
+        bool is_full = batch->result.delivery_count >= batch->deliveries_wanted ||
+                       batch->result.delivery_bytes >= batch->bytes_wanted;
+        return is_full ? 0 : batch->deliveries_wanted - batch->result.delivery_count;
 }
 
 void batch_withdraw(Batch *batch, Withdrawal withdrawal)
 {
-        batch->withdrawals = arena_grow(batch->arena, batch->withdrawals, batch->withdrawal_count,
-                                        &batch->withdrawal_capacity, sizeof(Withdrawal));
+        batch->result.withdrawals = arena_grow(batch->arena, batch->result.withdrawals, batch->result.withdrawal_count,
+                                               &batch->result.withdrawal_capacity, sizeof(Withdrawal));
         withdrawal.accepted.recipient = arena_text(batch->arena, withdrawal.accepted.recipient);
-        batch->withdrawals[batch->withdrawal_count++] = withdrawal;
+        batch->result.withdrawals[batch->result.withdrawal_count++] = withdrawal;
 }
 
 static bool is_same_message(const MessageKey *a, const Delivery *b)
@@ -85,8 +85,8 @@ static bool is_same_message(const MessageKey *a, const Delivery *b)
 
 static bool is_withdrawn(const Batch *batch, const Delivery *d)
 {
-        for (size_t i = 0; i < batch->withdrawal_count && (d->about->c || d->about->list); i++) {
-                const Withdrawal *x = &batch->withdrawals[i];
+        for (size_t i = 0; i < batch->result.withdrawal_count && (d->about->c || d->about->list); i++) {
+                const Withdrawal *x = &batch->result.withdrawals[i];
                 if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
                     (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
                                          : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))

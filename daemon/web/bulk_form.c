@@ -41,10 +41,10 @@ typedef struct BulkForm {
 } BulkForm;
 
 /* Keeps the cases that the reader may list. One that changes hands after this check fails the engine's sequence check. */
-static void access_check(Ask *q, Turn *turn, WallTime now)
+static void access_check(Ask *q, Session *session, WallTime now)
 {
         BulkForm *form = q->userdata;
-        const Access access = access_of(turn_config(turn), q->caller, now);
+        const Access access = access_of(session_config(session), q->caller, now);
         CLEANUP(arena_freep) Arena *scratch = arena_new(8192);
         JsonWriter denied = json_writer(&form->denied);
         size_t kept = 0;
@@ -53,7 +53,7 @@ static void access_check(Ask *q, Turn *turn, WallTime now)
                 const SelectedCase selected = form->cases[i];
                 Case c;
                 arena_reset(scratch);
-                const int r = store_case_load(turn_store(turn), selected.number, scratch, &c);
+                const int r = store_case_load(session_store(session), selected.number, scratch, &c);
                 if (r < 0 && r != -ENOENT) {
                         (void)ask_fail(q, EX_IOERR, "could not read the database");
                         return;

@@ -10,10 +10,10 @@ typedef struct ListDownload {
         Ask ask;
 } ListDownload;
 
-static void piece_read(Ask *q, Turn *turn, WallTime now)
+static void piece_read(Ask *q, Session *session, WallTime now)
 {
         ListDownload *d = q->userdata;
-        list_export_next(q, turn, now, &d->export);
+        list_export_next(q, session, now, &d->export);
 }
 
 static void on_piece(Ask *q)
@@ -42,10 +42,10 @@ static void on_closed(WebStream *s)
         d->piece_arena = arena_free(d->piece_arena);
 }
 
-static void rows_select(Ask *q, Turn *turn, WallTime now)
+static void rows_select(Ask *q, Session *session, WallTime now)
 {
         const Visit *v = q->userdata;
-        list_export_begin(q, turn, now, &v->download->export);
+        list_export_begin(q, session, now, &v->download->export);
 }
 
 static void on_selected(Ask *q)

@@ -177,7 +177,7 @@ typedef struct InboxAccess {
         bool allows_private_network, allows_plain_http;
 } InboxAccess;
 
-/* A made-up unhappy answer that is sent the whole way: see turn/drill.c. */
+/* A made-up unhappy answer that is sent the whole way: see jobs/drill.c. */
 typedef struct DrillPlan {
         const Source *source; /* NULL: there are no drills */
         Text answer;          /* the bytes of its record */
@@ -197,7 +197,7 @@ typedef struct Budget {
         const Text *above; /* "delegate", "manager", "list" */
         size_t above_count;
 } Budget;
-/* See turn/signals.c. */
+/* See jobs/signals.c. */
 typedef struct SignalPlan {
         const Text *readers; /* ids of persons; none: nothing is counted or watched */
         size_t reader_count;
@@ -220,7 +220,7 @@ typedef struct ReportPlan {
         size_t reader_count;
         const Text *feedback_readers; /* ids of persons who read all comments, masked */
         size_t feedback_reader_count;
-        const Text *unnamed; /* ids of persons who want no praise by name: see turn/credit.h */
+        const Text *unnamed; /* ids of persons who want no praise by name: see txn/credit.h */
         size_t unnamed_count;
         const Text *rooms; /* shared channels that hear of every win */
         size_t room_count;

@@ -14,7 +14,7 @@ enum {
 };
 
 typedef struct Ask Ask;
-typedef void (*AskRun)(Ask *q, Turn *turn, WallTime now);
+typedef void (*AskRun)(Ask *q, Session *session, WallTime now);
 struct Ask {
         const Desk *desk;
         Arena *arena;

@@ -6,16 +6,16 @@
 #include "desk/ask.h"
 
 /* Writes d->about->digest, in the message's memory; its head is absent if the store could not be read. */
-void digest_fill(const Delivery *d, Turn *turn, WallTime now);
+void digest_fill(const Delivery *d, Session *session, WallTime now);
 
 /* As in page.h: of the digest operands[1]; operands[0]: the rating that was tapped in the mail. */
-void desk_page_of_digest(Ask *q, Turn *turn, WallTime now);
+void desk_page_of_digest(Ask *q, Session *session, WallTime now);
 /* Likewise the story of the case operands[0], if that is among the wins of the digest. */
-void desk_page_of_story(Ask *q, Turn *turn, WallTime now);
+void desk_page_of_story(Ask *q, Session *session, WallTime now);
 /* q->caller gives their digest operands[1] the rating operands[0]. To be asked for by ask_work(). */
-void desk_digest_rate(Ask *q, Turn *turn, WallTime now);
+void desk_digest_rate(Ask *q, Session *session, WallTime now);
 /* Likewise, a read receipt of theirs has come to these addresses. Unless one is signed for their digest, nothing changes. */
-int digest_opened(Turn *turn, Text reader, const Text *addresses, size_t count, Arena *arena) MUST_CHECK;
+int digest_opened(Session *session, Text reader, const Text *addresses, size_t count, Arena *arena) MUST_CHECK;
 
 /* What follows title and days, as a view for plain text. Each paragraph stands between `begin` and `end`. */
 #define DIGEST_TEXT(begin, end)                                                                                        \

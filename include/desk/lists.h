@@ -7,8 +7,8 @@
 #include "desk/ask.h"
 #include "query/case_search.h"
 
-void desk_cases_page(Ask *q, Turn *turn, WallTime now);
-void desk_feedback_page(Ask *q, Turn *turn, WallTime now);
+void desk_cases_page(Ask *q, Session *session, WallTime now);
+void desk_feedback_page(Ask *q, Session *session, WallTime now);
 
 /* An export selects its rows once and then reads them in short transactions, so other readers do not wait for it. */
 typedef struct ListExport {
@@ -19,5 +19,5 @@ typedef struct ListExport {
         size_t label_count;
 } ListExport;
 
-void list_export_begin(Ask *q, Turn *turn, WallTime now, ListExport *export); /* q->data: the header row */
-void list_export_next(Ask *q, Turn *turn, WallTime now, ListExport *export);  /* q->data: some more rows */
+void list_export_begin(Ask *q, Session *session, WallTime now, ListExport *export); /* q->data: the header row */
+void list_export_next(Ask *q, Session *session, WallTime now, ListExport *export);  /* q->data: some more rows */

@@ -2,10 +2,10 @@
  * Owns:    nothing. What a task is about stays the caller's until its end was told, on the loop. */
 #pragma once
 
+#include "engine/change.h"
 #include "intake/feed.h"
 #include "rehearsal/stories.h"
-#include "turn/change.h"
-#include "turn/maintenance.h"
+#include "runtime/maintenance.h"
 
 typedef enum ReloadWish {
         RELOAD_CAREFULLY, /* not if it would change much at once */

@@ -7,10 +7,10 @@
 #pragma once
 
 #include "base/notice.h"
+#include "classify/judge.h"
 #include "intake/intake.h"
-#include "turn/committer.h"
-#include "turn/judge.h"
-#include "turn/viewer.h"
+#include "runtime/committer.h"
+#include "runtime/viewer.h"
 
 typedef struct Feed Feed;
 
@@ -24,7 +24,7 @@ typedef struct FeedOps {
 } FeedOps;
 
 /* Reads where the partitions stand, before the turn thread has the store. */
-int feed_new(const Config *config, Turn *turn, const FeedOps *ops, void *userdata, Feed **ret) MUST_CHECK;
+int feed_new(const Config *config, Session *session, const FeedOps *ops, void *userdata, Feed **ret) MUST_CHECK;
 /* Begins to read. worker: for what blocks. -EINVAL: librdkafka refuses its settings. */
 int feed_start(Feed *feed, sd_event *event, Committer *committer, Viewer *viewer, JobThread *worker) MUST_CHECK;
 /* After the threads have ended. is_good_end: of the process. */
@@ -47,7 +47,7 @@ void feed_letters_budget(Feed *feed, int64_t bytes, int64_t dropped);
 /* So many events of cases are in the store that kafka.events does not have yet. */
 void feed_events_write(Feed *feed, int64_t waiting);
 /* What a turn has to say of a drill. */
-void feed_drill(Feed *feed, const TurnFigures *figures);
+void feed_drill(Feed *feed, const BatchCounts *figures);
 /* What became of a flagged answer, once it is committed. */
 void feed_note_again(Feed *feed, const Answer *answer);
 /* What became of an act that was read from a record. */

@@ -15,7 +15,7 @@
 #include "config/config.h"
 #include "format/decode.h"
 #include "store/store.h"
-#include "turn/job_thread.h"
+#include "base/job_thread.h"
 
 typedef struct Intake Intake;
 

@@ -49,7 +49,7 @@ typedef struct Rehearsal {
         void (*progress)(int64_t done, int64_t total); /* while it plays; may be NULL */
 
         int64_t judged[JUDGED_MAX];
-        TurnFigures turns;  /* added up */
+        BatchCounts turns;  /* added up */
         Burden all, *people; /* as the roster has them; of several rows of a person the first counts */
         int64_t first_monday;
         size_t week_count;

@@ -8,7 +8,8 @@
 #pragma once
 
 #include "classify/judge.h"
-#include "turn/turn.h"
+#include "engine/engine.h"
+#include "txn/batch.h"
 
 /* Each may be NULL. */
 typedef struct StageHooks {
@@ -55,7 +56,7 @@ typedef struct Stage {
         const char *path;
         Store *store; /* an embedded one is lent to each of them */
         Engine *engine;
-        Turn *turn;
+        Session *session;
         Judge *judge;
         WallTime wake_at;
         Batch *batch; /* see stage_batch() */

@@ -7,8 +7,8 @@
 
 #include "config/config.h"
 #include "config/zones.h"
+#include "engine/change.h"
 #include "rehearsal/stage.h"
-#include "turn/change.h"
 
 enum {
         WORDS_MAX = 48
@@ -102,7 +102,7 @@ typedef struct World {
         const char *reason;  /* why the last act was refused; NULL: it was not */
         bool is_repeated, refusal_is_open;
         bool anything_goes; /* only the promises are checked */
-        TurnFigures figures;
+        BatchCounts figures;
 } World;
 
 /* One line of a story. */

@@ -1,11 +1,11 @@
 /* digest.h - one digest while it is made: digest_choice.c finds its figures and cases, digest_words.c says them. */
 #pragma once
 
+#include "base/number_set.h"
 #include "report/scores.h"
 #include "report/topics.h"
 #include "stats/figures.h"
-#include "turn/turn.h"
-#include "turn/number_set.h"
+#include "txn/batch.h"
 
 enum {
         DIGEST_PERIODS = 4, /* its own, and those before it */
@@ -44,7 +44,7 @@ typedef struct RuleCount {
 } RuleCount;
 
 typedef struct Digesting {
-        Turn *turn;
+        Session *session;
         Arena *arena;
         WallTime now;
         Digest digest;

@@ -8,7 +8,6 @@
 
 #include <systemd/sd-event.h>
 
-#include "turn/turn.h"
 #include "txn/batch.h"
 
 typedef struct Viewer Viewer;

@@ -5,12 +5,12 @@
  */
 #pragma once
 
-#include "turn/turn.h"
+#include "txn/batch.h"
 
 typedef struct Service Service;
 
 /* Takes the turn and a reference of the config. On failure the words are in *reterr_message, in arena. */
-int service_new(const char *config_path, const Config *config, Turn *turn, Arena *arena, Service **ret,
+int service_new(const char *config_path, const Config *config, Session *session, Arena *arena, Service **ret,
                 Text *reterr_message) MUST_CHECK;
 int service_run(Service *service);
 Service *service_free(Service *service);

@@ -193,33 +193,8 @@ typedef struct Tenure {
         unsigned duties; /* a bit each */
 } Tenure;
 
-typedef struct Batch Batch;
-struct Batch {
-        Arena *arena;
-        Config *config;
-        WallTime now;         /* sampled once, when the turn starts */
-        MonoTime boot;        /* with it; 0: nobody asks whether it may be believed */
-        int64_t boot_id;      /* of which boot; 0: not known */
-        bool is_synchronised; /* likewise */
-        OffsetMove *moves;
-        size_t move_count, move_capacity;
-        TallySet tallies; /* of the records that these cover and that are no inputs */
-        ScoreList scores; /* of all responses that these cover */
-        bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
-        int64_t published; /* events up to this one are in Kafka by now; 0: no more than before */
-        Input *inputs;
-        size_t input_count, input_capacity;
-        size_t answer_count;
-        size_t deliveries_wanted; /* how many the outbox has room for ... */
-        int64_t bytes_wanted;  /* ... and how much of what is not in memory yet */
-        bool wants_poll;  /* ask the database what is due */
-        bool wants_probe; /* likewise, and check the database and its disk */
-        bool is_played; /* in a rehearsal: what only people would read is left out, of messages, trails and acts */
-        bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
-                         */
-        Presence presence;
-
-        /* out */
+/* Filled by the engine. */
+typedef struct BatchResult {
         Tenure tenure;
         int error; /* 0, or what the store said: nothing of it has happened */
         Text error_text;
@@ -247,6 +222,34 @@ struct Batch {
         BatchCounts figures;
         bool holds_up; /* other instances: the next one should be smaller */
         Span commit_took;
+} BatchResult;
+
+typedef struct Batch Batch;
+struct Batch {
+        Arena *arena;
+        Config *config;
+        WallTime now;         /* sampled once, when the turn starts */
+        MonoTime boot;        /* with it; 0: nobody asks whether it may be believed */
+        int64_t boot_id;      /* of which boot; 0: not known */
+        bool is_synchronised; /* likewise */
+        OffsetMove *moves;
+        size_t move_count, move_capacity;
+        TallySet tallies; /* of the records that these cover and that are no inputs */
+        ScoreList scores; /* of all responses that these cover */
+        bool is_behind;   /* Kafka may have records of yesterday that are not read yet */
+        int64_t published; /* events up to this one are in Kafka by now; 0: no more than before */
+        Input *inputs;
+        size_t input_count, input_capacity;
+        size_t answer_count;
+        size_t deliveries_wanted; /* how many the outbox has room for ... */
+        int64_t bytes_wanted;  /* ... and how much of what is not in memory yet */
+        bool wants_poll;  /* ask the database what is due */
+        bool wants_probe; /* likewise, and check the database and its disk */
+        bool is_played; /* in a rehearsal: what only people would read is left out, of messages, trails and acts */
+        bool is_urgent; /* what people do and ask, while the rest waits for the store: nothing that is due is looked for
+                         */
+        Presence presence;
+        BatchResult result;
 };
 
 Batch *batch_new(const Config *config);

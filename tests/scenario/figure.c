@@ -32,7 +32,8 @@ void do_expect_figure(World *w, StoryLine *line)
                 query.by[0] = BY_REP;
                 query.scope = BY_NOTHING;
         }
-        check(w, figures_make(turn_store(w->stage.turn), turn_config(w->stage.turn), &query, w->arena, &table),
+        check(w,
+              figures_make(session_store(w->stage.session), session_config(w->stage.session), &query, w->arena, &table),
               "count");
         const Figure *f = query.by[0] ? &(Figure){ 0 } : &table.all.of[id];
         for (size_t i = 0; i < table.by[0].count; i++)
@@ -54,7 +55,7 @@ void do_expect_verb(World *w, StoryLine *line)
         ask_init(&q, &desk, w->arena);
         if (!ask_read(&q, line->stars, 1) || !verb_look(q.verb))
                 fail(w, "expected a verb that only looks");
-        verb_look(q.verb)(&q, w->stage.turn, w->stage.now);
+        verb_look(q.verb)(&q, w->stage.session, w->stage.now);
         ask_write(&q, w->stage.config, &json);
         must(json_read_in(w->arena, buffer_text(&answer), &root) == JSON_FAULT_NONE);
         view_put(&said, q.exit == 0 ? VIEWS[q.verb - VERBS] : "{reason}", root);

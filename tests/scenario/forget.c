@@ -3,19 +3,20 @@
 #include <unistd.h>
 
 #include "../unit/postgres_sample.h"
-#include "turn/forget.h"
+#include "cases/erasure.h"
+#include "jobs/commands.h"
 #include "venue.h"
 
 void do_forget(World *w, StoryLine *line)
 {
         FoundLetters letters = { 0 };
         world_settle(w); /* as in the service, a turn has looked at the clock before */
-        check(w, turn_forget(w->stage.turn, line->stars[0], w->stage.now, w->arena, &letters), "forget");
+        check(w, erasure_request(w->stage.session, line->stars[0], w->stage.now, w->arena, &letters), "forget");
         if (w->venue->restarts_everywhere)
                 world_restart(w);
         w->stage.wake_at = w->stage.now;
         world_settle(w);
-        if (turn_forget_state(w->stage.turn) != FORGET_DONE)
+        if (erasure_state(w->stage.session) != FORGET_DONE)
                 fail(w, "expected the customer to be forgotten by now");
 }
 

@@ -2,6 +2,7 @@
 #include "venue.h"
 
 #include "query/consistency.h"
+#include "query/query.h"
 
 /* ---- promises --------------------------------------------------------------------------------------------------- */
 
@@ -115,7 +116,7 @@ static void promise_replay(World *w, Case *c, Arena *arena)
         EventRow *events; /* the newest first */
         Case replayed = { 0 };
         replayed.number = c->number;
-        int count = store_events(turn_store(w->stage.turn), c->number, PAGE_ALL, arena, &events);
+        int count = store_events(session_store(w->stage.session), c->number, PAGE_ALL, arena, &events);
         check(w, MIN_OF(count, 0), "read events");
         for (int i = count - 1; i >= 0; i--) {
                 CaseOutcome outcome;
@@ -139,7 +140,7 @@ static void promise_replay(World *w, Case *c, Arena *arena)
 static bool alert_is_to_come(World *w, const Case *c)
 {
         AlertState alert;
-        check(w, store_alert_state(turn_store(w->stage.turn), c->number, c->epoch, &alert, &(WallTime){ 0 }),
+        check(w, store_alert_state(session_store(w->stage.session), c->number, c->epoch, &alert, &(WallTime){ 0 }),
               "read an alert");
         bool is_to_come = alert == ALERT_PENDING;
         for (size_t i = 0; i < c->steps.count; i++)
@@ -153,7 +154,7 @@ static void promise_ladder(World *w, const Case *c)
         bool climbs = c->state == CASE_OPEN && c->mode == MODE_LIVE;
         if (c->owner.len == 0)
                 fail(w, "S3: case %lld has no owner", (long long)c->number);
-        const Staff staff = turn_staff(w->stage.turn, w->stage.now);
+        const Staff staff = query_staff(w->stage.session, w->stage.now);
         const Party owner = roster_party(staff.roster, c->owner, w->stage.now);
         if (climbs && !w->in_doubt && w->stage.wake_at.us > w->stage.now.us && staff_is_away(&staff, owner) &&
             party_is_somebody(staff_stand_in(&staff, owner, TEXT_NONE, w->arena).party))
@@ -176,7 +177,7 @@ static void promise_answers(World *w, const CaseList *list)
                 taken += list->cases[i].is_drill; /* which no figure counts */
                 said += list->cases[i].responses;
                 ResponseRow *rows;
-                int count = store_responses_of_case(turn_store(w->stage.turn), list->cases[i].number, PAGE_ALL,
+                int count = store_responses_of_case(session_store(w->stage.session), list->cases[i].number, PAGE_ALL,
                                                     list->arena, &rows);
                 check(w, MIN_OF(count, 0), "read answers");
                 stored += count;
@@ -190,7 +191,7 @@ static void promise_answers(World *w, const CaseList *list)
 static void promise_offsets(World *w, Arena *arena)
 {
         OffsetRow *rows;
-        int count = store_offsets(turn_store(w->stage.turn), arena, &rows);
+        int count = store_offsets(session_store(w->stage.session), arena, &rows);
         check(w, MIN_OF(count, 0), "read offsets");
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < w->topic_count; j++)
@@ -227,7 +228,7 @@ static void promise_events(World *w, const CaseList *list)
 {
         EventOut *rows;
         int64_t expected = 0;
-        int count = store_events_out(turn_store(w->stage.turn), 0, 100000, list->arena, &rows);
+        int count = store_events_out(session_store(w->stage.session), 0, 100000, list->arena, &rows);
         check(w, MIN_OF(count, 0), "read what is to be published");
         count = samples_take(w, list, rows, count);
         for (size_t i = 0; i < list->count; i++)
@@ -246,7 +247,7 @@ static void promise_events(World *w, const CaseList *list)
 void promises_check(World *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        Store *store = turn_store(w->stage.turn);
+        Store *store = session_store(w->stage.session);
         check(w, store_begin(store), "begin");
         CaseList list = cases_read(w, arena);
         for (size_t i = 0; i < list.count; i++) {
@@ -263,10 +264,10 @@ void promises_check(World *w)
 void promise_lists(World *w)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
-        Store *store = turn_store(w->stage.turn);
+        Store *store = session_store(w->stage.session);
         Delivery *rows, *ways;
         int count = store_deliveries(store, &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
-        Consistency consistency = consistency_check(w->stage.turn, w->stage.now, (Consistency){ 0 });
+        Consistency consistency = consistency_check(w->stage.session, w->stage.now, (Consistency){ 0 });
         if (w->in_doubt || w->stage.is_busy)
                 consistency.found.steps_overdue = 0;
         const Text stranded = consistency_text(&consistency.found, arena);
@@ -315,7 +316,7 @@ static bool is_foreseeable(World *w, WallTime until)
         size_t late = 0;
         CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
         Delivery *rows;
-        int count = store_deliveries(turn_store(w->stage.turn), &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
+        int count = store_deliveries(session_store(w->stage.session), &(DeliveryFilter){ .limit = 1000 }, arena, &rows);
         check(w, MIN_OF(count, 0), "list messages");
         foreseen.last_queued = 0;
         for (int i = 0; i < count; i++) {
@@ -325,8 +326,8 @@ static bool is_foreseeable(World *w, WallTime until)
                 foreseen.last_queued = MAX_OF(foreseen.last_queued, rows[i].row);
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
-        late += store_response_waiting(turn_store(w->stage.turn), arena, &waiting) == 0;
-        late += absences_next_change(turn_staff(w->stage.turn, w->stage.now).absences, w->stage.now).us !=
+        late += store_response_waiting(session_store(w->stage.session), arena, &waiting) == 0;
+        late += absences_next_change(query_staff(w->stage.session, w->stage.now).absences, w->stage.now).us !=
                 WALL_NEVER.us;
         const Roster *roster = &w->stage.config->roster;
         for (size_t i = 0; i < roster->person_count; i++)
@@ -353,7 +354,7 @@ void forecast_take(World *w, WallTime until)
                 if (list.cases[i].is_drill) /* it is closed before its ladder ends */
                         continue;
                 CaseOutlook outlook;
-                check(w, turn_forecast(w->stage.turn, list.cases[i].number, w->stage.now, 200, w->arena, &outlook),
+                check(w, query_forecast(w->stage.session, list.cases[i].number, w->stage.now, 200, w->arena, &outlook),
                       "foresee");
                 for (size_t j = 0; j < outlook.said.count && outlook.said.items[j].due_at.us <= until.us; j++) {
                         foreseen.said = arena_grow(w->arena, foreseen.said, foreseen.said_count,
@@ -414,8 +415,8 @@ static void promise_list(World *w, const Delivery *d)
         if (!may_come)
                 fail(w, "manners: " TEXT_F " gets a list outside their hours", TEXT_ARG(d->recipient));
         Delivery *rest; /* that only its page shows */
-        int count = store_entries(turn_store(w->stage.turn), d->occurrence, true, (Page){ .skip = list->shown_count },
-                                  w->arena, &rest);
+        int count = store_entries(session_store(w->stage.session), d->occurrence, true,
+                                  (Page){ .skip = list->shown_count }, w->arena, &rest);
         for (int i = 0; i < count; i++) {
                 const About about = { .c = &(Case){ .number = rest[i].case_number } };
                 Delivery entry = rest[i];
@@ -452,7 +453,7 @@ void promise_message(World *w, const Delivery *d)
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),
                      message_text(d->message), (long long)d->about->c->number, case_state_text(d->about->c->state));
-        const Staff staff = turn_staff(w->stage.turn, w->stage.now);
+        const Staff staff = query_staff(w->stage.session, w->stage.now);
         const Party reader = { d->about->reader };
         if (!w->in_doubt && staff_is_away(&staff, reader) &&
             party_is_somebody(

@@ -58,12 +58,12 @@ static void message_send(World *w, const Delivery *d)
 {
         promise_message(w, d);
         if (d->about->digest)
-                digest_fill(d, w->stage.turn, w->stage.now);
+                digest_fill(d, w->stage.session, w->stage.now);
 }
 
 static void do_rate(World *w, StoryLine *line)
 {
-        Store *store = turn_store(w->stage.turn);
+        Store *store = session_store(w->stage.session);
         Digest *last = NULL;
         Rating rating = RATING_NONE;
         check(w, store_begin(store), "begin");
@@ -82,7 +82,7 @@ static void do_story(World *w, StoryLine *line)
         const JsonValue *root;
         ask_init(&q, NULL, w->arena);
         must(ask_read(&q, words, words[3].data ? 4 : 2));
-        desk_story(&q, w->stage.turn, w->stage.now);
+        desk_story(&q, w->stage.session, w->stage.now);
         w->words = q.reason;
         if (q.reason.data)
                 return;

@@ -13,7 +13,7 @@ static int scene_begin(void **state)
 
 static void findings_expect(Scene *s, WallTime now, const char *expected)
 {
-        const Consistency result = consistency_check(s->turn, now, (Consistency){ 0 });
+        const Consistency result = consistency_check(s->session, now, (Consistency){ 0 });
         assert_true(result.next_at.us != 0);
         assert_string_equal(arena_textf(s->arena, TEXT_F, TEXT_ARG(consistency_text(&result.found, s->arena))).data,
                             expected);
@@ -22,11 +22,11 @@ static void findings_expect(Scene *s, WallTime now, const char *expected)
 static void planted_inconsistencies_are_counted(void **state)
 {
         Scene *s = *state;
-        Store *store = session_store(s->turn);
+        Store *store = session_store(s->session);
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
         for (int i = 0; i < 3; i++)
                 batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         assert_int_equal(count_of(batch, MESSAGE_ALERT), 3);
         findings_expect(s, TUESDAY, "");
         (void)batch_free(answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10));

@@ -2,13 +2,16 @@
 
 #include <errno.h>
 
-#include "turn/forget.h"
-#include "turn/judge.h"
+#include "cases/erasure.h"
+#include "classify/judge.h"
+#include "engine/engine.h"
+#include "jobs/commands.h"
 
 /* The stories 450 and up in tests/scenario say what is forgotten; here are many of them, and what fails. */
 
 static Config *config;
-static Turn *turn;
+static Engine *engine;
+static Session *session;
 static Judge *judge;
 static WallTime now;
 static int64_t offset;
@@ -16,12 +19,13 @@ static int64_t offset;
 static void start(void)
 {
         Text message;
-        turn = turn_free(turn);
+        engine = engine_free(engine);
         assert_int_equal(open_at(path), 0);
         assert_int_equal(sqlite3_exec(store->db->sqlite->handle, "PRAGMA synchronous = OFF", NULL, NULL, NULL),
                          SQLITE_OK);
-        assert_int_equal(turn_new(store, arena, &turn, &message), 0);
-        assert_int_equal(turn_adopt(turn, config, now, arena, &message), 0);
+        assert_int_equal(engine_new(store, arena, &engine, &message), 0);
+        session = engine_session(engine);
+        assert_int_equal(engine_reload(engine, config, now, arena, &message), 0);
 }
 
 static int scene_begin(void **state)
@@ -41,7 +45,7 @@ static int scene_begin(void **state)
 
 static int scene_end(void **state UNUSED)
 {
-        turn = turn_free(turn);
+        engine = engine_free(engine);
         judge = judge_free(judge);
         config = config_unref(config);
         int r = system(arena_textf(arena, "rm -r %s", folder).data);
@@ -54,9 +58,9 @@ static bool run(Batch *batch)
 {
         batch->now = now;
         batch->is_synchronised = batch->wants_probe = true;
-        turn_run(turn, batch);
-        assert_int_equal(batch->error, 0);
-        bool has_more = batch->has_more || batch->wake_at.us <= now.us;
+        engine_run(engine, batch);
+        assert_int_equal(batch->result.error, 0);
+        bool has_more = batch->result.has_more || batch->result.wake_at.us <= now.us;
         (void)batch_free(batch);
         return has_more;
 }
@@ -102,7 +106,7 @@ static void answers_come(const char *word, int count, bool is_one_customer)
 
 static void forget(Text customer)
 {
-        assert_int_equal(turn_forget(turn, customer, now, arena, &(FoundLetters){ 0 }), 0);
+        assert_int_equal(erasure_request(session, customer, now, arena, &(FoundLetters){ 0 }), 0);
 }
 
 static bool disk_has(const char *word)
@@ -164,37 +168,37 @@ static void a_customer_with_many_answers_is_forgotten_through_failures_and_resta
         forget(customer_of("Marta", 0));
         assert_true(run(batch_new(config)));
         start();
-        assert_int_equal(turn_forget_state(turn), FORGET_IN_TABLES);
+        assert_int_equal(erasure_state(session), FORGET_IN_TABLES);
         assert_true(run(batch_new(config)));
 
         CLEANUP(batch_freep) Batch *spoilt = batch_new(config);
         spoilt->now = now;
         batch_add(spoilt, INPUT_PLACE)->place = (PartitionMove){ .from.topic = TEXT("none of ours") };
-        turn_run(turn, spoilt);
-        assert_int_equal(spoilt->error, -ESTALE);
+        engine_run(engine, spoilt);
+        assert_int_equal(spoilt->result.error, -ESTALE);
 
         assert_in_range(settle(), 1, 350);
-        assert_int_equal(turn_forget_state(turn), FORGET_DONE);
+        assert_int_equal(erasure_state(session), FORGET_DONE);
         assert_false(disk_has("Marta"));
         assert_int_equal(query("SELECT count(*) FROM case_event"), 1001);
 }
 
 static void it_is_not_done_while_somebody_reads_what_was_before(void **state UNUSED)
 {
-        Turn *reader;
+        Session *reader;
         answers_come("Marta", 1, true);
-        assert_int_equal(turn_new_reader(turn, &reader), 0);
-        assert_int_equal(turn_look(reader, config), 0);
+        assert_int_equal(session_new_reader(session, &reader), 0);
+        assert_int_equal(session_begin_read(reader, config), 0);
         forget(customer_of("Marta", 0));
         (void)settle();
-        assert_int_equal(turn_forget_state(turn), FORGET_IN_FILES);
+        assert_int_equal(erasure_state(session), FORGET_IN_FILES);
         assert_true(disk_has("Marta"));
-        turn_look_end(reader);
+        session_end_read(reader);
         now = wall_add(now, SPAN_SECOND);
         (void)settle();
-        assert_int_equal(turn_forget_state(turn), FORGET_DONE);
+        assert_int_equal(erasure_state(session), FORGET_DONE);
         assert_false(disk_has("Marta"));
-        (void)turn_free(reader);
+        (void)session_free(reader);
 }
 
 static int64_t database_steps(void)

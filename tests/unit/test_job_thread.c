@@ -6,7 +6,7 @@
 #include <cmocka.h>
 #include <semaphore.h>
 
-#include "turn/job_thread.h"
+#include "base/job_thread.h"
 
 enum {
         JOBS = 1000

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "turn/judge.h"
+#include "classify/judge.h"
 
 static const char CONFIG[] = "tests/scenario/config/example/closedloopd.conf";
 static const WallTime NOW = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 UTC */

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "base/must.h"
-#include "turn/number_set.h"
+#include "base/number_set.h"
 
 static void an_empty_set_has_nothing_and_forgets_nothing(void **state UNUSED)
 {

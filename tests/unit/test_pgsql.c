@@ -224,8 +224,8 @@ static Scene *scene_begin(void **state)
 
 static int batch_run(Scene *s, Batch *batch)
 {
-        turn_run(s->turn, batch);
-        return batch->error;
+        engine_run(s->engine, batch);
+        return batch->result.error;
 }
 
 /* An answer, a count and the result of an alert: each is there once in the end, and the new alert leaves once. */
@@ -236,7 +236,7 @@ static void commit_cut(void **state, Cut cut, bool stays_down)
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, first, TUESDAY);
         assert_int_equal(batch_run(s, first), 0);
-        result_add(s, batch, first->deliveries, (Fate){ .kind = FATE_ACCEPTED });
+        result_add(s, batch, first->result.deliveries, (Fate){ .kind = FATE_ACCEPTED });
         batch_answer(s, batch, TUESDAY);
         batch_add(batch, INPUT_NOTICE)->notice = TEXT("once");
         batch->tallies = (TallySet){ .slots = &(Tally){ TALLY_OWNER, TEXT("zoe"), 1, .answers = 1 }, .capacity = 1 };
@@ -247,18 +247,18 @@ static void commit_cut(void **state, Cut cut, bool stays_down)
         proxy.cut = cut;
         assert_int_equal(batch_run(s, batch), cut == CUT_ANSWER && !stays_down ? 0 : -ENOTCONN);
         assert_int_equal(proxy.cut, CUT_NOTHING);
-        assert_int_equal(batch->doubt != 0, stays_down);
+        assert_int_equal(batch->result.doubt != 0, stays_down);
         if (stays_down) {
-                assert_says(batch->error_text.data, "not known yet");
+                assert_says(batch->result.error_text.data, "not known yet");
                 assert_int_equal(batch_run(s, batch), -ENOTCONN);
                 proxy.is_down = false;
                 assert_int_equal(PATIENTLY(word_write(store, "in between")), 0);
                 batch_add(batch, INPUT_ACT)->act = &late;
         }
-        if (batch->error < 0)
+        if (batch->result.error < 0)
                 assert_int_equal(batch_run(s, batch), 0);
         assert_int_equal(count_of(batch, MESSAGE_ALERT), 1);
-        assert_int_equal(batch->figures.opened, 1);
+        assert_int_equal(batch->result.figures.opened, 1);
         assert_int_equal(turns_done(), 2);
         assert_int_equal(query("SELECT count(*) FROM case_event WHERE detail LIKE '%came later%'"), stays_down);
         assert_int_equal(query("SELECT sum(answers) FROM tally WHERE name = 'zoe'"), 1);
@@ -340,10 +340,10 @@ static Trips trips_of(size_t count, bool links_cases)
         int64_t so_far = store->db->pgsql->round_trips;
         assert_int_equal(batch_run(s, batches[1]), 0);
         trips.answers = trips_since(&so_far);
-        assert_int_equal(batches[1]->delivery_count, count);
+        assert_int_equal(batches[1]->result.delivery_count, count);
         assert_int_equal(batch_run(s, batches[2]), 0);
         trips.repeated = trips_since(&so_far);
-        assert_int_equal(batches[2]->figures.repeated, count);
+        assert_int_equal(batches[2]->result.figures.repeated, count);
         batches[3] = answer_all(s, batches[1], FATE_ACCEPTED, TUESDAY, 999);
         trips.results = trips_since(&so_far);
         assert_int_equal(batch_run(s, batches[4]), 0);
@@ -426,9 +426,9 @@ static void what_was_asked_ahead_is_not_believed_once_it_was_written(void **stat
                         r->id = arena_textf(arena, "%d-%d", (int)turn, i == 2 ? 0 : i);
                 }
                 assert_int_equal(batch_run(s, batch), 0);
-                assert_int_equal(batch->figures.opened, 1);
-                assert_int_equal(batch->figures.repeated, 2);
-                assert_int_equal(batch->figures.joined, 2);
+                assert_int_equal(batch->result.figures.opened, 1);
+                assert_int_equal(batch->result.figures.repeated, 2);
+                assert_int_equal(batch->result.figures.joined, 2);
         }
 }
 

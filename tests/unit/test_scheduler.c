@@ -46,10 +46,10 @@ static bool loses(Run *run)
 static void hints_discard(void *userdata, const Batch *batch UNUSED)
 {
         Run *run = userdata;
-        Channels *channels = session_channels(run->stage.turn);
+        Channels *channels = session_channels(run->stage.session);
         for (JobId job = 0; job < JOB_MAX; job++)
                 if (loses(run))
-                        scheduler_discard_hint(session_writer(run->stage.turn)->scheduler, job);
+                        scheduler_discard_hint(session_writer(run->stage.session)->scheduler, job);
         for (size_t i = 0; i < channels->way_count; i++)
                 if (loses(run)) {
                         channels->ways[i]->fetch_at = WALL_NEVER;
@@ -115,11 +115,11 @@ static void input_add(Run *run)
                         .source = TEXT("paged"), .author = TEXT("joe"), .reason = TEXT("outage"), .until = soon
                 };
                 const char *refusal;
-                assert_int_equal(silence_request(s->turn, &silence, s->now, s->arena, &refusal), 0);
+                assert_int_equal(silence_request(s->session, &silence, s->now, s->arena, &refusal), 0);
                 assert_null(refusal);
         } else {
                 Absence leave = { .person = TEXT("ana"), .from = soon, .until = wall_add(soon, SPAN_MINUTE) };
-                assert_int_equal(absences_replace(s->turn, &leave, (AbsenceList){ &leave, 1 }, s->now), 0);
+                assert_int_equal(absences_replace(s->session, &leave, (AbsenceList){ &leave, 1 }, s->now), 0);
         }
 }
 

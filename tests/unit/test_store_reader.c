@@ -1,8 +1,9 @@
 #include <pthread.h>
 
+#include "engine/engine.h"
 #include "store/id.h"
 #include "store_turns.h"
-#include "turn/turn.h"
+#include "txn/batch.h"
 
 /* A second connection beside the one that writes. */
 static Store *reader;
@@ -280,20 +281,22 @@ static void damage_that_one_connection_meets_ends_all_writing(void **state UNUSE
 static void a_look_forgets_nothing_that_operators_are_just_told(void **state UNUSED)
 {
         Config config = { .references = 2 };
-        Turn *turn, *looker;
+        Engine *engine;
+        Session *session, *looker;
         Text words, name;
         WallTime since = WALL_NEVER;
         reader = store_free(reader);
-        assert_int_equal(turn_new(store, arena, &turn, &words), 0);
+        assert_int_equal(engine_new(store, arena, &engine, &words), 0);
+        session = engine_session(engine);
         store = NULL; /* the turn's */
-        assert_int_equal(turn_new_reader(turn, &looker), 0);
-        assert_int_equal(channels_trouble(turn_channels(turn), TEXT("slack"), NOON, &name), TROUBLE_OF_CHANNEL);
-        assert_int_equal(turn_look(looker, &config), 0);
-        turn_look_end(looker);
-        (void)channels_relief(turn_channels(turn), TEXT("slack"), HEALTH_CHANNEL_WORKS, &since);
+        assert_int_equal(session_new_reader(session, &looker), 0);
+        assert_int_equal(channels_trouble(session_channels(session), TEXT("slack"), NOON, &name), TROUBLE_OF_CHANNEL);
+        assert_int_equal(session_begin_read(looker, &config), 0);
+        session_end_read(looker);
+        (void)channels_relief(session_channels(session), TEXT("slack"), HEALTH_CHANNEL_WORKS, &since);
         assert_int_equal(since.us, NOON.us);
-        (void)turn_free(looker);
-        (void)turn_free(turn);
+        (void)session_free(looker);
+        (void)engine_free(engine);
 }
 
 #define BESIDE(name) cmocka_unit_test_setup_teardown(name, open_both, close_both)

@@ -1,5 +1,7 @@
 #include "turn_sample.h"
 
+#include "outbox/commands.h"
+
 /* The stories in tests/scenario say what a turn does; here is what they cannot show: what fails, and what is full. */
 
 static int scene_begin(void **state)
@@ -28,17 +30,17 @@ static void a_turn_that_failed_can_be_run_again(void **state)
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, TUESDAY);
         batch_spoil(batch);
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, -ESTALE);
-        assert_true(batch->error_text.len > 0);
-        assert_null(batch->deliveries);
-        assert_int_equal(batch->figures.opened, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, -ESTALE);
+        assert_true(batch->result.error_text.len > 0);
+        assert_null(batch->result.deliveries);
+        assert_int_equal(batch->result.figures.opened, 0);
         batch->move_count = 0;
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
-        assert_int_equal(batch->delivery_count, 1);
-        assert_int_equal(batch->deliveries->about->c->number, 1);
-        assert_int_equal(batch->figures.opened, 1);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
+        assert_int_equal(batch->result.delivery_count, 1);
+        assert_int_equal(batch->result.deliveries->about->c->number, 1);
+        assert_int_equal(batch->result.figures.opened, 1);
 }
 
 static void a_turn_that_fails_for_days_takes_no_more_memory(void **state)
@@ -51,8 +53,8 @@ static void a_turn_that_fails_for_days_takes_no_more_memory(void **state)
         batch_add(batch, INPUT_PLACE)->place.from.topic = TEXT("nowhere");
         size_t of_answer = 0, of_batch = 0;
         for (int i = 0; i < 1000; i++) {
-                turn_run(s->turn, batch);
-                assert_true(batch->error < 0);
+                engine_run(s->engine, batch);
+                assert_true(batch->result.error < 0);
                 assert_true(!act.is_done && !act.customer.data && act.after.number == 0);
                 if (i > 0)
                         continue;
@@ -62,9 +64,9 @@ static void a_turn_that_fails_for_days_takes_no_more_memory(void **state)
         assert_int_equal(arena_bytes(batch->inputs[0].answer.memory), of_answer);
         assert_true(arena_bytes(batch->arena) < of_batch + 256 * 1024); /* the words that say why */
         batch->input_count = 2;
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
-        assert_int_equal(batch->delivery_count, 1);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
+        assert_int_equal(batch->result.delivery_count, 1);
         assert_true(act.is_done && act.after.attempts == 1);
 }
 
@@ -75,18 +77,18 @@ static void what_was_said_in_a_turn_that_failed_is_said_again(void **state)
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, wall_sub(TUESDAY, span_times(SPAN_DAY, 5)));
         batch_add(batch, INPUT_PLACE)->place.from.topic = TEXT("nowhere");
-        turn_run(s->turn, batch);
-        assert_true(batch->error < 0);
-        assert_null(batch->deliveries);
+        engine_run(s->engine, batch);
+        assert_true(batch->result.error < 0);
+        assert_null(batch->result.deliveries);
         batch->input_count = 1;
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
-        assert_null(batch->deliveries);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
+        assert_null(batch->result.deliveries);
         CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, SPAN_DAY), 16);
-        turn_run(s->turn, later);
+        engine_run(s->engine, later);
         assert_int_equal(count_of(later, MESSAGE_TOO_OLD), 2); /* joe and ben of the desk */
-        assert_int_equal(later->deliveries->about->c->number, 1);
-        assert_int_equal(later->deliveries->row, 1);
+        assert_int_equal(later->result.deliveries->about->c->number, 1);
+        assert_int_equal(later->result.deliveries->row, 1);
 }
 
 static Batch *too_old_come(Scene *s, WallTime now, int count)
@@ -94,15 +96,15 @@ static Batch *too_old_come(Scene *s, WallTime now, int count)
         Batch *batch = batch_at(s, now, 16);
         for (int i = 0; i < count; i++)
                 batch_answer(s, batch, wall_sub(TUESDAY, span_times(SPAN_DAY, 5)));
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
 static int64_t messages_pending(Scene *s)
 {
         StoreCounts counts;
-        assert_int_equal(store_counts(turn_store(s->turn), TUESDAY, &counts), 0);
+        assert_int_equal(store_counts(session_store(s->session), TUESDAY, &counts), 0);
         return counts.deliveries_pending;
 }
 
@@ -113,12 +115,12 @@ static void the_entries_of_a_long_list_hear_of_its_fate_over_several_turns(void 
         const WallTime then = wall_add(TUESDAY, SPAN_DAY);
         (void)batch_free(too_old_come(s, TUESDAY, 1000));
         CLEANUP(batch_freep) Batch *lists = too_old_come(s, then, 0);
-        assert_int_equal(lists->delivery_count, 2);
-        assert_int_equal(lists->deliveries->about->count, 1000);
+        assert_int_equal(lists->result.delivery_count, 2);
+        assert_int_equal(lists->result.deliveries->about->count, 1000);
         (void)batch_free(too_old_come(s, then, 1));
         Batch *batch = answer_all(s, lists, FATE_ACCEPTED, then, 16);
         assert_in_range(messages_pending(s), 1000, 1999);
-        while (batch->wake_at.us <= then.us) {
+        while (batch->result.wake_at.us <= then.us) {
                 (void)batch_free(batch);
                 batch = too_old_come(s, then, 0);
         }
@@ -138,19 +140,19 @@ static void a_list_that_waits_for_its_lane_is_put_into_words_again_after_a_conta
                     .channel = TEXT("phone"),
                     .result = TEXT("spoke") };
         batch_add(told, INPUT_ACT)->act = &act;
-        turn_run(s->turn, told);
-        assert_true(act.is_done && batch_withdraws(told, lists->deliveries));
+        engine_run(s->engine, told);
+        assert_true(act.is_done && batch_withdraws(told, lists->result.deliveries));
         (void)batch_free(answer_all(s, lists, FATE_WITHDRAWN, lists->now, 16));
         CLEANUP(batch_freep) Batch *again = too_old_come(s, lists->now, 0);
-        assert_int_equal(again->delivery_count, 2);
-        assert_int_equal(again->deliveries->about->count, 2);
+        assert_int_equal(again->result.delivery_count, 2);
+        assert_int_equal(again->result.deliveries->about->count, 2);
 }
 
 static bool has_id(const Batch *batch, CaseId id)
 {
         bool is_there = false;
-        assert_int_equal(batch->delivery_count, 2);
-        for (const Delivery *d = batch->deliveries; d; d = d->next)
+        assert_int_equal(batch->result.delivery_count, 2);
+        for (const Delivery *d = batch->result.deliveries; d; d = d->next)
                 is_there |= memcmp(&d->id, &id, sizeof(id)) == 0;
         return is_there;
 }
@@ -162,11 +164,11 @@ static void a_list_is_tried_again_with_its_id_unless_it_has_grown(void **state)
         CLEANUP(batch_freep) Batch *first = too_old_come(s, wall_add(TUESDAY, SPAN_DAY), 0);
         (void)batch_free(answer_all(s, first, FATE_TEMPORARY, first->now, 16));
         CLEANUP(batch_freep) Batch *same = too_old_come(s, wall_add(first->now, SPAN_MINUTE), 0);
-        assert_true(has_id(same, first->deliveries->id));
+        assert_true(has_id(same, first->result.deliveries->id));
         (void)batch_free(answer_all(s, same, FATE_TEMPORARY, same->now, 16));
         CLEANUP(batch_freep) Batch *grown = too_old_come(s, wall_add(same->now, span_times(SPAN_MINUTE, 5)), 1);
-        assert_false(has_id(grown, first->deliveries->id));
-        assert_int_equal(grown->deliveries->about->count, 3);
+        assert_false(has_id(grown, first->result.deliveries->id));
+        assert_int_equal(grown->result.deliveries->about->count, 3);
 }
 
 static void the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_failed_first(void **state)
@@ -178,11 +180,11 @@ static void the_trace_of_a_record_goes_with_its_messages_also_when_the_turn_fail
         answer_trace(&batch->inputs[0].answer, text_from(trace));
         memset(trace, 'x', sizeof(trace) - 1); /* the record is gone by then */
         batch_spoil(batch);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         batch->move_count = 0;
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->delivery_count, 1);
-        assert_true(text_is(batch->deliveries->about->response->traceparent,
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.delivery_count, 1);
+        assert_true(text_is(batch->result.deliveries->about->response->traceparent,
                             "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"));
 }
 
@@ -193,14 +195,14 @@ static void a_full_outbox_does_not_spin(void **state)
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 0);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
-        assert_int_equal(batch->delivery_count, 0);
-        assert_true(batch->wake_at.us > TUESDAY.us);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
+        assert_int_equal(batch->result.delivery_count, 0);
+        assert_true(batch->result.wake_at.us > TUESDAY.us);
         CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, SPAN_SECOND), 16);
-        turn_run(s->turn, later);
+        engine_run(s->engine, later);
         assert_int_equal(count_of(later, MESSAGE_ALERT), 1);
-        assert_true(later->deliveries->was_kept);
+        assert_true(later->result.deliveries->was_kept);
 }
 
 static void what_finds_no_room_comes_later_each_once(void **state)
@@ -214,11 +216,11 @@ static void what_finds_no_room_comes_later_each_once(void **state)
         Batch *batch = batch_at(s, TUESDAY, ROOM);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         int alerts = 0;
-        for (int turns = 0; batch->deliveries && turns < 10; turns++) {
-                assert_true(batch->delivery_count <= ROOM);
-                for (Delivery *d = batch->deliveries; d; d = d->next, alerts++) {
+        for (int turns = 0; batch->result.deliveries && turns < 10; turns++) {
+                assert_true(batch->result.delivery_count <= ROOM);
+                for (Delivery *d = batch->result.deliveries; d; d = d->next, alerts++) {
                         assert_false(seen[d->about->c->number]);
                         seen[d->about->c->number] = true;
                 }
@@ -235,7 +237,7 @@ static void what_finds_no_room_comes_later_each_once(void **state)
 static DeliveryState state_of(Scene *s, int64_t row)
 {
         Delivery delivery;
-        assert_int_equal(store_delivery_load(turn_store(s->turn), row, s->arena, &delivery), 0);
+        assert_int_equal(store_delivery_load(session_store(s->session), row, s->arena, &delivery), 0);
         return delivery.state;
 }
 
@@ -243,11 +245,11 @@ static DeliveryState state_of(Scene *s, int64_t row)
 static size_t withdraw_all(Scene *s, const Batch *said, const Batch *waiting)
 {
         CLEANUP(batch_freep) Batch *back = batch_at(s, TUESDAY, 16);
-        for (Delivery *d = waiting->deliveries; d; d = d->next)
+        for (Delivery *d = waiting->result.deliveries; d; d = d->next)
                 if (batch_withdraws(said, d))
                         result_add(s, back, d, (Fate){ .kind = FATE_WITHDRAWN });
-        turn_run(s->turn, back);
-        assert_int_equal(back->error, 0);
+        engine_run(s->engine, back);
+        assert_int_equal(back->result.error, 0);
         return back->input_count;
 }
 
@@ -257,15 +259,15 @@ static void what_waits_for_its_channel_is_withdrawn_when_the_customer_is_reached
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, TUESDAY);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->delivery_count, 2);
-        assert_int_equal(batch->withdrawal_count, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.delivery_count, 2);
+        assert_int_equal(batch->result.withdrawal_count, 0);
         CLEANUP(batch_freep) Batch *reached = batch_at(s, TUESDAY, 16);
         Act act = { .kind = EVENT_CONTACT, .case_number = 1, .by = TEXT("joe"), .result = TEXT("spoke") };
         batch_add(reached, INPUT_ACT)->act = &act;
-        turn_run(s->turn, reached);
+        engine_run(s->engine, reached);
         assert_true(act.is_done);
-        assert_false(batch_withdraws(reached, reached->deliveries)); /* that he was reached is news */
+        assert_false(batch_withdraws(reached, reached->result.deliveries)); /* that he was reached is news */
         assert_int_equal(withdraw_all(s, reached, batch), 1);
         assert_int_equal(state_of(s, 1), DELIVERY_DROPPED);
         assert_int_equal(state_of(s, 2), DELIVERY_PENDING); /* the other case's */
@@ -277,20 +279,20 @@ static void what_waits_for_the_other_channel_is_withdrawn_when_one_was_faster(vo
         WallTime later = wall_add(TUESDAY, span_times(SPAN_MINUTE, 11));
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *failed UNUSED = answer_all(s, batch, FATE_TEMPORARY, TUESDAY, 16);
         CLEANUP(batch_freep) Batch *again = batch_at(s, later, 16);
-        turn_run(s->turn, again);
+        engine_run(s->engine, again);
         CLEANUP(batch_freep) Batch *both = answer_all(s, again, FATE_TEMPORARY, later, 16); /* patience is lost */
         CLEANUP(batch_freep) Batch *third = batch_at(s, wall_add(later, SPAN_HOUR), 16);
-        turn_run(s->turn, third);
-        Delivery *mail = both->deliveries;
+        engine_run(s->engine, third);
+        Delivery *mail = both->result.deliveries;
         while (mail && !(mail->about->c && text_is(mail->channel, "mail")))
                 mail = mail->next;
         assert_non_null(mail);
         CLEANUP(batch_freep) Batch *told = batch_at(s, wall_add(later, SPAN_HOUR), 16);
         result_add(s, told, mail, (Fate){ .kind = FATE_ACCEPTED, .detail = "" });
-        turn_run(s->turn, told);
+        engine_run(s->engine, told);
         assert_false(batch_withdraws(told, mail));
         assert_int_equal(withdraw_all(s, told, both) + withdraw_all(s, told, third), 1);
         assert_int_equal(state_of(s, 1), DELIVERY_DROPPED);
@@ -309,7 +311,7 @@ static void what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once(
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 1000);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *told UNUSED = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 1000);
         int64_t last = 0, reminders = 0;
         for (int second = 0; second <= ANSWERS / 20; second++) {
@@ -317,10 +319,10 @@ static void what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once(
                 for (bool has_more = true; has_more;) {
                         CLEANUP(batch_freep)
                         Batch *next = batch_at(s, wall_add(later, span_times(SPAN_SECOND, second)), 1000);
-                        turn_run(s->turn, next);
-                        assert_int_equal(next->error, 0);
-                        has_more = next->has_more;
-                        for (const Delivery *d = next->deliveries; d; d = d->next) {
+                        engine_run(s->engine, next);
+                        assert_int_equal(next->result.error, 0);
+                        has_more = next->result.has_more;
+                        for (const Delivery *d = next->result.deliveries; d; d = d->next) {
                                 if (d->message != MESSAGE_REMINDER)
                                         continue;
                                 assert_true(d->about->c->number > last);
@@ -343,9 +345,9 @@ static size_t orphans_told(Scene *s)
 {
         size_t alerts = 0;
         Batch *batch = batch_at(s, TUESDAY, 4000);
-        turn_run(s->turn, batch);
-        while (batch->has_more || batch->deliveries) {
-                for (const Delivery *d = batch->deliveries; d; d = d->next)
+        engine_run(s->engine, batch);
+        while (batch->result.has_more || batch->result.deliveries) {
+                for (const Delivery *d = batch->result.deliveries; d; d = d->next)
                         alerts += d->message == MESSAGE_ALERT && text_is(d->about->c->owner, "desk");
                 Batch *next = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 4000);
                 (void)batch_free(batch);
@@ -365,10 +367,10 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 2000);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 2000);
         CLEANUP(batch_freep) Batch *rest = answer_all(s, told, FATE_ACCEPTED, TUESDAY, 2000);
-        assert_null(rest->deliveries);
+        assert_null(rest->result.deliveries);
         assert_int_equal(orphans_told(s), 0);
         CLEANUP(report_freep) Report *report = report_new();
         Config *without = NULL;
@@ -376,7 +378,7 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         assert_int_equal(config_load(CONFIG, TUESDAY, report, &without), 0);
         must(without->roster.persons[0].until.us == WALL_NEVER.us && text_is(without->roster.persons[0].id, "ana"));
         ((Person *)(uintptr_t)without->roster.persons)[0].until = TUESDAY;
-        assert_int_equal(turn_adopt(s->turn, without, TUESDAY, s->arena, &message), 0);
+        assert_int_equal(engine_reload(s->engine, without, TUESDAY, s->arena, &message), 0);
         (void)config_unref(s->config);
         s->config = without;
         assert_int_equal(orphans_told(s), 2 * ANSWERS); /* joe and ben of the desk */
@@ -387,9 +389,9 @@ static void waking_miss(Scene *s)
 {
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10);
-        Store *store = turn_store(s->turn);
+        Store *store = session_store(s->session);
         Case c;
         Delivery alert;
         assert_int_equal(store_begin(store), 0);
@@ -412,9 +414,9 @@ static void a_ladder_that_waits_for_an_alert_that_has_arrived_goes_on_after_a_re
 {
         Scene *s = *state;
         waking_miss(s);
-        assert_int_equal(turn_adopt(s->turn, s->config, TUESDAY, s->arena, &(Text){ 0 }), 0);
+        assert_int_equal(engine_reload(s->engine, s->config, TUESDAY, s->arena, &(Text){ 0 }), 0);
         CLEANUP(batch_freep) Batch *later = batch_at(s, wall_add(TUESDAY, span_times(SPAN_HOUR, 5)), 10);
-        turn_run(s->turn, later);
+        engine_run(s->engine, later);
         assert_int_equal(count_of(later, MESSAGE_REMINDER), 1);
 }
 
@@ -427,8 +429,8 @@ static void what_waits_and_was_forgotten_is_found_by_the_next_poll(void **state)
                 CLEANUP(batch_freep)
                 Batch *batch = batch_at(s, wall_add(TUESDAY, span_times(SPAN_SECOND, seconds)), 10);
                 batch->wants_poll = seconds == 2;
-                turn_run(s->turn, batch);
-                assert_int_equal(store_case_load(turn_store(s->turn), 1, s->arena, &c), 0);
+                engine_run(s->engine, batch);
+                assert_int_equal(store_case_load(session_store(s->session), 1, s->arena, &c), 0);
                 assert_int_equal(c.is_held, !batch->wants_poll);
                 assert_int_equal(count_of(batch, MESSAGE_ALERT), batch->wants_poll);
         }
@@ -443,16 +445,16 @@ static void more_cases_than_one_turn_takes_are_taken_by_the_next(void **state)
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 1000);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 1000);
-        assert_true(told->wake_at.us > TUESDAY.us);
+        assert_true(told->result.wake_at.us > TUESDAY.us);
         WallTime reminder = wall_add(TUESDAY, span_times(SPAN_HOUR, 5)); /* four working hours and lunch */
         CLEANUP(batch_freep) Batch *first = batch_at(s, reminder, 1000);
-        turn_run(s->turn, first);
-        assert_true(first->has_more);
+        engine_run(s->engine, first);
+        assert_true(first->result.has_more);
         CLEANUP(batch_freep) Batch *second = batch_at(s, reminder, 1000);
-        turn_run(s->turn, second);
-        assert_false(second->has_more);
+        engine_run(s->engine, second);
+        assert_false(second->result.has_more);
         assert_int_equal(count_of(first, MESSAGE_REMINDER) + count_of(second, MESSAGE_REMINDER), ANSWERS);
 }
 
@@ -461,7 +463,7 @@ static void more_cases_than_one_turn_takes_are_taken_by_the_next(void **state)
 static size_t deliveries_on(const Batch *batch, const char *channel)
 {
         size_t count = 0;
-        for (const Delivery *d = batch->deliveries; d; d = d->next)
+        for (const Delivery *d = batch->result.deliveries; d; d = d->next)
                 count += text_is(d->channel, channel);
         return count;
 }
@@ -469,8 +471,8 @@ static size_t deliveries_on(const Batch *batch, const char *channel)
 static Batch *turn_at(Scene *s, WallTime now)
 {
         Batch *batch = batch_at(s, now, 1000);
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
@@ -478,10 +480,10 @@ static Batch *turn_at(Scene *s, WallTime now)
 static Batch *refuse_all(Scene *s, const Batch *from, FateKind fate, WallTime now)
 {
         Batch *batch = batch_at(s, now, 1000);
-        for (Delivery *d = from->deliveries; d; d = d->next)
+        for (Delivery *d = from->result.deliveries; d; d = d->next)
                 result_add(s, batch, d, (Fate){ .kind = fate, .is_of_target = true, .detail = "out of order" });
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
@@ -494,23 +496,23 @@ static void a_broken_channel_is_tried_by_one_send_at_a_time_and_the_rest_waits_i
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 1000);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, first, TUESDAY);
-        turn_run(s->turn, first);
+        engine_run(s->engine, first);
         assert_int_equal(deliveries_on(first, "slack-ana"), ANSWERS);
         CLEANUP(batch_freep) Batch *broken = refuse_all(s, first, FATE_TEMPORARY, TUESDAY);
-        assert_int_equal(broken->delivery_count, 0);
-        WallTime probe_at = broken->wake_at;
+        assert_int_equal(broken->result.delivery_count, 0);
+        WallTime probe_at = broken->result.wake_at;
         CLEANUP(batch_freep) Batch *probe = turn_at(s, probe_at);
-        for (int turns = 0; probe->delivery_count == 0 && turns < 100; turns++) {
-                probe_at = probe->wake_at;
+        for (int turns = 0; probe->result.delivery_count == 0 && turns < 100; turns++) {
+                probe_at = probe->result.wake_at;
                 (void)batch_free(probe);
                 probe = turn_at(s, probe_at);
         }
         assert_in_range(wall_since(probe_at, TUESDAY).us, SPAN_SECOND.us, 10 * SPAN_SECOND.us);
-        assert_int_equal(probe->delivery_count, 1);
+        assert_int_equal(probe->result.delivery_count, 1);
         CLEANUP(batch_freep) Batch *meanwhile = batch_at(s, wall_add(probe_at, SPAN_SECOND), 1000);
         batch_answer(s, meanwhile, TUESDAY);
-        turn_run(s->turn, meanwhile);
-        assert_int_equal(meanwhile->delivery_count, 0); /* the probe is still out */
+        engine_run(s->engine, meanwhile);
+        assert_int_equal(meanwhile->result.delivery_count, 0); /* the probe is still out */
         CLEANUP(batch_freep) Batch *works = refuse_all(s, probe, FATE_ACCEPTED, wall_add(probe_at, SPAN_SECOND));
         assert_int_equal(deliveries_on(works, "slack-ana"), 2); /* gently */
         CLEANUP(batch_freep) Batch *more = refuse_all(s, works, FATE_ACCEPTED, wall_add(probe_at, SPAN_SECOND));
@@ -523,16 +525,16 @@ static void a_receiver_that_asks_for_an_hour_is_not_tried_before_and_its_reader_
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 1000);
         batch_answer(s, first, TUESDAY);
-        turn_run(s->turn, first);
+        engine_run(s->engine, first);
         CLEANUP(batch_freep) Batch *busy = batch_at(s, TUESDAY, 1000);
         result_add(
-                s, busy, first->deliveries,
+                s, busy, first->result.deliveries,
                 (Fate){ .kind = FATE_TEMPORARY, .is_of_target = true, .retry_after = SPAN_HOUR, .detail = "HTTP 429" });
         batch_answer(s, busy, TUESDAY); /* of the same owner */
-        turn_run(s->turn, busy);
-        assert_int_equal(busy->delivery_count, 0);
+        engine_run(s->engine, busy);
+        assert_int_equal(busy->result.delivery_count, 0);
         CLEANUP(batch_freep) Batch *early = turn_at(s, wall_add(TUESDAY, span_times(SPAN_MINUTE, 9)));
-        assert_int_equal(early->delivery_count, 0);
+        assert_int_equal(early->result.delivery_count, 0);
         CLEANUP(batch_freep) Batch *patient = turn_at(s, wall_add(TUESDAY, span_times(SPAN_MINUTE, 10)));
         CLEANUP(batch_freep) Batch *next = turn_at(s, wall_add(TUESDAY, span_times(SPAN_MINUTE, 10)));
         assert_int_equal(deliveries_on(patient, "slack-ana") + deliveries_on(next, "slack-ana"), 0);
@@ -550,17 +552,17 @@ static void what_comes_back_from_a_slow_channel_waits_in_the_store_and_others_ha
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 1000);
         for (int i = 0; i < ANSWERS; i++)
                 batch_answer(s, first, TUESDAY);
-        turn_run(s->turn, first);
-        const Channel *channel = first->deliveries->about->channel;
+        engine_run(s->engine, first);
+        const Channel *channel = first->result.deliveries->about->channel;
         CLEANUP(batch_freep) Batch *back = refuse_all(s, first, FATE_UNTRIED, TUESDAY);
-        assert_int_equal(back->delivery_count, 0);
-        assert_true(back->wake_at.us <= TUESDAY.us);
+        assert_int_equal(back->result.delivery_count, 0);
+        assert_true(back->result.wake_at.us <= TUESDAY.us);
         CLEANUP(batch_freep) Batch *again = turn_at(s, TUESDAY);
-        assert_int_equal(again->delivery_count, channel->in_flight * 2);
-        assert_int_equal(again->deliveries->attempts, 0);
-        assert_true(again->wake_at.us > TUESDAY.us); /* no place: it waits for a result, and does not spin */
+        assert_int_equal(again->result.delivery_count, channel->in_flight * 2);
+        assert_int_equal(again->result.deliveries->attempts, 0);
+        assert_true(again->result.wake_at.us > TUESDAY.us); /* no place: it waits for a result, and does not spin */
         CLEANUP(batch_freep) Batch *rest = refuse_all(s, again, FATE_ACCEPTED, TUESDAY);
-        assert_int_equal(rest->delivery_count, channel->in_flight * 4);
+        assert_int_equal(rest->result.delivery_count, channel->in_flight * 4);
 }
 
 /* ---- hosts --------------------------------------------------------------------------------------------------------
@@ -570,7 +572,7 @@ static void what_comes_back_from_a_slow_channel_waits_in_the_store_and_others_ha
 static Batch *host_answers(Scene *s, const Batch *from, FateKind fate, WallTime now)
 {
         Batch *batch = batch_at(s, now, 1000);
-        for (Delivery *d = from->deliveries; d; d = d->next) {
+        for (Delivery *d = from->result.deliveries; d; d = d->next) {
                 bool is_mail = text_is(d->channel, "mail"), is_no = fate == FATE_TEMPORARY && !is_mail;
                 result_add(s, batch, d,
                            (Fate){ .kind = is_mail ? FATE_ACCEPTED : fate,
@@ -579,8 +581,8 @@ static Batch *host_answers(Scene *s, const Batch *from, FateKind fate, WallTime 
                                    .is_of_host = is_no,
                                    .detail = "no connection" });
         }
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
@@ -589,10 +591,10 @@ static Batch *turn_with_deliveries(Scene *s, WallTime *at)
 {
         for (int turns = 0; turns < 200; turns++) {
                 Batch *batch = turn_at(s, *at);
-                if (batch->delivery_count > 0)
+                if (batch->result.delivery_count > 0)
                         return batch;
                 assert_true(wall_before(*at, WALL_NEVER));
-                *at = wall_later(batch->wake_at, *at);
+                *at = wall_later(batch->result.wake_at, *at);
                 (void)batch_free(batch);
         }
         fail_msg("nothing is sent any more");
@@ -607,12 +609,12 @@ static Batch *host_breaks(Scene *s)
                 batch_answer_of(s, first, TUESDAY, "DE-N");
                 batch_answer_of(s, first, TUESDAY, "UKI");
         }
-        turn_run(s->turn, first);
+        engine_run(s->engine, first);
         assert_int_equal(deliveries_on(first, "slack-ana"), 6);
         assert_int_equal(deliveries_on(first, "slack-eva"), 6);
         assert_int_equal(deliveries_on(first, "mail"), 6);
         Batch *after = host_answers(s, first, FATE_TEMPORARY, TUESDAY);
-        assert_int_equal(after->delivery_count, 0);
+        assert_int_equal(after->result.delivery_count, 0);
         return after;
 }
 
@@ -620,25 +622,25 @@ static void a_host_that_does_not_answer_is_tried_by_one_send_for_all_its_channel
 {
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *broken = host_breaks(s);
-        WallTime at = broken->wake_at;
+        WallTime at = broken->result.wake_at;
         for (int tries = 0; tries < 5; tries++) {
                 CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
-                assert_int_equal(probe->delivery_count, 1); /* though two channels lead there, with six each */
+                assert_int_equal(probe->result.delivery_count, 1); /* though two channels lead there, with six each */
                 CLEANUP(batch_freep) Batch *meanwhile = batch_at(s, at, 1000);
                 batch_answer_of(s, meanwhile, TUESDAY, "BR-S");
                 batch_answer_of(s, meanwhile, TUESDAY, "DE-N");
                 batch_answer_of(s, meanwhile, TUESDAY, "UKI");
-                turn_run(s->turn, meanwhile);
-                assert_int_equal(meanwhile->delivery_count, 1);
+                engine_run(s->engine, meanwhile);
+                assert_int_equal(meanwhile->result.delivery_count, 1);
                 assert_int_equal(deliveries_on(meanwhile, "mail"), 1);
                 WallTime before = at;
                 CLEANUP(batch_freep) Batch *no = host_answers(s, probe, FATE_TEMPORARY, at);
-                assert_int_equal(no->delivery_count, 0);
-                at = wall_later(no->wake_at, wall_add(at, SPAN_SECOND));
+                assert_int_equal(no->result.delivery_count, 0);
+                at = wall_later(no->result.wake_at, wall_add(at, SPAN_SECOND));
                 assert_in_range(wall_since(at, before).us, SPAN_SECOND.us, SPAN_MINUTE.us);
                 CLEANUP(batch_freep) Batch *mail = host_answers(s, meanwhile, FATE_ACCEPTED, at);
-                assert_true(mail->delivery_count <= 1);
-                if (mail->delivery_count == 1)
+                assert_true(mail->result.delivery_count <= 1);
+                if (mail->result.delivery_count == 1)
                         (void)batch_free(host_answers(s, mail, FATE_TEMPORARY, at));
         }
 }
@@ -647,14 +649,15 @@ static void a_host_that_works_again_gets_what_waited_gently_over_all_its_channel
 {
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *broken = host_breaks(s);
-        WallTime at = broken->wake_at;
+        WallTime at = broken->result.wake_at;
         CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
         CLEANUP(batch_freep) Batch *works = host_answers(s, probe, FATE_ACCEPTED, at);
-        assert_int_equal(works->delivery_count, 2);
+        assert_int_equal(works->result.delivery_count, 2);
         CLEANUP(batch_freep) Batch *more = host_answers(s, works, FATE_ACCEPTED, at);
-        assert_int_equal(more->delivery_count, 4);
+        assert_int_equal(more->result.delivery_count, 4);
         CLEANUP(batch_freep) Batch *rest = host_answers(s, more, FATE_ACCEPTED, at);
-        assert_int_equal(1 + works->delivery_count + more->delivery_count + rest->delivery_count, 12);
+        assert_int_equal(1 + works->result.delivery_count + more->result.delivery_count + rest->result.delivery_count,
+                         12);
 }
 
 /* The table of channels has learnt of the try; its result waits for the next batch, behind one that has failed. */
@@ -664,19 +667,19 @@ static void a_try_whose_result_is_not_stored_yet_is_not_handed_out_again(void **
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 16);
         for (int i = 0; i < 8; i++)
                 batch_answer(s, first, TUESDAY);
-        turn_run(s->turn, first);
+        engine_run(s->engine, first);
         CLEANUP(batch_freep) Batch *broken = batch_at(s, TUESDAY, 16);
-        for (Delivery *d = first->deliveries; d; d = d->next)
+        for (Delivery *d = first->result.deliveries; d; d = d->next)
                 result_add(s, broken, d, (Fate){ .kind = FATE_TEMPORARY, .code = 503, .is_of_target = true });
-        turn_run(s->turn, broken);
-        WallTime at = broken->wake_at;
+        engine_run(s->engine, broken);
+        WallTime at = broken->result.wake_at;
         CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
-        assert_int_equal(probe->delivery_count, 1);
+        assert_int_equal(probe->result.delivery_count, 1);
         CLEANUP(batch_freep) Batch *gather = batch_at(s, at, 16);
-        result_add(s, gather, probe->deliveries, (Fate){ .kind = FATE_PERMANENT, .code = 400 });
+        result_add(s, gather, probe->result.deliveries, (Fate){ .kind = FATE_PERMANENT, .code = 400 });
         CLEANUP(batch_freep) Batch *meanwhile = turn_at(s, at);
-        for (const Delivery *d = meanwhile->deliveries; d; d = d->next)
-                assert_int_not_equal(d->row, probe->deliveries->row);
+        for (const Delivery *d = meanwhile->result.deliveries; d; d = d->next)
+                assert_int_not_equal(d->row, probe->result.deliveries->row);
 }
 
 static void a_place_that_was_taken_in_a_turn_that_failed_is_free_again(void **state)
@@ -685,12 +688,12 @@ static void a_place_that_was_taken_in_a_turn_that_failed_is_free_again(void **st
         CLEANUP(batch_freep) Batch *spoiled = batch_at(s, TUESDAY, 1000);
         batch_answer(s, spoiled, TUESDAY);
         batch_add(spoiled, INPUT_PLACE)->place.from.topic = TEXT("nowhere"); /* after it was handed out */
-        turn_run(s->turn, spoiled);
-        assert_true(spoiled->error < 0);
+        engine_run(s->engine, spoiled);
+        assert_true(spoiled->result.error < 0);
         CLEANUP(batch_freep) Batch *broken = host_breaks(s);
-        WallTime at = broken->wake_at;
+        WallTime at = broken->result.wake_at;
         CLEANUP(batch_freep) Batch *probe = turn_with_deliveries(s, &at);
-        assert_int_equal(probe->delivery_count, 1);
+        assert_int_equal(probe->result.delivery_count, 1);
 }
 
 /* ---- administrators --------------------------------------------------------------------------------------------- */
@@ -700,16 +703,16 @@ static void only_a_delivery_that_has_failed_is_tried_again_by_hand(void **state)
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
-        assert_int_equal(turn_retry(s->turn, 99, TUESDAY), -ENOENT);
-        assert_int_equal(turn_retry(s->turn, 1, TUESDAY), -EINVAL);
+        engine_run(s->engine, batch);
+        assert_int_equal(outbox_retry(s->session, 99, TUESDAY), -ENOENT);
+        assert_int_equal(outbox_retry(s->session, 1, TUESDAY), -EINVAL);
         CLEANUP(batch_freep) Batch *failed = answer_all(s, batch, FATE_PERMANENT, TUESDAY, 16);
         assert_int_equal(count_of(failed, MESSAGE_ALERT), 1); /* on the next channel */
-        assert_int_equal(turn_retry(s->turn, 1, TUESDAY), 0);
+        assert_int_equal(outbox_retry(s->session, 1, TUESDAY), 0);
         CLEANUP(batch_freep) Batch *again = batch_at(s, TUESDAY, 16);
-        turn_run(s->turn, again);
-        assert_int_equal(again->delivery_count, 1);
-        assert_int_equal(again->deliveries->row, 1);
+        engine_run(s->engine, again);
+        assert_int_equal(again->result.delivery_count, 1);
+        assert_int_equal(again->result.deliveries->row, 1);
 }
 
 static void a_target_that_is_gone_comes_back_when_it_is_enabled(void **state)
@@ -717,18 +720,18 @@ static void a_target_that_is_gone_comes_back_when_it_is_enabled(void **state)
         Scene *s = *state;
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
         batch_answer(s, batch, TUESDAY);
-        turn_run(s->turn, batch);
+        engine_run(s->engine, batch);
         CLEANUP(batch_freep) Batch *gone = answer_all(s, batch, FATE_GONE, TUESDAY, 16);
-        assert_int_equal(gone->error, 0);
+        assert_int_equal(gone->result.error, 0);
         CLEANUP(batch_freep) Batch *second = batch_at(s, TUESDAY, 16);
         batch_answer(s, second, TUESDAY);
-        turn_run(s->turn, second);
-        assert_true(text_is(second->deliveries->channel, "mail"));
-        assert_int_equal(turn_enable_channel(s->turn, TEXT("slack-ana"), TEXT_NONE), 0);
+        engine_run(s->engine, second);
+        assert_true(text_is(second->result.deliveries->channel, "mail"));
+        assert_int_equal(outbox_enable_channel(s->session, TEXT("slack-ana"), TEXT_NONE), 0);
         CLEANUP(batch_freep) Batch *third = batch_at(s, TUESDAY, 16);
         batch_answer(s, third, TUESDAY);
-        turn_run(s->turn, third);
-        assert_true(text_is(third->deliveries->channel, "slack-ana"));
+        engine_run(s->engine, third);
+        assert_true(text_is(third->result.deliveries->channel, "slack-ana"));
 }
 
 /* Each time with other words, as some receivers do. */
@@ -739,14 +742,14 @@ static void operators_hear_of_a_channel_once_whatever_it_says(void **state)
         for (int i = 0; i < 5; i++) {
                 CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 16);
                 batch_answer(s, batch, TUESDAY);
-                turn_run(s->turn, batch);
+                engine_run(s->engine, batch);
                 CLEANUP(batch_freep) Batch *after = batch_at(s, TUESDAY, 16);
                 Fate no = { .kind = FATE_PERMANENT };
                 (void)snprintf(no.detail, sizeof(no.detail), "error %d", i);
-                for (Delivery *d = batch->deliveries; d; d = d->next)
+                for (Delivery *d = batch->result.deliveries; d; d = d->next)
                         if (d->message == MESSAGE_ALERT)
                                 result_add(s, after, d, no);
-                turn_run(s->turn, after);
+                engine_run(s->engine, after);
                 operator_messages += count_of(batch, MESSAGE_OPERATOR) + count_of(after, MESSAGE_OPERATOR);
         }
         assert_int_equal(operator_messages, 1);
@@ -763,16 +766,16 @@ static void the_archive_knows_a_version_that_is_in_no_file_any_more(void **state
         assert_int_equal(config_load(CONFIG, TUESDAY, report, &without), 0);
         Policy *changed = (Policy *)(uintptr_t)config_policy(without, TEXT("one-day"));
         changed->text = TEXT("policy = { name = \"one-day\"; version = 3; };");
-        assert_int_equal(turn_adopt(s->turn, without, TUESDAY, s->arena, &message), -EEXIST);
+        assert_int_equal(engine_reload(s->engine, without, TUESDAY, s->arena, &message), -EEXIST);
         assert_non_null(memmem(message.data, message.len, "one-day", 7));
         changed->version = 4;
-        assert_int_equal(turn_adopt(s->turn, without, TUESDAY, s->arena, &message), 0);
-        const Policy *old = turn_policy(s->turn, TEXT("one-day"), 3);
+        assert_int_equal(engine_reload(s->engine, without, TUESDAY, s->arena, &message), 0);
+        const Policy *old = session_policy(s->session, TEXT("one-day"), 3);
         assert_non_null(old);
         assert_int_equal(old->version, 3);
         assert_int_equal(old->rung_count, 5);
-        assert_ptr_equal(turn_policy(s->turn, TEXT("one-day"), 3), old); /* read once */
-        assert_null(turn_policy(s->turn, TEXT("one-day"), 9));
+        assert_ptr_equal(session_policy(s->session, TEXT("one-day"), 3), old); /* read once */
+        assert_null(session_policy(s->session, TEXT("one-day"), 9));
 }
 
 /* Otherwise nobody's replies would be read until then: mails are taken one after the other. */
@@ -782,16 +785,16 @@ static void a_mail_that_comes_back_waits_for_none_that_has_not_left(void **state
         const Text ben = TEXT("ben"), words = TEXT("recorded");
         CLEANUP(batch_freep) Batch *first = batch_at(s, TUESDAY, 16);
         batch_answer(s, first, TUESDAY);
-        turn_run(s->turn, first);
-        assert_int_equal(turn_answer(s->turn, 1, ben, CHANNEL_EMAIL, TEXT("1@example.com"), words, TUESDAY), 0);
+        engine_run(s->engine, first);
+        assert_int_equal(outbox_reply(s->session, 1, ben, CHANNEL_EMAIL, TEXT("1@example.com"), words, TUESDAY), 0);
         CLEANUP(batch_freep) Batch *second = batch_at(s, TUESDAY, 16);
-        turn_run(s->turn, second);
+        engine_run(s->engine, second);
         assert_int_equal(count_of(second, MESSAGE_ANSWER), 1);
-        int64_t row = second->deliveries->row;
-        assert_int_equal(turn_bounce(s->turn, 1, ben, TEXT("5.1.1"), TUESDAY), -EAGAIN);
+        int64_t row = second->result.deliveries->row;
+        assert_int_equal(outbox_bounce(s->session, 1, ben, FATE_GONE, TEXT("5.1.1"), TUESDAY), -EAGAIN);
         CLEANUP(batch_freep) Batch *third UNUSED = answer_all(s, second, FATE_ACCEPTED, TUESDAY, 0);
-        assert_int_equal(turn_answer(s->turn, 1, ben, CHANNEL_EMAIL, TEXT("2@example.com"), words, TUESDAY), 0);
-        assert_int_equal(turn_bounce(s->turn, 1, ben, TEXT("5.1.1"), TUESDAY), 0);
+        assert_int_equal(outbox_reply(s->session, 1, ben, CHANNEL_EMAIL, TEXT("2@example.com"), words, TUESDAY), 0);
+        assert_int_equal(outbox_bounce(s->session, 1, ben, FATE_GONE, TEXT("5.1.1"), TUESDAY), 0);
         assert_int_equal(state_of(s, row), DELIVERY_FAILED);
 }
 
@@ -807,7 +810,7 @@ static DeadLetterRow act_record(int64_t offset, WallTime at)
 static DeadLetterRow letter_only(Scene *s)
 {
         DeadLetterRow *rows;
-        assert_int_equal(store_dead_letters_all(turn_store(s->turn), 9, s->arena, &rows), 1);
+        assert_int_equal(store_dead_letters_all(session_store(s->session), 9, s->arena, &rows), 1);
         return rows[0];
 }
 
@@ -830,11 +833,11 @@ static void an_act_that_is_refused_is_set_aside_with_its_record(void **state)
         batch_add(batch, INPUT_ACT)->act = &attempt;
         batch_add(batch, INPUT_ACT)->act = &reopen;
         batch_spoil(batch);
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, -ESTALE); /* nothing of it has happened */
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, -ESTALE); /* nothing of it has happened */
         batch->move_count = 0;
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         assert_true(attempt.is_done && !reopen.is_done);
         DeadLetterRow letter = letter_only(s);
         assert_int_equal(letter.place.offset, 1);
@@ -848,14 +851,14 @@ static void an_act_that_was_refused_is_tried_again_from_its_dead_letter(void **s
         Act claim = { .kind = EVENT_NOTE, .case_number = 1, .by = TEXT("ana"), .note = TEXT("x"), .record = &record };
         CLEANUP(batch_freep) Batch *early = batch_at(s, TUESDAY, 16);
         batch_add(early, INPUT_ACT)->act = &claim;
-        turn_run(s->turn, early);
+        engine_run(s->engine, early);
         record = letter_only(s);
         assert_string_equal(record.reason.data, "there is no such case");
         record.reason = TEXT_NONE;
         CLEANUP(batch_freep) Batch *late = batch_at(s, TUESDAY, 16);
         batch_answer(s, late, TUESDAY);
         batch_add(late, INPUT_ACT)->act = &claim;
-        turn_run(s->turn, late);
+        engine_run(s->engine, late);
         assert_true(claim.is_done);
         assert_int_equal(letter_only(s).state, DEAD_LETTER_REPLAYED);
 }
@@ -885,10 +888,11 @@ static int pair_begin(void **state)
         (void)scene_begin(state);
         pair[0] = pair[1] = *(Scene *)*state;
         pair[1].offset = 1000;
-        assert_int_equal(turn_new(turn_store(pair->turn), pair->arena, &pair[1].turn, &message), 0);
-        assert_int_equal(turn_adopt(pair[1].turn, pair->config, TUESDAY, pair->arena, &message), 0);
+        assert_int_equal(engine_new(session_store(pair->session), pair->arena, &pair[1].engine, &message), 0);
+        pair[1].session = engine_session(pair[1].engine);
+        assert_int_equal(engine_reload(pair[1].engine, pair->config, TUESDAY, pair->arena, &message), 0);
         for (int i = 0; i < 2; i++)
-                turn_join(pair[i].turn, TEXT("twin"), i, span_times(SPAN_SECOND, 10));
+                engine_join(pair[i].engine, TEXT("twin"), i, span_times(SPAN_SECOND, 10));
         *state = pair;
         return 0;
 }
@@ -896,8 +900,8 @@ static int pair_begin(void **state)
 static int pair_end(void **state)
 {
         Scene *pair = *state;
-        (void)turn_store_steal(pair[1].turn);
-        (void)turn_free(pair[1].turn);
+        (void)session_steal_store(pair[1].session);
+        (void)engine_free(pair[1].engine);
         return scene_end(state);
 }
 
@@ -912,8 +916,8 @@ static Batch *batch_in_second(Scene *s, int second, int answers)
 
 static Batch *taken(Scene *s, Batch *batch)
 {
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
@@ -921,7 +925,7 @@ static void seconds_pass(Scene *s, int from, int until)
 {
         for (int second = from; second < until; second++) {
                 CLEANUP(batch_freep) Batch *batch = taken(s, batch_in_second(s, second, 0));
-                assert_null(batch->deliveries);
+                assert_null(batch->result.deliveries);
         }
 }
 
@@ -932,10 +936,10 @@ static void idle_instances_write_their_renewals_and_nothing_else_and_old_news_go
         InstanceRow *rows;
         for (int i = 0; i < 60 * 20; i++)
                 seconds_pass(&pair[i % 2], i / 20, i / 20 + 1);
-        int count = store_news(turn_store(pair->turn), 0, 1000, pair->arena, &news);
+        int count = store_news(session_store(pair->session), 0, 1000, pair->arena, &news);
         assert_in_range(count, 2, 6);
         assert_in_range(news[count - 1].sequence, 60, 62);
-        assert_int_equal(store_instances(turn_store(pair->turn), pair->arena, &rows), 2);
+        assert_int_equal(store_instances(session_store(pair->session), pair->arena, &rows), 2);
 }
 
 static void an_alert_does_not_overtake_one_that_another_instance_has_left_in_the_store(void **state)
@@ -944,10 +948,10 @@ static void an_alert_does_not_overtake_one_that_another_instance_has_left_in_the
         CLEANUP(batch_freep) Batch *first UNUSED = taken(a, batch_in_second(a, 0, 1));
         CLEANUP(batch_freep) Batch *second = taken(b, batch_in_second(b, 0, 1));
         CLEANUP(batch_freep) Batch *third = taken(a, batch_in_second(a, 0, 1));
-        assert_null(second->deliveries);
-        assert_true(wall_before(second->now, second->wake_at));
-        assert_int_equal(third->delivery_count, 2);
-        assert_int_equal(third->deliveries->case_number, 2);
+        assert_null(second->result.deliveries);
+        assert_true(wall_before(second->now, second->result.wake_at));
+        assert_int_equal(third->result.delivery_count, 2);
+        assert_int_equal(third->result.deliveries->case_number, 2);
 }
 
 static void a_takeover_that_was_not_committed_has_taken_nothing(void **state)
@@ -957,11 +961,11 @@ static void a_takeover_that_was_not_committed_has_taken_nothing(void **state)
         seconds_pass(b, 0, 10);
         CLEANUP(batch_freep) Batch *spoilt = batch_in_second(b, 10, 0);
         batch_spoil(spoilt);
-        turn_run(b->turn, spoilt);
-        assert_int_equal(spoilt->error, -ESTALE);
+        engine_run(b->engine, spoilt);
+        assert_int_equal(spoilt->result.error, -ESTALE);
         seconds_pass(b, 30, 32);
         CLEANUP(batch_freep) Batch *back = taken(a, batch_in_second(a, 32, 0));
-        assert_false(back->recalls);
+        assert_false(back->result.recalls);
 }
 
 static void what_a_former_holder_knows_to_be_accepted_is_recalled_from_the_new_one(void **state)
@@ -970,16 +974,16 @@ static void what_a_former_holder_knows_to_be_accepted_is_recalled_from_the_new_o
         CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
         seconds_pass(b, 0, 10);
         CLEANUP(batch_freep) Batch *again = taken(b, batch_in_second(b, 10, 0));
-        assert_true(mono_before(first->tenure.until, again->boot));
-        assert_memory_equal(&again->deliveries->id, &first->deliveries->id, sizeof(CaseId));
+        assert_true(mono_before(first->result.tenure.until, again->boot));
+        assert_memory_equal(&again->result.deliveries->id, &first->result.deliveries->id, sizeof(CaseId));
         CLEANUP(batch_freep) Batch *late = batch_in_second(a, 11, 0);
-        result_add(a, late, first->deliveries, (Fate){ .kind = FATE_ACCEPTED });
-        assert_true(taken(a, late)->recalls && late->figures.has_rejoined);
+        result_add(a, late, first->result.deliveries, (Fate){ .kind = FATE_ACCEPTED });
+        assert_true(taken(a, late)->result.recalls && late->result.figures.has_rejoined);
         CLEANUP(batch_freep) Batch *heard = taken(b, batch_in_second(b, 11, 0));
-        assert_true(heard->recalls);
+        assert_true(heard->result.recalls);
         CLEANUP(batch_freep) Batch *returned = batch_in_second(b, 11, 0);
-        result_add(b, returned, again->deliveries, (Fate){ .kind = FATE_UNTRIED });
-        assert_null(taken(b, returned)->deliveries);
+        result_add(b, returned, again->result.deliveries, (Fate){ .kind = FATE_UNTRIED });
+        assert_null(taken(b, returned)->result.deliveries);
         seconds_pass(b, 11, 13);
 }
 
@@ -990,7 +994,7 @@ static void a_turn_that_has_waited_long_for_the_store_takes_nobody_for_dead(void
         seconds_pass(b, 0, 30);
         CLEANUP(batch_freep) Batch *sending UNUSED = taken(b, batch_in_second(b, 30, 1));
         CLEANUP(batch_freep) Batch *slow = taken(a, batch_in_second(a, 2, 0));
-        assert_null(slow->figures.taken_over.data);
+        assert_null(slow->result.figures.taken_over.data);
 }
 
 static void a_pause_that_a_receiver_asks_for_holds_for_all_and_its_other_channel_withdraws_everywhere(void **state)
@@ -999,23 +1003,24 @@ static void a_pause_that_a_receiver_asks_for_holds_for_all_and_its_other_channel
         CLEANUP(batch_freep) Batch *first = taken(a, batch_in_second(a, 0, 1));
         seconds_pass(b, 0, 1);
         CLEANUP(batch_freep) Batch *refused = batch_in_second(a, 0, 0);
-        result_add(a, refused, first->deliveries, (Fate){ FATE_TEMPORARY, 429, SPAN_MINUTE, .is_of_target = true });
+        result_add(a, refused, first->result.deliveries,
+                   (Fate){ FATE_TEMPORARY, 429, SPAN_MINUTE, .is_of_target = true });
         (void)taken(a, refused);
         CLEANUP(batch_freep) Batch *second = taken(b, batch_in_second(b, 1, 1));
-        assert_null(second->deliveries);
+        assert_null(second->result.deliveries);
         CLEANUP(batch_freep) Batch *again = taken(a, batch_in_second(a, 601, 0));
         CLEANUP(batch_freep) Batch *impatient = batch_in_second(a, 601, 0);
         impatient->deliveries_wanted = 0;
-        result_add(a, impatient, again->deliveries, (Fate){ FATE_TEMPORARY, 500 });
+        result_add(a, impatient, again->result.deliveries, (Fate){ FATE_TEMPORARY, 500 });
         (void)taken(a, impatient);
         CLEANUP(batch_freep) Batch *mail = taken(b, batch_in_second(b, 601, 0));
-        assert_true(text_is(mail->deliveries->channel, "mail"));
+        assert_true(text_is(mail->result.deliveries->channel, "mail"));
         CLEANUP(batch_freep) Batch *accepted = batch_in_second(b, 601, 0);
-        result_add(b, accepted, mail->deliveries, (Fate){ .kind = FATE_ACCEPTED });
+        result_add(b, accepted, mail->result.deliveries, (Fate){ .kind = FATE_ACCEPTED });
         (void)taken(b, accepted);
         CLEANUP(batch_freep) Batch *heard = taken(a, batch_in_second(a, 601, 0));
-        assert_true(batch_withdraws(heard, again->deliveries));
-        assert_false(batch_withdraws(heard, again->deliveries->next));
+        assert_true(batch_withdraws(heard, again->result.deliveries));
+        assert_false(batch_withdraws(heard, again->result.deliveries->next));
 }
 
 #define OF_TWO(name) cmocka_unit_test_setup_teardown(name, pair_begin, pair_end)

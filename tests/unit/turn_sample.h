@@ -10,8 +10,9 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "turn/judge.h"
-#include "turn/turn.h"
+#include "classify/judge.h"
+#include "engine/engine.h"
+#include "txn/batch.h"
 
 static const char CONFIG[] = "tests/scenario/config/example/closedloopd.conf";
 static const WallTime TUESDAY = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 UTC, 08:00 at ana's */
@@ -19,7 +20,8 @@ static const WallTime TUESDAY = { INT64_C(1794913200000000) }; /* 2026-11-17 11:
 typedef struct Scene {
         Arena *arena;
         Config *config;
-        Turn *turn;
+        Engine *engine;
+        Session *session;
         Judge *judge;
         int64_t offset;
 } Scene;
@@ -32,15 +34,16 @@ static Scene *scene_on(Store *its)
         Text message;
         scene = (Scene){ .arena = arena_new(1 << 16), .judge = judge_new() };
         assert_int_equal(config_load(CONFIG, TUESDAY, report, &scene.config), 0);
-        assert_int_equal(turn_new(its, scene.arena, &scene.turn, &message), 0);
-        assert_int_equal(turn_adopt(scene.turn, scene.config, TUESDAY, scene.arena, &message), 0);
+        assert_int_equal(engine_new(its, scene.arena, &scene.engine, &message), 0);
+        scene.session = engine_session(scene.engine);
+        assert_int_equal(engine_reload(scene.engine, scene.config, TUESDAY, scene.arena, &message), 0);
         return &scene;
 }
 
 static int scene_end(void **state)
 {
         Scene *s = *state;
-        s->turn = turn_free(s->turn);
+        s->engine = engine_free(s->engine);
         s->judge = judge_free(s->judge);
         (void)config_unref(s->config);
         (void)arena_free(s->arena);
@@ -83,7 +86,7 @@ static void result_add(Scene *s, Batch *batch, Delivery *d, Fate fate)
 {
         ChannelNews news;
         d->fate = fate;
-        channels_learn(turn_channels(s->turn), d, batch->now, &news);
+        channels_learn(session_channels(s->session), d, batch->now, &news);
         batch_add(batch, INPUT_RESULT)->sent = d;
 }
 
@@ -91,17 +94,17 @@ static void result_add(Scene *s, Batch *batch, Delivery *d, Fate fate)
 static Batch *answer_all(Scene *s, Batch *from, FateKind fate, WallTime now, size_t room)
 {
         Batch *batch = batch_at(s, now, room);
-        for (Delivery *d = from->deliveries; d; d = d->next)
+        for (Delivery *d = from->result.deliveries; d; d = d->next)
                 result_add(s, batch, d, (Fate){ .kind = fate, .detail = "because" });
-        turn_run(s->turn, batch);
-        assert_int_equal(batch->error, 0);
+        engine_run(s->engine, batch);
+        assert_int_equal(batch->result.error, 0);
         return batch;
 }
 
 static size_t count_of(const Batch *batch, Message message)
 {
         size_t count = 0;
-        for (const Delivery *d = batch->deliveries; d; d = d->next)
+        for (const Delivery *d = batch->result.deliveries; d; d = d->next)
                 count += d->message == message;
         return count;
 }

@@ -61,7 +61,7 @@ static int record(Text name, Text value)
 static int act(Text customer, Text members, Arena *arena)
 {
         Case c;
-        if (store_case_of_customer(turn_store(stage.turn), TEXT("relationship"), customer, arena, &c) < 0)
+        if (store_case_of_customer(session_store(stage.session), TEXT("relationship"), customer, arena, &c) < 0)
                 give_up(TEXT("this customer has no case"));
         const DeadLetterRow told = {
                 .place = place_next(TEXT("acts")),
@@ -84,7 +84,7 @@ static int ask(const Text *words, size_t count, Arena *arena)
         int r = stage_turn(&stage);
         ask_init(&q, &desk, arena);
         if (ask_read(&q, words, count))
-                verb_look(q.verb)(&q, stage.turn, stage.now);
+                verb_look(q.verb)(&q, stage.session, stage.now);
         ask_write(&q, stage.config, &w);
         if (json_read_in(arena, buffer_text(&answer), &root) != JSON_FAULT_NONE)
                 give_up(buffer_text(&answer));
@@ -111,7 +111,7 @@ static int line_play(const char *store, Text line, Arena *arena)
                 give_up(TEXT("a line is a time, what happens, and with what"));
         const WallTime at = { seconds * SPAN_SECOND.us };
         if (text_is(words[1], "start")) {
-                int r = stage.turn ? stage_turn(&stage) : 0;
+                int r = stage.session ? stage_turn(&stage) : 0;
                 stage.now = at;
                 return r < 0 ? r : start(store, words[2], arena);
         }

@@ -1,4 +1,0 @@
-/* Moved to base/child.h. */
-#pragma once
-
-#include "base/child.h"

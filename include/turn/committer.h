@@ -1,5 +1,0 @@
-/* Moved to runtime/committer.h. */
-#pragma once
-
-#include "runtime/committer.h"
-#include "turn/turn.h"

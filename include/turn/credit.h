@@ -1,5 +1,0 @@
-/* Moved to txn/credit.h. */
-#pragma once
-
-#include "txn/credit.h"
-#include "turn/turn.h"

@@ -1,4 +1,0 @@
-/* Moved to classify/growing.h. */
-#pragma once
-
-#include "classify/growing.h"

@@ -1,4 +1,0 @@
-/* Moved to base/job_thread.h. */
-#pragma once
-
-#include "base/job_thread.h"

@@ -1,4 +1,0 @@
-/* Moved to classify/judge.h. */
-#pragma once
-
-#include "classify/judge.h"

@@ -1,5 +1,0 @@
-/* Moved to runtime/viewer.h. */
-#pragma once
-
-#include "runtime/viewer.h"
-#include "turn/turn.h"
