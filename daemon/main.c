@@ -23,7 +23,7 @@
 #include "intake/intake.h"
 #include "rehearsal/stories.h"
 #include "service/service.h"
-#include "store/store.h"
+#include "store/file.h"
 
 enum {
         JOURNAL_LOOKS_US = 250 * 1000

@@ -7,6 +7,11 @@
 #include "core/fold.h"
 #include "core/outside.h"
 #include "outbox/state.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/outbox.h"
+#include "store/responses.h"
+#include "store/retention.h"
 #include "txn/reassignment.h"
 
 /* Whoever acts is a person of the roster, or the administrator at the machine. */

@@ -5,6 +5,10 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/outbox.h"
+#include "store/tallies.h"
 #include "txn/scheduler.h"
 
 static void figures_count(Txn *tx, const Delivery *told)

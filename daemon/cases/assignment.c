@@ -1,6 +1,8 @@
 /* assignment.c - who gets a case, once the routes have named somebody: of a group whose turn it is, for who is away their
  * delegate, and nobody more than their share of a week. */
 #include "cases/owners.h"
+#include "store/meta.h"
+#include "store/people.h"
 
 enum {
         LOAD_MAX = 500 /* open cases are counted; who has more has too many, and takes turns with the like */

@@ -3,6 +3,8 @@
 #include "cases/events.h"
 #include "classify/judge.h"
 #include "deliver/cloud_event.h"
+#include "store/events.h"
+#include "store/reporting.h"
 
 /* By the hash at the end of its id: no undo and no restored backup draws again. */
 static bool is_drawn(const Case *c, int64_t percent)

@@ -4,6 +4,9 @@
 
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/responses.h"
 
 enum {
         CASES_MAX = 64, /* the newest of a customer */

@@ -6,7 +6,10 @@
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "store/events.h"
 #include "store/id.h"
+#include "store/responses.h"
+#include "store/retention.h"
 
 enum {
         ROWS_AT_ONCE = 32

@@ -8,7 +8,10 @@
 #include "cluster/cluster.h"
 #include "core/customer_id.h"
 #include "format/record_file.h"
+#include "store/cases.h"
 #include "store/id.h"
+#include "store/responses.h"
+#include "store/retention.h"
 #include "txn/scheduler.h"
 
 enum {

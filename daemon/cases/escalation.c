@@ -3,6 +3,8 @@
 
 #include "cases/events.h"
 #include "cases/owners.h"
+#include "store/cases.h"
+#include "store/outbox.h"
 
 static bool step_reassigns(const Policy *policy, const Step *step)
 {

@@ -6,6 +6,9 @@
 
 #include "cases/events.h"
 #include "core/measure.h"
+#include "store/events.h"
+#include "store/pilots.h"
+#include "store/retention.h"
 
 /* 1: they were followed from then or before; 0: they were not. */
 static int followed_find(const Txn *tx, Text customer, WallTime at, Followed *ret)

@@ -1,6 +1,7 @@
 /* measuring.c - what figures will need of the roster, the calendars and the answer is written down while it is true. */
 #include "cases/events.h"
 #include "core/measure.h"
+#include "store/reporting.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
 static Span working_time(const Txn *tx, Text owner, WallTime from, WallTime until)

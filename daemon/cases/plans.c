@@ -1,5 +1,6 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does a call for help, and "not mine". */
 #include "cases/inputs.h"
+#include "store/events.h"
 
 static const Span AHEAD_MAX = { 366 * INT64_C(86400) * 1000000 };
 

@@ -2,6 +2,7 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "outbox/state.h"
+#include "store/outbox.h"
 
 enum {
         ROWS_MAX = 64 /* the newest messages of a case that are looked at */

@@ -5,6 +5,9 @@
 #include "cases/erasure.h"
 #include "cluster/cluster.h"
 #include "store/due.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
+#include "store/responses.h"
 #include "txn/subject.h"
 
 static void linked_foresee(Txn *tx, const Case *c)

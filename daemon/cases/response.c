@@ -6,7 +6,11 @@
 #include "cases/inputs.h"
 #include "cases/owners.h"
 #include "classify/judge.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
 #include "store/id.h"
+#include "store/responses.h"
+#include "store/retention.h"
 
 static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 {

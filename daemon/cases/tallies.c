@@ -1,6 +1,7 @@
 /* tallies.c - daily counts for the signals job. */
+#include "store/tallies.h"
 #include "cases/events.h"
-#include "report/shifts.h"
+#include "stats/shifts.h"
 
 int tallies_store(Txn *tx, TallyList list)
 {

@@ -2,6 +2,8 @@
 #include "cases/erasure.h"
 #include "cases/inputs.h"
 #include "outbox/outbox.h"
+#include "store/outbox.h"
+#include "store/promoters.h"
 
 enum {
         FRESH_DAYS =

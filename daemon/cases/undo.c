@@ -10,6 +10,8 @@
 #include "cases/inputs.h"
 #include "cases/owners.h"
 #include "outbox/state.h"
+#include "store/events.h"
+#include "store/outbox.h"
 
 enum {
         MESSAGES_LOOKED_AT = 512, /* the newest of the case */

@@ -14,6 +14,7 @@
 #include "classify/judge.h"
 #include "cluster/cluster.h"
 #include "core/customer_id.h"
+#include "store/responses.h"
 #include "txn/scheduler.h"
 
 /* After an outage the rest of an answer may stand in Kafka: so long is left to read it. */

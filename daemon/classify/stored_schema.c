@@ -1,6 +1,7 @@
 #include "classify/stored_schema.h"
 
 #include "format/schema_cache.h"
+#include "store/meta.h"
 
 const char *stored_schema_key(Text schema_url, Arena *arena)
 {

@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "instance.h"
+#include "store/instances.h"
 
 enum {
         NEWS_AT_ONCE = 64,

@@ -3,6 +3,7 @@
 
 #include "base/number_set.h"
 #include "cluster/cluster.h"
+#include "store/instances.h"
 
 /* Another instance, by the last news from it. */
 typedef struct Peer {

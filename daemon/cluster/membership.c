@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "instance.h"
+#include "store/instances.h"
 
 enum {
         RENEWALS = 5,            /* in the time of a lease; in the last such part of one nothing is begun any more */

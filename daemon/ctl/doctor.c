@@ -26,7 +26,7 @@
 #include "mail/probe.h"
 #include "peer.h"
 #include "rehearsal/stories.h"
-#include "store/store.h"
+#include "store/file.h"
 #include "views.h"
 
 #define SERVICE_USER "closedloop"

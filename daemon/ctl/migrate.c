@@ -13,6 +13,7 @@
 #include "desk/map_test.h"
 #include "desk/view.h"
 #include "progress.h"
+#include "store/transfer.h"
 
 const Verb MIGRATE = {
         "migrate-store [--from FILE] [--to FILE] [--tables]" GO_ON "[-c DIR] [--postgresql CONNECTION]",

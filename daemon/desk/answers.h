@@ -3,7 +3,9 @@
 
 #include "desk/ask.h"
 #include "desk/map_test.h"
-#include "report/figures.h"
+#include "stats/figures.h"
+#include "store/reporting.h"
+#include "store/responses.h"
 
 #define DECLARE_look(function) void function(Ask *q, Session *session, WallTime now);
 #define DECLARE_work(function) void function(Ask *q, Session *session, WallTime now);

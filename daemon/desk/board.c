@@ -5,6 +5,7 @@
 #include "desk/page.h"
 #include "desk/sheet.h"
 #include "page_parts.h"
+#include "store/cases.h"
 
 enum {
         OLDEST_MAX = 10,

@@ -7,7 +7,10 @@
 
 #include "answers.h"
 #include "core/outside.h"
-#include "report/figures.h"
+#include "stats/figures.h"
+#include "store/cases.h"
+#include "store/outbox.h"
+#include "store/reporting.h"
 #include "txn/credit.h"
 
 enum {

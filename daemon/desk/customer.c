@@ -4,7 +4,15 @@
 #include "answers.h"
 #include "cases/erasure.h"
 #include "jobs/commands.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
+#include "store/events.h"
+#include "store/grouping.h"
 #include "store/id.h"
+#include "store/outbox.h"
+#include "store/reporting.h"
+#include "store/responses.h"
+#include "store/retention.h"
 
 enum {
         ROWS_AT_ONCE = 64,

@@ -9,6 +9,7 @@
 #include "desk/view.h"
 #include "jobs/commands.h"
 #include "report/digest.h"
+#include "store/digests.h"
 #include "templates.h"
 
 static int digest_prepare(Digesting *g)

@@ -4,6 +4,7 @@
 
 #include "answers.h"
 #include "jobs/commands.h"
+#include "store/drills.h"
 
 static void drill_write(JsonWriter *w, const DrillRow *d)
 {

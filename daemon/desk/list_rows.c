@@ -3,6 +3,9 @@
 
 #include "config/taxonomy.h"
 #include "list_parts.h"
+#include "store/case_scan.h"
+#include "store/cases.h"
+#include "store/responses.h"
 #include "txn/credit.h"
 
 int page_response_load(const PageView *p, int64_t case_number, int64_t row, Arena *arena, Response *ret)

@@ -9,7 +9,11 @@
 #include "deliver/link.h"
 #include "outbox/commands.h"
 #include "page_parts.h"
-#include "report/shifts.h"
+#include "stats/shifts.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/grouping.h"
+#include "store/promoters.h"
 
 enum {
         STORY_MAX = 50, /* events, the newest */

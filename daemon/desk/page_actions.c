@@ -4,6 +4,7 @@
 #include "config/taxonomy.h"
 #include "core/ladder.h"
 #include "page_parts.h"
+#include "store/case_scan.h"
 
 enum {
         PEERS_MAX = 50,

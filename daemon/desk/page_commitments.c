@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "page_parts.h"
+#include "store/case_scan.h"
 
 enum {
         COMMITMENTS_MAX = 100 /* the most urgent */

@@ -7,7 +7,12 @@
 #include "deliver/webhook.h"
 #include "outbox/commands.h"
 #include "query/query.h"
-#include "report/shifts.h"
+#include "stats/shifts.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
+#include "store/events.h"
+#include "store/outbox.h"
+#include "store/responses.h"
 
 enum {
         LIMIT_DEFAULT = 50,

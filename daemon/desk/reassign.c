@@ -4,6 +4,7 @@
 
 #include "answers.h"
 #include "query/query.h"
+#include "store/cases.h"
 
 typedef enum BulkResult {
         BULK_REASSIGNED,

@@ -1,6 +1,8 @@
 /* rows.c - cases, events, deliveries and answers as data. */
 #include "answers.h"
+#include "store/events.h"
 #include "store/id.h"
+#include "store/responses.h"
 
 static const char *const follow_up_texts[FOLLOW_UP_KIND_MAX] = {
         [FOLLOW_UP_CALL] = "did-you-meet",

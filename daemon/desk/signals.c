@@ -5,7 +5,8 @@
 #include "answers.h"
 #include "desk/sheet.h"
 #include "report/plot.h"
-#include "report/shifts.h"
+#include "stats/shifts.h"
+#include "store/tallies.h"
 
 enum {
         WEEKS = 26, /* of waits */

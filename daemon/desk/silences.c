@@ -4,6 +4,7 @@
 #include "answers.h"
 #include "core/timestamp.h"
 #include "jobs/commands.h"
+#include "store/silences.h"
 
 static int silence_write(Ask *q, Session *session, const Silence *s)
 {

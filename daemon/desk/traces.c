@@ -6,6 +6,8 @@
 
 #include "answers.h"
 #include "base/clock.h"
+#include "store/cases.h"
+#include "store/responses.h"
 
 enum {
         FOUND_MAX = 50,

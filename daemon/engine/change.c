@@ -5,6 +5,7 @@
 
 #include "change_details.h"
 #include "engine/in_force.h"
+#include "store/people.h"
 
 enum {
         MANY = 20,  /* of anything */

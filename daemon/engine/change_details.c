@@ -1,4 +1,5 @@
 #include "change_details.h"
+#include "store/cases.h"
 
 enum {
         NAMED_MAX = 5, /* people or cases in one line */

@@ -6,6 +6,9 @@
 #include "base/clock.h"
 #include "cluster/cluster.h"
 #include "outbox/outbox.h"
+#include "store/meta.h"
+#include "store/outbox.h"
+#include "store/responses.h"
 #include "txn/scheduler.h"
 
 /* The last time that was believed; since boot, at that moment; which boot. While in doubt also: since boot, when it

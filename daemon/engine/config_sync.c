@@ -8,6 +8,8 @@
 #include "engine/change.h"
 #include "engine/in_force.h"
 #include "outbox/outbox.h"
+#include "store/instances.h"
+#include "store/meta.h"
 
 /* In the store's meta. What is in force is "MARK NUMBER", and counts up; what an instance offers is "MARK NUMBER" as
  * well, with the number of what was in force when it began to. */

@@ -6,6 +6,8 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "stages.h"
+#include "store/events.h"
+#include "store/outbox.h"
 
 static bool has_left(const Txn *tx, const Delivery *row)
 {

@@ -15,6 +15,10 @@
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "stages.h"
+#include "store/cases.h"
+#include "store/channels.h"
+#include "store/file.h"
+#include "store/policies.h"
 #include "txn/scheduler.h"
 
 struct Engine {

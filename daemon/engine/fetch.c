@@ -6,6 +6,7 @@
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "stages.h"
+#include "store/outbox.h"
 
 enum {
         ROWS_MAX = 2048, /* a turn looks at no more of them: somebody may be waiting for its end */

@@ -11,6 +11,7 @@
 
 #include "config/file.h"
 #include "engine/change.h"
+#include "store/policies.h"
 
 enum {
         BYTES_MAX = 64 << 20

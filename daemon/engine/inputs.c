@@ -5,6 +5,9 @@
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "stages.h"
+#include "store/dead_letters.h"
+#include "store/events.h"
+#include "store/offsets.h"
 #include "store/scores.h"
 
 /* By an attempt that seemed to fail. What came of its inputs is found in the store, as if another instance had written it. */

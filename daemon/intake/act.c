@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "feeding.h"
+#include "store/dead_letters.h"
 
 static Act *act_of(const Feed *f, DeadLetterRow *record, Arena *arena)
 {

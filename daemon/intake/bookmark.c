@@ -1,5 +1,7 @@
 /* bookmark.c - how far each partition has been read, and how that is learnt from the store again. */
 #include "feeding.h"
+#include "store/meta.h"
+#include "store/offsets.h"
 
 /* ---- partitions ------------------------------------------------------------------------------------------------- */
 

@@ -6,6 +6,7 @@
 
 #include "base/base64.h"
 #include "reading.h"
+#include "store/dead_letters.h"
 
 #define PROGRAM TEXT("closedloopd")
 

@@ -5,6 +5,7 @@
 
 #include "deliver/cloud_event.h"
 #include "feeding.h"
+#include "store/events.h"
 #include "store/id.h"
 
 enum {

@@ -5,6 +5,8 @@
 #include "base/memory.h"
 #include "base/notice.h"
 #include "feeding.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
 
 enum {
         COMMIT_TICKS = 3 /* between commits to the consumer group */

@@ -7,6 +7,8 @@
 #include "intake/feed.h"
 #include "lookback.h"
 #include "mark.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
 
 enum {
         SOURCES_MAX = 64,

@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "feeding.h"
+#include "store/dead_letters.h"
 
 const char *topic_error_words(int error)
 {

@@ -5,6 +5,7 @@
 
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/meta.h"
 
 static PassedOver *passed_find(Feed *f, Text source)
 {

@@ -7,6 +7,8 @@
 #include "base/clock.h"
 #include "base/notice.h"
 #include "feeding.h"
+#include "store/meta.h"
+#include "store/offsets.h"
 
 /* ---- which cluster ---------------------------------------------------------------------------------------------- */
 

@@ -3,6 +3,7 @@
 #include "base/base64.h"
 #include "core/timestamp.h"
 #include "reading.h"
+#include "store/dead_letters.h"
 
 Record record_of(const rd_kafka_message_t *message, Text topic, WallTime now)
 {

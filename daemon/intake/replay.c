@@ -3,6 +3,7 @@
  * the process is tried by another one first. */
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/dead_letters.h"
 
 /* What somebody has decided to leave is judged again only when it is asked for by its number. */
 static bool is_wanted(const Replay *replay, const DeadLetterRow *row)

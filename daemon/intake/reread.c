@@ -5,6 +5,7 @@
 
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/offsets.h"
 
 enum {
         AGAIN_ANSWERS_MAX = 256, /* in the batches and in the outbox, with which more of them come */

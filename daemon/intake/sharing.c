@@ -2,6 +2,9 @@
  * be changed by others. So it looks there each second, beside the turns. */
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/instances.h"
+#include "store/meta.h"
+#include "store/offsets.h"
 
 /* ---- partitions come and go ------------------------------------------------------------------------------------- */
 

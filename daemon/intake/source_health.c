@@ -6,6 +6,8 @@
 #include "base/clock.h"
 #include "core/customer_id.h"
 #include "feeding.h"
+#include "store/meta.h"
+#include "store/responses.h"
 
 enum {
         WINDOW = 32, /* records */

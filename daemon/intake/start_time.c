@@ -1,6 +1,7 @@
 /* start_time.c - start = "latest" means the time when the source was first configured, not when Kafka first answered.
  * That time is stored at once, so responses written during an outage or across a restart are still read. */
 #include "feeding.h"
+#include "store/meta.h"
 
 int start_time_get(Store *store, Text topic, WallTime configured_at, WallTime *ret)
 {

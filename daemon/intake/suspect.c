@@ -7,6 +7,7 @@
 
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/offsets.h"
 
 /* ---- after a death ---------------------------------------------------------------------------------------------- */
 

@@ -16,6 +16,7 @@
 
 #include "base/clock.h"
 #include "feeding.h"
+#include "store/dead_letters.h"
 
 enum {
         OWN_DEATHS_MAX = 2,

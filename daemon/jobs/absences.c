@@ -1,6 +1,7 @@
 /* absences.c - who is away: what the files say, what feeds have said, and what people tell. */
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
+#include "store/people.h"
 #include "txn/scheduler.h"
 
 static bool is_same(const Absence *a, const Absence *b)

@@ -8,6 +8,8 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "store/cases.h"
+#include "store/digests.h"
 #include "txn/scheduler.h"
 
 enum {

@@ -14,6 +14,9 @@
 #include "jobs/commands.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
+#include "store/drills.h"
 #include "txn/scheduler.h"
 
 #define DUE "drill_due" /* in the store, so that a start knows of one that it has missed */

@@ -1,6 +1,7 @@
 /* escalation.c - runs the escalation steps and follow-ups that are due. */
 #include "cases/events.h"
 #include "cases/prefetch.h"
+#include "store/cases.h"
 #include "txn/scheduler.h"
 
 enum {

@@ -1,6 +1,7 @@
 /* recheck.c - a held case waits for the result of its owner's alert, which normally resumes it at once. In case that is
  * missed, every held case has a recheck time in the database. */
 #include "cases/events.h"
+#include "store/cases.h"
 #include "store/due.h"
 #include "txn/scheduler.h"
 

@@ -7,6 +7,8 @@
 #include "cluster/cluster.h"
 #include "jobs/commands.h"
 #include "jobs/jobs.h"
+#include "store/cases.h"
+#include "store/retention.h"
 #include "txn/scheduler.h"
 
 enum {

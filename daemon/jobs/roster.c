@@ -7,6 +7,9 @@
 #include "cases/owners.h"
 #include "core/wording.h"
 #include "jobs/jobs.h"
+#include "store/cases.h"
+#include "store/meta.h"
+#include "store/people.h"
 #include "txn/scheduler.h"
 
 enum {

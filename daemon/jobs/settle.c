@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "cases/inputs.h"
+#include "store/responses.h"
 #include "txn/scheduler.h"
 
 enum {

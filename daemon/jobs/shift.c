@@ -3,8 +3,10 @@
 #include "shift.h"
 #include "cases/events.h"
 #include "cases/owners.h"
-#include "report/shifts.h"
+#include "stats/shifts.h"
+#include "store/cases.h"
 #include "store/id.h"
+#include "store/tallies.h"
 
 enum {
         DAYS_BACK_MAX = 7 /* of those on which the service did not look */

@@ -1,6 +1,7 @@
 /* shift.h - the control charts of the signals job. */
 #pragma once
 
+#include "store/tallies.h"
 #include "txn/txn.h"
 
 /* Examines the days after first_day up to last_day. known: the unit's current shift, or NULL. */

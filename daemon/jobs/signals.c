@@ -7,8 +7,9 @@
 #include "core/outside.h"
 #include "core/rhythm.h"
 #include "outbox/outbox.h"
-#include "report/shifts.h"
 #include "shift.h"
+#include "stats/shifts.h"
+#include "store/tallies.h"
 #include "txn/scheduler.h"
 
 #define LOOKED "signals_day" /* of the last whole round */

@@ -1,5 +1,6 @@
 /* silences.c - the life of a silence: begun, its author reminded, ended, its cases looked at again. It costs nothing to begin
  * one: a case learns of it with its next event (silence_step()). */
+#include "store/silences.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "cluster/cluster.h"

@@ -3,6 +3,9 @@
 
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "store/cases.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
 #include "txn/scheduler.h"
 
 enum {

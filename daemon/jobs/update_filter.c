@@ -1,5 +1,6 @@
 /* update_filter.c - fills the classifier's filter of stored responses that a later record may still update. */
 #include "classify/growing.h"
+#include "store/responses.h"
 #include "txn/scheduler.h"
 
 enum {

@@ -12,6 +12,7 @@
 #include "mail/mailbox.h"
 #include "mail/message.h"
 #include "outbox/commands.h"
+#include "store/cases.h"
 #include "store/id.h"
 
 typedef struct Letter Letter;

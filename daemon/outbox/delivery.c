@@ -8,8 +8,12 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
+#include "store/cases.h"
+#include "store/channels.h"
 #include "store/due.h"
+#include "store/grouping.h"
 #include "store/id.h"
+#include "store/outbox.h"
 #include "txn/reassignment.h"
 #include "txn/scheduler.h"
 

@@ -1,6 +1,8 @@
 /* gate.c - does a message go now, or does it wait on a list? Each reader has a gate on each channel for each kind of list:
  * it knows when the last message went through, and which list gathers behind it. list.c has what becomes of that. */
 #include "outbox/lists.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
 #include "txn/reassignment.h"
 
 /* Above its owner's budget: it has waited for their morning, where not even the first goes by itself. */

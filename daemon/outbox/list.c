@@ -8,6 +8,8 @@
 
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
 
 enum {
         SHOWN_MAX = 10, /* entries in a message; the page has all */

@@ -1,6 +1,8 @@
 /* overtaken.c - what a chat can change does not stay as it was sent: a call that somebody has made is no longer asked for. */
 #include "deliver/receiver.h"
 #include "outbox/outbox.h"
+#include "store/cases.h"
+#include "store/outbox.h"
 
 enum {
         ROWS_MAX = 64,   /* the newest messages of a case that are looked at */

@@ -1,6 +1,8 @@
 /* pending.c - what is asked of, and done with, a message or a list that waits in the store. */
 #include "outbox/lists.h"
 #include "outbox/state.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
 #include "txn/scheduler.h"
 
 int outbox_drop(Txn *tx, Delivery *row, Text why)

@@ -5,6 +5,8 @@
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "store/channels.h"
+#include "store/outbox.h"
 
 enum {
         PAGE_ROWS = 256

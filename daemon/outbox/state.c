@@ -2,6 +2,7 @@
 
 #include "base/number_set.h"
 #include "cluster/cluster.h"
+#include "store/channels.h"
 #include "store/due.h"
 
 struct Outbox {

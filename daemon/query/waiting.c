@@ -1,6 +1,7 @@
 /* waiting.c - what waits for channels that do not work, and what becomes of it next. */
 #include "outbox/outbox.h"
 #include "query/query.h"
+#include "store/outbox.h"
 
 enum {
         LOOKED_AT_MAX = 1000 /* messages of one channel */

@@ -5,6 +5,9 @@
 
 #include "base/number_set.h"
 #include "query/query.h"
+#include "store/cases.h"
+#include "store/grouping.h"
+#include "store/reporting.h"
 #include "txn/batch.h"
 
 enum {

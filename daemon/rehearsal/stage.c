@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "engine/change.h"
+#include "store/dead_letters.h"
 
 enum {
         TURNS_AT_ONCE_MAX = 2000

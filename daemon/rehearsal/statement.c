@@ -4,6 +4,10 @@
 #include "jobs/commands.h"
 #include "outbox/commands.h"
 #include "rehearsal/world.h"
+#include "store/cases.h"
+#include "store/drills.h"
+#include "store/events.h"
+#include "store/outbox.h"
 
 /* ---- statements: time and configuration ------------------------------------------------------------------------- */
 

@@ -5,6 +5,7 @@
 #include "config/file.h"
 #include "query/query.h"
 #include "rehearsal/world.h"
+#include "store/cases.h"
 
 enum {
         STORIES_MAX = 500,

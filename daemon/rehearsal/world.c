@@ -3,7 +3,10 @@
 
 #include <stdio.h>
 
+#include "store/cases.h"
+#include "store/dead_letters.h"
 #include "store/id.h"
+#include "store/offsets.h"
 
 enum {
         OUTBOX_ROOM = 64,

@@ -5,6 +5,8 @@
 #include "core/outside.h"
 #include "report/digest.h"
 #include "report/pilot_report.h"
+#include "store/cases.h"
+#include "store/reporting.h"
 #include "txn/credit.h"
 
 enum {

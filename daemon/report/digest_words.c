@@ -9,6 +9,7 @@
 #include "report/digest.h"
 #include "report/summary.h"
 #include "stats/shifts.h"
+#include "store/digests.h"
 #include "txn/credit.h"
 
 enum {

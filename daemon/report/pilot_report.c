@@ -5,6 +5,7 @@
 #include "core/tally.h"
 #include "report/plot.h"
 #include "stats/pilot.h"
+#include "store/pilots.h"
 
 /* clang-format off */
 static const FigureKind GAUGES[GAUGE_MAX] = {

@@ -16,6 +16,8 @@
 #include "base/clock.h"
 #include "base/notice.h"
 #include "runtime/maintenance.h"
+#include "store/file.h"
+#include "store/meta.h"
 
 static const char META_KEY[] = "last_backup";
 

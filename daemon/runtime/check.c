@@ -2,6 +2,7 @@
 
 #include "base/notice.h"
 #include "runtime/maintenance.h"
+#include "store/file.h"
 
 static void check_run(void *userdata, Session *session, WallTime now UNUSED)
 {

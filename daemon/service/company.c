@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "parts.h"
+#include "store/instances.h"
 
 enum {
         SKEW_SECONDS_MAX = 5,

@@ -2,6 +2,9 @@
 #include "parts.h"
 
 #include "base/clock.h"
+#include "store/counts.h"
+#include "store/drills.h"
+#include "store/responses.h"
 
 static DrillRow drill_find(Session *session, Arena *arena)
 {

@@ -16,6 +16,7 @@
 #include "engine/engine.h"
 #include "outbox/commands.h"
 #include "parts.h"
+#include "store/dead_letters.h"
 
 static const uint64_t TICK_US = 900 * 1000,
                       TICK_STOPPING_US = 20 * 1000; /* the loop adds up to a quarter: see on_tick */

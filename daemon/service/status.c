@@ -6,6 +6,9 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "parts.h"
+#include "store/counts.h"
+#include "store/due.h"
+#include "store/responses.h"
 
 static KafkaHealth kafka_health(const Service *s)
 {

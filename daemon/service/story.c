@@ -5,6 +5,8 @@
 #include "deliver/oauth.h"
 #include "engine/clock_guard.h"
 #include "parts.h"
+#include "store/counts.h"
+#include "store/instances.h"
 
 enum {
         TROUBLES_MAX = 16

@@ -3,6 +3,7 @@
 
 #include "base/beside.h"
 #include "definitions.h"
+#include "store/reporting.h"
 
 /* clang-format off */
 const FigureKind FIGURE_KINDS[FIGURE_MAX] = {

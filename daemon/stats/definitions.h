@@ -2,6 +2,7 @@
 #pragma once
 
 #include "stats/figures.h"
+#include "store/reporting.h"
 
 bool fact_is_excused(const Fact *f);
 bool fact_is_delayed(const Fact *f);

@@ -9,6 +9,8 @@
 #include "base/memory.h"
 #include "core/tally.h"
 #include "definitions.h"
+#include "store/counts.h"
+#include "store/reporting.h"
 
 enum {
         GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */

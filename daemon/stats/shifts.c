@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "core/rhythm.h"
+#include "store/reporting.h"
 
 Text series_name(Text unit, Text cause, Arena *arena)
 {

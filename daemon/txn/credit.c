@@ -2,6 +2,8 @@
 
 #include "core/fold.h"
 #include "core/outside.h"
+#include "store/outbox.h"
+#include "store/responses.h"
 #include "txn/subject.h"
 
 enum {

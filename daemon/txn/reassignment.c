@@ -2,6 +2,7 @@
 
 #include "core/outside.h"
 #include "core/phrase.h"
+#include "store/events.h"
 
 enum {
         EVENTS_MAX = 32, /* the newest of a case */

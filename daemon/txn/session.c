@@ -2,6 +2,12 @@
 
 #include <openssl/rand.h>
 
+#include "store/channels.h"
+#include "store/meta.h"
+#include "store/people.h"
+#include "store/policies.h"
+#include "store/silences.h"
+
 typedef struct OldPolicy {
         struct OldPolicy *next;
         Policy policy;

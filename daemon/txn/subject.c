@@ -3,6 +3,8 @@
 
 #include <errno.h>
 
+#include "store/cases.h"
+#include "store/promoters.h"
 #include "txn/reassignment.h"
 
 Party txn_catch_all(Txn *tx)

@@ -1,6 +1,8 @@
 #include "txn/txn.h"
 
 #include "base/clock.h"
+#include "store/meta.h"
+#include "store/retention.h"
 
 static const Span SLICE = { 100 * INT64_C(1000) };
 

@@ -4,6 +4,7 @@
 
 #include "desk/reassign.h"
 #include "query/access.h"
+#include "store/cases.h"
 #include "visit.h"
 
 /* "12.3-15.1": case numbers, each with the sequence that the list showed. */

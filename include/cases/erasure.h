@@ -4,6 +4,7 @@
  * Called:  on the turn's thread, between turns; what only looks also with a reader. */
 #pragma once
 
+#include "store/dead_letters.h"
 #include "txn/txn.h"
 
 typedef struct FoundLetter {

@@ -1,6 +1,8 @@
 /* inputs.h - answers, and what people have done, become events. */
 #pragma once
 
+#include "store/dead_letters.h"
+#include "store/responses.h"
 #include "txn/subject.h"
 
 /* response.c */

@@ -1,6 +1,7 @@
 /* prefetch.h - pipelines the queries that a transaction is about to make. Does nothing on SQLite. */
 #pragma once
 
+#include "store/cases.h"
 #include "txn/txn.h"
 
 void prefetch_begin(Txn *tx); /* before cluster_begin() */

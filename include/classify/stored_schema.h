@@ -4,7 +4,7 @@
 
 #include "config/config.h"
 #include "format/decode.h"
-#include "store/store.h"
+#include "store/dead_letters.h"
 
 const char *stored_schema_key(Text schema_url, Arena *arena); /* in the meta table; the value is the schema's bundle */
 

@@ -204,7 +204,7 @@ typedef struct SignalPlan {
         const Expr *key_accounts; /* NULL: there are none */
 } SignalPlan;
 
-/* See report/pilot.h. Customers are followed for reports.second_score. */
+/* See stats/pilot.h. Customers are followed for reports.second_score. */
 typedef struct PilotPlan {
         bool is_on;
         bool has_all_contacts; /* they are recorded also where nobody is told */
@@ -214,7 +214,7 @@ typedef struct PilotPlan {
         int64_t margin;        /* percent */
 } PilotPlan;
 
-/* See report/figures.h. */
+/* See stats/figures.h. */
 typedef struct ReportPlan {
         const Text *readers; /* ids of persons who see all, as operators do */
         size_t reader_count;

@@ -16,7 +16,7 @@
 #pragma once
 
 #include "deliver/about.h"
-#include "store/store.h"
+#include "store/channels.h"
 
 typedef struct Channels Channels;
 

@@ -8,7 +8,7 @@
 #pragma once
 
 #include "desk/ask.h"
-#include "report/figures.h"
+#include "stats/figures.h"
 
 typedef struct Sheet {
         const char *verb;

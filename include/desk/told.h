@@ -4,6 +4,7 @@
 #pragma once
 
 #include "desk/tasks.h"
+#include "store/dead_letters.h"
 
 /* {"case": 12, "act": "contact", "by": "ana", "result": "spoke", ...}. Without a key of its own the record's place is
  * one: it is done once, however often it is read. NULL: *ret is what it tells;

@@ -11,6 +11,8 @@
 #include "intake/intake.h"
 #include "runtime/committer.h"
 #include "runtime/viewer.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
 
 typedef struct Feed Feed;
 

@@ -11,11 +11,11 @@
 
 #include <systemd/sd-event.h>
 
+#include "base/job_thread.h"
 #include "base/notice.h"
 #include "config/config.h"
 #include "format/decode.h"
-#include "store/store.h"
-#include "base/job_thread.h"
+#include "store/dead_letters.h"
 
 typedef struct Intake Intake;
 

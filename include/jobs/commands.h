@@ -1,6 +1,7 @@
 /* commands.h - requests to the periodic jobs. Each runs on the writer's session, in a transaction of its own. */
 #pragma once
 
+#include "store/drills.h"
 #include "txn/session.h"
 
 /* Replaces all absences of the feed which->origin or, without one, those of which->person that overlap that period. */

@@ -1,6 +1,7 @@
 /* jobs.h - what the engine needs from individual jobs besides their row in txn/job_tbl.h. */
 #pragma once
 
+#include "store/dead_letters.h"
 #include "txn/txn.h"
 
 int digest_dispatch(Txn *tx, Delivery *row) MUST_CHECK;

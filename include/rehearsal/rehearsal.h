@@ -8,7 +8,7 @@
 
 #include "base/heap.h"
 #include "rehearsal/stage.h"
-#include "report/figures.h"
+#include "stats/figures.h"
 
 /* Of the messages that ask for a call so many lead to one, at any moment of their reader's next working hours. */
 typedef struct Reaction {

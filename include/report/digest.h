@@ -5,6 +5,7 @@
 #include "report/scores.h"
 #include "report/topics.h"
 #include "stats/figures.h"
+#include "store/reporting.h"
 #include "txn/batch.h"
 
 enum {

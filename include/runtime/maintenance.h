@@ -6,6 +6,7 @@
 
 #include "runtime/committer.h"
 #include "runtime/viewer.h"
+#include "store/file.h"
 
 typedef struct Backup Backup;
 typedef struct LastBackup {

@@ -8,7 +8,7 @@
 #include "config/config.h"
 #include "core/estimate.h"
 #include "stats/quantity.h"
-#include "store/store.h"
+#include "store/reporting.h"
 
 typedef enum FigureId {
         FIGURE_IN_TIME,      /* as the customer sees it */

@@ -10,7 +10,7 @@
 #include "config/config.h"
 #include "core/estimate.h"
 #include "stats/figures.h"
-#include "store/store.h"
+#include "store/pilots.h"
 
 typedef enum Arm {
         ARM_CONTROL,

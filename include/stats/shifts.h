@@ -6,6 +6,7 @@
 
 #include "core/chart.h"
 #include "stats/figures.h"
+#include "store/tallies.h"
 
 /* What a chart is of. */
 typedef struct ChartSeries {

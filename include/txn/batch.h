@@ -4,6 +4,10 @@
 #pragma once
 
 #include "core/score.h"
+#include "core/tally.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
+#include "store/responses.h"
 #include "txn/session.h"
 
 /* A response that asks for a call, or one that has to be kept for another reason, judged on the loop. */

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "core/mask.h"
+#include "store/events.h"
 #include "txn/session.h"
 
 typedef struct Deeds {

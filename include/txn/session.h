@@ -4,8 +4,9 @@
  * Errors:  those of the store. A cache that fails to load stays stale; the next session_reload() tries again. */
 #pragma once
 
+#include "core/silence.h"
 #include "deliver/channels.h"
-#include "store/store.h"
+#include "store/retention.h"
 
 typedef struct Session Session;
 

@@ -1,6 +1,8 @@
 /* subject.h - what a decision or a message is about, and what is looked up for it. */
 #pragma once
 
+#include "store/events.h"
+#include "store/responses.h"
 #include "txn/txn.h"
 
 /* What a decision is about; made for each case that is touched. */

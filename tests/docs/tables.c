@@ -12,7 +12,7 @@
 #include "deliver/receiver.h"
 #include "desk/verb.h"
 #include "expand.h"
-#include "store/store.h"
+#include "store/views.h"
 #include "web/metrics.h"
 
 static void views_print(void)

@@ -2,7 +2,7 @@
 #include "../../daemon/ctl/views.h"
 #include "desk/ask.h"
 #include "desk/view.h"
-#include "report/figures.h"
+#include "stats/figures.h"
 #include "venue.h"
 
 static FigureQuery query_of(const World *w, const StoryLine *line)

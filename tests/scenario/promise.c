@@ -3,6 +3,12 @@
 
 #include "query/consistency.h"
 #include "query/query.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/grouping.h"
+#include "store/offsets.h"
+#include "store/outbox.h"
+#include "store/responses.h"
 
 /* ---- promises --------------------------------------------------------------------------------------------------- */
 

@@ -19,6 +19,7 @@
 #include "desk/digest.h"
 #include "desk/sheet.h"
 #include "desk/view.h"
+#include "store/digests.h"
 
 /* The files of the company, and over them those of this configuration. */
 static void config_copy(World *w, Text name)

@@ -14,9 +14,15 @@
 #include <unistd.h>
 
 #include "db/sqlite.h"
-#include "store/schema.h"
-#include "store/store.h"
 #include "postgres_sample.h"
+#include "store/cases.h"
+#include "store/counts.h"
+#include "store/dead_letters.h"
+#include "store/offsets.h"
+#include "store/outbox.h"
+#include "store/policies.h"
+#include "store/responses.h"
+#include "store/schema.h"
 
 /* ---- a store for each test -------------------------------------------------------------------------------------- */
 

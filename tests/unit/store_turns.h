@@ -4,6 +4,12 @@
 
 #include <errno.h>
 
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/offsets.h"
+#include "store/outbox.h"
+#include "store/policies.h"
+#include "store/responses.h"
 #include "store_sample.h"
 
 static int64_t turn_answers = 20; /* a turn */

@@ -3,7 +3,8 @@
 #include <stdio.h>
 
 #include "base/buffer.h"
-#include "store/store.h"
+#include "core/delivery.h"
+#include "store/events.h"
 
 static const uint64_t SEED = 20261120;
 

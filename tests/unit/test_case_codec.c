@@ -1,7 +1,8 @@
 #include "crew.h"
 
 #include "base/buffer.h"
-#include "store/store.h"
+#include "core/delivery.h"
+#include "store/events.h"
 
 static const uint64_t SEED = 20261120;
 

@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "deliver/channels.h"
+#include "store/channels.h"
 
 enum {
         PARCELS = 6

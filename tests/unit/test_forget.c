@@ -6,6 +6,7 @@
 #include "classify/judge.h"
 #include "engine/engine.h"
 #include "jobs/commands.h"
+#include "store/cases.h"
 
 /* The stories 450 and up in tests/scenario say what is forgotten; here are many of them, and what fails. */
 

@@ -14,6 +14,7 @@
 
 #include "../../daemon/intake/reading.h"
 #include "base/clock.h"
+#include "store/dead_letters.h"
 
 enum {
         SEEN_MAX = 4000,

@@ -4,6 +4,11 @@
 #include "turn_sample.h"
 
 #include "base/clock.h"
+#include "store/cases.h"
+#include "store/events.h"
+#include "store/meta.h"
+#include "store/offsets.h"
+#include "store/reporting.h"
 
 /* `store` goes through the proxy, `other` does not. */
 static Store *other;

@@ -8,7 +8,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "report/pilot.h"
+#include "stats/pilot.h"
+#include "store/pilots.h"
 
 static const Rule LEFT;
 static const Config CONFIG = { .reports.at_least = 5,

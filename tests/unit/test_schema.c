@@ -6,6 +6,15 @@
 #include <sys/stat.h>
 #include <sys/vfs.h>
 
+#include "core/digest.h"
+#include "core/tally.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
+#include "store/events.h"
+#include "store/offsets.h"
+#include "store/policies.h"
+#include "store/responses.h"
+
 /* ---- opening ---------------------------------------------------------------------------------------------------- */
 
 static Text refusal(const char *where, int expected)

@@ -2,6 +2,16 @@
 
 #include <errno.h>
 
+#include "store/cases.h"
+#include "store/counts.h"
+#include "store/dead_letters.h"
+#include "store/events.h"
+#include "store/offsets.h"
+#include "store/outbox.h"
+#include "store/policies.h"
+#include "store/promoters.h"
+#include "store/responses.h"
+
 /* ---- offsets ---------------------------------------------------------------------------------------------------- */
 
 static void of_records_that_the_process_died_of_a_thousand_are_known_and_all_that_are_still_to_come(void **state UNUSED)

@@ -2,6 +2,12 @@
 
 #include <errno.h>
 
+#include "store/channels.h"
+#include "store/dead_letters.h"
+#include "store/meta.h"
+#include "store/outbox.h"
+#include "store/policies.h"
+
 /* ---- deliveries ------------------------------------------------------------------------------------------------- */
 
 static Delivery delivery(int64_t number)

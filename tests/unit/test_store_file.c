@@ -7,6 +7,10 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "store/counts.h"
+#include "store/file.h"
+#include "store/policies.h"
+
 /* ---- a real file ------------------------------------------------------------------------------------------------ */
 
 static void open_file(void)

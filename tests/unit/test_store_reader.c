@@ -1,7 +1,10 @@
 #include <pthread.h>
 
 #include "engine/engine.h"
+#include "store/cases.h"
 #include "store/id.h"
+#include "store/meta.h"
+#include "store/reporting.h"
 #include "store_turns.h"
 #include "txn/batch.h"
 

@@ -3,6 +3,12 @@
 #include <errno.h>
 #include <sys/stat.h>
 
+#include "store/cases.h"
+#include "store/counts.h"
+#include "store/events.h"
+#include "store/file.h"
+#include "store/grouping.h"
+
 /* A store as each released version of the program left it becomes one of this version, with all that was in it. */
 
 typedef struct Released {

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "desk/told.h"
+#include "store/dead_letters.h"
 
 static const char CONFIG[] = "tests/scenario/config/example/closedloopd.conf";
 static const WallTime TUESDAY = { INT64_C(1794913200000000) }; /* 2026-11-17 11:00 UTC, 08:00 at ana's */

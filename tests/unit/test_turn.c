@@ -1,6 +1,11 @@
 #include "turn_sample.h"
 
 #include "outbox/commands.h"
+#include "store/cases.h"
+#include "store/counts.h"
+#include "store/dead_letters.h"
+#include "store/instances.h"
+#include "store/outbox.h"
 
 /* The stories in tests/scenario say what a turn does; here is what they cannot show: what fails, and what is full. */
 

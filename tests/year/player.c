@@ -16,6 +16,8 @@
 #include "desk/told.h"
 #include "desk/view.h"
 #include "rehearsal/stage.h"
+#include "store/cases.h"
+#include "store/dead_letters.h"
 
 static Stage stage = { .outbox_room = 256 };
 static const Desk desk = { .config = &stage.config };

@@ -1,4 +1,0 @@
-/* figures.h - moved to stats/. */
-#pragma once
-
-#include "stats/figures.h"

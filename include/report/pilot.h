@@ -1,4 +1,0 @@
-/* pilot.h - moved to stats/. */
-#pragma once
-
-#include "stats/pilot.h"

@@ -1,4 +1,0 @@
-/* quantity.h - moved to stats/. */
-#pragma once
-
-#include "stats/quantity.h"

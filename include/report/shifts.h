@@ -1,4 +1,0 @@
-/* shifts.h - moved to stats/. */
-#pragma once
-
-#include "stats/shifts.h"
