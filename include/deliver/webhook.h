@@ -1,4 +1,4 @@
-/* webhook.h - a delivery as one JSON document for any system, whose shape is published (docs/receivers.md) and only
+/* webhook.h - a delivery as one JSON document for any system, whose shape is published (docs/api.md) and only
  * grows; or as the channel's own body says. Pure; results are in the arena. */
 #pragma once
 

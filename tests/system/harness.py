@@ -715,7 +715,7 @@ class Env:
 
     def fault(self, fault: str, noticed: str, within: float, over: Union[float, str], logged: str, lost: str = "nothing",
               log: Optional[str] = None) -> None:
-        """A row of docs/faults.md, called after the test has asserted what it says; it counts when the test passes.
+        """A row of build/results/faults.md, called after the test has asserted what it says; it counts when the test passes.
         fault:   "AREA: what goes wrong", such as "Kafka: wrong password"
         noticed: what somebody sees, and where
         within:  how soon, in seconds: the bound that the test asserted, never a measured time
