@@ -51,7 +51,7 @@ void spreadsheet_number(Spreadsheet *s, double number, int decimals)
                 return;
         const double scale = pow(10, decimals);
         const size_t start = s->out->len;
-        buffer_putf(s->out, "%.15g", round(number * scale) / scale + 0.0); /* adding zero turns -0 into 0 */
+        buffer_putf(s->out, "%.15g", floor(number * scale + 0.5) / scale);
         char *point = memchr(s->out->data + start, '.', s->out->len - start);
         if (point && strchr(phrase(s->language, PHRASE("%whole%.%tenths%")), ','))
                 *point = ',';

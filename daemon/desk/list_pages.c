@@ -158,7 +158,7 @@ static void row_write(const Listing *l, ListRow *row, Arena *scratch)
 }
 
 /* Opens the page's object. A page number past the end means the last page, since lists shrink while they are worked on. */
-static bool listing_write(const Listing *l)
+static bool listing_write(Listing *l)
 {
         Ask *q = l->view.q;
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
@@ -181,6 +181,7 @@ static bool listing_write(const Listing *l)
                                     list_row_load(&l->view, &l->query.access, &l->results.hits[i], scratch, &row)))
                         return false;
                 row_write(l, &row, scratch);
+                l->shows_open_case |= row.c.state != CASE_CLOSED;
         }
         json_close(&q->json, ']');
         return true;
@@ -199,7 +200,7 @@ static int bulk_form_write(const Listing *l)
                                     (int)hit->sequence);
         const Text owner =
                 l->query.owner.data || access_has_team(&l->query.access) ? l->query.owner : l->query.access.person;
-        const int present = count > 0 ? page_colleagues_write(&l->view, owner, true) : 0;
+        const int present = l->shows_open_case ? page_colleagues_write(&l->view, owner, true) : 0;
         /* Offered only for one owner's cases: moving a whole team's at once is more likely a slip. */
         if (present > 0)
                 json_members(&l->view.q->json, J_INTEGER("open_count", MIN_OF(count, (size_t)REASSIGN_CASES_MAX)),

@@ -38,6 +38,7 @@ typedef struct Listing {
         Text values[FILTER_MAX]; /* absent: not filtered by */
         CaseQuery query;
         CaseResults results;
+        bool shows_open_case; /* on the page that was written */
 } Listing;
 
 /* list_filters.c. False: the request has failed. */
