@@ -133,7 +133,6 @@ static int source_cases_find(Session *session, Text source, Arena *arena, Change
         buffer_putf(b, TEXT_F ": removed or renamed; new responses will not join its ", TEXT_ARG(source));
         buffer_put_count(b, found, "open case");
         buffer_putf(b, ": " TEXT_F "%s", TEXT_ARG(buffer_text(&numbers)), found > NAMED_MAX ? ", ..." : "");
-        change->is_large = true;
         return 0;
 }
 
