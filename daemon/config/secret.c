@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "config/encoding.h"
 #include "config/file.h"
 #include "config/loader.h"
 
@@ -61,7 +62,6 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                 setting_warning(l, where, "%s can be read by everybody on this machine", what);
         if (path)
                 secret->path = arena_text(l->arena, text_from(path));
-        secret->path = arena_text(l->arena, text_from(path));
         return path != NULL;
 }
 
@@ -97,6 +97,21 @@ bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *re
         return true;
 }
 
+/* Removes what editors add: the encoding, the line end and blank lines. Spaces within the line are part of the secret. */
+static Text secret_line(Loader *l, const Setting *group, Text content)
+{
+        /* A link key keeps its byte order mark, because links that were signed with it must stay valid. */
+        bool keeps_mark = text_is(group->name, "web") && text_starts(content, TEXT("\ufeff"));
+        bool is_wide = content.len > 0 && memchr(content.data, '\0', content.len);
+        Text text = keeps_mark ? content
+                    : is_wide  ? text_decode_unicode(l->scratch, content)
+                               : text_without_bom(content);
+        size_t end = 0;
+        while (end < text.len && text.data[end] != '\r' && text.data[end] != '\n')
+                end++;
+        return text_trim(text_from_offset(text, end)).len == 0 ? (Text){ text.data, end } : text;
+}
+
 bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
 {
         const Setting *where = setting_get(group, name);
@@ -107,8 +122,7 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 if (!(is_needed ? value_read(l, where, key, &secret)
                                 : trial_read(l, where, &secret) && text_trim(secret.value).len > 0))
                         return false;
-                if (text_ends(secret.value, TEXT("\n")))
-                        secret.value.len--;
+                secret.value = secret_line(l, group, secret.value);
                 if (text_is_empty(secret.value))
                         return fail(l, where, "%s: the secret is empty", key);
                 if (text_has_control(secret.value))

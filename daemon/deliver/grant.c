@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "base/json.h"
+#include "config/encoding.h"
 #include "config/file.h"
 #include "core/sink.h"
 #include "deliver/answer.h"
@@ -36,7 +37,7 @@ static int token_file_read(const OAuthClient *client, Arena *arena, OAuthToken *
 {
         Text content = TEXT("");
         int r = file_read(arena, client->token_file.data, TOKEN_BYTES_MAX, &content);
-        Text token = text_trim(content);
+        Text token = text_trim(text_decode_unicode(arena, content));
         Span lifetime = token_lifetime(token, FILE_LIFETIME_SECONDS_ASSUMED, arena);
         const char *fault = r < 0                    ? strerrordesc_np(-r)
                             : !token_is_valid(token) ? "it must hold one token on one line"

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/notice.h"
+#include "config/encoding.h"
 #include "config/file.h"
 
 enum {
@@ -266,8 +267,10 @@ static const char *password_current(const Pgsql *pg)
         if (r < 0)
                 notice_debug("PostgreSQL: could not read the password file \"%s\": %s", pg->password_file,
                              strerror(-r));
-        while (r >= 0 && (text_ends(value, TEXT("\n")) || text_ends(value, TEXT("\r"))))
-                value.len--;
+        if (r >= 0 && value.len > 0) {
+                value = arena_text(pg->scratch, text_decode_unicode(pg->scratch, value));
+                value.len = strcspn(value.data, "\r\n");
+        }
         return r < 0 || value.len == 0 ? pg->password : arena_text(pg->scratch, value).data;
 }
 
