@@ -27,11 +27,11 @@ static void token_check(Loader *l, const Setting *group, const ApiToken *token, 
         }
 }
 
-static void person_check(Loader *l, const Setting *group)
+static void person_check(Loader *l, const Setting *group, Text id)
 {
         const Setting *person = setting_get(group, "person");
         Suggestion nearest = suggestion_for(person ? person->text : TEXT_NONE);
-        if (!person || l->people_are_incomplete || roster_knows_person(l, person->text))
+        if (!person || l->people_are_incomplete || roster_knows_person(l, id))
                 return;
         for (size_t i = 0; i < l->config->roster.person_count; i++)
                 suggestion_offer(&nearest, l->config->roster.persons[i].id);
@@ -57,7 +57,11 @@ void load_api(Loader *l)
                                      .asked_until = arena_new_of(l->arena, MonoTime) };
                 (void)secret_read(l, group, "token", &token->token);
                 token_check(l, group, token, tokens, count++);
-                person_check(l, group);
+                if (token->person.data)
+                        token->person = roster_canonical_id(&l->config->roster, token->person);
+                if (token->territory.data)
+                        token->territory = roster_canonical_territory(&l->config->roster, token->territory);
+                person_check(l, group, token->person);
         }
         l->config->api_tokens = tokens;
         l->config->api_token_count = count;

@@ -150,8 +150,9 @@ static void collect_signals(CrossCheck *c)
                 plan->key_accounts = loader_expression(l, accounts);
         for (const Setting *unit = NULL; (unit = setting_item(setting_get(l->tree->main, "units"), unit));) {
                 const Setting *leader = setting_get(unit, "leader");
-                if (leader && loader_recipient(l, leader, &(Recipient){ RECIPIENT_PERSON, leader->text }))
-                        party_must_be_reached(c, leader->text, "they lead a unit");
+                Text id = leader ? roster_canonical_id(&l->config->roster, leader->text) : TEXT_NONE;
+                if (leader && loader_recipient(l, leader, &(Recipient){ RECIPIENT_PERSON, id }))
+                        party_must_be_reached(c, id, "they lead a unit");
         }
 }
 

@@ -193,6 +193,22 @@ void roster_index_people(Roster *roster, Arena *arena)
         roster->names = names;
 }
 
+/* "Ana Lima (ana)" if both parts name the same person, and "LIMA Ana". */
+static Text hr_name_find(const RosterNames *names, Text written, Arena *scratch)
+{
+        Text rest = written, name;
+        if (text_ends(written, TEXT(")")) && text_split(&rest, '(', &name) && rest.data) {
+                rest.len--;
+                Text id = name_index_find(name_index_has(names->ids, rest) ? names->ids : names->aliases, rest);
+                return text_equal(id, name_index_find(names->aliases, alias_of(scratch, name))) ? id : TEXT_NONE;
+        }
+        const char *space = written.len > 0 ? memrchr(written.data, ' ', written.len) : NULL;
+        if (!space)
+                return TEXT_NONE;
+        Text family = { written.data, (size_t)(space - written.data) };
+        return name_index_find(names->aliases, arena_join(scratch, text_from_offset(written, family.len), family));
+}
+
 Text roster_resolve(const Roster *roster, Text written)
 {
         const Person *person = roster_person_last(roster, written, WALL_NEVER);
@@ -204,7 +220,9 @@ Text roster_resolve(const Roster *roster, Text written)
         if (name_index_has(roster->names->ids, written))
                 return name_index_find(roster->names->ids, written);
         CLEANUP(arena_freep) Arena *scratch = arena_new(INEXACT_BYTES_MAX);
-        return name_index_find(roster->names->aliases, alias_of(scratch, written));
+        Text alias = alias_of(scratch, written);
+        return name_index_has(roster->names->aliases, alias) ? name_index_find(roster->names->aliases, alias)
+                                                             : hr_name_find(roster->names, written, scratch);
 }
 
 bool roster_is_ambiguous(const Roster *roster, Text written)

@@ -31,6 +31,8 @@ Party unit_leader(Txn *tx, Text unit)
 {
         const Roster *roster = &tx->config->roster;
         Text id = config_unit(tx->config, unit)->leader;
+        if (id.data)
+                id = roster_canonical_id(roster, id);
         if (owner_is_gone(tx, id))
                 id = usual_manager(roster, unit, tx->now);
         Party leader = owner_is_gone(tx, id) ? txn_catch_all(tx) : roster_party(roster, id, tx->now);
