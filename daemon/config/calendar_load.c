@@ -59,8 +59,7 @@ static const char *holidays_read(Loader *l, DaysOff *file)
                 const IcsEvent *e = &file->events.items[i];
                 has_more |= e->until.us > l->now.us;
                 if (e->until.us - e->from.us > DAYS_CLOSED_MAX * SPAN_DAY.us)
-                        fault = arena_textf(l->scratch, "%s lasts for more than three months", quoted(l, e->summary))
-                                        .data;
+                        fault = arena_textf(l->scratch, "%s lasts for more than 92 days", quoted(l, e->summary)).data;
         }
         if (fault)
                 report_error(l->report, name, 0, "%s", fault);
@@ -80,7 +79,7 @@ static const char *days_parse(Text text, Arena *arena, int64_t *ret_first, int64
                 fault = date_parse(text_trim(text_from_offset(text, dots ? len + 2 : 0)), arena, ret_last);
         if (!fault && *ret_last < *ret_first)
                 return "ends before it begins";
-        return !fault && *ret_last - *ret_first >= DAYS_CLOSED_MAX ? "lasts for more than three months" : fault;
+        return !fault && *ret_last - *ret_first >= DAYS_CLOSED_MAX ? "lasts for more than 92 days" : fault;
 }
 
 static void closure_add(Loader *l, DaysOff *all, WallTime from, WallTime until, Text name)

@@ -173,7 +173,16 @@ static bool is_footer_text(Text text)
         return spelling_is_one_of(spelling_word(text),
                                   "generated|exported|printed|confidential|copyright|page|report|source|total|end") ||
                text_ends(text, TEXT(" rows)")) || text_ends(text, TEXT(" rows affected)")) ||
-               text_ends(text, TEXT(" rows")) || text_ends(text, TEXT(" records"));
+               text_ends(text, TEXT(" rows")) || text_ends(text, TEXT(" records")) ||
+               text_ends(text, TEXT(" records)"));
+}
+
+/* "Exported by" with its value in the next cell. */
+static bool is_footer_label(const CsvScanner *s)
+{
+        Text verb = spelling_word(s->cells[0]);
+        return s->used == 2 && spelling_is_one_of(verb, "generated|exported|printed") &&
+               spelling_is_one_of(text_trim(text_from_offset(s->cells[0], verb.len)), ":|by|by:|on|on:|at|at:");
 }
 
 /* A footer is a run of totals and single cells up to the end of the file. It must not look like a record that was cut off
@@ -190,9 +199,9 @@ static bool footer_starts(const CsvReader *c, unsigned *data_until)
                 bool is_sum = csv_row_is_total(&ahead) && (ahead.used == 1 || c->scan.follows_gap || !c->has_numbers);
                 bool is_phrase = memchr(ahead.cells[0].data, ' ', ahead.cells[0].len) || ahead.count < c->width;
                 *data_until = ahead.line;
-                if (ahead.used > 1 && !is_sum)
+                if (ahead.used > 1 && !is_sum && !is_footer_label(&ahead))
                         return false;
-                is_certain |= is_sum || (is_phrase && is_footer_text(ahead.cells[0]));
+                is_certain |= is_sum || is_footer_label(&ahead) || (is_phrase && is_footer_text(ahead.cells[0]));
                 has_words |= is_phrase && ahead.has_line_end;
                 if (is_first) { /* leave the cells of the current row alone */
                         ahead.cells = NULL;

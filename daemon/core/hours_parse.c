@@ -156,21 +156,8 @@ static unsigned open_days(const Hours *hours)
         return days;
 }
 
-/* Days and their spans, with the separator after them. */
-static bool read_part(HoursReader *r, Hours *hours)
+static bool read_spans(HoursReader *r, unsigned days, Hours *hours)
 {
-        unsigned days = 0;
-        do {
-                if (!read_days(r, &days))
-                        return false;
-                (void)(take_token(r, LIST) || take_token(r, ":"));
-                if (take_token(r, "off|closed")) {
-                        (void)take_token(r, LIST);
-                        return (days & open_days(hours)) == 0 ||
-                               read_fault(r, r->rest.data, "a day is both open and closed");
-                }
-                skip_spaces(r);
-        } while (spelling_word(r->rest).len > 0);
         do {
                 const char *start = r->rest.data;
                 DaySpan span;
@@ -187,9 +174,45 @@ static bool read_part(HoursReader *r, Hours *hours)
         return true;
 }
 
+/* Days and their spans, with the separator after them. */
+static bool read_part(HoursReader *r, Hours *hours)
+{
+        unsigned days = 0;
+        do {
+                if (!read_days(r, &days))
+                        return false;
+                (void)(take_token(r, LIST) || take_token(r, ":"));
+                if (take_token(r, "off|closed")) {
+                        (void)take_token(r, LIST);
+                        return (days & open_days(hours)) == 0 ||
+                               read_fault(r, r->rest.data, "a day is both open and closed");
+                }
+                skip_spaces(r);
+        } while (spelling_word(r->rest).len > 0);
+        return read_spans(r, days, hours);
+}
+
+/* "9-17 Mon-Fri", only as the whole text: with more parts it is unclear which days the times belong to. */
+static bool read_times_first(HoursReader r, Hours *hours)
+{
+        HoursReader times = r;
+        unsigned days = 0;
+        if (!read_spans(&r, 0, hours))
+                return false;
+        do {
+                if (!read_days(&r, &days))
+                        return false;
+                (void)take_token(&r, LIST);
+                skip_spaces(&r);
+        } while (r.rest.len > 0);
+        return read_spans(&times, days, hours);
+}
+
 static bool read_week(HoursReader *r, Hours *hours)
 {
         skip_spaces(r);
+        if (at_digit(r) && read_times_first(*r, hours))
+                return true;
         while (r->rest.len > 0)
                 if (!read_part(r, hours))
                         return false;
