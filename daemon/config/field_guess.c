@@ -9,14 +9,16 @@ static const struct {
         const char *names, *words;
 } GUESSES[FIELD_KNOWN_MAX] = {
         [FIELD_ID] = { "response id|survey response id|submission id|feedback id|answer id|record id|id|respondent "
-                       "id|token|uuid|event id" },
+                       "id|token|uuid|event id|antwort id|id de respuesta|id da resposta|id de réponse" },
         [FIELD_SUBMITTED] = { "submitted|submitted at|submit date|submit date (utc)|submission date|submission "
                               "time|completed at|"
                               "completion time|answered at|responded at|response date|recorded date|end "
-                              "date|timestamp|created at|created|date created|date|time|ts" },
+                              "date|timestamp|created at|created|date created|date|time|ts|"
+                              "zeitstempel|marca temporal|horodateur|carimbo de data/hora|datum|fecha" },
         [FIELD_CUSTOMER] = { "customer id|customer|customer number|customer no|customer key|customer ref|cust "
                              "id|client id|client|contact id|person id|"
-                             "user id|requester id|external data reference|external reference|account id" },
+                             "user id|requester id|external data reference|external reference|account id|"
+                             "kundennummer|kundennr|kunden id|kunde|id cliente|cliente|id client" },
         [FIELD_NAME] = { "customer name|client name|contact name|person name|respondent name|user name|full "
                          "name|name" },
         [FIELD_PHONE] = { "customer phone|contact phone|phone|phone number|telephone|mobile|tel" },
@@ -25,7 +27,8 @@ static const struct {
         [FIELD_TERRITORY] = { "territory|territory code|territory id|territory name|sales territory|region" },
         [FIELD_DEPARTMENT] = { "department|department name" },
         [FIELD_TOUCHPOINT] = { "touchpoint" },
-        [FIELD_COMMENT] = { "comment|comments|verbatim|reason|feedback|text|message", "comment|reason|why |improve" },
+        [FIELD_COMMENT] = { "comment|comments|verbatim|reason|feedback|text|message",
+                            "comment|kommentar|coment|reason|why |improve" },
         [FIELD_LANGUAGE] = { "language|user language|locale|lang" },
         [FIELD_NPS] = { "nps|nps score|nps rating|net promoter score|ltr",
                         "recommend|empfehlen|recomendar|recommander" },

@@ -174,6 +174,23 @@ static void subheadings_take(SurveyReader *r)
         }
 }
 
+/* If no heading is known, the header is the first row with several cells. */
+static void titles_skip(SurveyReader *r)
+{
+        CsvScanner at = r->scan;
+        for (int row = 0; row <= CSV_TITLE_ROWS_MAX; row++) {
+                CsvScanner ahead = at;
+                if (!csv_scan_row(&ahead))
+                        return;
+                if (ahead.used > 1 || is_heading(r, ahead.cells[0])) {
+                        r->scan = at;
+                        return;
+                }
+                at = csv_scan_begin(r->arena, ahead.rest, is_heading, r);
+                at.line += ahead.line - 1;
+        }
+}
+
 /* Stops at the first response; false if there is none. */
 static bool header_read(SurveyReader *r)
 {
@@ -368,6 +385,7 @@ const char *survey_csv_convert(const Config *config, const Source *source, Text 
         SurveyReader r = { scratch, config, source };
         Buffer b = buffer_in(arena);
         r.scan = csv_scan_begin(scratch, text, is_heading, &r);
+        titles_skip(&r);
         bool has_row = header_read(&r);
         if (has_row && source)
                 fields_place(&r);

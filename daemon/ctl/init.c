@@ -306,7 +306,9 @@ static bool sample_read(InitRun *x)
         if (!(file.data ? file_sample(x, file.data) : topic_sample(x)))
                 return false;
         if (x->sample.count == 0 && x->unreadable.data)
-                return ask_fail(&x->q, EX_DATAERR, "no record could be read: %s. Avro and Protobuf need --registry URL",
+                return ask_fail(&x->q, EX_DATAERR,
+                                "no record could be read: %s. Avro and Protobuf need --registry URL; without a "
+                                "registry, give --sample a JSON record and add schema_file afterwards",
                                 x->unreadable.data);
         if (x->sample.count == 0 && (file.data || !ask_option(&x->q, "score").data))
                 return ask_fail(&x->q, EX_DATAERR,
@@ -498,6 +500,17 @@ static bool sample_preview(InitRun *x)
         return true;
 }
 
+/* Console consumers print a nullable field as {"int": 3}; decoded from binary Avro it is plain 3. */
+static bool has_avro_unions(const ResponseSample *s)
+{
+        for (size_t i = 0; i < s->leaf_count; i++) {
+                const char *last = strrchr(s->leaves[i].path.data, '.');
+                if (last && spelling_is_one_of(text_from(last + 1), "string|int|long|float|double"))
+                        return true;
+        }
+        return false;
+}
+
 static bool preview_confirm(InitRun *x)
 {
         const InitAnswers *a = &x->answers;
@@ -509,6 +522,10 @@ static bool preview_confirm(InitRun *x)
                 a->window.data, a->manager.data);
         if (x->sample.count == 0)
                 fprintf(x->out, "The mapping was not checked against real responses; use closedloopctl map test.\n");
+        if (has_avro_unions(&x->sample))
+                fprintf(x->out,
+                        "Warning: the sample looks like Avro printed as JSON. These paths do not fit binary Avro;\n"
+                        "for such a topic, run init with --registry URL and without --sample.\n");
         if (x->has_csv_keys)
                 fprintf(x->out, "The records in Kafka must have the CSV headings as their keys.\n");
         if (!x->config->sources->place_of[FIELD_CUSTOMER])

@@ -58,7 +58,7 @@ static SampleLeaf member_leaf(Arena *arena, SampleLeaf at, Text key)
                                text_is_word(key, "_-") ? key : path_quoted(arena, key));
         bool is_answer = text_ends(at.path, TEXT("]")) &&
                          spelling_is_one_of(key, "answer|answers|number|text|simple_text|score|rating|boolean");
-        if (is_answer || (at.name.data && spelling_is_one_of(key, "value|values")))
+        if (is_answer || (at.name.data && spelling_is_one_of(key, "value|values|string|int|long|float|double")))
                 return (SampleLeaf){ path, at.name, at.parent };
         return (SampleLeaf){ path, key, at.name };
 }

@@ -25,6 +25,9 @@ bool sample_file_read(Ask *q, FILE *file, Text start, Arena *arena, Text *ret)
         Text bytes = buffer_text(&b);
         if (text_starts(bytes, TEXT("PK\x03\x04")) || text_starts(bytes, TEXT("\x1f\x8b")))
                 return ask_fail(q, EX_DATAERR, "the file is an archive or a spreadsheet; unpack it, or save it as CSV");
+        if (text_starts(bytes, TEXT("Obj\x01")))
+                return ask_fail(q, EX_DATAERR,
+                                "Avro container files are not supported; read the topic, or convert the file to JSON");
         *ret = record_file_is_binary(bytes) ? bytes : text_decode(arena, bytes);
         return true;
 }
