@@ -313,6 +313,7 @@ static void one_of_each(Metrics *m)
         metrics_add(m, METRIC_OFFSET_CONFLICTS, TEXT_NONE, TEXT_NONE, 1);
         metrics_observe(m, METRIC_STORE_COMMIT, TEXT_NONE, 0.004);
         metrics_set(m, METRIC_RELOAD_SUCCESSFUL, TEXT_NONE, TEXT_NONE, 1);
+        metrics_set(m, METRIC_INCONSISTENCIES, TEXT("steps_overdue"), TEXT_NONE, 1);
         metrics_set(m, METRIC_BUILD_INFO, TEXT("0.1.0"), TEXT_NONE, 1);
         metrics_set(m, METRIC_STORE_UP, TEXT_NONE, TEXT_NONE, 1);
         metrics_set(m, METRIC_POISON, TEXT_NONE, TEXT_NONE, 0);
@@ -368,6 +369,7 @@ static void every_metric_of_the_contract_is_on_the_page(void **state)
                 "closedloop_gap_records_total|topic=answers|partition=0",
                 "closedloop_poison_records",
                 "closedloop_drill_failed",
+                "closedloop_inconsistencies|kind=steps_overdue",
                 "closedloop_deaths_in_a_row",
                 "closedloop_source_misfits|source=relationship",
                 "closedloop_acts_total|door=kafka|outcome=done",
