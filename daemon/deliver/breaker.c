@@ -100,6 +100,8 @@ static void lane_accepted(Way *lane, WallTime now)
 /* It has waited for its place longer than it should: what is with the receiver, and as many again, is enough. */
 static void lane_overfull(Way *lane)
 {
+        if (lane->is_reserving)
+                return; /* a shorter queue would fill up with the slow recipient's messages */
         Way *way = lane->host->out >= lane->host->limit ? lane->host : lane;
         way->share = way->limit * 2;
 }

@@ -164,6 +164,7 @@ Channels *channels_unref(Channels *t)
                 deliveries_free(t->ways[i]->first);
                 free((char *)(uintptr_t)t->ways[i]->name.data);
                 rate_configure(&t->ways[i]->rate, 0, SPAN_ZERO);
+                fairness_done(&t->ways[i]->fairness);
                 free(t->ways[i]->detail);
                 free(t->ways[i]);
         }

@@ -10,7 +10,7 @@ static bool has_place(const Way *way)
 void lane_line_up(Channels *t, Way *lane)
 {
         t->visits++;
-        if (lane->first && has_place(lane))
+        if (lane->first && has_place(lane) && !lane->is_reserving)
                 line_put(&lane->host->senders, lane);
         if (lane->host->senders.first && has_place(lane->host))
                 line_put(&t->senders, lane->host);
@@ -23,20 +23,32 @@ static void delivery_leaves(Channels *t, Way *lane, Delivery *d)
         lane->waiting--;
         lane->host->waiting--;
         t->waiting--;
+        fairness_acquire(&lane->fairness, d->recipient);
         lane->out++;
         lane->host->out++;
         t->out++;
         t->out_bytes += d->bytes;
 }
 
-static Delivery *lane_take(Channels *t, Way *lane)
+static Delivery *lane_take(Channels *t, Way *lane, Delivery **at)
 {
-        Delivery *d = lane->first;
-        lane->first = d->next;
-        if (!lane->first)
-                lane->end = &lane->first;
+        Delivery *d = *at;
+        *at = d->next;
+        if (!*at)
+                lane->end = at;
         delivery_leaves(t, lane, d);
         return d;
+}
+
+/* The oldest message whose recipient may have one of the free slots, or NULL. */
+static Delivery *lane_take_fairly(Channels *t, Way *lane)
+{
+        for (Delivery **at = &lane->first; *at; at = &(*at)->next)
+                if ((*at)->about->channel->person_count <= 1 ||
+                    fairness_allows(&lane->fairness, (*at)->recipient, lane->limit - lane->out))
+                        return lane_take(t, lane, at);
+        lane->is_reserving = true;
+        return NULL;
 }
 
 static void delivery_return(Channels *t, Delivery *d)
@@ -48,7 +60,7 @@ static void delivery_return(Channels *t, Delivery *d)
 void lane_return(Channels *t, Way *lane)
 {
         while (lane->first)
-                delivery_return(t, lane_take(t, lane));
+                delivery_return(t, lane_take(t, lane, &lane->first));
 }
 
 static void lane_append(Channels *t, Way *lane, Delivery *d)
@@ -57,6 +69,7 @@ static void lane_append(Channels *t, Way *lane, Delivery *d)
         d->queued_at = t->seconds;
         *lane->end = d;
         lane->end = &d->next;
+        lane->is_reserving = false;
         lane->waiting++;
         lane->host->waiting++;
         t->waiting++;
@@ -92,7 +105,7 @@ static Delivery *host_send(Channels *t, Way *host)
         Way *lane = has_place(host) ? line_take(&host->senders) : NULL;
         if (!lane)
                 return NULL;
-        Delivery *d = lane->first && has_place(lane) ? lane_take(t, lane) : NULL;
+        Delivery *d = lane->first && has_place(lane) ? lane_take_fairly(t, lane) : NULL;
         lane_line_up(t, lane);
         return d;
 }
@@ -123,7 +136,7 @@ void channels_age(Channels *table, int seconds_max)
         t->seconds++;
         for (size_t i = 0; i < t->way_count && t->waiting > 0; i++)
                 while (t->ways[i]->first && t->seconds - t->ways[i]->first->queued_at > (unsigned)seconds_max)
-                        delivery_return(t, lane_take(t, t->ways[i]));
+                        delivery_return(t, lane_take(t, t->ways[i], &t->ways[i]->first));
 }
 
 static void lane_withdraw(Channels *t, Way *lane, OutboxTest test, const void *userdata, Delivery ***end)
@@ -159,6 +172,8 @@ void channels_settle(Channels *table, Delivery *delivery)
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
         Way *lane = way_of(t, d->about->channel);
         must(lane->out > 0 && lane->host->out > 0);
+        fairness_release(&lane->fairness, d->recipient, d->fate.kind == FATE_ACCEPTED && lane->first);
+        lane->is_reserving = false;
         lane->out--;
         lane->host->out--;
         t->out--;

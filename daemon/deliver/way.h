@@ -6,6 +6,7 @@
 #include <pthread.h>
 
 #include "deliver/channels.h"
+#include "fairness.h"
 #include "rate.h"
 
 typedef struct Way Way;
@@ -59,6 +60,8 @@ struct Way {
         size_t out, limit;  /* with a transport, or the result is not committed; how many at once */
         Delivery *first, **end;
         size_t waiting;
+        Fairness fairness;
+        bool is_reserving; /* slots are free, but not for the recipients that wait */
 
         /* what the turn has to do */
         WallTime fetch_at; /* nothing that is in the store, and not out, has its time before */

@@ -32,6 +32,20 @@ def test_one_recipients_errors_do_not_delay_the_others(env: Env) -> None:
     team.await_deliveries(39, "accepted")
 
 
+def test_one_recipients_hanging_requests_do_not_delay_the_others(env: Env) -> None:
+    receivers = env.receivers()
+    team = Team(env, receivers, {"url": receivers.url("/crm/{{reader_email}}"), "timeout": "5 minutes"} | LOOPBACK).start()
+    team.alert("ana")
+    team.await_deliveries(1, "accepted")
+    receivers.http("/crm/ana%40example.com", {"hang": True})
+    team.alert("ana", 30)
+    eventually(lambda: len(team.deliveries(state="pending")) == 30, "Ana's alerts are queued")
+    for number in (1, 2):
+        team.alert("ben", 10)
+        team.await_deliveries(10 * number, "accepted", recipient="ben", attempts=1)
+    team.daemon.kill()
+
+
 def test_slack_errors_are_shown_and_only_the_apps_own_block_the_channel(env: Env) -> None:
     receivers = env.receivers()
     post = "/api/chat.postMessage"
