@@ -42,19 +42,37 @@ Text secrets_hide(const Channel *channel, Text text, Arena *arena)
         return channel_is_smtp(channel) ? text : secret_hide(channel->url, text, arena);
 }
 
+/* Hides the pieces of a request part that are long enough to be a key. */
+static Text pieces_hide(Text part, const char *separators, size_t bytes_min, Text text, Arena *arena)
+{
+        for (size_t start = 0, end = 0; end <= part.len; end++) {
+                if (end < part.len && !strchr(separators, part.data[end]))
+                        continue;
+                if (end - start >= bytes_min)
+                        text = secret_hide((Text){ part.data + start, end - start }, text, arena);
+                start = end + 1;
+        }
+        return text;
+}
+
 /* An error page may repeat the request's path, query and headers, any of which can hold a key. */
 static Text request_hide(const Channel *channel, Text text, Arena *arena)
 {
         enum {
-                KEY_BYTES_MIN = 8
+                KEY_BYTES_MIN = 8,
+                PATH_KEY_BYTES_MIN = 17, /* shorter segments are usually words */
         };
         Text rest = text_from_offset(channel->url, url_origin(channel->url).len), part, name;
-        while (!channel->is_graph && text_split(&rest, '?', &part))
+        for (bool is_path = true; !channel->is_graph && text_split(&rest, '?', &part); is_path = false) {
                 if (part.len >= KEY_BYTES_MIN)
                         text = secret_hide(part, text, arena);
+                text = is_path ? pieces_hide(part, "/", PATH_KEY_BYTES_MIN, text, arena)
+                               : pieces_hide(part, "&=", KEY_BYTES_MIN, text, arena);
+        }
         for (rest = channel->headers; text_split(&rest, '\n', &part);)
                 if (text_split(&part, ' ', &name) && part.len > KEY_BYTES_MIN)
-                        text = secret_hide(text_trim(part), text, arena);
+                        text = pieces_hide(part, " \r", KEY_BYTES_MIN, secret_hide(text_trim(part), text, arena),
+                                           arena);
         Buffer login = buffer_in(arena);
         if (channel->user.data)
                 base64_put(&login, arena_join(arena, channel->user, TEXT(":"), channel->password.value));

@@ -96,7 +96,8 @@ static Diagnosis reply_diagnose(const Channel *channel, const Reply *reply, Aren
         if (channel_is_smtp(channel) && channel->user.data && !reply->was_logged_in)
                 return (Diagnosis){ false, TEXT("the mail server offers no login, so the credentials were not used"),
                                     "Check the port and tls, or remove the login if the relay needs none." };
-        if (reply->was_logged_in || (has_login_check(channel) && (reply->status < 300 || reply->status == 400)))
+        bool is_recognised = !fate.is_ambiguous && (reply->status < 300 || reply->status == 400);
+        if (reply->was_logged_in || (has_login_check(channel) && is_recognised))
                 return (Diagnosis){ .finding = TEXT(
                                             "its receiver can be reached and accepts the login; nothing was sent") };
         return (Diagnosis){ false, TEXT("its receiver can be reached; nothing was sent"), scope_advice(channel) };

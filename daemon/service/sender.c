@@ -44,13 +44,14 @@ struct Sender {
 static void failure_log(const Delivery *d)
 {
         int64_t number = d->about->c ? d->about->c->number : 0;
+        bool has_text = d->fate.said[0] && number > 0; /* it may quote the customer, so it is kept with the case */
         notice_log(d->fate.kind == FATE_GONE        ? NOTICE_CHANNEL_GONE
                    : d->fate.kind == FATE_PERMANENT ? NOTICE_DELIVERY_REFUSED
                                                     : NOTICE_DELIVERY_FAILED,
                    about_delivery(number, d->row, d->channel),
-                   "delivery %lld of case %lld to \"" TEXT_F "\" over channel \"" TEXT_F "\", try %d: %s",
+                   "delivery %lld of case %lld to \"" TEXT_F "\" over channel \"" TEXT_F "\", try %d: %s%s",
                    (long long)d->row, (long long)number, TEXT_ARG(d->recipient), TEXT_ARG(d->channel), d->attempts + 1,
-                   d->fate.detail);
+                   d->fate.detail, has_text ? "; closedloopctl deliveries shows the receiver's text" : "");
 }
 
 static void news_log(const Delivery *d, const ChannelNews *news)
