@@ -390,13 +390,14 @@ bool channels_view(Channels *table, size_t *place, Arena *arena, ChannelView *re
                 .is_used = lane->is_used,
                 .host_is_broken = lane->host->is_broken,
                 .is_in_trouble = lane->is_troubled || lane->is_broken || lane->host->is_broken || lane->failures > 0 ||
-                                 lane->witness_count > 0 || wall_is_set(lane->blocked_until),
+                                 lane->witness_count > 0 || lane->has_retries || wall_is_set(lane->blocked_until),
                 .waiting = lane->waiting,
                 .out = lane->out,
                 .failures = lane->failed,
                 .failing_since = lane->failing_since,
                 .fate = lane->fate,
-                .detail = lane->failed > 0 ? arena_text(arena, text_from(lane->detail)) : TEXT_NONE,
+                .detail =
+                        lane->failed > 0 || lane->has_retries ? arena_text(arena, text_from(lane->detail)) : TEXT_NONE,
         };
         return true;
 }

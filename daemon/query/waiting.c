@@ -11,6 +11,7 @@ enum {
 static bool waiting_count(Waiting *o, const Delivery *row, const Channel *channel, WallTime now)
 {
         o->count++;
+        o->has_retries |= row->attempts > 0;
         o->since = wall_earlier(o->since, row->due_at);
         o->fell_over += row->fell_over;
         if (row->fell_over || !channel)

@@ -51,6 +51,7 @@ typedef struct Waiting {
         Text host;         /* that does not work: then of all its channels; absent: of this one */
         int64_t count;     /* messages */
         bool is_more;      /* than that */
+        bool has_retries;  /* some of them have failed before */
         WallTime since;    /* when the oldest of them was due */
         int64_t fell_over; /* that went over their reader's next channel as well */
         WallTime next_at;  /* when the first of the others loses patience; WALL_NEVER: there is none */

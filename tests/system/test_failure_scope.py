@@ -8,7 +8,7 @@ import subprocess
 
 from chats import secret_file
 from harness import CTL, Env, eventually
-from outbound import LOOPBACK, Team, smtp_channel
+from outbound import LOOPBACK, Team, doctor, smtp_channel
 from receivers import Receivers
 
 
@@ -46,6 +46,30 @@ def test_one_recipients_hanging_requests_do_not_delay_the_others(env: Env) -> No
     team.daemon.kill()
 
 
+def test_the_log_points_to_the_receivers_text_which_hides_echoed_keys(env: Env) -> None:
+    receivers = env.receivers()
+    channel = {"url": receivers.url("/crm/{{reader_email}}/path-key-0123456789?v=1&key=query-key-1"),
+               "headers": {"x-key": "Token header-key-1"}} | LOOPBACK
+    team = Team(env, receivers, channel, log={"level": "debug"}).start()
+    receivers.http("/crm/*", {"status": 500, "body": "crm 1 rejects path-key-0123456789, query-key-1, header-key-1"})
+    team.alert("ana", 3)
+    assert {row["detail"] for row in team.await_deliveries(3, "pending")} == {"HTTP 500: crm 1 rejects ***, ***, ***"}
+    assert "HTTP 500; closedloopctl deliveries shows" in env.logs()
+    assert "rejects" not in env.logs() + team.problems()
+
+
+def test_status_reports_one_recipients_failures_while_others_succeed(env: Env) -> None:
+    receivers = env.receivers()
+    team = Team(env, receivers, {"url": receivers.url("/crm/{{reader_email}}"), "timeout": "5 minutes"} | LOOPBACK).start()
+    receivers.http("/crm/ana%40example.com", {"status": 500, "times": 1}, {"hang": True})
+    team.alert("ana")
+    team.await_deliveries(1, "pending")
+    team.alert("ben")
+    team.await_deliveries(1, "accepted")
+    eventually(lambda: "HTTP 500" in team.problems(), "status still names Ana's failure")
+    team.daemon.kill()
+
+
 def test_slack_errors_are_shown_and_only_the_apps_own_block_the_channel(env: Env) -> None:
     receivers = env.receivers()
     post = "/api/chat.postMessage"
@@ -55,6 +79,7 @@ def test_slack_errors_are_shown_and_only_the_apps_own_block_the_channel(env: Env
     team = Team(env, receivers, channel).start()
     team.alert("ana", 20)
     team.await_deliveries(20, "pending", detail="HTTP 200 a_code_of_next_year")
+    assert "accepts the login" in doctor(team.daemon)['channel "main"']
     receivers.http(post, {"body": '{"ok":false,"error":"token_expired"}'})
     team.alert("ben")
     eventually(lambda: "token_expired" in team.problems(), "status names the error")
@@ -62,6 +87,9 @@ def test_slack_errors_are_shown_and_only_the_apps_own_block_the_channel(env: Env
     receivers.http(post, {"body": '{"ok":true}'})
     team.daemon.ctl("notify", "test", "main", "ana")
     team.await_deliveries(21, "accepted")
+    eventually(lambda: not team.problems(), "status is healthy again")
+    receivers.http("/api/users.lookupByEmail", {"body": "<html>Sign in to the guest network</html>"})
+    assert "accepts the login" not in doctor(team.daemon)['channel "main"']
 
 
 def test_an_expired_credential_falls_back_and_the_backlog_follows_in_order(env: Env) -> None:
