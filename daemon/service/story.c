@@ -62,8 +62,10 @@ static bool is_known_host(Troubles *troubles, const Waiting *waiting)
 
 static void channel_look(const Service *s, const ChannelView *view, Troubles *troubles)
 {
-        const Waiting *waiting = view->failures > 0 ? waiting_of(s, view) : NULL;
-        if (view->failures == 0 || is_known_host(troubles, waiting))
+        const Waiting *waiting = waiting_of(s, view);
+        /* A success for one recipient does not end the failures of another. */
+        const bool is_failing = view->failures > 0 || (view->detail.data && waiting && waiting->has_retries);
+        if (!is_failing || is_known_host(troubles, waiting))
                 return;
         Trouble *t = trouble_add(troubles, NOTICE_DELIVERY_FAILED, "the receiver, or the network", view->detail,
                                  view->failing_since);
