@@ -214,8 +214,8 @@
           "Kafka authentication failed", \
           "The broker rejected the credentials or mechanism. Kafka 3.8.0 and 4.x also reject SCRAM from librdkafka " \
           "before 2.6.1, such as Debian 12's, even with the right password.", \
-          "Check sasl.username, sasl.mechanism and the password file, then restart. PLAIN over TLS avoids the SCRAM" \
-          " incompatibility.") \
+          "Check kafka.oauth or the password file, then reload; a change of sasl.username or sasl.mechanism needs a" \
+          " restart. PLAIN over TLS avoids the SCRAM incompatibility.") \
         X(KAFKA_ACL, WARNING, "75a2860e5546426caaf4f54128e61d64", \
           "Kafka authorization failed", \
           "The user is authenticated but may not read a topic.", \
@@ -419,13 +419,13 @@
           "a message could not be delivered", \
           "The receiver is unreachable or reports a temporary error. The delivery is retried, and falls back to the" \
           " recipient's next channel after channel.patience.", \
-          "If this persists, closedloopctl status shows the failing channel, and closedloopctl notify test CHANNEL " \
-          "PERSON shows the receiver's reply.") \
+          "If this persists, closedloopctl deliveries shows the receiver's error text. After a fix, closedloopctl " \
+          "notify test CHANNEL PERSON checks the channel.") \
         X(DELIVERY_REFUSED, WARNING, "28ce9304556943d18b2c6e6a3ef2fd2e", \
           "a message was permanently rejected", \
           "The receiver rejects the address or the content. The recipient's next channel is used at once.", \
-          "The log line has the receiver's reply. Fix the channel or address and reload, then run closedloopctl " \
-          "retry DELIVERY if the notification is still relevant.") \
+          "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and " \
+          "reload, then run closedloopctl retry --failed.") \
         X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", \
           "a channel works again", \
           "The receiver accepted a notification after several failures.", \

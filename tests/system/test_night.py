@@ -449,7 +449,7 @@ def test_status_names_a_receiver_that_fails_for_a_while_for_good_or_is_gone(env:
     daemon = env.daemon(env.config(kafka, topic, receivers)).start()
     for status, what, fault, advice in (
             (503, "a message could not be delivered", "the receiver, or the network", "If this persists"),
-            (400, "a message was permanently rejected", "the channel, or an address", "The log line has"),
+            (400, "a message was permanently rejected", "the channel, or an address", "closedloopctl deliveries --failed"),
             (410, "a receiver is gone", "the receiver, or an address", "Configure a new webhook")):
         receivers.http("/hook/ana", {"status": status})
         kafka.produce(topic, [answer | {"response_id": f"s{status}", "customer": {"id": f"c{status}"}} for answer in unhappy(1)])
