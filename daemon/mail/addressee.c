@@ -32,7 +32,7 @@ static Addressee person_try(const Person *person, const Text *addresses, size_t 
 Addressee addressee_find(const MailMessage *mail, const Roster *roster, const Person *likely, Text key, WallTime now)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        Text addresses[CANDIDATES_MAX];
+        Text addresses[CANDIDATES_MAX] = { 0 };
         size_t count = candidates_collect(mail, addresses);
         Addressee found = person_try(likely, addresses, count, key, scratch);
         for (size_t i = 0; !found.person && count > 0 && i < roster->person_count; i++)
