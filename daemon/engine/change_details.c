@@ -112,8 +112,16 @@ static void people_compare(const Roster *before, const Roster *next, WallTime no
                             count > NAMED_MAX ? ", ..." : "");
 }
 
+static bool adds_source(const Config *before, const Config *next)
+{
+        for (size_t i = 0; i < next->source_count; i++)
+                if (!config_source(before, next->sources[i].name))
+                        return true;
+        return false;
+}
+
 /* A response joins only a case of its own source, so after a rename these customers would get a second case. */
-static int source_cases_find(Session *session, Text source, Arena *arena, Change *change)
+static int source_cases_find(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
 {
         CaseFilter filter = { .only_open = true, .limit = CASES_AT_ONCE };
         Buffer numbers = buffer_in(arena);
@@ -133,6 +141,7 @@ static int source_cases_find(Session *session, Text source, Arena *arena, Change
         buffer_putf(b, TEXT_F ": removed or renamed; new responses will not join its ", TEXT_ARG(source));
         buffer_put_count(b, found, "open case");
         buffer_putf(b, ": " TEXT_F "%s", TEXT_ARG(buffer_text(&numbers)), found > NAMED_MAX ? ", ..." : "");
+        change->is_large |= may_be_renamed;
         return 0;
 }
 
@@ -147,6 +156,7 @@ int change_details_find(Session *session, const Config *next, WallTime now, Aren
         people_compare(&before->roster, &next->roster, now, arena, change);
         for (size_t i = 0; i < before->source_count && r >= 0; i++)
                 if (!config_source(next, before->sources[i].name))
-                        r = source_cases_find(session, before->sources[i].name, arena, change);
+                        r = source_cases_find(session, before->sources[i].name, adds_source(before, next), arena,
+                                              change);
         return r;
 }

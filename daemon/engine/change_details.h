@@ -3,5 +3,5 @@
 
 #include "engine/change.h"
 
-/* Fills change->details, which never contain a secret. */
+/* Fills change->details, which never contain a secret. Sets is_large if a source with open cases is renamed. */
 int change_details_find(Session *session, const Config *next, WallTime now, Arena *arena, Change *change) MUST_CHECK;

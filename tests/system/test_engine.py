@@ -88,8 +88,9 @@ def test_the_reload_plan_lists_routes_addresses_and_sources_without_secrets(env:
         assert "s3cret" not in plan + json.dumps(daemon.ctl("reload", "--plan"))
 
     configure({"sources.d/survey.conf": {"source.name": "renamed"}})
-    applied = ctl(env, "reload")
-    assert "2 open cases: #2, #1" in applied and "removed (was shadow)" in applied, applied
+    refusal = ctl(env, "reload", code=78)
+    assert "2 open cases: #2, #1" in refusal and "removed (was shadow)" in refusal and "--yes" in refusal, refusal
+    daemon.ctl("reload", "--yes")
 
 
 def test_stranded_work_shows_in_status_and_metrics_until_it_is_reassigned(env: Env):
