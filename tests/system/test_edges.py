@@ -366,7 +366,7 @@ def test_dead_letters_wait_for_their_topic_and_then_go_out_without_being_asked_t
     kafka.produce_raw(topic, [raw_line(b"no JSON %d" % i) for i in range(150)])
     dead_topic = topic + "-dead"
     daemon = env.daemon(env.config(kafka, topic, None, {"closedloopd.conf": {"kafka.dead_letters": dead_topic}})).start()
-    eventually(lambda: "dead letter" in daemon.log.read_text(encoding="utf-8"), "the journal says what is wrong", 120)
+    eventually(lambda: "dead letters cannot be written" in daemon.log.read_text(encoding="utf-8"), "the journal says what is wrong", 120)
     assert {d["state"] for d in daemon.ctl("dead-letters")} == {"pending"}
     kafka.topic(dead_topic, 1)
     eventually(lambda: {d["state"] for d in daemon.ctl("dead-letters", "--limit", 1000)} == {"published"}, "all are there", 120)

@@ -108,6 +108,7 @@ def test_records_of_confluents_serializers_become_cases(env: Env):
 
 
 def test_a_partition_waits_for_the_registry_and_status_says_why(env: Env):
+    login = {"user": "key", "password": password_file(env, "registry-secret")}
     t = start(env, 2)
 
     def await_problem(text):
@@ -122,7 +123,6 @@ def test_a_partition_waits_for_the_registry_and_status_says_why(env: Env):
     await_alerts(t, {"a-012"})
     t.registry.login, t.registry.is_down = "key:registry-secret", False
     await_problem("kafka.schema_registry.user")
-    login = {"user": "key", "password": password_file(env, "registry-secret")}
     configure(t, registry=login | {"url": t.registry.url + "/wrong"})
     t.daemon.ctl("reload")
     await_problem("kafka.schema_registry.url")

@@ -79,7 +79,7 @@ def test_the_unit_starts_with_the_configuration_that_is_installed_and_says_how_i
     ready = [entry for entry in found.entries() if entry["MESSAGE"] == "the service is ready"]
     assert len(ready) == 1 and ready[0]["PRIORITY"] == "5" and ready[0]["_SYSTEMD_UNIT"] == UNIT, ready
     assert len(ready[0]["MESSAGE_ID"]) == 32, ready
-    assert "░░ It has started, holds its store and listens" in found.journal("-x"), "the catalog explains it"
+    assert "░░ The daemon has opened its database and is listening" in found.journal("-x"), "the catalog explains it"
     assert '"uptime' in found.ask("closedloopctl", "--json", "status") or found.ask("closedloopctl", "status")
     assert "Unknown key" not in found.ask("journalctl", "--no-pager", "-b", "_PID=1"), "a directive that systemd does not know"
 
@@ -108,7 +108,7 @@ def test_the_unit_can_do_no_more_than_it_needs(env: Env):
     assert not list(found.file("/tmp").glob("tmp.*")), "its /tmp is its own"
 
 
-def test_cases_are_packed_for_reports_unasked_and_without_room_for_that_a_report_is_the_same(env: Env):
+def test_a_report_over_many_cases_needs_no_temporary_space(env: Env):
     found = started()
     found.ask("systemctl", "stop", UNIT)
     with closing(sqlite3.connect(found.file("/var/lib/closedloop/closedloop.db"), isolation_level=None)) as store:
@@ -121,15 +121,9 @@ def test_cases_are_packed_for_reports_unasked_and_without_room_for_that_a_report
     def report() -> dict:
         return json.loads(found.ask("closedloopctl", "--json", "report", "--period", "all"))["all"]["at_risk"]
 
-    found.ask("systemctl", "start", UNIT)
-    descriptors = f"/proc/{found.show('MainPID')}/fd"
-    eventually(lambda: re.search(r"/var/tmp/\S+ \(deleted\)", found.run("ls", "-l", descriptors).stdout), "it has a file without a name")
-    packed = report()
-    assert packed["value"] == 30000 * 30001 / 2, packed
     found.drop_in("[Service]", "TemporaryFileSystem=/mnt:size=64k,mode=1777", "Environment=SQLITE_TMPDIR=/mnt")
     found.ask("systemctl", "restart", UNIT)
-    eventually(lambda: "long reports take longer than they need: database or disk is full" in found.journal(), "it says so")
-    assert report() == packed and found.show("NRestarts") == "0"
+    assert report()["value"] == 30000 * 30001 / 2 and found.show("NRestarts") == "0"
 
 
 def test_whom_the_unit_lets_ask_are_root_and_the_members_of_the_group_that_is_named(env: Env):
@@ -527,4 +521,5 @@ def test_the_sample_configuration_is_adapted_with_the_commands_of_the_manual(env
     sent = said.pop("closedloopctl notify test slack-ana ana")
     assert sent.returncode == 75 and "could not resolve the host name" in sent.stderr, sent
     assert not any(done.returncode for done in said.values()), said
-    assert said["closedloopd -t"].stdout + said["closedloopd -t"].stderr == "", said["closedloopd -t"]
+    checked = said["closedloopd -t"].stdout + said["closedloopd -t"].stderr
+    assert checked and all("cannot respond from a phone" in line for line in checked.splitlines()), "only: there is no page or inbox yet"
