@@ -195,6 +195,17 @@ static const Person *person_by_role(const PersonSearch *s)
         return p && !title_names_other(s, p) ? p : NULL;
 }
 
+/* "Ana M. Lima" for "Ana Lima". */
+static bool initial_name(const PersonSearch *s, size_t first, const Person **ret)
+{
+        const TitleWord *words = s->title.list + first;
+        if (first + 2 >= s->title.count || words[1].key.len != 1 || !words[1].is_capitalised || words[2].sign != '.')
+                return false;
+        PersonSearch shorter = *s;
+        shorter.title.list[first + 1] = words[0];
+        return words_name(&shorter, first + 1, 2, ret);
+}
+
 const Person *event_person(const PersonIndex *index, const IcsEvent *e, WallTime at, Arena *scratch)
 {
         PersonSearch s = { index, e, at, scratch, title_words(e->summary, scratch) };
@@ -202,7 +213,7 @@ const Person *event_person(const PersonIndex *index, const IcsEvent *e, WallTime
         title_cut_stand_in(&s.title);
         for (size_t first = 0; first < s.title.count; first++)
                 for (size_t count = MIN_OF(s.title.count - first, (size_t)NAME_WORDS_MAX); count > 0; count--)
-                        if (words_name(&s, first, count, &named))
+                        if (words_name(&s, first, count, &named) || (count == 3 && initial_name(&s, first, &named)))
                                 return named;
         return person_by_role(&s);
 }

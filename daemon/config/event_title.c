@@ -18,6 +18,8 @@ static const char WORK_LOCATIONS[] = "home|office|zuhause|buro|casa|oficina|escr
 static const char NEGATIONS[] = "no|not|kein|nicht|sin|sem|nao|pas";
 static const char STAND_IN[] = "ask|cover|covered|backup|deputy|substitute|approved by|entered by|vertretung|vertreter|"
                                "genehmigt von|sustituto|suplente|substituto|remplacant|remplace par|البديل";
+static const char COVERS_FOR[] =
+        "covers for|covering for|cover for|vertritt|vertretung fur|cubre a|sustituye a|substitui";
 static const char PREPOSITIONS[] = "in|to|at|with|until|back|im|nach|auf|mit|bis|en|a|con|em|na|no|com|au|avec";
 static const char COMMON[] =
         "annual|paid|unpaid|parental|maternity|paternity|family|personal|private|medical|public|bank|summer|winter|"
@@ -104,8 +106,22 @@ bool title_says_at_work(const TitleWords *title)
         return !title_says_leave(title) && phrase_find(title, 0, NEGATIONS) > at;
 }
 
+/* "Ben covers for Ana" is Ana's absence. */
+static void leading_stand_in_cut(TitleWords *title)
+{
+        size_t at = phrase_find(title, 0, COVERS_FOR);
+        if (at >= phrase_find(title, 0, LEAVE))
+                return;
+        for (size_t i = 1; i <= at; i++)
+                if (title->list[i].sign)
+                        return;
+        title->count -= at;
+        memmove(title->list, title->list + at, title->count * sizeof(TitleWord));
+}
+
 void title_cut_stand_in(TitleWords *title)
 {
+        leading_stand_in_cut(title);
         size_t at = phrase_find(title, 1, STAND_IN);
         if (at < title->count && (title->list[at].sign || phrase_is_at(title, at - 1, LEAVE)))
                 title->count = at;

@@ -116,6 +116,8 @@ const char *ics_text_prepare(Text content, Arena *arena, Text *ret)
                 if (f.pieces > PIECES_MAX || f.zones > ZONES_MAX)
                         return TOO_LARGE;
         }
+        if (f.depth > DEPTH_MAX)
+                return "its components are nested more than 8 levels deep";
         if (!is_sound || !has_begun || f.depth != 0)
                 return ICS_NOT_WHOLE;
         buffer_put_literal(&f.kept, "END:VCALENDAR\n");
