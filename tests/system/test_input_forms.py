@@ -76,8 +76,16 @@ def test_hours_with_the_times_before_the_days(env: Env) -> None:
     assert "ignoring hours" in checked(env, edited("people.csv", "Mo-Fr 09:00-17:00", "9-17 Sat 18-20")).stderr
 
 
+def test_leave_titles_with_a_substitute_or_an_initial(env: Env) -> None:
+    expected = rehearsed(env, {})
+    for title in ("Ben Okoye covers for Ana Lima", "Ben Okoye vertritt Ana Lima", "Ana M. Lima - PTO",
+                  "Ana Lima (Ben Okoye covers for Brazil)"):
+        assert rehearsed(env, edited("away.ics", "Ana Lima on leave", title)) == expected, title
+
+
 def test_calendar_limits_are_stated(env: Env) -> None:
     assert "92 days" in checked(env, edited("holidays.ics", "20260114", "20260914")).stderr
+    assert "8 levels" in checked(env, edited("holidays.ics", "UID:1\n", "BEGIN:VALARM\n" * 9 + "END:VALARM\n" * 9)).stderr
 
 
 def test_init_reads_exports_with_a_title_and_foreign_headings(env: Env) -> None:
