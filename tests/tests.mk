@@ -58,20 +58,20 @@ check-inside: ## check-system, which fails where no systemd can be booted to run
 	@tests/deps full
 	@INSIDE=must tests/check system $(NAME)
 
-fuzz: ## look for bytes from strangers that do harm; MINUTES=1 for each parser and for the daemon, NAME=http for one
+fuzz: ## look for bytes from strangers that do harm; MINUTES=1 (or 1/6) for each parser and for the daemon, NAME=http for one
 	@tests/deps fuzz
 	@$(MAKE) -s --no-print-directory FUZZING=yes CC=clang SAN=address B=build/fuzzing EXTRA_CFLAGS=-fsanitize=fuzzer-no-link \
 	        $(FUZZED:%=build/fuzzing/fuzz/%)
 	@for name in $(or $(NAME),$(FUZZED)); do \
 	        found=build/fuzzing/found/$$name; mkdir -p $$found; echo "$$name: what does harm is written to $$found-..."; \
-	        build/fuzzing/fuzz/$$name -max_total_time=$$(($(or $(MINUTES),1) * 60)) -timeout=10 -rss_limit_mb=1024 -verbosity=0 \
+	        build/fuzzing/fuzz/$$name -max_total_time=$$((60 * $(or $(MINUTES),1))) -timeout=10 -rss_limit_mb=1024 -verbosity=0 \
 	                -artifact_prefix=$$found- $$found tests/fuzz/$$name || exit 1; done
 	@[ -n "$(NAME)" ] || $(MAKE) -s --no-print-directory fuzz-daemon
 
 fuzz-daemon:
 	@tests/deps check
 	@$(MAKE) -s --no-print-directory SAN=address all
-	@SEED=$${SEED:-$$RANDOM$$$$} REQUESTS=$$(($(or $(MINUTES),1) * 5000)) CLOSEDLOOPD=build/address/closedloopd \
+	@SEED=$${SEED:-$$RANDOM$$$$} REQUESTS=$$((5000 * $(or $(MINUTES),1))) CLOSEDLOOPD=build/address/closedloopd \
 	        CLOSEDLOOPCTL=build/address/closedloopctl tests/system/run test_strangers:test_what_strangers_make_up_is_answered_and_ends_nothing
 
 soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check-release runs a minute of it

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import shutil
 from contextlib import closing
+from pathlib import Path
 
 from harness import Env, Skipped
 from machine import RELEASES, Bare, Unavailable, running_release
+
+LOCAL_CAS = Path("/usr/local/share/ca-certificates")      # a company proxy may need them for Maven, npm and pip
+TRUST = "export PIP_CERT=/etc/ssl/certs/ca-certificates.crt NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt"
 
 
 def tried(release: str, script: str) -> None:
@@ -14,7 +19,13 @@ def tried(release: str, script: str) -> None:
     except Unavailable as error:
         raise Skipped(str(error)) from error
     with closing(system):
-        system.run(script)
+        if LOCAL_CAS.is_dir():
+            shutil.copytree(LOCAL_CAS, system.folder / "root" / LOCAL_CAS.relative_to("/"), dirs_exist_ok=True)
+        system.run(f"{TRUST}; {script}")
+
+
+def test_both_commands_of_the_readme_pass(env: Env):
+    tried(running_release(), "make demo; make check")
 
 
 def test_a_bare_debian_gets_all_that_the_tests_need_and_the_lints_pass_there(env: Env):
