@@ -25,12 +25,20 @@ typedef struct HitList {
         size_t count, capacity;
 } HitList;
 
+/* The feed masks a comment with the names in all responses of its case, so a search must do the same. */
+typedef struct CaseNames {
+        size_t responses;
+        Text *items; /* only for a case with several responses */
+        size_t count, capacity;
+} CaseNames;
+
 typedef struct SearchRun {
         const CaseQuery *query;
         TextSearch search;
         uint64_t searched;              /* a bit for each field */
         Arena *arena, *lists, *scratch; /* for the results, the two hit lists, one row */
         HitList candidates, comments;
+        CaseNames *names; /* one for each candidate, if masked comments are searched */
         CaseResults results;
         size_t rows;
         int64_t dated_cases; /* candidates from the period or the previous one */
@@ -212,7 +220,47 @@ static bool has_comment(const SearchRun *run, const JsonValue *fields)
         return comment.len > 0 && !text_is(comment, WORDS_ERASED);
 }
 
-static bool masked_comment_matches(const SearchRun *run, const JsonValue *fields)
+/* NULL unless the case is a candidate whose comments are masked. */
+static CaseNames *names_find(SearchRun *run, int64_t number)
+{
+        const HitList *list = &run->candidates;
+        if (++run->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        const size_t at = FIRST_INDEX(list->count, i, list->items[i].number >= number);
+        if (at == list->count || list->items[at].number != number || list->items[at].level == ACCESS_FULL)
+                return NULL;
+        return &run->names[at];
+}
+
+static int response_tally(const void *row, void *userdata)
+{
+        const ResponseFields *key = row;
+        CaseNames *names = names_find(userdata, key->case_number);
+        if (names)
+                names->responses++;
+        return 0;
+}
+
+static int names_collect(const void *row, void *userdata)
+{
+        const ResponseFields *key = row;
+        SearchRun *run = userdata;
+        CaseNames *names = names_find(run, key->case_number);
+        const JsonValue *fields;
+        arena_reset(run->scratch);
+        if (!names || names->responses < 2 || json_read_in(run->scratch, key->fields, &fields) != JSON_FAULT_NONE)
+                return 0;
+        for (uint64_t rest = SUMMARY_FIELDS; rest != 0; rest &= rest - 1) {
+                const Text name = field_of(run, fields, (FieldId)__builtin_ctzll(rest));
+                if (name.len == 0 || text_is_among(name, names->items, names->count))
+                        continue;
+                names->items = arena_grow(run->lists, names->items, names->count, &names->capacity, sizeof(Text));
+                names->items[names->count++] = arena_text(run->lists, name);
+        }
+        return 0;
+}
+
+static bool masked_comment_matches(const SearchRun *run, const CaseHit *hit, const JsonValue *fields)
 {
         const Config *config = run->query->access.config;
         const Text comment = field_of(run, fields, FIELD_COMMENT);
@@ -220,7 +268,10 @@ static bool masked_comment_matches(const SearchRun *run, const JsonValue *fields
                 return false;
         Response r = { 0 };
         response_read_fields(fields, &config->fields, run->scratch, &r);
-        const Mask mask = deeds_mask(&(Deeds){ .answers = &r, .answer_count = 1 }, config, true, run->scratch);
+        Mask mask = deeds_mask(&(Deeds){ .answers = &r, .answer_count = 1 }, config, true, run->scratch);
+        const CaseNames *names = &run->names[hit - run->candidates.items];
+        for (size_t i = 0; i < names->count; i++)
+                mask_add(&mask, names->items[i], run->scratch);
         return search_matches(&run->search, mask_apply(&mask, comment, run->scratch), run->scratch);
 }
 
@@ -228,7 +279,7 @@ static bool text_matches(const SearchRun *run, const CaseHit *hit, const JsonVal
 {
         const bool is_full = hit->level == ACCESS_FULL;
         if (run->query->lists_comments && !is_full)
-                return masked_comment_matches(run, fields);
+                return masked_comment_matches(run, hit, fields);
         Buffer text = buffer_in(run->scratch);
         for (uint64_t rest = run->searched & (is_full ? UINT64_MAX : SUMMARY_FIELDS); rest != 0; rest &= rest - 1) {
                 buffer_put(&text, field_of(run, fields, (FieldId)__builtin_ctzll(rest)));
@@ -306,6 +357,17 @@ static int response_visit(const void *row, void *userdata)
         return 0;
 }
 
+static int candidates_scan(Store *store, SearchRun *run, WallTime since, int (*visit)(const void *, void *))
+{
+        const HitList *candidates = &run->candidates;
+        if (candidates->count > LOOKUPS_MAX)
+                return store_scan_responses(store, 0, since, visit, run);
+        int r = 0;
+        for (size_t i = 0; i < candidates->count && r >= 0; i++)
+                r = store_scan_responses(store, candidates->items[i].number, since, visit, run);
+        return r;
+}
+
 static int responses_scan(Store *store, SearchRun *run)
 {
         const CaseQuery *query = run->query;
@@ -316,12 +378,15 @@ static int responses_scan(Store *store, SearchRun *run)
         run->searched = run->search.word_count > 0 ? searched_fields(query->access.config, &run->search) : 0;
         run->results.sample_step = query->search.data ? 1 : 1 + run->dated_cases / TOPIC_SAMPLE;
         qsort(candidates->items, candidates->count, sizeof(CaseHit), hit_order_by_number);
-        if (candidates->count > LOOKUPS_MAX)
-                return store_scan_responses(store, 0, since, response_visit, run);
-        int r = 0;
-        for (size_t i = 0; i < candidates->count && r >= 0; i++)
-                r = store_scan_responses(store, candidates->items[i].number, since, response_visit, run);
-        return r;
+        if (query->lists_comments && query->search.data && query->access.is_feedback_reader) {
+                run->names = arena_array(run->lists, CaseNames, candidates->count);
+                int r = candidates_scan(store, run, WALL_NONE, response_tally);
+                if (r >= 0)
+                        r = candidates_scan(store, run, WALL_NONE, names_collect);
+                if (r < 0)
+                        return r;
+        }
+        return candidates_scan(store, run, since, response_visit);
 }
 
 static void hits_collect(const HitList *list, Arena *arena, CaseResults *results)

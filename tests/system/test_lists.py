@@ -225,3 +225,17 @@ def test_a_long_export_is_streamed_whole_and_survives_clients_that_leave(env: En
         assert client.recv(12) == b"HTTP/1.1 200"
     clients[1].close()
     assert company.page("pam").status == 200 and company.daemon.stop() == 0
+
+
+def test_search_does_not_reveal_a_name_masked_through_another_response(env: Env) -> None:
+    unnamed = complaint(JOSE, "ana", "Müller of Acme, still waiting", id="c1")
+    del unnamed["customer"]["name"]
+    company = Company(env).start(complaint(JOSE, "ana", "Meh.", 3, id="c1", company="Acme"), unnamed, complaint(TOM, "dan"))
+    feed = company.page("pam", "feedback")
+    assert "still waiting" in feed.text and not re.search("Müller|Acme", feed.text)
+    no_topics = company.page("pam", "feedback", "search=absent&export=topics").body
+    for text in ("muller", "acme"):
+        assert "Results: 0" in feed.submit(search=text).text, text
+        assert company.page("pam", "feedback", f"search={text}&export=topics").body == no_topics
+    assert "Results: 1" in feed.submit(search="waiting").text
+    assert "Results: 2" in company.page("joe", "feedback", "search=acme").text
