@@ -75,10 +75,23 @@ static Text phone_digits(Text phone, Arena *arena)
         return buffer_text(&b);
 }
 
+/* People put quotation marks around names, and text pasted from a spreadsheet has tabs. */
+static Text separators_blank(Text rest, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        (void)buffer_room(&b, rest.len + 1);
+        while (rest.len > 0) {
+                const uint32_t c = text_next(&rest).code;
+                const bool is_quote = c == '"' || c == 0x00ab || c == 0x00bb || (c >= 0x201c && c <= 0x201e);
+                buffer_put_character(&b, is_quote || c == '\t' ? ' ' : c);
+        }
+        return buffer_text(&b);
+}
+
 TextSearch search_parse(Text query, Arena *arena)
 {
         TextSearch search = { 0 };
-        Text rest = normalize(text_trim(query), arena), word;
+        Text rest = normalize(text_trim(separators_blank(query, arena)), arena), word;
         const bool has_hash = text_starts(rest, TEXT("#"));
         if (text_integer(text_from_offset(rest, has_hash), &search.number) && has_hash)
                 return search;

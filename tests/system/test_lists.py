@@ -18,7 +18,7 @@ SEARCHES = {
     "jose muller": [JOSE], "MÜLLER, Jose\u0301": [JOSE], "cafe": [JOSE], "o'neil": [ANNE], "lukasz strasse": [LUKASZ], "#4": [TOM], "3": [LUKASZ],
     "020 5550 0199": [JOSE], "+442055500199": [JOSE], "0199": [JOSE], "+49 171 2224567": [ANNE], "invoice": [ANNE, JOSE],
     "100%": [LUKASZ], "%": [LUKASZ], "_": [], "配送": [TOM], "second thoughts": [JOSE], "comment": [], "jose berg": [],
-    "so-4711": [TOM], "2": [ANNE]}
+    "so-4711": [TOM], "2": [ANNE], '"jose muller"': [JOSE], "„wrong invoice“": [JOSE], "tom\tberg": [TOM], '"': []}
 FILTERS = {
     "": [ANNE, JOSE, LUKASZ, TOM], "state=overdue": [ANNE], "state=waiting": [ANNE, JOSE], "state=open": [ANNE, JOSE, LUKASZ],
     "state=contacted": [LUKASZ], "state=closed": [TOM], "owner=ben": [ANNE], "unit=South": [LUKASZ, TOM], "territory=DAN": [LUKASZ],
