@@ -94,7 +94,7 @@ bool text_scan(Text *rest, const char *shape, ...)
         va_start(numbers, shape);
         for (; *shape && fits; shape++) {
                 int digits = char_is_digit(*shape) ? *shape - '0' : 0, value = 0;
-                for (int i = 0; i < MAX_OF(digits, 1) && fits; i++, left = text_from_offset(left, fits)) {
+                for (int i = 0; i < MAX_OF(digits, 1) && fits; i++, left = fits ? text_from_offset(left, 1) : left) {
                         fits = left.len > 0 && (digits ? char_is_digit(left.data[0]) : left.data[0] == *shape);
                         value = fits ? value * 10 + (left.data[0] - '0') : value;
                 }
