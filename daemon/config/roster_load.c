@@ -136,7 +136,7 @@ const char *list_name(ListId list)
 
 void roster_write_columns(Buffer *b)
 {
-        buffer_put_literal(b, "| file | column | what stands in it |\n|---|---|---|\n");
+        buffer_put_literal(b, "| file | column | meaning |\n|---|---|---|\n");
         for (ListId i = 0; i < LIST_MAX; i++)
                 for (const CsvColumn *c = LISTS[i].columns; c < LISTS[i].columns + LISTS[i].column_count; c++)
                         buffer_putf(b, "| %s.csv | `%s`%s | %s |\n", LISTS[i].name, c->name,

@@ -9,21 +9,21 @@
 #define CASE_VERBS(X)                                                                                          \
         X(START,   verb_start,   "start the ladder")                                                           \
         X(JOIN,    verb_join,    "join")                                                                       \
-        X(AGAIN,   verb_again,   "start the ladder again; join, if the answer was given before the contact")   \
-        X(FOLLOW,  verb_follow,  "follow the answer")                                                          \
-        X(CLIMB,   verb_climb,   "climb the ladder")                                                           \
-        X(PAUSE,   verb_pause,   "pause the ladder")                                                           \
-        X(REACH,   verb_reach,   "stop the ladder; start it again, if an answer was given since")              \
+        X(AGAIN,   verb_again,   "restart escalation; join, if the response was given before the contact")     \
+        X(FOLLOW,  verb_follow,  "apply the edited response")                                                  \
+        X(CLIMB,   verb_climb,   "run the next escalation step")                                               \
+        X(PAUSE,   verb_pause,   "pause escalation")                                                           \
+        X(REACH,   verb_reach,   "stop escalation; restart it, if a response was given since")                 \
         X(NOTE,    verb_note,    "note")                                                                       \
         X(TAKE,    verb_take,    "take over")                                                                  \
         X(GIVE,    verb_give,    "hand over")                                                                  \
         X(END,     verb_end,     "close")                                                                      \
-        X(BACK,    verb_back,    "take the act back: the case is where it would be without it")                \
-        X(GO_ON,   verb_go_on,   "start the ladder again")                                                     \
-        X(WAIT,    verb_wait,    "hold the ladder back; ask whether they met")                                 \
-        X(HELP,    verb_help,    "ask the next above for help")                                                \
-        X(ASK,     verb_ask,     "ask about what was promised, and how it ended")                              \
-        X(FORGET,  verb_forget,  "close for good, without its customer")                                       \
+        X(BACK,    verb_back,    "revert the action")                                                          \
+        X(GO_ON,   verb_go_on,   "restart escalation")                                                         \
+        X(WAIT,    verb_wait,    "defer escalation; ask whether they met")                                     \
+        X(HELP,    verb_help,    "request help from the next level")                                           \
+        X(ASK,     verb_ask,     "ask about commitments and the outcome")                                      \
+        X(FORGET,  verb_forget,  "close permanently and erase the customer")                                   \
         X(REFUSE,  NULL,         "refuse")
 
 /*        state      event        verb    next state reason, where it is refused */

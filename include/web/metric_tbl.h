@@ -4,9 +4,9 @@
 
 #define METRIC_ROWS(X) \
         X(RESPONSES, "responses_total", COUNTER, "source", "outcome", NULL, \
-          "Survey responses read, by what became of them.") \
+          "Survey responses read, by outcome.") \
         X(ACTS, "acts_total", COUNTER, "door", "outcome", NULL, \
-          "What people did, by the way it was told and what became of it: done, repeated, refused.") \
+          "Actions by interface and result: done, repeated, refused.") \
         X(CASES_OPENED, "cases_opened_total", COUNTER, "rule", NULL, NULL, \
           "Cases opened, by the rule that decided.") \
         X(CASES, "cases", GAUGE, "state", NULL, NULL, \
@@ -16,29 +16,29 @@
         X(INCONSISTENCIES, "inconsistencies", GAUGE, "kind", NULL, NULL, \
           "Stranded work found in the database: cases_without_step, steps_overdue, deliveries_without_attempt.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
-          "Time from the customer's answer to the first contact.") \
+          "Time from the customer's response to the first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
           "With reports.watched: n, value, low and high of each figure of closedloopctl report, of the last 30 days.") \
         X(RUNGS, "rungs_total", COUNTER, "message", NULL, NULL, \
-          "Rungs of ladders climbed, by message.") \
+          "Escalation steps executed, by message.") \
         X(RUNG_LATENESS, "rung_lateness_seconds", HISTOGRAM, NULL, NULL, LATENESS, \
-          "How long after its time a rung was decided.") \
+          "Delay between an escalation step's due time and its execution.") \
         X(DELIVERIES, "deliveries_total", COUNTER, "channel", "result", NULL, \
           "Attempts to deliver a message, by channel and result.") \
         X(POSSIBLE_REPEATS, "possible_repeats_total", COUNTER, "channel", NULL, NULL, \
-          "Messages that may have arrived although the answer was lost: sent again with the same id.") \
+          "Messages that may have arrived although the response was lost: sent again with the same id.") \
         X(CHANNEL_UP, "channel_up", GAUGE, "channel", NULL, NULL, \
           "1 if the channel's target works, else 0.") \
         X(DELIVERY_SECONDS, "delivery_seconds", HISTOGRAM, "channel", NULL, DELIVERY, \
-          "Time from handing a message to its transport to the receiver's answer.") \
+          "Time from handing a message to its transport to the receiver's response.") \
         X(OUTBOX_MESSAGES, "outbox_messages", GAUGE, "channel", NULL, NULL, \
-          "Messages in memory that wait or are on their way.") \
+          "Messages in memory that are queued or in flight.") \
         X(OUTBOX_OLDEST, "outbox_oldest_seconds", GAUGE, NULL, NULL, NULL, \
           "Age of the oldest message that is due and not delivered.") \
         X(EVENTS_WAITING, "events_waiting", GAUGE, NULL, NULL, NULL, \
           "Events of cases that are not in the topic of kafka.events yet.") \
         X(EVENTS_OLDEST, "events_oldest_seconds", GAUGE, NULL, NULL, NULL, \
-          "Age of the oldest of them.") \
+          "Age of the oldest unpublished case event.") \
         X(CONSUMER_LAG, "consumer_lag_messages", GAUGE, "topic", "partition", NULL, \
           "Kafka records that are not read yet.") \
         X(GAP_RECORDS, "gap_records_total", COUNTER, "topic", "partition", NULL, \
@@ -58,22 +58,22 @@
         X(BUILD_INFO, "build_info", GAUGE, "version", NULL, NULL, \
           "Always 1; the label says what is running.") \
         X(KAFKA_UP, "kafka_up", GAUGE, NULL, NULL, NULL, \
-          "1 if the Kafka client is well, else 0.") \
+          "1 if the Kafka client is healthy, else 0.") \
         X(KAFKA_HEALTH, "kafka_health", GAUGE, "state", NULL, NULL, \
           "1 for the state of Kafka that closedloopctl status names, 0 for the others.") \
         X(STORE_UP, "store_up", GAUGE, NULL, NULL, NULL, \
           "1 if the store can be written to, else 0.") \
         X(BACKUP_AGE, "backup_age_seconds", GAUGE, NULL, NULL, NULL, \
-          "Since the last good backup of the store; +Inf if there was none, NaN with PostgreSQL.") \
+          "Time since the last successful backup; +Inf if there was none, NaN with PostgreSQL.") \
         X(CLOCK_JUMP, "clock_jump_total", COUNTER, NULL, NULL, NULL, \
           "How often the machine's clock was set by more than clock.step, or doubted at a start.") \
         X(RUNGS_HELD, "rungs_held", GAUGE, NULL, NULL, NULL, \
-          "Cases with rungs that are due and held because the clock is in doubt.") \
+          "Cases with escalation steps that are due and held because the clock is in doubt.") \
         X(POISON, "poison_records", GAUGE, NULL, NULL, NULL, \
-          "Records that were set aside because the service dies of them, until somebody has decided.") \
+          "Records that crash the service and await an operator's decision.") \
         X(DRILL_FAILED, "drill_failed", GAUGE, NULL, NULL, NULL, \
           "1 if the last drill has not reached its owner, else 0.") \
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \
-          "How often the service has died and was started again, one soon after the other.") \
+          "Consecutive crashes in quick succession.") \
         X(SOURCE_MISFITS, "source_misfits", GAUGE, "source", NULL, NULL, \
-          "What does not fit between a source and its messages: see closedloopctl status.")
+          "Mismatches between a source's mapping and its records: see closedloopctl status.")
