@@ -66,12 +66,12 @@ static int usage(FILE *to, int code)
 {
         fprintf(to,
                 "usage: closedloopd [-c FILE]      run (default %s)\n"
-                "       closedloopd -t [-c FILE]   check the configuration and play its stories: every problem on "
+                "       closedloopd -t [-c FILE]   check the configuration and run its scenario tests; problems go to "
                 "standard error\n"
                 "       closedloopd -T [-c FILE]   print the effective configuration, secrets masked\n"
                 "       closedloopd -V             print the version\n"
-                "       closedloopd --verify BACKUP               read a backup: is it whole?\n"
-                "       closedloopd [-c FILE] --restore BACKUP    put a backup in the store's place\n",
+                "       closedloopd --verify BACKUP               check the integrity of a backup\n"
+                "       closedloopd [-c FILE] --restore BACKUP    replace the database with a backup\n",
                 DEFAULT_CONFIG);
         return code;
 }
