@@ -104,7 +104,7 @@ static void every_table_ascends_in_instants_and_in_local_times(void **state UNUS
                 for (size_t c = 1; c < zone->count; c++) {
                         assert_true(zone->changes[c].at.us > zone->changes[c - 1].at.us);
                         assert_int_not_equal(zone->changes[c].offset_seconds, zone->changes[c - 1].offset_seconds);
-                        int64_t step_us = zone->changes[c].at.us - zone->changes[c - 1].at.us;
+                        int64_t step_us = c < 2 ? 0 : zone->changes[c].at.us - zone->changes[c - 1].at.us;
                         int64_t jump_us = c < 2 ? 0
                                                 : (int64_t)1000000 * zone->changes[c - 1].offset_seconds -
                                                           (int64_t)1000000 * zone->changes[c - 2].offset_seconds;
