@@ -119,10 +119,11 @@ static void assert_as_without_faults(const char *what)
                 fail_msg("%s: the store differs from one without faults", what);
 }
 
-/* SQLite writes each WAL frame in two calls, hundreds in a row. An odd stride hits both, in every commit. */
+/* SQLite writes each WAL frame in two calls, hundreds in a row. An odd stride hits both, in every commit.
+ * make check-release sets EVERY_WRITE, which takes minutes. */
 static int stride_of(FaultKind kind)
 {
-        return kind == FAULT_WRITE || kind == FAULT_FULL ? MAX_OF((int)STRIDE, 5) : STRIDE;
+        return (kind == FAULT_WRITE || kind == FAULT_FULL) && !getenv("EVERY_WRITE") ? MAX_OF((int)STRIDE, 5) : STRIDE;
 }
 
 static int fail_each(FaultKind kind, bool is_for_ever, Run *ret_sum)
