@@ -436,7 +436,7 @@ def clock_finding(found: Machine) -> dict:
 
 
 def test_a_clock_that_chrony_keeps_right_is_believed_with_the_drop_in_that_the_unit_names_and_not_before(env: Env):
-    named = re.search(r"a drop-in with (ProtectClock=no) and (SystemCallFilter=[a-z_ ]+) lets it ask",
+    named = re.search(r"a drop-in with (ProtectClock=no) and (SystemCallFilter=[a-z_ ]+) lets it query",
                       (ROOT / "systemd" / UNIT).read_text(encoding="utf-8"))
     assert named
     clock = Clock(env, *named.groups(), KERNEL)
