@@ -3,6 +3,7 @@ what the independent parsers of tests/receivers say of what they got."""
 
 from __future__ import annotations
 
+import fcntl
 import hashlib
 import json
 import os
@@ -12,7 +13,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Iterable
 
-from harness import ROOT, Env, Skipped, free_port
+from harness import ROOT, Env, free_port
 from receivers import Receivers
 
 LINK_KEY = "a key of thirty-two characters.."
@@ -102,6 +103,13 @@ def page(env: Env) -> dict:
 
 
 def modules() -> Path:
+    """playwright-core must stay at a version that runs on Node.js 18, which Debian 12 has."""
+    with open(f"{MODULES}.lock", "w", encoding="ascii") as lock:        # tests run in parallel
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        return modules_install()
+
+
+def modules_install() -> Path:
     """The parsers, from the lock file, installed once; again when it has changed."""
     wanted = hashlib.sha256((CHECKER / "package-lock.json").read_bytes()).hexdigest()
     stamp = MODULES / "installed"
@@ -114,7 +122,7 @@ def modules() -> Path:
     done = subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"], cwd=MODULES,
                           capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL)
     if done.returncode != 0:
-        raise Skipped(f"npm could not fetch the parsers of tests/receivers: {done.stderr.strip()[-2000:]}")
+        raise RuntimeError(f"npm could not fetch the parsers of tests/receivers: {done.stderr.strip()[-2000:]}")
     stamp.write_text(wanted, encoding="ascii")
     return MODULES
 
