@@ -59,8 +59,6 @@ void load_api(Loader *l)
                 token_check(l, group, token, tokens, count++);
                 if (token->person.data)
                         token->person = roster_canonical_id(&l->config->roster, token->person);
-                if (token->territory.data)
-                        token->territory = roster_canonical_territory(&l->config->roster, token->territory);
                 person_check(l, group, token->person);
         }
         l->config->api_tokens = tokens;

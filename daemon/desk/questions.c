@@ -82,6 +82,9 @@ void desk_cases(Ask *q, Session *session, WallTime now)
                 .customer = ask_option(q, "customer"),
                 .territory = ask_option(q, "territory"),
         };
+        if (filter.territory.data)
+                filter.listed_territory =
+                        roster_canonical_territory(&session_config(session)->roster, filter.territory);
         CLEANUP(arena_freep) Arena *scratch = arena_new(8192);
         Case *cases;
         Text before = ask_option(q, "before");

@@ -35,6 +35,7 @@ typedef struct CaseNames {
 typedef struct SearchRun {
         const CaseQuery *query;
         TextSearch search;
+        Text listed_territory;          /* the query's, as territories.csv spells it */
         uint64_t searched;              /* a bit for each field */
         Arena *arena, *lists, *scratch; /* for the results, the two hit lists, one row */
         HitList candidates, comments;
@@ -154,10 +155,13 @@ static bool dates_each_response(const CaseQuery *query)
         return query->lists_comments || query->topic;
 }
 
-static bool case_matches(const CaseKey *key, const CaseQuery *query)
+static bool case_matches(const CaseKey *key, const SearchRun *run)
 {
+        const CaseQuery *query = run->query;
         return state_matches(key, query->state, query->access.now) && value_matches(key->owner, query->owner) &&
-               value_matches(key->unit, query->unit) && value_matches(key->territory, query->territory) &&
+               value_matches(key->unit, query->unit) &&
+               (value_matches(key->territory, query->territory) ||
+                value_matches(key->territory, run->listed_territory)) &&
                (query->severities == 0 || (query->severities & (1U << key->severity))) &&
                (query->before == 0 || key->number < query->before) &&
                (dates_each_response(query) || is_within(key->asked_at, query->from, query->until));
@@ -188,7 +192,7 @@ static int case_visit(const void *row, void *userdata)
                 return 0;
         facet_note(&run->results.units, key->unit, run->arena);
         facet_note(&run->results.territories, key->territory, run->arena);
-        if (!case_matches(key, query))
+        if (!case_matches(key, run))
                 return 0;
         run->dated_cases += is_within(key->asked_at, query->previous_from, query->until);
         owner->cases++;
@@ -411,6 +415,8 @@ int case_search(Store *store, const CaseQuery *query, Arena *arena, CaseResults 
                           .arena = arena,
                           .lists = lists,
                           .scratch = scratch };
+        if (query->territory.data)
+                run.listed_territory = roster_canonical_territory(&config->roster, query->territory);
         run.results.topics = arena_array(arena, TopicTally, config->reports.taxonomy->topic_count);
         const CaseScan scan = { .skips_closed = query->state != STATE_FILTER_ANY && query->state != STATE_FILTER_CLOSED,
                                 .customer = query->customer,

@@ -190,9 +190,9 @@ enum {
 
 /* clang-format off */
 /* Of each list of cases: ?1 how far it may walk, ?2 owner, ?3 territory, ?4 customer (NULL: any), ?5 and ?6 whether only
- * open and only overdue ones are asked for, ?7 now, ?8 how many are wanted. */
+ * open and only overdue ones are asked for, ?7 now, ?8 how many are wanted, ?10 a second spelling of the territory. */
 #define CASE_FILTER                                                                                    \
-        ANY_OR("owner", "?2") " AND " ANY_OR("territory", "?3")                                        \
+        ANY_OR("owner", "?2") " AND (" ANY_OR("territory", "?3") " OR territory = ?10)"                \
         " AND (" TYPED("?4", "text") " IS NULL OR " SAME_CUSTOMER("customer", "?4") ")"                \
         " AND (" IS_OFF("?5") " OR state < 3) AND (" IS_OFF("?6") " OR (state = 1 AND mode IN (0, 2) " \
         "AND window_ends_at < ?7)) ORDER BY number DESC LIMIT ?8"
@@ -236,7 +236,8 @@ int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret
                          VALUES(V_INTEGER(may_skip ? CASES_WALKED_MAX : limit), V_TEXT(filter->owner),
                                 V_TEXT(filter->territory), V_TEXT(filter->customer), V_INTEGER(filter->only_open),
                                 V_INTEGER(filter->only_overdue), V_INTEGER(filter->now.us), V_INTEGER(limit),
-                                V_INTEGER(filter->before > 0 ? filter->before : INT64_MAX)),
+                                V_INTEGER(filter->before > 0 ? filter->before : INT64_MAX),
+                                V_TEXT(filter->listed_territory)),
                          arena, ret_rows);
 }
 

@@ -157,7 +157,9 @@ static bool owner_is_seen(const ApiVisit *v, Text owner)
 
 static bool territory_is_seen(const ApiVisit *v, Text territory)
 {
-        return !v->token->territory.data || text_equal(territory, v->token->territory);
+        const Text own = v->token->territory;
+        return !own.data || text_equal(territory, own) ||
+               text_equal(territory, roster_canonical_territory(&v->config->roster, own));
 }
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */

@@ -59,6 +59,7 @@ typedef struct CaseFilter {
         bool only_overdue; /* open and not a shadow, and the window has ended before `now` */
         WallTime now;
         Text owner, customer, territory; /* absent: any */
+        Text listed_territory;           /* its spelling in territories.csv, which matches too */
         int64_t before; /* only numbers below it; 0: all */
         size_t limit;
 } CaseFilter;

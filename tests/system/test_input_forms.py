@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import json
-import urllib.request
 
 from harness import Env, answers, libconfig
 from schema_registry import SchemaRegistry
+from test_api import System
 from test_init import init, sample, values
 from test_inputs import BASE, Company, checked, ctl, rehearsed
 
@@ -29,11 +29,12 @@ def company_with_tokens(env: Env, tokens: list[tuple[bytes, dict]]) -> Company:
     return company
 
 
+def api_client(company: Company, token: str) -> System:
+    return System(company.main.read_text().partition('"http://')[2].partition('"')[0], token)
+
+
 def visible_cases(company: Company, token: str) -> list[int]:
-    address = company.main.read_text().partition('"http://')[2].partition('"')[0]
-    request = urllib.request.Request(f"http://{address}/v1/cases", headers={"Authorization": f"Bearer {token}"})
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
-        return sorted(case["number"] for case in json.load(response))
+    return sorted(case["number"] for case in api_client(company, token).ask("cases").said)
 
 
 def test_secret_files_saved_on_windows(env: Env) -> None:
@@ -47,6 +48,20 @@ def test_tokens_name_people_and_territories_like_tables(env: Env) -> None:
     company = company_with_tokens(env, [(b"a" * 32, {"person": "Ben@example.com"}), (b"b" * 32, {"territory": "uki"})])
     expected = [case["number"] for case in company.daemon.ctl("cases", "--owner", "ben")]
     assert len(expected) == 1 and visible_cases(company, "a" * 32) == visible_cases(company, "b" * 32) == expected
+
+
+def test_a_territory_filter_finds_cases_from_before_and_after_the_table_listed_it(env: Env) -> None:
+    company = company_with_tokens(env, [(b"a" * 32, {"territory": "nordics"})])
+    company.send([{"territory": "nordics"}])
+    with (company.main.parent / "territories.csv").open("a") as table:
+        table.write("NORDICS,ben,,\n")
+    company.daemon.ctl("reload", "--yes")
+    company.send([{"territory": "nordics"}])
+    for order in (), ("--sort", "urgent"):
+        found = company.daemon.ctl("cases", "--territory", "nordics", *order)
+        assert sorted(case["territory"] for case in found) == ["NORDICS", "nordics"], order
+    assert visible_cases(company, "a" * 32) == [3, 4]
+    assert [api_client(company, "a" * 32).ask(f"cases/{number}").status for number in (1, 3, 4)] == [404, 200, 200]
 
 
 def test_a_unit_leader_is_found_by_name(env: Env) -> None:
