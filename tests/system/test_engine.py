@@ -8,6 +8,7 @@ import subprocess
 from contextlib import closing
 
 from harness import ROOT, Env, answers, eventually
+from outbound import doctor
 
 
 def started(env: Env, count: int, changes: dict | None = None):
@@ -93,7 +94,7 @@ def test_the_reload_plan_lists_routes_addresses_and_sources_without_secrets(env:
     daemon.ctl("reload", "--yes")
 
 
-def test_stranded_work_shows_in_status_and_metrics_until_it_is_reassigned(env: Env):
+def test_stranded_work_shows_in_status_metrics_and_doctor_until_it_is_reassigned(env: Env):
     daemon, _, _ = started(env, 2)
     daemon.stop()
     damage = ("UPDATE cases SET due_at = NULL WHERE number = 1", "UPDATE delivery SET state = 0, ended_at = NULL WHERE number = 2")
@@ -106,6 +107,7 @@ def test_stranded_work_shows_in_status_and_metrics_until_it_is_reassigned(env: E
     eventually(lambda: daemon.metric("closedloop_inconsistencies") == 2, "the check finds both")
     status = daemon.ask("status")["data"]
     assert not status["well"] and "1 open case with no next step; 1 pending notification with no next attempt" in json.dumps(status)
+    assert any(finding.startswith("fault") and "no next step" in finding for finding in doctor(daemon).values()), doctor(daemon)
     daemon.ctl("assign", "--from-owner", "ana", "--to", "ben")
     eventually(lambda: daemon.metric("closedloop_inconsistencies") == 0, "both are repaired")
 
