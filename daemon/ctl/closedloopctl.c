@@ -64,7 +64,7 @@ static const char *option_take(int *argc, char **argv, const char *name)
         return NULL;
 }
 
-static int input_read(const char *path, size_t bytes_max, Arena *arena, Text *ret)
+static int input_load(const char *path, size_t bytes_max, Arena *arena, Text *ret)
 {
         int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
         if (fd < 0)
@@ -77,6 +77,14 @@ static int input_read(const char *path, size_t bytes_max, Arena *arena, Text *re
         if (fd != STDIN_FILENO)
                 (void)close(fd);
         *ret = buffer_text(&b);
+        return r;
+}
+
+/* The FILE of `map test SOURCE [FILE]`. Prints why it cannot be read. */
+static int input_read(const Ask *q, size_t bytes_max, Arena *arena, Text *ret)
+{
+        const char *path = q->operand_count > 1 ? q->operands[1].data : "-";
+        const int r = input_load(path, bytes_max, arena, ret);
         if (r < 0)
                 fprintf(stderr, "closedloopctl: could not read \"%s\": %s%s\n", path,
                         file_error_text(arena, r, bytes_max),
@@ -129,11 +137,12 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
-        if ((words->verb == VERB_MAP_TEST && words->count > 2) || words->verb == VERB_MAIL) {
+        Ask q;
+        ask_init(&q, NULL, arena);
+        if ((words->verb == VERB_MAP_TEST && ask_read(&q, words->list, words->count)) || words->verb == VERB_MAIL) {
                 Text input;
-                const char *path = words->count > 3 ? words->list[3].data : "-";
                 int r = words->verb == VERB_MAIL ? mail_read(arena, &input)
-                                                 : input_read(path, FILE_BYTES_MAX, arena, &input);
+                                                 : input_read(&q, FILE_BYTES_MAX, arena, &input);
                 if (r < 0)
                         return EX_NOINPUT;
                 char *hex = arena_alloc(arena, input.len * 2 + 1);
@@ -274,8 +283,7 @@ static int test_here(const char *where, const Words *words, bool wants_json, Are
                 const StoryResults stories = stories_play(path.data, arena);
                 stories_answer(&q, &stories);
         } else if (is_read) {
-                const char *file = q.operand_count > 1 ? q.operands[1].data : "-";
-                if (input_read(file, TRIAL_BYTES_MAX, arena, &q.input) < 0)
+                if (input_read(&q, TRIAL_BYTES_MAX, arena, &q.input) < 0)
                         return EX_NOINPUT;
                 map_test(&q, config, clock_wall());
         }

@@ -81,6 +81,7 @@ def test_the_daemon_and_every_command_read_all_formats_alike(env: Env):
             fields = t.daemon.ctl("map", "test", *offline, "survey", SAMPLES / name, *header)["fields"]
             found = {field["name"]: field["value"] for field in fields}
             assert all(found[key] == sample[key] for key in ("id", "customer", "nps", "comment", "submitted")), (name, found)
+            assert t.daemon.ctl("map", "test", *header, *offline, "survey", SAMPLES / name)["fields"] == fields
     assert rehearsed(t) == (len(EXPECTED), len(UNHAPPY))
     dump = env.folder / "dump"
     dump.write_bytes(b"".join(len(value(name)).to_bytes(4, "big") + value(name) for name in EXPECTED if "header" not in name))

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import json
 
-from harness import Env, answers, libconfig
+from harness import CTL, Env, answers, libconfig
 from schema_registry import SchemaRegistry
 from test_api import System
 from test_init import init, sample, values
-from test_inputs import BASE, Company, checked, ctl, rehearsed
+from test_inputs import BASE, Company, checked, ctl, rehearsed, run
 
 
 def edited(name: str, old: str, new: str) -> dict:
@@ -62,6 +62,12 @@ def test_a_territory_filter_finds_cases_from_before_and_after_the_table_listed_i
         assert sorted(case["territory"] for case in found) == ["NORDICS", "nordics"], order
     assert visible_cases(company, "a" * 32) == [3, 4]
     assert [api_client(company, "a" * 32).ask(f"cases/{number}").status for number in (1, 3, 4)] == [404, 200, 200]
+
+
+def test_map_test_names_a_file_that_is_missing(env: Env) -> None:
+    for where in ("-s", env.folder / "none.sock", "map", "test"), ("map", "test", "-c", BASE):
+        done = run(CTL, *where, "s", env.folder / "typo.json")
+        assert done.returncode == 66 and "typo.json" in done.stderr, done
 
 
 def test_a_unit_leader_is_found_by_name(env: Env) -> None:
