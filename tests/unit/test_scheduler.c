@@ -18,10 +18,12 @@ enum {
         SEEDS = 8,
         INPUT_SECONDS = 200,
         SECONDS = 300,
+        QUIET_DAYS = 28, /* before the run; one more makes a source count as silent */
         SENT_MAX = 1024
 };
 
-static const WallTime START = { INT64_C(1794913200000000) };
+/* Sunday 2026-11-22 23:57:55 UTC: the daily and weekly jobs fall due during the run. */
+static const WallTime START = { INT64_C(1795391875000000) };
 
 typedef struct Sent {
         char key[96];
@@ -33,6 +35,8 @@ typedef struct Run {
         unsigned input_seed, loss_seed;
         int loss_percent;
         int64_t records;
+        Text drill_key; /* of the record that is on its way through Kafka */
+        WallTime retention_at;
         Sent sent[SENT_MAX];
         size_t count;
 } Run;
@@ -43,9 +47,8 @@ static bool loses(Run *run)
 }
 
 /* Every job's hint, every channel's, and the timer that was set from them. */
-static void hints_discard(void *userdata, const Batch *batch UNUSED)
+static void hints_discard(Run *run)
 {
-        Run *run = userdata;
         Channels *channels = session_channels(run->stage.session);
         for (JobId job = 0; job < JOB_MAX; job++)
                 if (loses(run))
@@ -59,10 +62,41 @@ static void hints_discard(void *userdata, const Batch *batch UNUSED)
                 run->stage.wake_at = WALL_NEVER;
 }
 
+static void sent_add(Run *run, Text key)
+{
+        must(run->count < SENT_MAX);
+        Sent *sent = &run->sent[run->count++];
+        sent->at = run->stage.now;
+        (void)snprintf(sent->key, sizeof(sent->key), TEXT_F, TEXT_ARG(key));
+}
+
 static void batch_prepare(void *userdata, Batch *batch)
 {
-        batch->boot.us = batch->now.us - START.us + SPAN_DAY.us;
-        hints_discard(userdata, batch);
+        Run *run = userdata;
+        const DrillPlan *drill = &run->stage.config->drill;
+        batch->boot.us = batch->now.us;
+        if (run->drill_key.data)
+                batch_add(batch, INPUT_DRILL)->dead =
+                        (DeadLetterRow){ .place = { drill->source->topic, 1, batch->now.us, batch->now },
+                                         .key = run->drill_key,
+                                         .value = drill->answer };
+        run->drill_key = TEXT_NONE;
+        hints_discard(run);
+}
+
+/* Retention sends nothing, so its rounds are recorded like notifications. */
+static void batch_review(void *userdata, const Batch *batch)
+{
+        Run *run = userdata;
+        const WallTime round_at = session_erasures(run->stage.session).round_at;
+        if (wall_before(run->retention_at, round_at)) {
+                run->retention_at = round_at;
+                sent_add(run, TEXT("retention"));
+        }
+        hints_discard(run);
+        run->drill_key = arena_text(run->stage.arena, batch->result.figures.drill_key);
+        if (run->drill_key.data)
+                run->stage.wake_at = run->stage.now;
 }
 
 /* Eva's receiver refuses every first alert once. */
@@ -73,11 +107,8 @@ static void receiver_answer(void *userdata, Delivery *d)
                 d->fate = (Fate){ .kind = FATE_TEMPORARY, .code = 500 };
                 return;
         }
-        must(run->count < SENT_MAX);
-        Sent *sent = &run->sent[run->count++];
-        sent->at = run->stage.now;
-        (void)snprintf(sent->key, sizeof(sent->key), "%s of case %lld to " TEXT_F, message_text(d->message),
-                       (long long)d->case_number, TEXT_ARG(d->recipient));
+        sent_add(run, arena_textf(run->stage.arena, "%s of case %lld to " TEXT_F, message_text(d->message),
+                                  (long long)d->case_number, TEXT_ARG(d->recipient)));
 }
 
 static void response_add(Run *run, const char *name, const char *owner)
@@ -129,23 +160,40 @@ static int sent_order(const void *left, const void *right)
         return strcmp(a->key, b->key) ?: (a->at.us > b->at.us) - (a->at.us < b->at.us);
 }
 
+/* Weeks in which no hint is lost, so that there is something for the signals to report. */
+static void history_play(Run *run)
+{
+        assert_int_equal(stage_advance(&run->stage, START, false), 0);
+        run->count = 0;
+}
+
+static bool has_sent(const Run *run, const char *words)
+{
+        for (size_t i = 0; i < run->count; i++)
+                if (strstr(run->sent[i].key, words))
+                        return true;
+        return false;
+}
+
 /* Inputs come every ten seconds, between two ticks. All delays end at least two ticks away from an input, so being one tick
  * late cannot change what happens first. */
 static const Run *play(Arena *arena, unsigned seed, size_t instances, int loss_percent, bool polls)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Run *run = arena_new_of(arena, Run);
-        *run = (Run){ .input_seed = seed, .loss_seed = ~seed, .loss_percent = loss_percent };
+        *run = (Run){ .input_seed = seed, .loss_seed = ~seed };
         Stage *s = &run->stage;
         *s = (Stage){ .arena = arena,
-                      .hooks = { .prepare = batch_prepare, .answer = receiver_answer, .review = hints_discard },
+                      .hooks = { .prepare = batch_prepare, .answer = receiver_answer, .review = batch_review },
                       .userdata = run,
-                      .now = START,
+                      .now = wall_sub(wall_add(START, span_times(SPAN_SECOND, 35)), span_times(SPAN_DAY, QUIET_DAYS)),
                       .outbox_room = 100,
                       .instance_count = instances > 1 ? instances : 0,
-                      .lease = SPAN_HOUR };
+                      .lease = SPAN_DAY };
         assert_int_equal(config_load("tests/data/scheduler/closedloopd.conf", START, report, &s->config), 0);
         assert_int_equal(stage_start(s, NULL), 0);
+        history_play(run);
+        run->loss_percent = loss_percent;
         for (int second = 0; second <= SECONDS; second++) {
                 assert_int_equal(stage_advance(s, wall_add(START, span_times(SPAN_SECOND, second)), true), 0);
                 for (size_t i = 0; i < instances; i++) {
@@ -174,6 +222,10 @@ static void runs_compare(size_t instances)
                 const Run *exact = play(arena, seed, instances, 0, false);
                 const Run *lossy = play(arena, seed, instances, seed % 2 ? 100 : 50, true);
                 assert_true(exact->count > 10);
+                assert_true(has_sent(exact, "digest"));
+                assert_true(has_sent(exact, "signal"));
+                assert_true(has_sent(exact, "retention"));
+                assert_true(has_sent(exact, "to dora")); /* the drill */
                 for (size_t i = 0; i < MAX_OF(exact->count, lossy->count); i++) {
                         const Sent *a = &exact->sent[i], *b = &lossy->sent[i];
                         const int64_t late = wall_since(b->at, a->at).us;
