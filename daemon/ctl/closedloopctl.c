@@ -151,6 +151,8 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
                                                    input.len, '\0'));
                 json_field_text(&w, "input", (Text){ hex, input.len * 2 });
         }
+        if (words->verb == VERB_REPLAY)
+                json_members(&w, J_BOOL("progress", true));
         json_field_open(&w, "args", '[');
         for (size_t i = 0; i < words->count; i++) {
                 if (!text_is_utf8(words->list[i])) {
@@ -313,7 +315,7 @@ static int daemon_exchange(const Options *o, const Words *words, Arena *arena, T
         if (words->verb == VERB_BACKUP && words->count > 1)
                 progress_begin_file("Backing up", arena_join(arena, words->list[1], TEXT(".part")).data);
         else if (words->verb == VERB_REPLAY)
-                progress_begin("Replaying", "");
+                progress_begin("Replaying", "records");
         r = peer_ask(fd, request, arena, ret_answer);
         progress_end();
         (void)close(fd);

@@ -4,6 +4,7 @@
 #include <grp.h>
 #include <openssl/crypto.h>
 #include <pwd.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -25,6 +26,7 @@ static const uint64_t REQUEST_US = 30 * 1000000;
 static const uint64_t HURRY_US =
         1000 * 1000; /* for a request, while there are no descriptors for all who may want one */
 static const uint64_t STORE_US = 5 * 1000000;
+static const uint64_t PROGRESS_US = 500 * 1000;
 
 /* Who cannot be accepted for want of a descriptor stays in the queue: the loop would do nothing else. */
 static const uint64_t ACCEPT_US = 100 * 1000;
@@ -54,8 +56,9 @@ struct ControlExchange {
         sd_event_source *io, *timer;
         Arena *arena;
         Buffer in;
-        Text reply;      /* what the peer has not taken yet */
-        bool is_waiting; /* for the answer: it must not be freed, and its memory is others' */
+        Text reply;          /* what the peer has not taken yet */
+        bool is_waiting;     /* for the answer: it must not be freed, and its memory is others' */
+        bool wants_progress; /* see peer_ask() */
         Ask ask;
 };
 
@@ -179,6 +182,7 @@ static bool request_read(ControlExchange *x)
                 return ask_fail(&x->ask, EX_PROTOCOL, "the request is not JSON");
         for (JsonWalk walk = json_walk(json_get(root, TEXT("args"))); json_next(&walk) && count < ASK_WORDS_MAX;)
                 words[count++] = json_text(walk.value).data ? json_text(walk.value) : TEXT("");
+        x->wants_progress = json_get(root, TEXT("progress")) != NULL;
         Text hex = json_text(json_get(root, TEXT("input")));
         unsigned char *input = arena_alloc(x->arena, hex.len / 2 + 1);
         if (hex.len > 0 &&
@@ -191,8 +195,9 @@ static bool request_read(ControlExchange *x)
 static void request_start(ControlExchange *x)
 {
         x->is_waiting = true;
-        (void)sd_event_source_set_time_relative(x->timer, STORE_US);
-        if (request_read(x))
+        const bool is_read = request_read(x);
+        (void)sd_event_source_set_time_relative(x->timer, x->wants_progress ? PROGRESS_US : STORE_US);
+        if (is_read)
                 desk_answer(&x->ask);
         else
                 on_answer(&x->ask);
@@ -218,11 +223,23 @@ static int on_readable(sd_event_source *source UNUSED, int fd, uint32_t revents 
         return 0;
 }
 
+/* A UNIX socket takes so short a line whole or not at all. */
+static void progress_send(ControlExchange *x)
+{
+        char line[32];
+        const int len = snprintf(line, sizeof(line), "%zu\n", *x->ask.progress);
+        (void)send(x->fd, line, (size_t)len, MSG_NOSIGNAL | MSG_DONTWAIT);
+        (void)sd_event_source_set_time_relative(x->timer, PROGRESS_US);
+        (void)sd_event_source_set_enabled(x->timer, SD_EVENT_ONESHOT);
+}
+
 static int on_too_slow(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
         ControlExchange *x = userdata;
         if (!x->is_waiting)
                 exchange_free(x);
+        else if (x->wants_progress && x->ask.progress)
+                progress_send(x);
         else if (x->ask.is_quick && x->fd >= 0)
                 peer_dismiss(x);
         return 0;

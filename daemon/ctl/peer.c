@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/buffer.h"
+#include "progress.h"
 
 int peer_address(const char *path, struct sockaddr_un *ret)
 {
@@ -32,6 +33,20 @@ int peer_connect(const char *path)
         return r;
 }
 
+/* Reports the counts that `received` starts with, and returns how many bytes they take. */
+static size_t counts_take(Text received)
+{
+        size_t taken = 0;
+        int64_t count;
+        Text line;
+        while (received.len > 0 && char_is_digit(received.data[0]) && text_split(&received, '\n', &line) &&
+               received.data && text_integer(line, &count)) {
+                progress_set(count, 0);
+                taken += line.len + 1;
+        }
+        return taken;
+}
+
 int peer_ask(int fd, Text request, Arena *arena, Text *ret)
 {
         for (size_t sent = 0; sent < request.len;) {
@@ -43,9 +58,12 @@ int peer_ask(int fd, Text request, Arena *arena, Text *ret)
                 sent += (size_t)n;
         }
         Buffer b = buffer_in(arena);
+        size_t start = 0;
         ssize_t n;
-        while ((n = read(fd, buffer_room(&b, 65536), 65536)) > 0)
+        while ((n = read(fd, buffer_room(&b, 65536), 65536)) > 0) {
                 b.len += (size_t)n;
-        *ret = buffer_text(&b);
-        return b.len > 0 ? 0 : n < 0 ? -errno : -EPIPE;
+                start += counts_take(text_from_offset(buffer_text(&b), start));
+        }
+        *ret = text_from_offset(buffer_text(&b), start);
+        return ret->len > 0 ? 0 : n < 0 ? -errno : -EPIPE;
 }

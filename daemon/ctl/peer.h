@@ -11,5 +11,6 @@
 
 int peer_address(const char *path, struct sockaddr_un *ret) MUST_CHECK;
 int peer_connect(const char *path) MUST_CHECK; /* a descriptor */
-/* Sends the request, a line of JSON, and reads the answer to its end. */
+/* Sends the request, a line of JSON, and reads the answer to its end. If the request has a member "progress", lines with
+ * a count may precede the answer; they go to progress_set(). */
 int peer_ask(int fd, Text request, Arena *arena, Text *ret) MUST_CHECK;

@@ -217,6 +217,7 @@ static bool reread_start(Ask *q)
         r->partition = (int32_t)partition;
         if (!wall_is_set(r->since) && (r->from < 0 || partition < 0))
                 return ask_fail(q, EX_USAGE, "from where on? --since TIME, or --partition NUMBER --from OFFSET");
+        q->progress = &r->read;
         const char *reason = feed_reread(q->desk->feed, r);
         return !reason || ask_fail(q, EX_NOINPUT, "%s", reason);
 }
@@ -231,6 +232,7 @@ bool desk_replay(Ask *q)
                 return ask_misused(q, TEXT(""));
         if (q->operand_count == 1 && !ask_number(q, q->operands[0], &p->number))
                 return false;
+        q->progress = &p->found;
         feed_replay(q->desk->feed, p);
         return true;
 }

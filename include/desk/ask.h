@@ -41,6 +41,7 @@ struct Ask {
         Buffer about;    /* a list as a whole: a JSON object; empty: null */
         JsonWriter json; /* writes to data */
 
+        const size_t *progress; /* of a long task: records done so far, counted on the loop; else NULL */
         bool is_quick;        /* it waits for the store only: who asks can expect an answer soon */
         AskRun run;           /* where the store is */
         void (*then)(Ask *q); /* on the loop, after a look at the store: it ends the ask; NULL: that has ended it */
