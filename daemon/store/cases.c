@@ -6,15 +6,6 @@
 
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
 
-STATEMENT(SQL_CASE_NEXT, KEYED, "SELECT max(number) + 1 FROM cases", PREFETCH("cases"));
-
-int store_case_next(Store *store, int64_t *ret)
-{
-        int r = store->case_next != 0 ? 0 : number_find(store->db, &SQL_CASE_NEXT, NULL, 1, &store->case_next);
-        *ret = store->case_next;
-        return r;
-}
-
 STATEMENT(SQL_CASE_ADD, KEYED, "INSERT INTO cases ({cases}) VALUES ({cases?})", .row_key = { 0, 1 });
 
 int store_case_add(Store *store, const Case *c)
@@ -26,9 +17,7 @@ int store_case_add(Store *store, const Case *c)
                 ahead_note(store->db, &SQL_CASE_ADD, VALUES(V_INTEGER(c->number)));
                 ahead_learn(store->db, &SQL_ENTRIES_OF_CASE, VALUES(V_INTEGER(c->number)));
         }
-        if (store->case_next > 0)
-                store->case_next = MAX_OF(store->case_next, c->number + 1);
-        figures_count_case(&store->figures, 1, c);
+        counters_add_case(store, 1, c);
         return 0;
 }
 
@@ -57,8 +46,8 @@ int store_case_save(Store *store, const Case *before, const Case *c)
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
         if (r < 0)
                 return r;
-        figures_count_case(&store->figures, -1, before);
-        figures_count_case(&store->figures, 1, c);
+        counters_add_case(store, -1, before);
+        counters_add_case(store, 1, c);
         return 0;
 }
 
@@ -224,8 +213,8 @@ int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret
                               : filter->only_overdue ? &SQL_CASES_OVERDUE
                               : filter->only_open    ? &SQL_CASES_OPEN
                                                      : &SQL_CASES_ALL;
-        const int64_t *cases = store->figures.cases;
-        int r = id == &SQL_CASES_OPEN && store->db->is_reader ? figures_load(store) : 0;
+        const int64_t *cases = counters_get(store)->cases;
+        int r = id == &SQL_CASES_OPEN && store->db->is_reader ? counters_load(store) : 0;
         if (r < 0)
                 return r;
         if (id == &SQL_CASES_OPEN && cases[CASE_CLOSED] > cases[CASE_OPEN] + cases[CASE_CONTACTED])

@@ -7,11 +7,10 @@ Store *store_new(const Driver *driver, const Store *writer)
 {
         Store *store = calloc(1, sizeof(*store));
         must(store);
-        store->numbered_memory = arena_new(1024);
+        store->numbered = name_cache_new();
         store->db = db_new(driver, store_tables, writer ? writer->db : NULL);
         store->db->userdata = store;
-        store->db->cache_load = &SQL_FIGURES_LOAD;
-        store->db->cache = &store->figures;
+        store->counters = counters_new(store->db);
         return store;
 }
 
@@ -19,7 +18,8 @@ Store *store_free(Store *store)
 {
         if (store) {
                 (void)db_free(store->db);
-                (void)arena_free(store->numbered_memory);
+                (void)name_cache_free(store->numbered);
+                free(store->counters);
                 free(store);
         }
         return NULL;
@@ -62,17 +62,11 @@ Text store_library(Arena *arena)
 
 /* ---- transactions, and the cached state that is committed or rolled back with them ---- */
 
-/* The driver has brought the figures. */
 static int shared_begin(Store *store)
 {
-        const WallTime probed_at = store->probed_at;
-        if (store->db->snapshot.others_wrote) {
-                store->stored = store->figures;
-                store->case_next = 0;
+        if (store->db->snapshot.others_wrote)
                 numbered_doubt(store);
-        }
-        store->probed_at = WALL_NONE;
-        int r = wall_is_set(probed_at) ? figures_move(store, probed_at) : 0;
+        const int r = counters_begin_shared(store);
         if (r < 0)
                 store_rollback(store);
         return r;
@@ -88,20 +82,19 @@ int store_begin(Store *store)
 
 int store_commit(Store *store)
 {
-        int r = figures_save(store);
+        int r = counters_save(store);
         if (r >= 0)
                 r = db_commit(store->db);
         if (r < 0)
                 return r;
-        store->stored = store->figures;
+        counters_committed(store);
         return store->db->is_shared ? 0 : sqlite_log_limit(store->db);
 }
 
 void store_rollback(Store *store)
 {
         db_rollback(store->db);
-        store->figures = store->stored;
-        store->case_next = 0;
+        counters_rolled_back(store);
         numbered_forget(store);
 }
 
@@ -147,8 +140,7 @@ int store_peek(Store *store, StoreTurn *ret)
 int store_probe(Store *store, WallTime now)
 {
         StoreTurn turn;
-        store->probed_at = now;
-        int r = store->db->is_shared ? 0 : figures_move(store, now);
+        const int r = counters_probe(store, now);
         return r < 0 ? r : store_peek(store, &turn);
 }
 

@@ -3,18 +3,41 @@
  * every change, stored by its transaction in one row, gone with it when it is rolled back. Only `overdue` moves with
  * the clock: what has become overdue since the last look is counted in an index. */
 #include "store/counts.h"
+#include "store/cases.h"
 #include "store/internal.h"
 
 #include <errno.h>
+#include <stdlib.h>
+
+struct Counters {
+        StoreCounts current; /* including the changes of this transaction */
+        StoreCounts stored;  /* as of the last commit */
+        WallTime probed_at;  /* if shared: the next transaction counts what is overdue by then */
+        int64_t case_next;   /* 0: not known */
+};
 
 STATEMENT(SQL_FIGURES_LOAD, KEYED, "SELECT {figure} FROM figure WHERE one = 1");
 
-int figures_load(Store *store)
+Counters *counters_new(Db *db)
 {
-        int r = row_find(store->db, &SQL_FIGURES_LOAD, NULL, NULL, &store->figures);
+        Counters *counters = calloc(1, sizeof(*counters));
+        must(counters);
+        db->cache_load = &SQL_FIGURES_LOAD;
+        db->cache = &counters->current;
+        return counters;
+}
+
+const StoreCounts *counters_get(const Store *store)
+{
+        return &store->counters->current;
+}
+
+int counters_load(Store *store)
+{
+        int r = row_find(store->db, &SQL_FIGURES_LOAD, NULL, NULL, &store->counters->current);
         if (r < 0)
                 return r == -ENOENT ? db_refuse(store->db, -EUCLEAN, "the row of figures is missing") : r;
-        store->stored = store->figures;
+        store->counters->stored = store->counters->current;
         return 0;
 }
 
@@ -22,14 +45,41 @@ _Static_assert(sizeof(StoreCounts) == 15 * sizeof(int64_t), "compared as bytes: 
 
 STATEMENT(SQL_FIGURES_SAVE, KEYED, "UPDATE figure SET {figure=} WHERE one = 1");
 
-int figures_save(Store *store)
+int counters_save(Store *store)
 {
-        const StoreCounts *f = &store->figures;
-        return memcmp(f, &store->stored, sizeof(*f)) == 0 ? 0 : statement_run(store->db, &SQL_FIGURES_SAVE, f, NULL);
+        const StoreCounts *f = &store->counters->current;
+        return memcmp(f, &store->counters->stored, sizeof(*f)) == 0
+                       ? 0
+                       : statement_run(store->db, &SQL_FIGURES_SAVE, f, NULL);
 }
 
-void figures_count_case(StoreCounts *f, int64_t by, const Case *c)
+void counters_committed(Store *store)
 {
+        store->counters->stored = store->counters->current;
+}
+
+void counters_rolled_back(Store *store)
+{
+        store->counters->current = store->counters->stored;
+        store->counters->case_next = 0;
+}
+
+STATEMENT(SQL_CASE_NEXT, KEYED, "SELECT max(number) + 1 FROM cases", PREFETCH("cases"));
+
+int store_case_next(Store *store, int64_t *ret)
+{
+        int r = store->counters->case_next != 0
+                        ? 0
+                        : number_find(store->db, &SQL_CASE_NEXT, NULL, 1, &store->counters->case_next);
+        *ret = store->counters->case_next;
+        return r;
+}
+
+void counters_add_case(Store *store, int64_t by, const Case *c)
+{
+        StoreCounts *f = &store->counters->current;
+        if (store->counters->case_next > 0)
+                store->counters->case_next = MAX_OF(store->counters->case_next, c->number + 1);
         if (c->is_drill)
                 return;
         bool is_overdue = wall_is_set(c->window_ends_at) && case_is_overdue(c, f->overdue_at);
@@ -37,8 +87,15 @@ void figures_count_case(StoreCounts *f, int64_t by, const Case *c)
         f->overdue += is_overdue ? by : 0;
 }
 
-void figures_count_delivery(StoreCounts *f, int64_t by, DeliveryState state)
+void counters_add_dead_letters(Store *store, int64_t count, int64_t bytes)
 {
+        store->counters->current.dead_letters += count;
+        store->counters->current.dead_letter_bytes += bytes;
+}
+
+void counters_add_delivery(Store *store, int64_t by, DeliveryState state)
+{
+        StoreCounts *f = &store->counters->current;
         f->deliveries_pending += state == DELIVERY_PENDING ? by : 0;
         f->deliveries_failed += state == DELIVERY_FAILED ? by : 0;
 }
@@ -51,21 +108,40 @@ STATEMENT(SQL_CASES_OVERDUE_BETWEEN, KEYED,
 
 /* The clock may have been set back. That it goes on is no change that has to be stored: whoever loads the row finds out
  * what is overdue since. */
-int figures_move(Store *store, WallTime now)
+static int overdue_update(Store *store, WallTime now)
 {
-        WallTime before = store->figures.overdue_at;
+        WallTime before = store->counters->current.overdue_at;
         int64_t count;
         int r = number_find(store->db, &SQL_CASES_OVERDUE_BETWEEN,
                             VALUES(V_INTEGER(wall_earlier(before, now).us), V_INTEGER(wall_later(before, now).us)), 0,
                             &count);
         if (r < 0)
                 return r;
-        StoreCounts *both[] = { &store->figures, &store->stored };
+        StoreCounts *both[] = { &store->counters->current, &store->counters->stored };
         for (size_t i = 0; i < COUNT_OF(both); i++) {
                 both[i]->overdue += wall_before(before, now) ? count : -count;
                 both[i]->overdue_at = now;
         }
         return 0;
+}
+
+int counters_probe(Store *store, WallTime now)
+{
+        store->counters->probed_at = now;
+        return store->db->is_shared ? 0 : overdue_update(store, now);
+}
+
+/* If other instances have written, the driver has already reloaded `current`. */
+int counters_begin_shared(Store *store)
+{
+        Counters *counters = store->counters;
+        const WallTime probed_at = counters->probed_at;
+        if (store->db->snapshot.others_wrote) {
+                counters->stored = counters->current;
+                counters->case_next = 0;
+        }
+        counters->probed_at = WALL_NONE;
+        return wall_is_set(probed_at) ? overdue_update(store, probed_at) : 0;
 }
 
 STATEMENT(SQL_KAFKA_EVENTS_COUNT, KEYED,
@@ -84,12 +160,12 @@ STATEMENT(SQL_POISON_SINCE, KEYED, "SELECT min(recorded_at) FROM dead_letter WHE
 
 int store_counts(Store *store, WallTime now, StoreCounts *ret)
 {
-        int r = store->db->is_reader || (store->db->is_shared && !store->db->has_begun) ? figures_load(store) : 0;
+        int r = store->db->is_reader || (store->db->is_shared && !store->db->has_begun) ? counters_load(store) : 0;
         if (r >= 0)
-                r = figures_move(store, now);
+                r = overdue_update(store, now);
         if (r < 0)
                 return r;
-        *ret = store->figures;
+        *ret = store->counters->current;
         r = number_find(store->db, &SQL_DELIVERY_OLDEST, NULL, WALL_NEVER.us, &ret->oldest_pending.us);
         if (r >= 0)
                 r = number_find(store->db, &SQL_POISON, NULL, 0, &ret->poison);

@@ -12,10 +12,8 @@ int store_dead_letter_add(Store *store, DeadLetterRow *row)
 {
         row->bytes = (int64_t)(row->key.len + row->value.len + row->headers.len);
         int r = row_add(store->db, &SQL_DEAD_LETTER_ADD, row);
-        if (r > 0) {
-                store->figures.dead_letters++;
-                store->figures.dead_letter_bytes += row->bytes;
-        }
+        if (r > 0)
+                counters_add_dead_letters(store, 1, row->bytes);
         return r;
 }
 
@@ -67,7 +65,7 @@ static int trim_one(Store *store, DeadLetterState state)
         int r = row_find(store->db, &SQL_DEAD_LETTER_OLDEST, VALUES(V_INTEGER(state)), store->db->scratch, &oldest);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        store->figures.dead_letter_bytes -= oldest.bytes;
+        counters_add_dead_letters(store, 0, -oldest.bytes);
         dead_letter_erase(&oldest, store->db->scratch); /* nobody could tell later whom its reason quotes */
         return statement_change(store->db, &SQL_DEAD_LETTER_TRIM, NULL,
                                 VALUES(V_TEXT(oldest.reason), V_INTEGER(oldest.row)));
@@ -87,7 +85,8 @@ int store_dead_letters_trim(Store *store, int64_t bytes_max, bool takes_all, int
         };
         size_t at = 0, count = takes_all ? COUNT_OF(order) : DECIDED;
         int64_t lost = 0;
-        for (int i = 0; i < TRIMMED_AT_ONCE_MAX && at < count && store->figures.dead_letter_bytes > bytes_max; i++) {
+        for (int i = 0; i < TRIMMED_AT_ONCE_MAX && at < count && counters_get(store)->dead_letter_bytes > bytes_max;
+             i++) {
                 int r = trim_one(store, order[at]);
                 if (r < 0)
                         return r;

@@ -4,11 +4,46 @@
 #include "store/internal.h"
 
 #include <errno.h>
+#include <stdlib.h>
+
+typedef struct Numbered {
+        int64_t number; /* from 1 */
+        Text text;
+        int32_t version; /* of a policy */
+} Numbered;
+
+typedef struct NumberedList {
+        Numbered *items; /* the one used last is the first */
+        size_t count, capacity;
+        bool is_read;
+        bool may_lack; /* what others have added since */
+} NumberedList;
+
+struct NameCache {
+        Arena *memory;
+        NumberedList policies, names;
+};
+
+NameCache *name_cache_new(void)
+{
+        NameCache *cache = calloc(1, sizeof(*cache));
+        must(cache);
+        cache->memory = arena_new(1024);
+        return cache;
+}
+
+NameCache *name_cache_free(NameCache *cache)
+{
+        if (cache)
+                (void)arena_free(cache->memory);
+        free(cache);
+        return NULL;
+}
 
 void numbered_forget(Store *store)
 {
-        arena_reset(store->numbered_memory);
-        store->policies = store->names = (NumberedList){ 0 };
+        arena_reset(store->numbered->memory);
+        store->numbered->policies = store->numbered->names = (NumberedList){ 0 };
 }
 
 /* A number never changes its meaning, so what is known stays; but each reading anew takes memory. */
@@ -17,9 +52,9 @@ void numbered_doubt(Store *store)
         enum {
                 BYTES_MAX = 1 << 18
         };
-        if (arena_bytes(store->numbered_memory) > BYTES_MAX)
+        if (arena_bytes(store->numbered->memory) > BYTES_MAX)
                 numbered_forget(store);
-        store->policies.may_lack = store->names.may_lack = true;
+        store->numbered->policies.may_lack = store->numbered->names.may_lack = true;
 }
 
 ROW_TYPE(NUMBERED, "numbered", Numbered, { OF(Numbered, number) }, { OF(Numbered, text) }, { OF(Numbered, version) });
@@ -31,8 +66,8 @@ STATEMENT(SQL_NAMES, SCAN,
 
 static int list_read(Store *store, NumberedList *list)
 {
-        const Statement *id = list == &store->policies ? &SQL_POLICIES : &SQL_NAMES;
-        int r = rows_find(store->db, id, NULL, store->numbered_memory, &list->items);
+        const Statement *id = list == &store->numbered->policies ? &SQL_POLICIES : &SQL_NAMES;
+        int r = rows_find(store->db, id, NULL, store->numbered->memory, &list->items);
         if (r >= 0)
                 *list = (NumberedList){ list->items, (size_t)r, (size_t)r, .is_read = true };
         return MIN_OF(r, 0);
@@ -74,8 +109,8 @@ static int numbered_add(Store *store, NumberedList *list, const Statement *id, c
         if (r < 0 || !list->is_read)
                 return r;
         list->items =
-                arena_grow(store->numbered_memory, list->items, list->count, &list->capacity, sizeof(*list->items));
-        list->items[list->count++] = (Numbered){ *ret, arena_text(store->numbered_memory, new.text), new.version };
+                arena_grow(store->numbered->memory, list->items, list->count, &list->capacity, sizeof(*list->items));
+        list->items[list->count++] = (Numbered){ *ret, arena_text(store->numbered->memory, new.text), new.version };
         return 0;
 }
 
@@ -84,7 +119,7 @@ static int numbered_add(Store *store, NumberedList *list, const Statement *id, c
 static int number_of_policy(Store *store, Text name, int version, int64_t *ret)
 {
         const Numbered *n;
-        int r = numbered_find(store, &store->policies, (Numbered){ .text = name, .version = version }, &n);
+        int r = numbered_find(store, &store->numbered->policies, (Numbered){ .text = name, .version = version }, &n);
         if (r == -ENOENT)
                 return db_refuse(store->db, r, "policy \"" TEXT_F "\" version %d is not kept", TEXT_ARG(name), version);
         if (r >= 0)
@@ -101,7 +136,7 @@ int policy_add(Store *store, const Policy *p, WallTime now)
         int64_t number;
         const BoundValue *values = VALUES(V_TEXT(p->name), V_INTEGER(p->version), V_TEXT(p->text), V_TIME(now));
         Numbered new = { .text = p->name, .version = p->version };
-        return numbered_add(store, &store->policies, &SQL_POLICY_ADD, values, new, &number);
+        return numbered_add(store, &store->numbered->policies, &SQL_POLICY_ADD, values, new, &number);
 }
 
 static int policy_bind(Db *db, const void *row, const void *member, BoundValue *ret)
@@ -115,7 +150,8 @@ static int policy_read(Db *db, Cursor *cursor, int column, Arena *arena, void *r
 {
         Store *store = db->userdata;
         const Numbered *n;
-        const int r = numbered_find(store, &store->policies, (Numbered){ db->driver->integer(cursor, column) }, &n);
+        const int r =
+                numbered_find(store, &store->numbered->policies, (Numbered){ db->driver->integer(cursor, column) }, &n);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         *(Text *)member = arena_text(arena, n->text);
@@ -130,7 +166,7 @@ const Codec policy_codec = { policy_bind, policy_read };
 int number_of_name(Store *store, Text name, int64_t *ret)
 {
         const Numbered *n;
-        int r = name.data ? numbered_find(store, &store->names, (Numbered){ .text = name }, &n) : 0;
+        int r = name.data ? numbered_find(store, &store->numbered->names, (Numbered){ .text = name }, &n) : 0;
         if (r >= 0)
                 *ret = name.data ? n->number : 0;
         return r;
@@ -142,7 +178,9 @@ int number_for_name(Store *store, Text name, int64_t *ret)
 {
         const Numbered unknown = { .text = name };
         int r = number_of_name(store, name, ret);
-        return r != -ENOENT ? r : numbered_add(store, &store->names, &SQL_NAME_ADD, VALUES(V_TEXT(name)), unknown, ret);
+        return r != -ENOENT ? r
+                            : numbered_add(store, &store->numbered->names, &SQL_NAME_ADD, VALUES(V_TEXT(name)), unknown,
+                                           ret);
 }
 
 static int name_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
@@ -155,7 +193,7 @@ static int name_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row
 {
         Store *store = db->userdata;
         const Numbered wanted = { db->driver->integer(cursor, column) }, *n = &wanted;
-        const int r = wanted.number == 0 ? 0 : numbered_find(store, &store->names, wanted, &n);
+        const int r = wanted.number == 0 ? 0 : numbered_find(store, &store->numbered->names, wanted, &n);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
         *(Text *)member = arena_text(arena, n->text);

@@ -89,7 +89,7 @@ int store_delivery_add(Store *store, Delivery *row)
         if (r > 0 && store->db->ahead && row->state == DELIVERY_PENDING)
                 ahead_learn(store->db, &SQL_DELIVERY_STATE, VALUES(V_INTEGER(row->row)));
         if (r > 0)
-                figures_count_delivery(&store->figures, 1, row->state);
+                counters_add_delivery(store, 1, row->state);
         return r;
 }
 
@@ -103,8 +103,8 @@ static int delivery_save_from(Store *store, const Delivery *row, DeliveryState f
         int r = has_state_ahead(store, row->row, from) ? statement_change_one(store->db, &SQL_DELIVERY_SAVE, row, which)
                                                        : statement_change(store->db, &SQL_DELIVERY_SAVE, row, which);
         if (r > 0) {
-                figures_count_delivery(&store->figures, -1, from);
-                figures_count_delivery(&store->figures, 1, row->state);
+                counters_add_delivery(store, -1, from);
+                counters_add_delivery(store, 1, row->state);
         }
         return r;
 }
@@ -136,7 +136,7 @@ int store_delivery_come_back(Store *store, const Delivery *row)
 
 static int dropped(Store *store, int r)
 {
-        figures_count_delivery(&store->figures, -MAX_OF(r, 0), DELIVERY_PENDING);
+        counters_add_delivery(store, -MAX_OF(r, 0), DELIVERY_PENDING);
         return MIN_OF(r, 0);
 }
 

@@ -271,7 +271,7 @@ int store_deliveries_drop(Store *store, int64_t case_number, WallTime now)
 {
         int r = statement_change(store->db, &SQL_DELIVERIES_DROP, NULL, VALUES(V_TIME(now), V_INTEGER(case_number)));
         if (r > 0)
-                figures_count_delivery(&store->figures, -r, DELIVERY_PENDING);
+                counters_add_delivery(store, -r, DELIVERY_PENDING);
         return MIN_OF(r, 0);
 }
 
@@ -300,7 +300,7 @@ int store_dead_letter_erase(Store *store, int64_t row)
         int r = row_find(store->db, &SQL_DEAD_LETTER_LINE, VALUES(V_INTEGER(row)), store->db->scratch, &letter);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        store->figures.dead_letter_bytes -= letter.bytes;
+        counters_add_dead_letters(store, 0, -letter.bytes);
         dead_letter_erase(&letter, store->db->scratch);
         return statement_run(store->db, &SQL_DEAD_LETTER_TRIM, NULL, VALUES(V_TEXT(letter.reason), V_INTEGER(row)));
 }

@@ -1,4 +1,4 @@
-/* internal.h - private to daemon/store and its tests: the state of a store, and the SQL that several entities share.
+/* internal.h - private to daemon/store and its tests: the parts of a store, and the SQL that several entities share.
  * Numbers of states and kinds in SQL are those of the enums; schema/migrations.c pins them. */
 #pragma once
 
@@ -6,28 +6,14 @@
 #include "db/prefetch.h"
 #include "store/counts.h"
 
-/* Texts that repeat stand in a table of their own; rows hold their numbers. Known ones are kept in memory. */
-typedef struct Numbered {
-        int64_t number; /* from 1 */
-        Text text;
-        int32_t version; /* of a policy */
-} Numbered;
+typedef struct Counters Counters;   /* counts.c */
+typedef struct NameCache NameCache; /* numbered.c */
 
-typedef struct NumberedList {
-        Numbered *items; /* the one used last is the first */
-        size_t count, capacity;
-        bool is_read;
-        bool may_lack; /* what others have added since */
-} NumberedList;
-
+/* Only handles, which store_new() sets. */
 struct Store {
         Db *db;
-        StoreCounts figures; /* including the changes of this transaction */
-        StoreCounts stored;  /* as of the last commit */
-        WallTime probed_at;  /* if shared: the next transaction counts what is overdue by then */
-        Arena *numbered_memory;
-        NumberedList policies, names;
-        int64_t case_next; /* 0: not known */
+        Counters *counters;
+        NameCache *numbered;
 };
 
 /* writer: of whom it is a reader; NULL: it writes itself. */
@@ -64,12 +50,14 @@ extern const Codec policy_codec, steps_codec, follow_ups_codec, event_codec;
         "(SELECT min(channel) FROM delivery WHERE state = 0 AND channel > text) FROM pending WHERE text IS NOT NULL) "
 
 extern Statement SQL_CASE_ADD, SQL_CASE_LAST, SQL_CASE_NEXT, SQL_DEAD_LETTER_TRIM, SQL_DELIVERY_LAST,
-        SQL_DELIVERY_STATE, SQL_ENTRIES_OF_CASE, SQL_FIGURES_LOAD, SQL_META_GET, SQL_TABLES;
+        SQL_DELIVERY_STATE, SQL_ENTRIES_OF_CASE, SQL_META_GET, SQL_TABLES;
 
 /* ---- numbered.c ---- */
 
-/* 0 stands for an absent name, and back. -ENOENT: unknown. */
+NameCache *name_cache_new(void);
+NameCache *name_cache_free(NameCache *cache);
 
+/* 0 stands for an absent name, and back. -ENOENT: unknown. */
 int number_of_name(Store *store, Text name, int64_t *ret) MUST_CHECK;
 int number_for_name(Store *store, Text name, int64_t *ret) MUST_CHECK; /* adds it */
 int policy_add(Store *store, const Policy *policy, WallTime now) MUST_CHECK;
@@ -79,11 +67,20 @@ void numbered_doubt(Store *store); /* others have written */
 
 /* ---- counts.c ---- */
 
-int figures_load(Store *store) MUST_CHECK;
-int figures_save(Store *store) MUST_CHECK;
-int figures_move(Store *store, WallTime now) MUST_CHECK; /* to what is overdue now */
-void figures_count_case(StoreCounts *f, int64_t by, const Case *c);
-void figures_count_delivery(StoreCounts *f, int64_t by, DeliveryState state);
+Counters *counters_new(Db *db); /* release with free() */
+int counters_load(Store *store) MUST_CHECK;
+int counters_probe(Store *store, WallTime now) MUST_CHECK; /* updates the overdue count; if shared, in the next transaction */
+const StoreCounts *counters_get(const Store *store);
+
+/* They are committed and rolled back with the transaction. */
+int counters_begin_shared(Store *store) MUST_CHECK;
+int counters_save(Store *store) MUST_CHECK;
+void counters_committed(Store *store);
+void counters_rolled_back(Store *store);
+
+void counters_add_case(Store *store, int64_t by, const Case *c);
+void counters_add_delivery(Store *store, int64_t by, DeliveryState state);
+void counters_add_dead_letters(Store *store, int64_t count, int64_t bytes);
 
 /* ---- retention.c ---- */
 

@@ -71,8 +71,8 @@ static UNUSED void assert_sound(void)
         assert_int_equal(query("SELECT count(*) FROM cases"), offset);
         assert_int_equal(query("SELECT count(*) FROM case_event"), offset);
         assert_int_equal(query("SELECT count(*) FROM delivery"), offset);
-        assert_int_equal(store->figures.cases[CASE_OPEN], offset);
-        assert_int_equal(store->figures.deliveries_pending, offset > 0 ? turn_answers : 0);
+        assert_int_equal(counters_get(store)->cases[CASE_OPEN], offset);
+        assert_int_equal(counters_get(store)->deliveries_pending, offset > 0 ? turn_answers : 0);
 }
 
 static UNUSED void table_dump(Buffer *b, const char *table)

@@ -59,7 +59,7 @@ static void everything_survives_a_restart(void **state UNUSED)
         commit();
         store = store_free(store);
         open_file();
-        assert_int_equal(store->figures.overdue, 1);
+        assert_int_equal(counters_get(store)->overdue, 1);
         StoreCounts counts = counts_at(noon_plus(90000));
         assert_int_equal(counts.cases[CASE_OPEN], 1);
         assert_int_equal(counts.overdue, 1);

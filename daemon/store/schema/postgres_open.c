@@ -125,7 +125,7 @@ int store_open_postgres(const StoreLogin *login, Arena *arena, Store **ret, Text
         if (r >= 0)
                 r = pgsql_peek(store->db, &store->db->snapshot);
         if (r >= 0)
-                r = figures_load(store);
+                r = counters_load(store);
         if (r < 0) {
                 *reterr_message =
                         newer.data ? arena_text(arena, newer)

@@ -218,7 +218,7 @@ static int store_start(const Opening *o)
                 return r;
         r = sqlite_prepare(o->store->db);
         if (r >= 0)
-                r = figures_load(o->store);
+                r = counters_load(o->store);
         return r == -EIO ? store_file_refuse(o, r, o->store->db->error)
                : r < 0   ? refuse_damaged(o, o->store->db->error)
                          : 0;
