@@ -219,7 +219,7 @@ static int tale_read(Tale *tale)
                 step_add(tale, deeds->answers[i].submitted, PHRASE("They answered the survey."), TEXT_NONE, TEXT_NONE,
                          false);
         if (case_mode_tells_nobody(tale->fact.mode))
-                step_add(tale, at, PHRASE("Nobody was told: calling back had not begun there."), TEXT_NONE, TEXT_NONE,
+                step_add(tale, at, PHRASE("No one was alerted: the unit was not live yet."), TEXT_NONE, TEXT_NONE,
                          true);
         r = messages_add(tale);
         for (size_t i = deeds->act_count; i-- > 0;)

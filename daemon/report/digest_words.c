@@ -499,7 +499,7 @@ static int notes_write(const Digesting *g)
 static Text aside_text(const Digesting *g, const Figures *all)
 {
         const char *late = PHRASE("Cases that this service passed on late, through no fault of a rep: %delayed%.");
-        const char *left_out = PHRASE("Cases that are not counted, of units in which nobody is told: %untold%.");
+        const char *left_out = PHRASE("Cases not counted because their unit gets no alerts: %untold%.");
         const Text delayed =
                 all->delayed > 0 ? say_with(g, late, { "delayed", count_text(g, all->delayed) }) : TEXT_NONE;
         const Text untold =

@@ -10,13 +10,13 @@
 /* clang-format off */
 static const FigureKind GAUGES[GAUGE_MAX] = {
         [GAUGE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("reached in time"),
-                PHRASE("Of all unhappy customers, also those who needed no call.") },
+                PHRASE("Share of all unhappy customers, including those who needed no call.") },
         [GAUGE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("mean wait for a contact"),
-                PHRASE("Who waited longer than a week, or was never reached, counts as a week.") },
+                PHRASE("Longer waits than a week, and customers never reached, count as one week.") },
         [GAUGE_SECOND_SCORE] = { "second_score", QUANTITY_SCORE, PHRASE("second score"),
-                PHRASE("Their next answer within %days% days, from 0 to 10. A call may change who answers.") },
+                PHRASE("The customer's next score within %days% days, from 0 to 10. A call may change who responds.") },
         [GAUGE_KEPT] = { "kept", QUANTITY_SHARE, PHRASE("customers kept"),
-                PHRASE("No record says that they left within %days% days. What reps report does not count here.") },
+                PHRASE("No churn was recorded within %days% days. Outcomes reported by reps are not used here.") },
 };
 
 static const struct {
@@ -104,9 +104,9 @@ static void head_write(const PilotSheet *s)
         if (s->pilot.has_ended)
                 json_put_text(s->w, WORDS(s, PHRASE("The comparison ends on the day before a control unit went live.")));
         if (!gauge_is_recorded(s->config, GAUGE_IN_TIME))
-                json_put_text(s->w, WORDS(s, PHRASE("Where nobody is told, calls are not recorded. That does not mean that nobody calls.")));
+                json_put_text(s->w, WORDS(s, PHRASE("Units without alerts do not record calls, although they may make some.")));
         if (!gauge_is_recorded(s->config, GAUGE_KEPT))
-                json_put_text(s->w, WORDS(s, PHRASE("No system tells this service which customers leave.")));
+                json_put_text(s->w, WORDS(s, PHRASE("No churn data is available.")));
         for (Gauge g = 0; g < GAUGE_MAX; g++)
                 if (s->pilot.effects[g].drift.low > 0 || s->pilot.effects[g].drift.high < 0)
                         json_put_text(s->w, SAY(s, PHRASE("Take care with “%figure%”: the units were moving apart before the pilot began."),
@@ -120,7 +120,7 @@ static void method_write(const PilotSheet *s)
         const PilotReturn *r = &s->pilot.roi;
         json_field_open(s->w, "method", '[');
         json_put_text(s->w, WORDS(s, PHRASE("The difference is the change in the live units less the change in the control units over the same days. It assumes that both would have changed alike without the pilot.")));
-        json_put_text(s->w, WORDS(s, PHRASE("A range holds the truth 95 times in 100, if the day to decide was fixed beforehand. It allows for chance among customers, not for what befell one unit alone.")));
+        json_put_text(s->w, WORDS(s, PHRASE("Ranges are 95 percent confidence intervals, valid if the decision date was fixed in advance. They cover random variation among customers, not events that affected only one unit.")));
         if (!isnan(r->gain.value))
                 json_put_text(s->w, SAY(s, PHRASE("The gain is the difference in customers kept, times the %value% that %n% customers are worth, times a margin of %margin%. It assumes that large and small customers respond alike, and that leaving is not merely put off. Later years are not counted."),
                                         { "value", amount_text(s, QUANTITY_MONEY, r->value) }, { "n", count_text(s, r->customers) },
@@ -134,7 +134,7 @@ static void method_write(const PilotSheet *s)
                                         { "calls", count_text(s, r->untimed) },
                                         { "rate", amount_text(s, QUANTITY_MONEY, (double)plan->hourly_rate) }));
         if (r->finding == FINDING_UNRECORDED && plan->left)
-                json_put_text(s->w, WORDS(s, PHRASE("A return needs the value of the customers and the cost of an hour.")));
+                json_put_text(s->w, WORDS(s, PHRASE("Calculating the return requires customer values and an hourly cost.")));
         json_close(s->w, ']');
 }
 /* clang-format on */

@@ -174,7 +174,7 @@ static void sight_write(JsonWriter *w, const Shift *shift, const ShiftSight *sig
         const Text after = share_write(w, "after", &sight->after, at_least, notation, arena);
         const Text words = phrase_with(
                 arena, notation->language,
-                PHRASE("Of all answers, four weeks before: %before%. Then: %during%. The weeks after: %after%."),
+                PHRASE("Share of responses in the four weeks before: %before%. During: %during%. After: %after%."),
                 { "before", before }, { "during", during }, { "after", after });
         json_members(w, J_INTEGER("case", shift->case_number), J_TEXT("cause", shift->cause),
                      J_TEXT("from", tally_day_text(arena, shift->first_day)),

@@ -69,4 +69,4 @@ def test_the_spans_of_explain_add_up_to_the_time_at_which_the_reminder_comes(env
     assert sum(line["seconds"] for line in lines) == 30 * 3600 and lines[-1]["sum"] == "30:00"
     assert [line["times"] for line in lines if line["what"] == "closed"] == ["08:00-12:00", "13:00-18:00"]
     assert lines[-1]["from"] == daemon.ctl("when", 1)["steps"][0]["at"]
-    assert "Closing day" in page.ask().text and "30:00" in page.ask().text
+    assert "Non-working day" in page.ask().text and "30:00" in page.ask().text

@@ -40,5 +40,5 @@ def test_the_history_of_a_control_unit_is_its_baseline_and_a_shift_leads_to_its_
         return Phone(urljoin(url, f"/report/{token(who)}?page={page}")).ask()
 
     assert "?page=pilot" in served("ines", "report").text and "?page=pilot" not in served("joe", "report").text
-    assert "does not mean that nobody calls" in served("ines", "pilot").text and served("joe", "pilot").status == 404
-    assert "Then: 75 %" in served("joe", "chart&unit=North").text and "second_score.value" in served("ines", "baseline&csv").text
+    assert "do not record calls, although they may make some" in served("ines", "pilot").text and served("joe", "pilot").status == 404
+    assert "During: 75 %" in served("joe", "chart&unit=North").text and "second_score.value" in served("ines", "baseline&csv").text
