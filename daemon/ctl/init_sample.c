@@ -1,5 +1,6 @@
 #include "init_sample.h"
 
+#include "config/csv_scan.h"
 #include "config/field_guess.h"
 #include "core/datetime.h"
 #include "core/number.h"
@@ -58,7 +59,8 @@ static SampleLeaf member_leaf(Arena *arena, SampleLeaf at, Text key)
                                text_is_word(key, "_-") ? key : path_quoted(arena, key));
         bool is_answer = text_ends(at.path, TEXT("]")) &&
                          spelling_is_one_of(key, "answer|answers|number|text|simple_text|score|rating|boolean");
-        if (is_answer || (at.name.data && spelling_is_one_of(key, "value|values|string|int|long|float|double")))
+        if (is_answer ||
+            (at.name.data && spelling_is_one_of(key, "value|values|string|int|long|float|double|$oid|$date")))
                 return (SampleLeaf){ path, at.name, at.parent };
         return (SampleLeaf){ path, key, at.name };
 }
@@ -78,6 +80,13 @@ static SampleLeaf item_leaf(Arena *arena, SampleLeaf at, const JsonValue *item, 
         return (SampleLeaf){ arena_textf(arena, "%s[%zu]", at.path.data, index), at.name, at.parent };
 }
 
+/* Qualtrics, Typeform and Formbricks repeat the question ids, and Debezium the row as it was before a change. */
+static bool is_repetition(const JsonValue *object, Text key)
+{
+        return spelling_is_one_of(key, "labels|displayedvalues|definition|ttc") ||
+               (text_is(key, "before") && json_get(object, TEXT("after")));
+}
+
 static void leaves_collect(ResponseSample *s, SampleLeaf at, const JsonValue *value)
 {
         size_t index = 0;
@@ -86,8 +95,7 @@ static void leaves_collect(ResponseSample *s, SampleLeaf at, const JsonValue *va
                 return;
         }
         for (JsonWalk w = json_walk(value); s->leaf_count < SAMPLE_LEAVES_MAX && json_next(&w); index++)
-                /* Qualtrics, Typeform and Formbricks repeat the question ids under these keys. */
-                if (!w.is_object || !spelling_is_one_of(w.key, "labels|displayedvalues|definition|ttc"))
+                if (!w.is_object || !is_repetition(value, w.key))
                         leaves_collect(s,
                                        w.is_object ? member_leaf(s->arena, at, w.key)
                                                    : item_leaf(s->arena, at, w.value, index),
@@ -165,14 +173,28 @@ SampleLeaf sample_leaf(const ResponseSample *s, Text path)
 
 /* ---- Guessing ---- */
 
+static bool is_about_staff(const SampleLeaf *leaf)
+{
+        return spelling_is_one_of(leaf->parent, "rep|agent|owner|manager|technician|employee|assignee");
+}
+
+const SampleLeaf *sample_named(const ResponseSample *s, const char *names)
+{
+        for (Text rest = text_from(names), name; text_split(&rest, '|', &name);)
+                for (size_t i = 0; i < s->leaf_count; i++)
+                        if (s->leaves[i].filled > 0 && csv_heading_equal(s->leaves[i].name, name) &&
+                            !is_about_staff(&s->leaves[i]))
+                                return &s->leaves[i];
+        return NULL;
+}
+
 static int leaf_rank(Arena *arena, const SampleLeaf *leaf, FieldId field)
 {
         bool is_top = spelling_is_one_of(leaf->parent, "|data|payload|after|result|event_data|hidden|values");
         int alone = is_top || !spelling_is_one_of(leaf->name, "id|name|uuid") ? field_guess(field, leaf->name) : 0;
         int qualified = field_guess(field, arena_join(arena, leaf->parent, TEXT(" "), leaf->name));
         bool is_mostly_numbers = leaf->numbers * 2 > leaf->filled;
-        if (spelling_is_one_of(leaf->parent, "rep|agent|owner|manager|technician|employee|assignee") ||
-            (field == FIELD_COMMENT ? is_mostly_numbers : leaf->filled == 0) ||
+        if (is_about_staff(leaf) || (field == FIELD_COMMENT ? is_mostly_numbers : leaf->filled == 0) ||
             (field == FIELD_SUBMITTED && leaf->times == 0))
                 return 0;
         return MAX_OF(alone, qualified > 1 ? qualified : 0);
@@ -215,7 +237,15 @@ FieldId sample_score_kind(const SampleLeaf *leaf)
         return FIELD_KNOWN_MAX;
 }
 
-/* 2: named like a score; 1: only its values fit; 0: no score. */
+static bool names_another_score(Text name)
+{
+        for (Text rest = TEXT("prev|prior|last|avg|average|sentiment"), start; text_split(&rest, '|', &start);)
+                if (text_starts(name, start))
+                        return true;
+        return false;
+}
+
+/* 2: named like the response's score; 1: could be it; 0: no score. */
 static int score_rank(Arena *arena, const SampleLeaf *leaf)
 {
         static const char *const other_endings[] = { "id",       "version", "count",    "status", "group", "seconds)",
@@ -228,7 +258,7 @@ static int score_rank(Arena *arena, const SampleLeaf *leaf)
                         return 0;
         if (leaf->labels || sample_score_kind(leaf) != FIELD_KNOWN_MAX || strstr(name.data, "score") ||
             strstr(name.data, "rating") || strstr(name.data, "stars") || strstr(name.data, "nps"))
-                return 2;
+                return names_another_score(name) ? 1 : 2;
         for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
                 if (field_guess(field, leaf->name) > 1)
                         return 0;

@@ -35,6 +35,7 @@ bool sample_has_path(const ResponseSample *s, Text path);
 /* The leaf of a path or a column heading; it has no values if the sample lacks it. */
 SampleLeaf sample_leaf(const ResponseSample *s, Text path);
 const SampleLeaf *sample_guess(const ResponseSample *s, FieldId field); /* NULL: none */
+const SampleLeaf *sample_named(const ResponseSample *s, const char *names); /* separated by '|'; NULL: none */
 bool sample_is_comment(const ResponseSample *s, const SampleLeaf *leaf);
 
 /* The leaves that could be the score. */

@@ -1,5 +1,6 @@
 #include "init_source.h"
 
+#include "core/spelling.h"
 #include "templates.h"
 
 const SourcePreset PRESET_GENERIC = {
@@ -22,7 +23,8 @@ static const SourcePreset PRESETS[] = {
         { "qualtrics", PRESET_QUALTRICS_CONF, "values.recordedDate|result.values.recordedDate", "nps <= 6" },
         { "surveymonkey", PRESET_SURVEYMONKEY_CONF, "pages[0].questions", "nps <= 6" },
         { "typeform", PRESET_TYPEFORM_CONF, "form_response.token", "nps <= 6" },
-        { "zendesk", PRESET_ZENDESK_CONF, "requester_id|satisfaction_rating.requester_id", "csat <= 0", true },
+        { "zendesk", PRESET_ZENDESK_CONF, "requester_id|satisfaction_rating.requester_id", "csat <= 0", true,
+          "good|bad|offered|unoffered" },
 };
 
 const SourcePreset *preset_find(Text name)
@@ -33,11 +35,17 @@ const SourcePreset *preset_find(Text name)
         return NULL;
 }
 
+static bool score_words_fit(const SourcePreset *preset, const ResponseSample *s)
+{
+        const SampleLeaf *score = sample_named(s, "score");
+        return !preset->score_words || (score && spelling_is_one_of(score->example, preset->score_words));
+}
+
 const SourcePreset *preset_detect(const ResponseSample *s)
 {
         for (size_t i = 0; i < COUNT_OF(PRESETS); i++)
                 for (Text rest = text_from(PRESETS[i].signatures), path; text_split(&rest, '|', &path);)
-                        if (sample_has_path(s, path))
+                        if (sample_has_path(s, path) && score_words_fit(&PRESETS[i], s))
                                 return &PRESETS[i];
         return &PRESET_GENERIC;
 }
@@ -119,6 +127,15 @@ static void comments_put(Buffer *b, const ResponseSample *s, const SampleLeaf *b
         buffer_put_literal(b, " ]; };    # the first that is present\n");
 }
 
+static void name_parts_put(Buffer *b, const ResponseSample *s)
+{
+        const SampleLeaf *first = sample_named(s, "first name|given name"),
+                         *last = sample_named(s, "last name|family name|surname");
+        if (first && last)
+                buffer_putf(b, "    name      = { at = [ %s, %s ]; join = \" \"; };\n",
+                            conf_quote(b->arena, first->path), conf_quote(b->arena, last->path));
+}
+
 /* The fields that the preset has not mapped, and the end of the group. */
 static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
 {
@@ -131,6 +148,8 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                         comments_put(b, s, leaf);
                 else if (path.data)
                         buffer_putf(b, "    %-9s = %s;\n", field_known(field)->name, conf_quote(b->arena, path));
+                else if (field == FIELD_NAME && !is_mapped[field])
+                        name_parts_put(b, s);
                 is_mapped[field] |= path.data != NULL;
         }
         if (plan->score.leaf.path.data)

@@ -10,6 +10,7 @@ typedef struct SourcePreset {
         const char *signatures; /* paths that identify its records, separated by '|' */
         const char *rule;
         bool has_one_score; /* the platform fixes where the score is */
+        const char *score_words; /* if the signatures are common: the values of its "score", separated by '|' */
 } SourcePreset;
 
 typedef struct ScoreChoice {

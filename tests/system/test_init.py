@@ -29,6 +29,10 @@ def sample(env: Env, *records: dict) -> Path:
     return env.folder / "sample"
 
 
+def responses(**more) -> list[dict]:
+    return [{"id": f"r{i}", "customer_id": f"c{i}", "nps": score} | more for i, score in enumerate((2, 9))]
+
+
 def values(result: dict) -> dict:
     return {field["name"]: field["value"] for field in result["fields"]}
 
@@ -143,6 +147,31 @@ def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> N
     assert {path.name: path.stat().st_mode & 0o777 for path in etc.rglob("*") if path.is_file()} == {
         "closedloopd.conf": 0o644, "survey.conf": 0o644, "people.csv": 0o644, "smtp": 0o400, "link-key": 0o400}
     assert init(etc, "--sample", file).returncode == 73
+
+
+def test_init_maps_the_new_row_of_a_change_event(env: Env) -> None:
+    etc, (first, second) = env.folder / "etc", responses()
+    done = init(etc, "--sample", sample(env, {"before": second, "after": second}, {"before": None, "after": first}))
+    assert "1 of 2" in done.stdout and "before." not in (etc / "sources.d" / "survey.conf").read_text(), done
+
+
+def test_init_does_not_prefer_an_earlier_score(env: Env) -> None:
+    done = init(env.folder / "etc", "--sample", sample(env, {"id": "r", "customer": {"id": "c", "previous_nps": 9}, "q1": 2}))
+    assert done.returncode == 64 and "q1" in done.stderr and "previous_nps" in done.stderr, done
+
+
+def test_init_does_not_take_every_requester_for_zendesk(env: Env) -> None:
+    done = init(env.folder / "etc", "--sample", sample(env, *({"id": i, "requester_id": i, "score": i} for i in (1, 3, 9))))
+    assert "(nps <= 6): 2 of 3" in done.stdout, done
+
+
+def test_init_finds_wrapped_values_and_names_in_two_parts(env: Env) -> None:
+    etc, file = env.folder / "etc", sample(env, {
+        "_id": {"$oid": "ab1"}, "createdAt": {"$date": "2026-11-20T08:00:00Z"}, "nps": 2, "agent": {"firstName": "Ana", "lastName": "Lima"},
+        "contact": {"id": "c", "firstName": "Marta", "lastName": "Reis"}})
+    assert init(etc, "--sample", file).returncode == 0
+    assert values(ctl("map", "test", "-c", etc, "survey", file)) == {
+        "id": "ab1", "submitted": "2026-11-20T08:00:00Z", "customer": "c", "name": "Marta Reis", "nps": 2}
 
 
 def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
