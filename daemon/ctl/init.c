@@ -23,7 +23,7 @@
 #include "sample_file.h"
 
 const Verb INIT = {
-        "init DIR [--sample FILE] [--preset NAME] [--yes]" GO_ON
+        "init DIR [--sample FILE] [--preset NAME] [--split PATH] [--yes]" GO_ON
         "[--brokers LIST] [--topic NAME] [--registry URL]" GO_ON
         "[--kafka-property NAME=VALUE] [--kafka-password-file FILE]" GO_ON
         "[--score PATH] [--scale MIN-MAX] [--threshold N]" GO_ON "[--id PATH] [--customer PATH] [--comment PATH]" GO_ON
@@ -51,6 +51,8 @@ typedef struct InitRun {
         FILE *out; /* for people */
         InitAnswers answers;
         SourcePlan source;
+        Text records[SAMPLE_RESPONSES_MAX]; /* as JSON, before any split */
+        size_t record_count;
         ResponseSample sample;
         bool has_csv_keys;
         Config *config;  /* by the answers so far */
@@ -118,6 +120,8 @@ static const char AN_ADDRESS[] = "an address such as \"Ana Lima <ana@example.com
 static const InitQuestion BROKERS = { "brokers", "Kafka brokers", brokers_are_good,
                                       "HOST:PORT, or several with commas" };
 static const InitQuestion TOPIC = { "topic", "Topic with the survey responses", topic_is_good, "a Kafka topic name" };
+static const InitQuestion SPLIT = { "split",
+                                    "Each record seems to hold several responses. Path of their array, or none" };
 static const InitQuestion SCALE = { "scale", "Scale of the score", is_scale, "a range such as 0-10 or 1-5" };
 static const InitQuestion THRESHOLD = { "threshold", "Highest score that needs a call", is_number, "a number" };
 static const InitQuestion REP = { "rep", "E-mail address of the rep who calls customers", is_mailbox, AN_ADDRESS };
@@ -243,7 +247,7 @@ static bool notifications_ask(InitRun *x)
 static void record_take(void *userdata, const Record *record)
 {
         InitRun *x = userdata;
-        if (x->sample.count == SAMPLE_RESPONSES_MAX || x->q.exit != 0)
+        if (x->record_count == SAMPLE_RESPONSES_MAX || x->q.exit != 0)
                 return;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         DecodedRecord d =
@@ -252,9 +256,59 @@ static void record_take(void *userdata, const Record *record)
                 x->unreadable = arena_text(x->q.arena, text_from(d.error));
         if (decoded_needs_lookup(&d, SCHEMA_EVER))
                 (void)ask_fail(&x->q, EX_UNAVAILABLE, "%s", d.error);
-        for (Text json; decoded_next(&d, &json);)
-                if (!sample_add(&x->sample, json))
-                        x->unreadable = TEXT("not a JSON object");
+        if (!d.error && d.json.data)
+                x->records[x->record_count++] = arena_text(x->q.arena, d.json);
+}
+
+/* split: NULL if a record is one response. */
+static void sample_build(InitRun *x, const Path *split)
+{
+        const RecordFormat format = { .split = split, .uses_envelope = true };
+        Source source = *x->config->sources;
+        source.format = split ? &format : NULL;
+        x->sample = (ResponseSample){ x->q.arena };
+        for (size_t i = 0; i < x->record_count && x->sample.count < SAMPLE_RESPONSES_MAX; i++) {
+                DecodedRecord d = record_decode(&source, x->records[i], (SchemaHeader){ 0 }, x->q.arena);
+                if (d.error)
+                        x->unreadable = text_from(d.error);
+                for (Text json; decoded_next(&d, &json);)
+                        if (!sample_add(&x->sample, json))
+                                x->unreadable = TEXT("not a JSON object");
+        }
+        sample_analyse(&x->sample);
+}
+
+static bool is_array(Text json)
+{
+        return text_starts(text_trim(json), TEXT("["));
+}
+
+static bool split_ask(InitRun *x)
+{
+        Text split = x->sample.count == 0 && is_array(x->records[0]) ? TEXT(".") : sample_guess_split(&x->sample);
+        Path path = { 0 };
+        TextFault fault;
+        if (!split.data && !ask_option(&x->q, "split").data)
+                return true;
+        if (!question_ask(x, &SPLIT, &split))
+                return false;
+        if (text_is(split, "none"))
+                return true;
+        if (!text_is(split, ".") && path_parse(x->q.arena, split, &path, &fault) < 0)
+                return ask_fail(&x->q, EX_USAGE, "--split takes a path: " TEXT_F, TEXT_ARG(fault.message));
+        x->source.split = split;
+        if (x->record_count > 0)
+                x->unreadable = TEXT("the array is empty");
+        sample_build(x, &path);
+        return x->sample.count > 0 || x->record_count == 0 ||
+               ask_fail(&x->q, EX_DATAERR, "--split %s finds no response: %s", split.data, x->unreadable.data);
+}
+
+/* One array is a list of records, but each of several arrays is a record. */
+static bool has_several_arrays(Text content)
+{
+        Text first;
+        return is_array(content) && messages_next(&content, &first) && is_array(content);
 }
 
 static bool file_sample(InitRun *x, const char *path)
@@ -276,8 +330,10 @@ static bool file_sample(InitRun *x, const char *path)
         if (!is_read)
                 return false;
         Record record = { 0 };
-        for (RecordFile records = record_file_open(x->config->sources, content);
-             record_file_next(&records, &record.value);)
+        RecordFile records = record_file_open(x->config->sources, content);
+        if (has_several_arrays(content) || text_is(ask_option(q, "split"), "."))
+                records.rest = content;
+        while (record_file_next(&records, &record.value))
                 record_take(x, &record);
         return q->exit == 0;
 }
@@ -302,8 +358,11 @@ static bool sample_read(InitRun *x)
         const Text file = ask_option(&x->q, "sample");
         const bool has_preset = x->source.preset != &PRESET_GENERIC;
         if (has_preset && !file.data)
-                return true;
+                return split_ask(x);
         if (!(file.data ? file_sample(x, file.data) : topic_sample(x)))
+                return false;
+        sample_build(x, NULL);
+        if (!split_ask(x))
                 return false;
         if (x->sample.count == 0 && x->unreadable.data)
                 return ask_fail(&x->q, EX_DATAERR,
@@ -314,7 +373,6 @@ static bool sample_read(InitRun *x)
                 return ask_fail(&x->q, EX_DATAERR,
                                 "the %s is empty; give --sample a file with a few responses, or use --preset NAME",
                                 file.data ? "file" : "topic");
-        sample_analyse(&x->sample);
         if (!has_preset && !x->has_csv_keys)
                 x->source.preset = preset_detect(&x->sample);
         return true;
@@ -526,6 +584,9 @@ static bool preview_confirm(InitRun *x)
                 fprintf(x->out,
                         "Warning: the sample looks like Avro printed as JSON. These paths do not fit binary Avro;\n"
                         "for such a topic, run init with --registry URL and without --sample.\n");
+        if (x->source.split.data)
+                fprintf(x->out, "Each record in Kafka must hold an array of responses at \"%s\" (--split).\n",
+                        x->source.split.data);
         if (x->has_csv_keys)
                 fprintf(x->out, "The records in Kafka must have the CSV headings as their keys.\n");
         if (!x->config->sources->place_of[FIELD_CUSTOMER])

@@ -7,6 +7,7 @@
 #include "core/response.h"
 #include "core/spelling.h"
 #include "core/timestamp.h"
+#include "format/decode.h"
 
 static const char *const VERBAL_SCALES[] = {
         "very dissatisfied|dissatisfied|neutral|satisfied|very satisfied",
@@ -178,6 +179,11 @@ static bool is_about_staff(const SampleLeaf *leaf)
         return spelling_is_one_of(leaf->parent, "rep|agent|owner|manager|technician|employee|assignee");
 }
 
+static bool is_in_envelope(const SampleLeaf *leaf)
+{
+        return text_starts(leaf->path, TEXT(ENVELOPE_KEY "."));
+}
+
 const SampleLeaf *sample_named(const ResponseSample *s, const char *names)
 {
         for (Text rest = text_from(names), name; text_split(&rest, '|', &name);)
@@ -197,6 +203,9 @@ static int leaf_rank(Arena *arena, const SampleLeaf *leaf, FieldId field)
         if (is_about_staff(leaf) || (field == FIELD_COMMENT ? is_mostly_numbers : leaf->filled == 0) ||
             (field == FIELD_SUBMITTED && leaf->times == 0))
                 return 0;
+        /* What all responses of a record share is the last resort, and cannot identify one. */
+        if (is_in_envelope(leaf))
+                return field != FIELD_ID && field != FIELD_COMMENT && MAX_OF(alone, qualified) > 1;
         return MAX_OF(alone, qualified > 1 ? qualified : 0);
 }
 
@@ -251,7 +260,7 @@ static int score_rank(Arena *arena, const SampleLeaf *leaf)
         static const char *const other_endings[] = { "id",       "version", "count",    "status", "group", "seconds)",
                                                      "duration", "time",    "finished", "page",   "index", "weight" };
         Text name = arena_lower(arena, leaf->name);
-        if (!leaf->labels && leaf->numbers * 2 <= leaf->filled)
+        if (is_in_envelope(leaf) || (!leaf->labels && leaf->numbers * 2 <= leaf->filled))
                 return 0;
         for (size_t i = 0; i < COUNT_OF(other_endings); i++)
                 if (text_ends(name, text_from(other_endings[i])))
@@ -274,4 +283,57 @@ const SampleLeaf *sample_scores(const ResponseSample *s, size_t *ret_count)
                         if (score_rank(s->arena, &s->leaves[i]) == rank)
                                 scores[(*ret_count)++] = s->leaves[i];
         return scores;
+}
+
+/* ---- Records with several responses ---- */
+
+static bool is_in_most(const ResponseSample *s, FieldId field)
+{
+        const SampleLeaf *leaf = sample_guess(s, field);
+        return leaf && leaf->filled * 2 > s->count;
+}
+
+/* The answers of one response also have ids and scores, but they name a question and no customer. */
+static bool holds_responses(const JsonValue *array)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        ResponseSample items = { scratch };
+        size_t count;
+        for (JsonWalk w = json_walk(array); items.count < SAMPLE_RESPONSES_MAX && json_next(&w);) {
+                if (json_type(w.value) != JSON_OBJECT)
+                        return false;
+                items.responses[items.count++] = w.value;
+                leaves_collect(&items, (SampleLeaf){ TEXT("") }, w.value);
+        }
+        sample_analyse(&items);
+        const SampleLeaf *scores = sample_scores(&items, &count),
+                         *question = sample_named(&items, "question|question id");
+        if (count == 0 && !sample_named(&items, "score"))
+                return false;
+        if (is_in_most(&items, FIELD_CUSTOMER) || is_in_most(&items, FIELD_EMAIL))
+                return true;
+        return (!question || question->parent.data) && is_in_most(&items, FIELD_ID) &&
+               (is_in_most(&items, FIELD_SUBMITTED) || (count > 0 && sample_score_kind(scores) != FIELD_KNOWN_MAX));
+}
+
+static Text responses_find(Arena *arena, SampleLeaf at, const JsonValue *value)
+{
+        Text path = TEXT_NONE;
+        if (json_type(value) == JSON_ARRAY)
+                return holds_responses(value) ? at.path : TEXT_NONE;
+        for (JsonWalk w = json_walk(value); !path.data && json_next(&w);)
+                path = responses_find(arena, member_leaf(arena, at, w.key), w.value);
+        return path;
+}
+
+Text sample_guess_split(const ResponseSample *s)
+{
+        Text path = TEXT_NONE;
+        for (size_t i = 0; i < s->count && !path.data; i++)
+                path = responses_find(s->arena, (SampleLeaf){ TEXT("") }, s->responses[i]);
+        /* A record with a score of its own is a response, whatever else it lists. */
+        for (size_t i = 0; i < s->leaf_count && path.data; i++)
+                if (!text_starts(s->leaves[i].path, path) && score_rank(s->arena, &s->leaves[i]) == 2)
+                        return TEXT_NONE;
+        return path;
 }

@@ -31,6 +31,9 @@ typedef struct ResponseSample {
 bool sample_add(ResponseSample *s, Text json);
 void sample_analyse(ResponseSample *s); /* after the last one */
 
+/* The path of the array of responses in records that hold several; absent if each record is one response. */
+Text sample_guess_split(const ResponseSample *s);
+
 bool sample_has_path(const ResponseSample *s, Text path);
 /* The leaf of a path or a column heading; it has no values if the sample lacks it. */
 SampleLeaf sample_leaf(const ResponseSample *s, Text path);

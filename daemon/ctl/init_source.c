@@ -174,6 +174,9 @@ Text source_plan_text(const SourcePlan *plan, const ResponseSample *s)
                                                 : !plan->paths[field].data &&
                                                           (line_fits(line, s) ||
                                                            (field == FIELD_COMMENT && !sample_guess(s, field))));
+                if (plan->split.data && text_is(line, "  fields = {"))
+                        buffer_putf(&b, "  split = %s;    # the array of responses; paths start at an item\n",
+                                    conf_quote(s->arena, plan->split));
                 if (text_starts(line, TEXT("  topic =")))
                         buffer_putf(&b, "  topic = %s;\n", conf_quote(s->arena, plan->topic));
                 else if (text_is(line, "  };"))

@@ -22,6 +22,7 @@ typedef struct ScoreChoice {
 typedef struct SourcePlan {
         const SourcePreset *preset;
         Text topic;
+        Text split; /* absent: a record is one response */
         Text paths[FIELD_KNOWN_MAX]; /* given by the user */
         ScoreChoice score;
 } SourcePlan;

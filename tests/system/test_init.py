@@ -24,7 +24,7 @@ def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
     return done
 
 
-def sample(env: Env, *records: dict) -> Path:
+def sample(env: Env, *records: dict | list) -> Path:
     (env.folder / "sample").write_text("".join(json.dumps(record) + "\n" for record in records))
     return env.folder / "sample"
 
@@ -172,6 +172,48 @@ def test_init_finds_wrapped_values_and_names_in_two_parts(env: Env) -> None:
     assert init(etc, "--sample", file).returncode == 0
     assert values(ctl("map", "test", "-c", etc, "survey", file)) == {
         "id": "ab1", "submitted": "2026-11-20T08:00:00Z", "customer": "c", "name": "Marta Reis", "nps": 2}
+
+
+def test_init_splits_records_that_hold_several_responses(env: Env) -> None:
+    first, second = responses()
+    for i, records in enumerate((
+            [{"page": 1, "responses": [first, second]}],
+            [{"id": "batch", "result": {"the items": items}} for items in ([], [first], [second])],
+            [[first], [second]],
+            [{"customer_id": "c0", "responses": [{"id": "r0", "nps": 2}, {"id": "r1", "nps": 9}]}])):
+        etc, file = env.folder / str(i), sample(env, *records)
+        done = init(etc, "--sample", file)
+        assert "1 of 2" in done.stdout and "--split" in done.stdout, done
+        assert {"id": "r0", "customer": "c0", "nps": 2} in map(values, ctl("map", "test", "-c", etc, "survey", file))
+
+
+def test_init_splits_a_topic_of_arrays_and_a_page_of_a_platform(env: Env) -> None:
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    kafka.produce_raw(topic, [raw_line(json.dumps(responses()).encode())])
+    done = init(env.folder / "etc", "--brokers", kafka.bootstrap, "--topic", topic)
+    assert "1 of 2" in done.stdout, done
+    for name in "qualtrics", "surveymonkey", "zendesk", "medallia":
+        file = sample(env, {"data": [json.loads((PLATFORMS / f"{name}.json").read_text())] * 2})
+        for options in ("--sample", file), ("--preset", name, "--split", "data"):
+            etc = env.folder / (name + options[0])
+            done = init(etc, *options)
+            assert done.returncode == 0, done
+            assert_is_martas(ctl("map", "test", "-c", etc, name, file)[0])
+
+
+def test_init_does_not_split_the_parts_of_one_response(env: Env) -> None:
+    for i, parts in enumerate(({"answers": [{"id": "q1", "score": 2}, {"id": "q2", "email": "m@example.com"}]},
+                               {"responses": [{"id": "a1", "question": "nps", "score": 2, "created_at": "2026-11-20T08:00:00Z"}]},
+                               {"score": 2, "history": responses()})):
+        done = init(env.folder / str(i), "--sample", sample(env, {"id": "r", "customer": "c"} | parts))
+        assert "1 of 1" in done.stdout or "history[" in done.stderr, done
+        assert "--split" not in done.stdout, done
+    file = sample(env, {"items": responses()})
+    assert "items[" in init(env.folder / "etc", "--sample", file, "--split", "none").stderr
+    for wrong in "itmes", "items[":
+        done = init(env.folder / "etc", "--sample", file, "--split", wrong)
+        assert done.returncode in (64, 65) and "--split" in done.stderr, done
 
 
 def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
