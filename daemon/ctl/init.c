@@ -25,6 +25,7 @@
 const Verb INIT = {
         "init DIR [--sample FILE] [--preset NAME] [--split PATH] [--yes]" GO_ON
         "[--brokers LIST] [--topic NAME] [--registry URL]" GO_ON
+        "[--registry-user NAME] [--registry-password-file FILE]" GO_ON
         "[--kafka-property NAME=VALUE] [--kafka-password-file FILE]" GO_ON
         "[--score PATH] [--scale MIN-MAX] [--threshold N]" GO_ON "[--id PATH] [--customer PATH] [--comment PATH]" GO_ON
         "[--rep ADDRESS] [--manager ADDRESS] [--from ADDRESS]" GO_ON
@@ -185,6 +186,20 @@ static bool config_refresh(InitRun *x)
         return x->config != NULL;
 }
 
+static bool registry_options_read(InitRun *x)
+{
+        InitAnswers *a = &x->answers;
+        a->registry = ask_option(&x->q, "registry");
+        a->registry_user = ask_option(&x->q, "registry-user");
+        if (!password_read(x, "registry-password-file", &a->registry_password))
+                return false;
+        if (!a->registry_user.data && !a->registry_password.data)
+                return true;
+        return (a->registry.data && a->registry_user.data && a->registry_password.data) ||
+               ask_fail(&x->q, EX_USAGE,
+                        "a registry login needs --registry, --registry-user and --registry-password-file");
+}
+
 static bool kafka_ask(InitRun *x)
 {
         Ask *q = &x->q;
@@ -198,10 +213,10 @@ static bool kafka_ask(InitRun *x)
                         buffer_putf(&properties, "%s%s", properties.len > 0 ? ", " : "",
                                     conf_quote(q->arena, q->options[i].value));
         x->answers.kafka_properties = buffer_text(&properties);
-        x->answers.registry = ask_option(q, "registry");
         x->answers.rule = text_from(x->source.preset->rule);
         x->answers.window = window.data ? window : TEXT("24 hours");
-        return question_ask(x, &BROKERS, &x->answers.brokers) && question_ask(x, &TOPIC, &x->source.topic) &&
+        return registry_options_read(x) && question_ask(x, &BROKERS, &x->answers.brokers) &&
+               question_ask(x, &TOPIC, &x->source.topic) &&
                password_read(x, "kafka-password-file", &x->answers.kafka_password) && config_refresh(x);
 }
 

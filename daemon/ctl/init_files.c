@@ -77,7 +77,11 @@ static void connections_put(Buffer *b, const InitAnswers *a)
                 buffer_putf(b, "  properties = [ " TEXT_F " ];\n", TEXT_ARG(a->kafka_properties));
         if (a->kafka_password.data)
                 buffer_put_literal(b, "  password = { credential = \"kafka\" };\n");
-        if (a->registry.data)
+        if (a->registry_user.data)
+                buffer_putf(b,
+                            "  schema_registry = { url = %s; user = %s; password = { credential = \"registry\" }; };\n",
+                            conf_quote(arena, a->registry), conf_quote(arena, a->registry_user));
+        else if (a->registry.data)
                 buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
         buffer_putf(b,
                     "};\n\n# How notifications are sent. people.csv lists each person's channels.\n"
@@ -202,6 +206,7 @@ static Config *write_and_load(FileWriter *w, const InitAnswers *a)
             !file_put(w, arena_join(arena, TEXT("sources.d/"), a->source_name, TEXT(".conf")), a->source_text, 0644) ||
             !file_put(w, TEXT("people.csv"), people_text(arena, a), 0644) ||
             !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0400) ||
+            !file_put(w, TEXT("credentials/registry"), a->registry_password, 0400) ||
             !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0400) ||
             !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400))
                 return NULL;

@@ -5,7 +5,8 @@
 #include "desk/ask.h"
 
 typedef struct InitAnswers {
-        Text brokers, registry, kafka_password;
+        Text brokers, kafka_password;
+        Text registry, registry_user, registry_password;
         Text kafka_properties; /* string literals with commas between them */
         Text source_name, source_text, rule;
         Text rep, manager; /* "Name <address>" */

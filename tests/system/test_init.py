@@ -11,6 +11,7 @@ import subprocess
 from pathlib import Path
 
 from harness import CTL, DAEMON, Env, eventually, free_port, libconfig, raw_line
+from schema_registry import SchemaRegistry
 from test_inputs import BASE, ctl, run
 
 PLATFORMS = Path(__file__).parents[1] / "inputs" / "platforms"
@@ -214,6 +215,20 @@ def test_init_does_not_split_the_parts_of_one_response(env: Env) -> None:
     for wrong in "itmes", "items[":
         done = init(env.folder / "etc", "--sample", file, "--split", wrong)
         assert done.returncode in (64, 65) and "--split" in done.stderr, done
+
+
+def test_init_logs_in_to_the_schema_registry(env: Env) -> None:
+    etc, record, password = env.folder / "etc", env.folder / "record", env.folder / "password"
+    registry = env.cleanup.enter_context(SchemaRegistry(login="key:hunter2"))
+    schema = registry.register({"schema": json.dumps({"type": "record", "name": "R", "fields": [{"name": n, "type": "int"} for n in ("id", "nps")]})})
+    record.write_bytes(schema["id"].to_bytes(5, "big") + b"\x02\x04")
+    password.write_text("hunter2\n")
+    url, user, secret = ("--registry", registry.url), ("--registry-user", "key"), ("--registry-password-file", password)
+    for options, code in (url, 69), (url + user, 64), (url + secret, 64), (user + secret, 64), (url + user + secret, 0):
+        done = init(etc, "--sample", record, *options)
+        assert done.returncode == code, done
+    assert "1 of 1" in done.stdout and "hunter2" not in (etc / "closedloopd.conf").read_text(), done
+    assert (etc / "credentials" / "registry").stat().st_mode & 0o777 == 0o400
 
 
 def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
