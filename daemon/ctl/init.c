@@ -56,9 +56,10 @@ typedef struct InitRun {
         size_t record_count;
         ResponseSample sample;
         bool has_csv_keys;
-        Config *config;  /* by the answers so far */
-        Text unreadable; /* why a record was left out of the sample */
-        Buffer defaults; /* the options that were neither given nor asked for */
+        Config *config;             /* by the answers so far */
+        Text unreadable;            /* why a record was left out of the sample */
+        size_t undecoded, left_out; /* records; the second includes the first */
+        Buffer defaults;            /* the options that were neither given nor asked for */
         size_t flagged;
 } InitRun;
 
@@ -269,10 +270,19 @@ static void record_take(void *userdata, const Record *record)
                 registry_decode(x->config, x->config->sources, record->value, record_schema_header(record), scratch);
         if (d.error)
                 x->unreadable = arena_text(x->q.arena, text_from(d.error));
+        x->undecoded += d.error != NULL;
         if (decoded_needs_lookup(&d, SCHEMA_EVER))
                 (void)ask_fail(&x->q, EX_UNAVAILABLE, "%s", d.error);
         if (!d.error && d.json.data)
                 x->records[x->record_count++] = arena_text(x->q.arena, d.json);
+}
+
+static void fault_count(InitRun *x, const char *fault)
+{
+        if (!fault)
+                return;
+        x->unreadable = text_from(fault);
+        x->left_out++;
 }
 
 /* split: NULL if a record is one response. */
@@ -281,14 +291,13 @@ static void sample_build(InitRun *x, const Path *split)
         const RecordFormat format = { .split = split, .uses_envelope = true };
         Source source = *x->config->sources;
         source.format = split ? &format : NULL;
+        x->left_out = x->undecoded;
         x->sample = (ResponseSample){ x->q.arena };
         for (size_t i = 0; i < x->record_count && x->sample.count < SAMPLE_RESPONSES_MAX; i++) {
                 DecodedRecord d = record_decode(&source, x->records[i], (SchemaHeader){ 0 }, x->q.arena);
-                if (d.error)
-                        x->unreadable = text_from(d.error);
+                fault_count(x, d.error);
                 for (Text json; decoded_next(&d, &json);)
-                        if (!sample_add(&x->sample, json))
-                                x->unreadable = TEXT("not a JSON object");
+                        fault_count(x, sample_add(&x->sample, json));
         }
         sample_analyse(&x->sample);
 }
@@ -312,11 +321,10 @@ static bool split_ask(InitRun *x)
         if (!text_is(split, ".") && path_parse(x->q.arena, split, &path, &fault) < 0)
                 return ask_fail(&x->q, EX_USAGE, "--split takes a path: " TEXT_F, TEXT_ARG(fault.message));
         x->source.split = split;
-        if (x->record_count > 0)
-                x->unreadable = TEXT("the array is empty");
         sample_build(x, &path);
         return x->sample.count > 0 || x->record_count == 0 ||
-               ask_fail(&x->q, EX_DATAERR, "--split %s finds no response: %s", split.data, x->unreadable.data);
+               ask_fail(&x->q, EX_DATAERR, "--split %s finds no response: %s", split.data,
+                        x->left_out > 0 ? x->unreadable.data : "the array is empty");
 }
 
 /* One array is a list of records, but each of several arrays is a record. */
@@ -423,11 +431,40 @@ static bool path_option_read(InitRun *x, const char *option, SampleLeaf *ret)
                         leaves_text(s->arena, s->leaves, s->leaf_count));
 }
 
+/* none: the answer that chooses nothing and leaves *ret alone; empty if a choice is required. */
+static bool leaf_ask(InitRun *x, const char *prompt, Text none, const SampleLeaf *choices, size_t count,
+                     SampleLeaf *ret)
+{
+        for (Text answer; line_read(x, prompt, none, &answer);) {
+                int64_t number;
+                if (none.len > 0 && text_equal(answer, none))
+                        return true;
+                bool is_listed = text_integer(answer, &number) && number >= 1 && (size_t)number <= count;
+                SampleLeaf leaf = is_listed ? choices[number - 1] : sample_leaf(&x->sample, answer);
+                if (leaf.filled > 0) {
+                        *ret = leaf;
+                        return true;
+                }
+                fprintf(stderr, "Please choose a field that has a value in the sample.\n");
+        }
+        return false;
+}
+
+static const char *no_score_text(const ResponseSample *s)
+{
+        for (size_t i = 0; i < s->leaf_count; i++)
+                if (text_starts(s->leaves[i].example, TEXT("{\"")))
+                        return "no field looks like a score (JSON inside a string, as from kcat -J, is not read)";
+        return "no field looks like a score";
+}
+
 static bool score_choose(InitRun *x, SampleLeaf *ret)
 {
         size_t count;
         const SampleLeaf *choices = sample_scores(&x->sample, &count);
-        const char *problem = count > 1 ? "several fields could be the score" : "no field looks like a score";
+        const char *problem = count > 1 ? "several fields could be the score" : no_score_text(&x->sample);
+        if (x->sample.leaf_count == 0)
+                return ask_fail(&x->q, EX_DATAERR, "the sampled records have no fields");
         if (count == 1) {
                 *ret = choices[0];
                 return true;
@@ -440,14 +477,28 @@ static bool score_choose(InitRun *x, SampleLeaf *ret)
         if (!x->is_interactive)
                 return ask_fail(&x->q, EX_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
-        for (Text answer; line_read(x, "Which is the score? Enter its number or path", TEXT(""), &answer);) {
-                int64_t number;
-                bool is_listed = text_integer(answer, &number) && number >= 1 && (size_t)number <= count;
-                *ret = is_listed ? choices[number - 1] : sample_leaf(&x->sample, answer);
-                if (ret->filled > 0)
-                        return true;
-        }
-        return false;
+        return leaf_ask(x, "Which is the score? Enter its number or path", TEXT(""), choices, count, ret);
+}
+
+static bool missing_field_ask(InitRun *x, FieldId field, const char *name)
+{
+        const ResponseSample *s = &x->sample;
+        SampleLeaf leaf = { 0 };
+        if (!x->is_interactive || s->count == 0 || x->config->sources->place_of[field])
+                return true;
+        fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name,
+                leaves_text(s->arena, s->leaves, s->leaf_count));
+        Text prompt = arena_textf(s->arena, "Which is the %s? Enter its number or path", name);
+        if (!leaf_ask(x, prompt.data, TEXT("none"), s->leaves, s->leaf_count, &leaf))
+                return false;
+        x->source.paths[field] = leaf.path;
+        return true;
+}
+
+static bool ids_ask(InitRun *x)
+{
+        return config_refresh(x) && missing_field_ask(x, FIELD_ID, "response id") &&
+               missing_field_ask(x, FIELD_CUSTOMER, "customer id");
 }
 
 /* A few low values fit any scale. The widest is proposed then, because it misses no dissatisfied customer. */
@@ -537,7 +588,7 @@ static void fields_print(const InitRun *x, Response *r)
                              : value->type == VALUE_TEXT   ? value->text
                                                            : response_raw_text(r, field);
                 fprintf(x->out, "  %-10.*s  %-28s  %s\n", TEXT_ARG(r->fields->fields[field].name),
-                        example_text(arena, path->text), example_text(arena, shown));
+                        arena_text(arena, sink_terminal(arena, path->text)).data, example_text(arena, shown));
         }
 }
 
@@ -546,7 +597,7 @@ static bool sample_preview(InitRun *x)
         const Config *config = x->config;
         const Place place = { .topic = x->source.topic, .record_time = clock_wall() };
         Response r, shown = { 0 };
-        size_t judged = 0, anonymous = 0;
+        size_t judged = 0, anonymous = 0, undated = 0;
         for (size_t i = 0; i < x->sample.count; i++) {
                 Verdict verdict;
                 if (response_read(config->sources, &config->fields, x->sample.responses[i], &place, x->q.arena, &r))
@@ -554,6 +605,8 @@ static bool sample_preview(InitRun *x)
                 rules_judge(&config->rules, &r, x->q.arena, &verdict);
                 if (!shown.root || (verdict.kind == VERDICT_CALL && x->flagged == 0))
                         shown = r;
+                response_date(&r);
+                undated += r.submitted_note == SUBMITTED_UNREADABLE;
                 judged += verdict.kind != VERDICT_UNJUDGEABLE;
                 x->flagged += verdict.kind == VERDICT_CALL;
                 anonymous += verdict.kind == VERDICT_CALL && answer_is_anonymous(&r);
@@ -570,6 +623,15 @@ static bool sample_preview(InitRun *x)
                 fprintf(x->out, "Without an id or a score on the scale: %zu.\n", x->sample.count - judged);
         if (anonymous > 0)
                 fprintf(x->out, "Dissatisfied but without a customer id, and so only counted: %zu.\n", anonymous);
+        if (undated > 0)
+                fprintf(x->out,
+                        "With an unreadable time: %zu. Kafka's timestamp is used; see source.timestamp_format.\n",
+                        undated);
+        if (x->left_out > 0)
+                fprintf(x->out, "Unreadable records left out of the sample: %zu (%s).\n", x->left_out,
+                        x->unreadable.data);
+        if (judged > 1 && x->flagged == judged)
+                fprintf(x->out, "Warning: every scored response would alert; check --scale and --threshold.\n");
         return true;
 }
 
@@ -584,15 +646,8 @@ static bool has_avro_unions(const ResponseSample *s)
         return false;
 }
 
-static bool preview_confirm(InitRun *x)
+static void notes_print(InitRun *x)
 {
-        const InitAnswers *a = &x->answers;
-        Text answer = TEXT("yes");
-        bool is_confirmed = true;
-        if (!config_refresh(x) || (x->sample.count > 0 && !sample_preview(x)))
-                return false;
-        fprintf(x->out, "Alerts go to %s.\nAfter %s without contact, a case escalates to %s.\n\n", a->rep.data,
-                a->window.data, a->manager.data);
         if (x->sample.count == 0)
                 fprintf(x->out, "The mapping was not checked against real responses; use closedloopctl map test.\n");
         if (has_avro_unions(&x->sample))
@@ -606,11 +661,29 @@ static bool preview_confirm(InitRun *x)
                 fprintf(x->out, "The records in Kafka must have the CSV headings as their keys.\n");
         if (!x->config->sources->place_of[FIELD_CUSTOMER])
                 fprintf(x->out, "No customer id was found (--customer), so each response opens its own case.\n");
-        if (a->url.len == 0)
+        if (!x->config->sources->place_of[FIELD_ID])
+                fprintf(x->out, "No response id was found (--id), so duplicates are not detected.\n");
+        if (!x->config->sources->place_of[FIELD_COMMENT])
+                fprintf(x->out, "No comment was found (--comment), so alerts do not quote the customer.\n");
+        if (x->answers.url.len == 0)
                 fprintf(x->out, "Without --url, alerts have no link; record calls with closedloopctl contact.\n");
+        if (x->defaults.len > 0 && !ask_option(&x->q, "yes").data)
+                fprintf(x->out, "Standard input is not a terminal, so no answers were read; pass them as flags.\n");
         if (x->defaults.len > 0)
                 fprintf(x->out, "Check these defaults before you start the service:\n%s",
                         buffer_text(&x->defaults).data);
+}
+
+static bool preview_confirm(InitRun *x)
+{
+        const InitAnswers *a = &x->answers;
+        Text answer = TEXT("yes");
+        bool is_confirmed = true;
+        if (!config_refresh(x) || (x->sample.count > 0 && !sample_preview(x)))
+                return false;
+        fprintf(x->out, "Alerts go to %s.\nAfter %s without contact, a case escalates to %s.\n\n", a->rep.data,
+                a->window.data, a->manager.data);
+        notes_print(x);
         if (x->is_interactive && !(question_ask(x, &CONFIRM, &answer) && flag_parse(answer, &is_confirmed)))
                 return false;
         return is_confirmed || ask_fail(&x->q, EX_NOINPUT, "cancelled; nothing was written");
@@ -659,7 +732,7 @@ int init_run(const Text *words, size_t count, bool wants_json, Arena *arena)
         bool is_read = ask_read_as(&x.q, &INIT, words, count);
         x.is_interactive = isatty(STDIN_FILENO) && !ask_option(&x.q, "yes").data;
         if (is_read && init_directory_is_free(&x.q, x.q.operands[0]) && kafka_ask(&x) && sample_read(&x) &&
-            mapping_ask(&x) && notifications_ask(&x) && preview_confirm(&x) &&
+            mapping_ask(&x) && ids_ask(&x) && notifications_ask(&x) && preview_confirm(&x) &&
             init_files_write(&x.q, &x.answers, x.q.operands[0], &files))
                 result_print(&x, files, wants_json);
         (void)fflush(x.out);

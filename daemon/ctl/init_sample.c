@@ -103,17 +103,19 @@ static void leaves_collect(ResponseSample *s, SampleLeaf at, const JsonValue *va
                                        w.value);
 }
 
-bool sample_add(ResponseSample *s, Text json)
+const char *sample_add(ResponseSample *s, Text json)
 {
         const JsonValue *root;
         if (s->count == SAMPLE_RESPONSES_MAX)
-                return true;
-        if (json_read(s->arena, json_unframed(json), (JsonLimits){ 1 << 20, 64 }, &root) != JSON_FAULT_NONE ||
-            json_type(root) != JSON_OBJECT)
-                return false;
+                return NULL;
+        JsonFault fault = json_read(s->arena, json_unframed(json), (JsonLimits){ 1 << 20, 64 }, &root);
+        if (fault != JSON_FAULT_NONE)
+                return json_fault_text(fault);
+        if (json_type(root) != JSON_OBJECT)
+                return "not a JSON object";
         s->responses[s->count++] = root;
         leaves_collect(s, (SampleLeaf){ TEXT("") }, root);
-        return true;
+        return NULL;
 }
 
 /* ---- Values ---- */
@@ -257,8 +259,9 @@ static bool names_another_score(Text name)
 /* 2: named like the response's score; 1: could be it; 0: no score. */
 static int score_rank(Arena *arena, const SampleLeaf *leaf)
 {
-        static const char *const other_endings[] = { "id",       "version", "count",    "status", "group", "seconds)",
-                                                     "duration", "time",    "finished", "page",   "index", "weight" };
+        static const char *const other_endings[] = { "id",       "version",  "count",     "status",   "group",
+                                                     "seconds)", "duration", "time",      "finished", "page",
+                                                     "index",    "weight",   "partition", "offset" };
         Text name = arena_lower(arena, leaf->name);
         if (is_in_envelope(leaf) || (!leaf->labels && leaf->numbers * 2 <= leaf->filled))
                 return 0;

@@ -27,8 +27,8 @@ typedef struct ResponseSample {
         size_t leaf_count, leaf_capacity;
 } ResponseSample;
 
-/* False if it is not a JSON object. Responses beyond the limit are ignored. */
-bool sample_add(ResponseSample *s, Text json);
+/* NULL, or why it is no response. Responses beyond the limit are ignored. */
+const char *sample_add(ResponseSample *s, Text json);
 void sample_analyse(ResponseSample *s); /* after the last one */
 
 /* The path of the array of responses in records that hold several; absent if each record is one response. */

@@ -21,7 +21,7 @@ def init(etc: Path, *options, **more) -> subprocess.CompletedProcess:
     done = run(CTL, "init", etc, *options, stdin=subprocess.DEVNULL, **more)
     if done.returncode == 0:
         check = run(DAEMON, "-t", "-c", etc / "closedloopd.conf")
-        assert check.returncode == 0 and check.stderr.count("warning") == ("Without --url" in done.stdout), check
+        assert check.returncode == 0 and check.stderr.count("warning") == sum(note in done.stdout for note in ("Without --url", "No response id")), check
     return done
 
 
@@ -229,6 +229,33 @@ def test_init_logs_in_to_the_schema_registry(env: Env) -> None:
         assert done.returncode == code, done
     assert "1 of 1" in done.stdout and "hunter2" not in (etc / "closedloopd.conf").read_text(), done
     assert (etc / "credentials" / "registry").stat().st_mode & 0o777 == 0o400
+
+
+def test_init_reports_what_it_could_not_read(env: Env) -> None:
+    file = sample(env, *({"customer": "c", "rating": score, "date": "03/04/2026 10:00"} for score in (1, 4, 5)))
+    file.write_text(file.read_text() + '{"rating": 1, "rating": 2}')
+    done = init(env.folder / "untidy", "--sample", file)
+    clean = init(env.folder / "clean", "--yes", "--sample", sample(env, *responses(comment="Slow", date="2026-11-20T08:00:00Z")))
+    for note in "left out of the sample: 1", "timestamp_format", "No response id", "--comment", "every scored response", "not a terminal":
+        assert note in done.stdout and note not in clean.stdout, (note, done, clean)
+
+
+def test_init_explains_a_sample_without_usable_fields(env: Env) -> None:
+    for record, cause in ({}, "no fields"), ({"partition": 0, "offset": 512, "payload": json.dumps(responses()[0])}, "JSON inside a string"):
+        done = init(env.folder / "etc", "--sample", sample(env, record))
+        assert done.returncode in (64, 65) and cause in done.stderr, done
+
+
+def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
+    question = "How likely are you to recommend us to a friend?"
+    etc, file = env.folder / "etc", sample(env, {"回答": "r-1", "顧客": "c-1", question: 2})
+    terminal = Terminal(env, "init", etc, "--sample", file, "--brokers", "127.0.0.1:1", "--topic", "t", "--scale", "0-10", "--threshold", "6")
+    terminal.expect("Which is the response id", "1")
+    terminal.expect("Which is the customer id", "顧客")
+    for prompt in "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "URL", question:
+        terminal.expect(prompt, "")
+    assert terminal.process.wait(60) == 0
+    assert values(ctl("map", "test", "-c", etc, "survey", file)) == {"id": "r-1", "customer": "c-1", "nps": 2}
 
 
 def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
