@@ -387,6 +387,8 @@ static bool sample_read(InitRun *x)
         sample_build(x, NULL);
         if (!split_ask(x))
                 return false;
+        if (x->sample.count == 0 && text_starts(x->records[0], TEXT("{")))
+                return ask_fail(&x->q, EX_DATAERR, "no record could be read: %s", x->unreadable.data);
         if (x->sample.count == 0 && x->unreadable.data)
                 return ask_fail(&x->q, EX_DATAERR,
                                 "no record could be read: %s. Avro and Protobuf need --registry URL; without a "

@@ -109,6 +109,8 @@ const char *sample_add(ResponseSample *s, Text json)
         if (s->count == SAMPLE_RESPONSES_MAX)
                 return NULL;
         JsonFault fault = json_read(s->arena, json_unframed(json), (JsonLimits){ 1 << 20, 64 }, &root);
+        if (fault == JSON_FAULT_TOO_LONG)
+                return "larger than 1 MiB; sample a smaller record";
         if (fault != JSON_FAULT_NONE)
                 return json_fault_text(fault);
         if (json_type(root) != JSON_OBJECT)
@@ -296,8 +298,18 @@ static bool is_in_most(const ResponseSample *s, FieldId field)
         return leaf && leaf->filled * 2 > s->count;
 }
 
+/* Whether the records name a customer outside of any array. An account may be that of the survey's owner. */
+static bool has_own_customer(const ResponseSample *s)
+{
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
+                if (!strchr(leaf->path.data, '[') && !csv_heading_equal(leaf->name, TEXT("account id")) &&
+                    (leaf_rank(s->arena, leaf, FIELD_CUSTOMER) > 0 || leaf_rank(s->arena, leaf, FIELD_EMAIL) > 0))
+                        return true;
+        return false;
+}
+
 /* The answers of one response also have ids and scores, but they name a question and no customer. */
-static bool holds_responses(const JsonValue *array)
+static bool holds_responses(const ResponseSample *records, const JsonValue *array)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         ResponseSample items = { scratch };
@@ -313,19 +325,22 @@ static bool holds_responses(const JsonValue *array)
                          *question = sample_named(&items, "question|question id");
         if (count == 0 && !sample_named(&items, "score"))
                 return false;
+        const bool has_known_score = count > 0 && sample_score_kind(scores) != FIELD_KNOWN_MAX;
+        if (!has_known_score && has_own_customer(records))
+                return false;
         if (is_in_most(&items, FIELD_CUSTOMER) || is_in_most(&items, FIELD_EMAIL))
                 return true;
         return (!question || question->parent.data) && is_in_most(&items, FIELD_ID) &&
-               (is_in_most(&items, FIELD_SUBMITTED) || (count > 0 && sample_score_kind(scores) != FIELD_KNOWN_MAX));
+               (is_in_most(&items, FIELD_SUBMITTED) || has_known_score);
 }
 
-static Text responses_find(Arena *arena, SampleLeaf at, const JsonValue *value)
+static Text responses_find(const ResponseSample *s, SampleLeaf at, const JsonValue *value)
 {
         Text path = TEXT_NONE;
         if (json_type(value) == JSON_ARRAY)
-                return holds_responses(value) ? at.path : TEXT_NONE;
+                return holds_responses(s, value) ? at.path : TEXT_NONE;
         for (JsonWalk w = json_walk(value); !path.data && json_next(&w);)
-                path = responses_find(arena, member_leaf(arena, at, w.key), w.value);
+                path = responses_find(s, member_leaf(s->arena, at, w.key), w.value);
         return path;
 }
 
@@ -333,7 +348,7 @@ Text sample_guess_split(const ResponseSample *s)
 {
         Text path = TEXT_NONE;
         for (size_t i = 0; i < s->count && !path.data; i++)
-                path = responses_find(s->arena, (SampleLeaf){ TEXT("") }, s->responses[i]);
+                path = responses_find(s, (SampleLeaf){ TEXT("") }, s->responses[i]);
         /* A record with a score of its own is a response, whatever else it lists. */
         for (size_t i = 0; i < s->leaf_count && path.data; i++)
                 if (!text_starts(s->leaves[i].path, path) && score_rank(s->arena, &s->leaves[i]) == 2)

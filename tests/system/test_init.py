@@ -206,9 +206,11 @@ def test_init_splits_a_topic_of_arrays_and_a_page_of_a_platform(env: Env) -> Non
 def test_init_does_not_split_the_parts_of_one_response(env: Env) -> None:
     for i, parts in enumerate(({"answers": [{"id": "q1", "score": 2}, {"id": "q2", "email": "m@example.com"}]},
                                {"responses": [{"id": "a1", "question": "nps", "score": 2, "created_at": "2026-11-20T08:00:00Z"}]},
+                               {"answers": [{"id": "q1", "value": 2, "answered_at": "2026-11-20T08:00:00Z"}]},
+                               {"q1": 2, "contacts": [{"email": "m@example.com", "priority": 1}]},
                                {"score": 2, "history": responses()})):
         done = init(env.folder / str(i), "--sample", sample(env, {"id": "r", "customer": "c"} | parts))
-        assert "1 of 1" in done.stdout or "history[" in done.stderr, done
+        assert "1 of 1" in done.stdout or "several fields" in done.stderr, done
         assert "--split" not in done.stdout, done
     file = sample(env, {"items": responses()})
     assert "items[" in init(env.folder / "etc", "--sample", file, "--split", "none").stderr
@@ -256,6 +258,11 @@ def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
         terminal.expect(prompt, "")
     assert terminal.process.wait(60) == 0
     assert values(ctl("map", "test", "-c", etc, "survey", file)) == {"id": "r-1", "customer": "c-1", "nps": 2}
+
+
+def test_init_names_the_limit_for_an_oversized_record(env: Env) -> None:
+    done = init(env.folder / "etc", "--sample", sample(env, {"responses": responses() * 20000}))
+    assert done.returncode == 65 and "1 MiB" in done.stderr and "Avro" not in done.stderr, done
 
 
 def test_long_commands_show_progress_on_a_terminal(env: Env) -> None:
