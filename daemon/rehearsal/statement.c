@@ -965,7 +965,7 @@ static void statement_run(World *w, StoryLine *line)
         if (!statement_try(w, line, w->venue->statements) && !statement_try(w, line, statements) && !act_try(w, line))
                 misspelt(w,
                          "\"" TEXT_F "\" is no sentence of a story; docs/simulation.md has them. A value with spaces "
-                                     "stands in quotes",
+                         "stands in quotes",
                          TEXT_ARG(words_join(w, line->words, line->count)));
         for (size_t i = 0; w->venue->is_company && i < line->option_count; i++)
                 if (!(*line->asked >> i & 1))

@@ -35,7 +35,7 @@ static int run_turn(Run *run, int64_t from)
                 store_rollback(store);
                 run->full++;
                 if (tries >= TRIES_MAX)
-                        fault_plan.left = -1;                                       /* somebody has made room */
+                        fault_plan.left = -1;                                             /* somebody has made room */
                 assert_int_equal(store_probe(store, counters_get(store)->overdue_at), 0); /* reading goes on */
                 r = turn_add(from);
         }
