@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "base/notice.h"
+#include "config/file.h"
 #include "core/sink.h"
 #include "deliver/oauth.h"
 #include "engine/change.h"
@@ -37,7 +38,7 @@ typedef struct Arguments {
         const char *file; /* of that option */
 } Arguments;
 
-static Arguments arguments_read(int argc, char **argv)
+static Arguments arguments_read(int argc, char **argv, Arena *arena)
 {
         static const struct option words[] = {
                 { "help", no_argument, NULL, 'h' },
@@ -51,7 +52,7 @@ static Arguments arguments_read(int argc, char **argv)
         int option;
         while ((option = getopt_long(argc, argv, "c:tTVh", words, NULL)) != -1) {
                 if (option == 'c') {
-                        a.config = optarg;
+                        a.config = config_main_path(optarg, arena).data;
                         continue;
                 }
                 a.mode = a.mode == 0 ? option : '?'; /* one at a time */
@@ -341,7 +342,8 @@ static int fail_slowly(int code)
 
 int main(int argc, char **argv)
 {
-        Arguments a = arguments_read(argc, argv);
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        Arguments a = arguments_read(argc, argv, arena);
         CLEANUP(config_unrefp) Config *config = NULL;
         if (a.mode == '?' || a.mode == 'h')
                 return a.mode == 'h' ? usage(stdout, 0) : usage(stderr, EX_USAGE);

@@ -469,11 +469,17 @@ static const char *verdict_write(Judge *judge, const Config *config, const Sourc
         return verdict_kind_text(verdict.kind);
 }
 
-void judge_explain_undecodable(const Source *source, const char *reason, JsonWriter *w)
+void judge_explain_undecodable(const Source *source, const char *reason, Text near, JsonWriter *w)
 {
         const Text limit = record_limit_text(source, reason, w->buffer->arena);
-        json_object(w, J_TEXT("source", source->name), J_BOOL("readable", false), J_WORD("reason", reason),
-                    J_TEXT("limit", limit));
+        json_open(w, '{');
+        json_members(w, J_TEXT("source", source->name), J_BOOL("readable", false), J_WORD("reason", reason),
+                     J_TEXT("limit", limit));
+        json_field_open(w, "near", '[');
+        if (near.len > 0)
+                json_put_text(w, near);
+        json_close(w, ']');
+        json_close(w, '}');
 }
 
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,

@@ -127,3 +127,10 @@ bool name_is_put_aside(Text name)
                         return true;
         return name.data[name.len - 1] == '~';
 }
+
+Text config_main_path(const char *where, Arena *arena)
+{
+        struct stat info;
+        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
+        return arena_textf(arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
+}

@@ -18,6 +18,7 @@
 #include "base/notice.h"
 #include "chat/slack_socket.h"
 #include "config/config.h"
+#include "config/file.h"
 #include "deliver/oauth.h"
 #include "deliver/probe.h"
 #include "desk/view.h"
@@ -566,7 +567,7 @@ int doctor_run(int argc, char **argv, const char *socket, bool wants_json, Arena
 {
         const char *path = "/etc/closedloop/closedloopd.conf";
         if (argc == 2 && strcmp(argv[0], "-c") == 0) {
-                path = argv[1];
+                path = config_main_path(argv[1], arena).data;
         } else if (argc != 0) {
                 fprintf(stderr, "usage: closedloopctl [-s SOCKET] [--json] doctor [-c FILE]\n");
                 return EX_USAGE;

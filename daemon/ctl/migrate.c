@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "base/clock.h"
+#include "config/file.h"
 #include "desk/ask.h"
-#include "desk/map_test.h"
 #include "desk/view.h"
 #include "progress.h"
 #include "store/transfer.h"

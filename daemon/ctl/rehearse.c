@@ -8,6 +8,7 @@
 #include "base/beside.h"
 #include "base/clock.h"
 #include "config/encoding.h"
+#include "config/file.h"
 #include "config/survey_csv.h"
 #include "core/sink.h"
 #include "desk/map_test.h"

@@ -1,6 +1,5 @@
 /* map_test.c - messages, and what a configuration makes of them. */
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <sysexits.h>
 
 #include "answers.h"
@@ -113,7 +112,7 @@ static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime 
 {
         Place place = { .topic = t->source->topic, .record_time = now };
         if (d->error)
-                judge_explain_undecodable(t->source, d->error, &t->q->json);
+                judge_explain_undecodable(t->source, d->error, d->near, &t->q->json);
         t->unreadable += d->error != NULL;
         t->count += d->count;
         for (Text json; decoded_next(d, &json); place.item++) {
@@ -203,11 +202,4 @@ bool desk_map_test(Ask *q)
         MapTest *t = arena_new_of(q->arena, MapTest);
         *t = (MapTest){ q, .recheck = { clock_wall() } };
         return test_continue(t);
-}
-
-Text config_main_path(const char *where, Arena *arena)
-{
-        struct stat info;
-        bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
-        return arena_textf(arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
 }

@@ -130,7 +130,7 @@ static void on_record(Reread *reread, const Record *record, const char *error)
         Buffer explained = buffer_in(t->q->arena);
         JsonWriter w = json_writer(&explained);
         if (error)
-                judge_explain_undecodable(record->source, error, &w);
+                judge_explain_undecodable(record->source, error, TEXT_NONE, &w);
         else
                 judge_explain(t->judge, config, record->source, &record->place, record->value, clock_wall(), &w);
         t->found[t->found_count++] = (Found){

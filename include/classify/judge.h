@@ -75,4 +75,5 @@ bool judge_is_about(Judge *judge, const Config *config, const Source *source, co
  * called; NULL: it cannot be read. */
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
                    WallTime now, JsonWriter *w);
-void judge_explain_undecodable(const Source *source, const char *reason, JsonWriter *w); /* in the same form */
+/* In the same form. near: the keys that are there instead of a missing path, if any. */
+void judge_explain_undecodable(const Source *source, const char *reason, Text near, JsonWriter *w);

@@ -29,3 +29,6 @@ Text file_decode(Arena *arena, Text name, Text bytes, Report *report);
 
 /* Rejects binary files: false after reporting. Content that is not UTF-8 yet is decoded into the report's arena. */
 bool file_is_text(Text name, Text *content, Report *report);
+
+/* What -c names: that file; of a folder, the main file in it. */
+Text config_main_path(const char *where, Arena *arena);

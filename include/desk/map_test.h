@@ -9,6 +9,3 @@
 void map_test(Ask *q, const Config *config, WallTime now);
 
 const Source *ask_source(Ask *q, const Config *config, Text name); /* NULL: it has failed */
-
-/* What -c names: that file; of a folder, the main file in it. */
-Text config_main_path(const char *where, Arena *arena);

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import json
 
-from harness import CTL, Env, answers, libconfig
+from harness import CTL, DAEMON, Env, answers, libconfig
 from schema_registry import SchemaRegistry
 from test_api import System
 from test_init import init, sample, values
-from test_inputs import BASE, Company, checked, ctl, rehearsed, run
+from test_inputs import BASE, Company, checked, configured, ctl, rehearsed, run
 
 
 def edited(name: str, old: str, new: str) -> dict:
@@ -68,6 +68,19 @@ def test_map_test_names_a_file_that_is_missing(env: Env) -> None:
     for where in ("-s", env.folder / "none.sock", "map", "test"), ("map", "test", "-c", BASE):
         done = run(CTL, *where, "s", env.folder / "typo.json")
         assert done.returncode == 66 and "typo.json" in done.stderr, done
+
+
+def test_map_test_lists_the_keys_if_the_split_path_is_missing(env: Env) -> None:
+    etc = configured(env, edited("closedloopd.conf", '"answers";', '"answers"; split = "data.responses";'))
+    (env.folder / "page.json").write_text('{"data": {"items": [], "next_page": 2}}')
+    done = run(CTL, "map", "test", "-c", etc, "s", env.folder / "page.json")
+    assert done.returncode == 65 and "items" in done.stderr and "next_page" in done.stderr, done
+
+
+def test_the_daemon_takes_the_configuration_directory(env: Env) -> None:
+    etc = configured(env, {})
+    by_file, by_directory = (run(DAEMON, "-T", "-c", where) for where in (etc / "closedloopd.conf", etc))
+    assert by_directory.returncode == 0 and by_directory.stdout == by_file.stdout, by_directory
 
 
 def test_a_unit_leader_is_found_by_name(env: Env) -> None:
