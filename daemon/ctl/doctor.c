@@ -141,8 +141,9 @@ static bool configuration_look(Doctor *d, const char *path)
         CLEANUP(report_freep) Report *report = report_new();
         credentials_place(d, path);
         if (access(path, R_OK) < 0) {
-                const char *advice = errno == EACCES ? "Run this as root."
-                                                     : "make install puts a first one there; -c names another file.";
+                const char *advice = errno == EACCES
+                                             ? "Run this as root."
+                                             : "Create one with closedloopctl init, or pass another file with -c.";
                 find(d, LEVEL_FAULT, "configuration", advice, "could not read \"%s\": %s", path, strerror(errno));
                 return false;
         }
@@ -153,13 +154,13 @@ static bool configuration_look(Doctor *d, const char *path)
         if (r >= 0 && intake_check(&d->config->kafka, d->arena, &words) < 0)
                 r = -EINVAL;
         if (r < 0)
-                find(d, LEVEL_FAULT, "configuration", "Mend what the lines name; closedloopd -t checks it.", TEXT_F,
+                find(d, LEVEL_FAULT, "configuration", "Fix the errors above, then check with closedloopd -t.", TEXT_F,
                      TEXT_ARG(words));
         else if (report->count > 0)
-                find(d, LEVEL_WARNING, "configuration", "It is used as it is; the lines say what may not be meant.",
+                find(d, LEVEL_WARNING, "configuration", "The configuration is usable, but review the warnings above.",
                      TEXT_F, TEXT_ARG(words));
         else
-                find(d, LEVEL_OK, "configuration", NULL, "\"%s\" is good", path);
+                find(d, LEVEL_OK, "configuration", NULL, "\"%s\" is valid", path);
         return r >= 0;
 }
 
@@ -167,8 +168,9 @@ static void stories_look(Doctor *d)
 {
         const StoryResults stories = stories_play(d->config->path.data, d->arena);
         if (stories.refusal.data)
-                find(d, LEVEL_WARNING, "stories", "The service starts all the same, but each reload is refused.",
-                     TEXT_F, TEXT_ARG(text_trim(stories.refusal)));
+                find(d, LEVEL_WARNING, "stories",
+                     "The service still starts, but reloads are refused until the tests in stories.d pass.", TEXT_F,
+                     TEXT_ARG(text_trim(stories.refusal)));
         else if (stories.passed > 0)
                 find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);
 }
@@ -231,16 +233,15 @@ static void folder_look(Doctor *d)
                 return;
         if (st.st_mode & 0002)
                 find(d, LEVEL_FAULT, "permissions",
-                     "Whoever writes there decides where customers' words are sent: chmod o-w on the folder and what "
-                     "is in it.",
+                     "Any local user could redirect customer data. Run chmod o-w on the directory and its contents.",
                      "everybody may write to \"%s\"", path.data);
         else if (!user_can(d, &st, 5))
                 find(d, LEVEL_FAULT, "permissions",
-                     "systemd-tmpfiles --create closedloop.conf gives it to the group closedloop-admin, the service's.",
+                     "systemd-tmpfiles --create closedloop.conf grants access to the service's group, "
+                     "closedloop-admin.",
                      "the user " SERVICE_USER " may not read \"%s\"", path.data);
         else
-                find(d, LEVEL_OK, "permissions", NULL, "\"%s\" can be written to by its owner only, or by its group",
-                     path.data);
+                find(d, LEVEL_OK, "permissions", NULL, "\"%s\" is not world-writable", path.data);
 }
 
 /* ---- store, clock, unit ----------------------------------------------------------------------------------------- */
@@ -253,7 +254,7 @@ static void space_look(Doctor *d, const char *folder)
         int64_t bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
         bool is_low = bytes < FREE_BYTES_MIN + 2 * d->config->ballast_bytes;
         find(d, is_low ? LEVEL_WARNING : LEVEL_OK, "disk",
-             is_low ? "When it is full no answer is read any more. Make room, or move store.sqlite to another disk."
+             is_low ? "Consuming stops when the disk is full. Free some space, or move store.sqlite to another disk."
                     : NULL,
              "%lld MiB free in \"%s\"", (long long)(bytes >> 20), folder);
 }
@@ -267,12 +268,12 @@ static void store_file_look(Doctor *d, const char *path)
         if (r < 0)
                 find(d, LEVEL_FAULT, "store",
                      r == -EUCLEAN ? "systemctl stop closedloopd; closedloopd --restore BACKUP; systemctl start "
-                                     "closedloopd. The file is kept beside it."
-                                   : "The service does not start, or cannot go on, until this is mended.",
+                                     "closedloopd. The damaged file is kept in the same directory."
+                                   : "The service cannot run until this is fixed.",
                      TEXT_F, TEXT_ARG(words));
         else
                 find(d, LEVEL_OK, "store", NULL, "\"%s\" %s", path,
-                     r > 0 ? "is there and can be written to" : "will be made at the first start");
+                     r > 0 ? "exists and is writable" : "will be created at the first start");
 }
 
 static void postgresql_look(Doctor *d)
@@ -281,12 +282,11 @@ static void postgresql_look(Doctor *d)
         Text words;
         int r = store_look_shared(access->conninfo.data, access->password.value.data, d->arena, &words);
         if (r < 0)
-                find(d, LEVEL_FAULT, "store", "The service does not start, or cannot go on, until this is mended.",
-                     TEXT_F, TEXT_ARG(words));
+                find(d, LEVEL_FAULT, "store", "The service cannot run until this is fixed.", TEXT_F, TEXT_ARG(words));
         else
-                find(d, LEVEL_OK, "store", NULL, "PostgreSQL answers%s",
-                     r > 0 ? ", and has the tables of this version"
-                           : "; its tables will be made or upgraded at the next start");
+                find(d, LEVEL_OK, "store", NULL, "PostgreSQL is reachable%s",
+                     r > 0 ? ", and the schema is up to date"
+                           : "; the schema will be created or upgraded at the next start");
 }
 
 static void store_place_look(Doctor *d)
@@ -297,9 +297,9 @@ static void store_place_look(Doctor *d)
                 slash && slash > path ? arena_text(d->arena, (Text){ path, (size_t)(slash - path) }).data : "/";
         if (stat(folder, &st) < 0) {
                 find(d, LEVEL_FAULT, "store",
-                     "The unit's StateDirectory= makes /var/lib/closedloop; another folder has to be made by hand, for "
-                     "the user " SERVICE_USER ".",
-                     "could not look at \"%s\": %s", folder, strerror(errno));
+                     "The unit's StateDirectory= creates /var/lib/closedloop. Create any other directory yourself, "
+                     "owned by the user " SERVICE_USER ".",
+                     "could not access \"%s\": %s", folder, strerror(errno));
                 return;
         }
         if (!user_can(d, &st, 7) || (d->user && stat(path, &st) == 0 && !user_can(d, &st, 6)))
@@ -325,17 +325,17 @@ static void clock_look(Doctor *d)
 {
         struct timex state = { 0 };
         if (adjtimex(&state) < 0 && !clock_is_kept_by_timesyncd())
-                find(d, LEVEL_NOTE, "clock", NULL, "the kernel does not say whether it is synchronised");
+                find(d, LEVEL_NOTE, "clock", NULL, "could not get the synchronisation status from the kernel");
         else if (state.status & STA_UNSYNC)
                 find(d, LEVEL_WARNING, "clock",
-                     "Windows and ladders go by the clock. timedatectl set-ntp true, or see to chrony or ntpd.",
+                     "Deadlines and escalations depend on the clock. Run timedatectl set-ntp true, or check chrony or "
+                     "ntpd.",
                      "it is not synchronised");
         else if (!unit_sees_clock(d))
                 find(d, LEVEL_WARNING, "clock",
-                     "Its unit lets it ask systemd-timesyncd only. Where chrony or ntpd keeps the clock: systemctl "
-                     "edit "
-                     "closedloopd, and below [Service] the two lines ProtectClock=no and "
-                     "SystemCallFilter=adjtimex clock_adjtime; then restart it.",
+                     "The unit only lets the service query systemd-timesyncd. With chrony or ntpd, run systemctl edit "
+                     "closedloopd and add under [Service] the two lines ProtectClock=no and "
+                     "SystemCallFilter=adjtimex clock_adjtime; then restart the service.",
                      "it is synchronised, but the service cannot know that");
         else
                 find(d, LEVEL_OK, "clock", NULL, "it is synchronised");
@@ -346,20 +346,22 @@ static void unit_look(Doctor *d)
         int is_confined = 0, needs_reload = 0;
         Text state = TEXT(""), system = TEXT("");
         if (!unit_text(d, UNIT, "LoadState", &state))
-                find(d, LEVEL_NOTE, "unit", NULL, "not looked at: systemd does not run here");
+                find(d, LEVEL_NOTE, "unit", NULL, "not checked: systemd is not running");
         else if (!text_is(state, "loaded"))
-                find(d, LEVEL_WARNING, "unit", "make install puts it there; then systemctl daemon-reload.",
+                find(d, LEVEL_WARNING, "unit", "Install the package or run make install; then systemctl daemon-reload.",
                      "closedloopd.service: " TEXT_F, TEXT_ARG(state));
         else if (!unit_number(d, UNIT_SERVICE, "NoNewPrivileges", 'b', &is_confined) ||
                  !unit_number(d, UNIT, "NeedDaemonReload", 'b', &needs_reload) ||
                  !unit_text(d, UNIT_SERVICE, "ProtectSystem", &system))
-                find(d, LEVEL_NOTE, "unit", NULL, "systemd does not say how it is confined");
+                find(d, LEVEL_NOTE, "unit", NULL, "could not get the sandbox settings from systemd");
         else if (needs_reload)
-                find(d, LEVEL_WARNING, "unit", "systemctl daemon-reload", "its file has changed since systemd read it");
+                find(d, LEVEL_WARNING, "unit", "systemctl daemon-reload",
+                     "the unit file has changed since systemd read it");
         else if (!is_confined || !text_is(system, "strict"))
                 find(d, LEVEL_WARNING, "unit",
-                     "A drop-in takes it back? systemctl cat closedloopd; systemd-analyze security closedloopd",
-                     "its confinement is not in force");
+                     "Check for a drop-in that overrides it: systemctl cat closedloopd; systemd-analyze security "
+                     "closedloopd",
+                     "sandboxing is weakened or disabled");
         else
                 find(d, LEVEL_OK, "unit", NULL, "it is loaded and confined");
 }
@@ -390,7 +392,7 @@ static NoticeId missing_notice(const KafkaConfig *kafka, Text topic)
 static void topic_say(Doctor *d, Text topic, const KafkaFinding *f)
 {
         if (f->health == KAFKA_OK) {
-                find(d, LEVEL_OK, "kafka", NULL, "topic \"" TEXT_F "\" is there, with %d partition%s", TEXT_ARG(topic),
+                find(d, LEVEL_OK, "kafka", NULL, "topic \"" TEXT_F "\" exists, with %d partition%s", TEXT_ARG(topic),
                      f->partitions, f->partitions == 1 ? "" : "s");
                 return;
         }
@@ -511,7 +513,7 @@ static void daemon_look(Doctor *d)
                 (void)close(fd);
         if (r < 0 || json_read_in(d->arena, answer, &root) != JSON_FAULT_NONE) {
                 find(d, LEVEL_WARNING, "daemon", "systemctl status closedloopd; journalctl -u closedloopd -x -n 50",
-                     "it does not answer at \"" TEXT_F "\": %s", TEXT_ARG(socket), strerror(r < 0 ? -r : EPROTO));
+                     "not responding on \"" TEXT_F "\": %s", TEXT_ARG(socket), strerror(r < 0 ? -r : EPROTO));
                 return;
         }
         const JsonValue *status = json_get(root, TEXT("data"));
@@ -534,8 +536,8 @@ static void all_look(Doctor *d, const char *path)
 {
         d->user = getpwnam(SERVICE_USER);
         if (!d->user)
-                find(d, LEVEL_NOTE, "user", "systemd-sysusers makes it.",
-                     "there is no user " SERVICE_USER ": what it may read is not looked at");
+                find(d, LEVEL_NOTE, "user", "Run systemd-sysusers to create the user.",
+                     "there is no user " SERVICE_USER ": its file permissions are not checked");
         else
                 groups_find(d);
         bool is_good = configuration_look(d, path);

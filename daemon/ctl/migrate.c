@@ -25,10 +25,10 @@ const Verb MIGRATE = {
 /* clang-format off */
 static const char VIEW[] =
         "{?tables}table                 rows  digest, the same in both\n{*tables}{table:14}{rows:>12}  {digest}\n{/}\n"
-        "{~0}{?to}All is in \"{to}\" now. Name it in store.sqlite, on one machine, and start none with PostgreSQL again"
-        "{;}All is in PostgreSQL now. The file stays, with what customers wrote: remove it when all is well, and start "
-        "no closedloopd with it again{/}: people would be told twice.{/}\n"
-        "{;}The tables and views are those of this version.\n{/}";
+        "{~0}{?to}All data is in \"{to}\" now. Set store.sqlite to this file on one machine. Do not start an instance on PostgreSQL again"
+        "{;}All data is in PostgreSQL now. The SQLite file still holds customer data: remove it once the service works. Do not start "
+        "closedloopd on that file again{/}: people would be notified twice.{/}\n"
+        "{;}The tables and views are up to date.\n{/}";
 /* clang-format on */
 
 static const char *folder_name(Text path, Arena *arena)
@@ -52,7 +52,7 @@ static bool access_read(Ask *q, const char *where, Text *ret_conninfo, Text *ret
         *ret_conninfo = arena_text(q->arena, config->postgresql.conninfo);
         *ret_password = arena_text(q->arena, config->postgresql.password.value);
         return ret_conninfo->data ||
-               ask_fail(q, EX_CONFIG, "%s has no store.postgresql; say it there, or with --postgresql", path.data);
+               ask_fail(q, EX_CONFIG, "%s has no store.postgresql; set it there, or pass --postgresql", path.data);
 }
 
 /* Root does it for the service: as the file's owner, or as that of a new one's folder. */
@@ -84,7 +84,7 @@ static bool migrate(Ask *q, const char *where, Transfer *t)
         Text from = ask_option(q, "from"), to = ask_option(q, "to"), file = arena_text(q->arena, to.data ? to : from);
         Text conninfo = arena_text(q->arena, ask_option(q, "postgresql")), password = TEXT_NONE;
         if (!!from.data + !!to.data + !!ask_option(q, "tables").data != 1)
-                return ask_misused(q, TEXT("say one of --from, --to and --tables"));
+                return ask_misused(q, TEXT("specify one of --from, --to and --tables"));
         if ((!conninfo.data && !access_read(q, where, &conninfo, &password)) || (file.data && !user_become(q, file)))
                 return false;
         CLEANUP(store_freep) Store *shared = NULL;

@@ -110,7 +110,7 @@ def test_a_copy_is_refused_or_whole(env: Env) -> None:
         assert "the table tally reads back other than it was written" in migrate(there, "--from", first, code=65)
         assert server.sql("SELECT cases_open, (SELECT count(*) FROM cases) FROM figure") == "0|0"
     server.sql("DROP FUNCTION harm CASCADE")
-    assert "All is in PostgreSQL now" in migrate(there, "--from", first)
+    assert "All data is in PostgreSQL now" in migrate(there, "--from", first)
     assert "is not empty" in migrate(there, "--from", first, code=73)
     assert "is there already" in migrate(there, "--to", first, code=73)
     server.sql("ALTER TABLE tally RENAME TO lost")
@@ -229,7 +229,7 @@ def test_each_role_can_do_its_own_and_what_is_postgresqls_to_do_is_said(env: Env
         server.sql("UPDATE turn SET views_hash = 0", user="closedloop_owner")     # as before an upgrade
         assert "migrate-store --tables" in run(DAEMON, "-c", daemon.config, code=77)
         migrate(upgrader, "--tables")
-    assert "has the tables of this version" in said("doctor", "-c", daemon.config)
+    assert "the schema is up to date" in said("doctor", "-c", daemon.config)
     daemon.start()
     made = [each for each in answers() if unhappy(each)][:3]
     made[0]["customer"]["id"] = "c-to-be-forgotten"
