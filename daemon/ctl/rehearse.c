@@ -31,10 +31,10 @@ const Verb REHEARSE = {
 /* clang-format off */
 #define BURDEN "{per_week.text:>9}{most:>9}{stood_in:>9}{reminders:>11}{escalations:>10}{off_hours:>9}\n"
 static const char VIEW[] =
-        "{from} to {until}{?begins_later} (no earlier answer was found){/}; nothing was sent\n"
-        "{*answers}{~0}{read:+answer}; asking for a call: {flagged}{?joined}; of a customer who had a case: {joined}{/}"
+        "{from} to {until}{?begins_later} (no earlier response was found){/}; nothing was sent\n"
+        "{*answers}{~0}{read:+response}; needing a call: {flagged}{?joined}; of a customer who had a case: {joined}{/}"
         "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}"
-        "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be judged: {unjudgeable}{/}"
+        "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be classified: {unjudgeable}{/}"
         "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
         "{*answers}{?shadow}{~0}Left out: {shadow} of {flagged}, whose routes are shadow or control. To see their load, "
         "rehearse a copy in which these are live.{/}\n{/}{/}"
@@ -347,8 +347,8 @@ static bool topic_take(Rehearsing *x, Text topic)
         Text words;
         return history_read(&x->config->kafka, topic, x->from, record_take, x->lanes, x->q.arena, &words) >= 0 ||
                ask_fail(&x->q, EX_UNAVAILABLE,
-                        "could not read topic \"" TEXT_F "\": " TEXT_F ". --file does without Kafka", TEXT_ARG(topic),
-                        TEXT_ARG(words));
+                        "could not read topic \"" TEXT_F "\": " TEXT_F ". Use --file to run without Kafka",
+                        TEXT_ARG(topic), TEXT_ARG(words));
 }
 
 static bool answers_read(Rehearsing *x)
@@ -356,7 +356,8 @@ static bool answers_read(Rehearsing *x)
         const Text file = ask_option(&x->q, "file"), name = ask_option(&x->q, "source");
         progress_begin("Reading responses", "records");
         if (file.data && !name.data && x->config->source_count > 1)
-                return ask_fail(&x->q, EX_USAGE, "there are several sources; --source says whose answers the file has");
+                return ask_fail(&x->q, EX_USAGE,
+                                "there are several sources; use --source to name the one that the file belongs to");
         if (file.data || name.data) {
                 const Source *source = name.data ? ask_source(&x->q, x->config, name) : x->config->sources;
                 return source && (file.data ? file_take(x, source, file.data) : topic_take(x, source->topic));
@@ -397,7 +398,7 @@ static bool plays_run(Rehearsing *x)
         if (x->lanes[0].registry_error[0])
                 return ask_fail(&x->q, EX_UNAVAILABLE, "%s", x->lanes[0].registry_error);
         if (!wall_is_set(last))
-                return ask_fail(&x->q, EX_DATAERR, "there is no answer of that time%s",
+                return ask_fail(&x->q, EX_DATAERR, "there are no responses in that period%s",
                                 undated_count(x) > 0
                                         ? ", but some whose id or time cannot be read; closedloopctl map test shows why"
                                         : "");
