@@ -4,7 +4,7 @@
 void on_drill(void *userdata UNUSED, int64_t number UNUSED, int error)
 {
         if (error < 0)
-                notice_log(NOTICE_DRILL_FAILED, ABOUT_NOTHING, "its answer could not be written: %s",
+                notice_log(NOTICE_DRILL_FAILED, ABOUT_NOTHING, "the test response could not be written: %s",
                            topic_error_words(error));
 }
 

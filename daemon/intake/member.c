@@ -12,8 +12,7 @@
 static const Span yield_patience = { 2 * INT64_C(1000000) }; /* all others wait meanwhile */
 static const Span store_patience = { 2 * INT64_C(1000000) }; /* a connection that is made anew is worth no rebalance */
 
-static const char APART[] =
-        "it does not reach a broker that leads partitions, and leaves the reading to others for a while";
+static const char APART[] = "a partition leader is unreachable; other instances take over for a while";
 
 /* In sessions. No rebalance takes longer than one, which is how long a dead member is waited for. */
 enum {
@@ -113,7 +112,7 @@ static const char *rebalance_follow(Intake *intake, rd_kafka_event_t *event)
                 return NULL;
         }
         if (rd_kafka_assignment_lost(intake->member.client))
-                return "the group has not heard from it in time";
+                return "the consumer group session timed out";
         partitions_disown(intake);
         state_set(intake, MEMBER_YIELDING);
         intake->ops->recalled(intake->userdata);
@@ -126,7 +125,7 @@ static const char *error_follow(Intake *intake, rd_kafka_event_t *event)
         Membership *m = &intake->member;
         rd_kafka_resp_err_t error = rd_kafka_event_error(event);
         if (error == RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED)
-                return "it has stood still for longer than max.poll.interval.ms";
+                return "the process stalled for longer than max.poll.interval.ms";
         if (error == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED ||
             error == RD_KAFKA_RESP_ERR_INVALID_SESSION_TIMEOUT ||
             error == RD_KAFKA_RESP_ERR_INCONSISTENT_GROUP_PROTOCOL || error == RD_KAFKA_RESP_ERR_GROUP_MAX_SIZE_REACHED)
@@ -142,7 +141,7 @@ void member_wake(Intake *intake)
 {
         Membership *m = &intake->member;
         if (m->client && has_lasted(intake, m->polled_at, m->session))
-                intake_resign(intake, "it has stood still for longer than its session lasts");
+                intake_resign(intake, "the process stalled for longer than the session timeout");
 }
 
 static void events_drain(void *userdata)

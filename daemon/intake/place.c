@@ -121,11 +121,12 @@ static void gap_pass(Feed *f, const OffsetRow *at, int64_t begin)
         PartitionMove *move = &committer_add(f->committer, INPUT_PLACE)->place;
         *move = (PartitionMove){ .from = *at, .to = begin, .why = GAP_EXPIRED };
         move->from.topic = topic;
-        move->notice = arena_textf(arena,
-                                   "%lld records of topic \"" TEXT_F "\", partition %d, were deleted by Kafka before "
-                                   "they were read (" TEXT_F "). Reading goes on behind them; a longer retention would "
-                                   "have kept them",
-                                   (long long)count, TEXT_ARG(topic), at->partition, TEXT_ARG(where));
+        move->notice =
+                arena_textf(arena,
+                            "%lld records of topic \"" TEXT_F "\", partition %d, were deleted by Kafka before "
+                            "they were read (" TEXT_F "). Consuming resumes after the gap; a longer retention would "
+                            "have kept them",
+                            (long long)count, TEXT_ARG(topic), at->partition, TEXT_ARG(where));
         f->gaps++;
         f->gap_records += count;
         f->ops->gap(f->userdata, topic, at->partition, count);
@@ -137,7 +138,7 @@ static void gap_pass(Feed *f, const OffsetRow *at, int64_t begin)
 static void stand_tell(Feed *f, Text topic, int32_t partition, const char *words)
 {
         committer_tell(f->committer,
-                       "partition %d of topic \"" TEXT_F "\" stands still%s. Say where to go on: "
+                       "partition %d of topic \"" TEXT_F "\" is stopped%s. Choose where to resume: "
                        "closedloopctl partition " TEXT_F " %d --from beginning|end|OFFSET",
                        partition, TEXT_ARG(topic), words, TEXT_ARG(topic), partition);
 }
@@ -147,8 +148,8 @@ static void gone_stand(Feed *f, const OffsetRow *at, const Placement *p)
         char words[128], told[192];
         bool is_beyond = at->next_offset > p->end;
         (void)snprintf(words, sizeof(words),
-                       is_beyond ? "the log ends at offset %lld: the topic was made anew, or has lost records"
-                                 : "the log begins at offset %lld: what was before has expired unread",
+                       is_beyond ? "the log ends at offset %lld: the topic was recreated, or has lost records"
+                                 : "the log begins at offset %lld: earlier records expired unread",
                        (long long)(is_beyond ? p->end : p->begin));
         (void)snprintf(told, sizeof(told), " at offset %lld: %s", (long long)at->next_offset, words);
         intake_stand(f->intake, at->topic, at->partition, words);
@@ -199,7 +200,7 @@ void on_stopped(void *userdata, Text topic, int32_t partition, KafkaHealth why)
         if (b)
                 new_log_note(f, b, true);
         stand_tell(f, topic, partition,
-                   ": it is not the one that was read before, most likely the topic was made anew");
+                   ": it is not the one that was read before, most likely the topic was recreated");
 }
 
 void on_unverified(void *userdata UNUSED, Text topic, int32_t partition)
@@ -264,7 +265,7 @@ static void place_done(void *userdata)
         p->skipped = p->from >= 0 && !p->is_new_log ? MAX_OF(p->to - p->from, INT64_C(0)) : 0;
         if (p->error == 0) {
                 notice_log(NOTICE_PARTITION_PLACED, about_record(p->topic, p->partition, p->to),
-                           "\"" TEXT_F "\" partition %d goes on at offset %lld instead of %lld", TEXT_ARG(p->topic),
+                           "\"" TEXT_F "\" partition %d resumes at offset %lld instead of %lld", TEXT_ARG(p->topic),
                            p->partition, (long long)p->to, (long long)p->from);
                 f->gaps += p->skipped > 0;
                 f->gap_records += p->skipped;

@@ -178,7 +178,7 @@ void reread_begin(Feed *f, int error)
 const char *feed_reread(Feed *f, Reread *reread)
 {
         if (f->reread)
-                return "somebody else has something read again just now: try again when that is done";
+                return "another replay or search is running: try again when that is done";
         if (!f->is_shared || !config_source(f->config, reread->source))
                 return look_start(f, reread);
         f->reread = reread;

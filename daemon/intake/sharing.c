@@ -52,7 +52,7 @@ void on_lost(void *userdata, const char *why)
 /* The client may believe that it has what another one has, too: only a new one is sure to know better. */
 void feed_fenced(Feed *f)
 {
-        intake_resign(f->intake, "somebody else has moved the offset of one");
+        intake_resign(f->intake, "another process changed a partition's stored offset");
         feed_forget(f);
 }
 

@@ -97,7 +97,7 @@ def test_a_source_that_stops_at_a_gap_stands_until_somebody_says_where_to_go_on(
     kafka.truncate(topic, 0, 25)
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "offset-gone", "the partition stands still")
-    eventually(lambda: "stands still at offset 10" in told(receivers), "operators are told")
+    eventually(lambda: "is stopped at offset 10" in told(receivers), "operators are told")
     assert daemon.metric("closedloop_kafka_health", 'state="offset-gone"') == 1
     for number, wrong, code in ((0, "24", 65), (0, "41", 65), (0, "-1", 64), (0, "middle", 64), (9, "beginning", 66)):
         try:
@@ -127,7 +127,7 @@ def test_an_offset_beyond_the_end_of_the_log_stands_still_and_is_told(env: Env):
     again = kafka.produce(topic, made[:5])
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "offset-gone", "the partition stands still")
-    eventually(lambda: "stands still" in told(receivers), "operators are told")
+    eventually(lambda: "is stopped" in told(receivers), "operators are told")
     assert daemon.ctl("status")["answers_read"] == 0
     daemon.ctl("partition", topic, 0, "--from", "beginning")
     eventually(lambda: read_to(daemon, topic, again[-1].offset + 1) and daemon.is_settled(), "it is read from its start")
@@ -160,7 +160,7 @@ def test_a_topic_made_anew_is_found_by_its_last_record_also_when_it_is_longer(en
     produced = kafka.produce(topic, fresh)
     daemon.start(is_ready=False)
     eventually(lambda: health(daemon) == "topic-replaced", "the partition stands still")
-    eventually(lambda: "made anew" in told(receivers), "operators are told")
+    eventually(lambda: "was recreated" in told(receivers), "operators are told")
     assert daemon.ctl("status")["answers_read"] == 0 and alerted(receivers) == before, "nothing is skipped, nothing judged"
     daemon.ctl("partition", topic, 0, "--from", "beginning")
     eventually(lambda: read_to(daemon, topic, 40) and daemon.is_settled(), "all of the new topic is read")
@@ -400,7 +400,7 @@ def test_a_record_that_kills_the_process_also_alone_is_set_aside_unparsed(env: E
     daemon.start()
     eventually(lambda: read_to(daemon, topic, 41) and daemon.is_settled(), "what is behind it is read")
     assert [(d["offset"], d["reason"]) for d in letters(daemon)] == [(killer.offset, "poison")]
-    eventually(lambda: "dies of was set aside" in told(receivers), "operators are told")
+    eventually(lambda: "crashes the service was set aside" in told(receivers), "operators are told")
     eventually(lambda: not daemon.ctl("status")["well"], "status says so")
     assert "poison record" in daemon.ctl("status")["troubles"][0]["what"]
     assert daemon.metric("closedloop_poison_records") == 1

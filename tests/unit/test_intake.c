@@ -864,9 +864,9 @@ static void a_partition_that_stands_still_is_noticed_and_the_client_made_anew(vo
         settle(b);
         produce_numbers(b, "answers", 0, 5, 9);
         until(b, (progress_watch(b->intake), b->health == KAFKA_STUCK));
-        assert_non_null(strstr(b->health_text,
-                               "partition 0 of topic \"answers\": nothing comes at offset 5, though its "
-                               "log goes on to 9"));
+        assert_non_null(
+                strstr(b->health_text,
+                       "partition 0 of topic \"answers\": no records arrive at offset 5, though the log ends at 9"));
         const rd_kafka_t *old = b->intake->consumer;
         until(b, (progress_watch(b->intake), b->intake->consumer != old));
         assert_int_equal(b->seen_count, 5);
