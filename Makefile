@@ -32,7 +32,7 @@ SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*
 PROGRAMS := $(B)/closedloopd $(B)/closedloopctl
 START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads.o)
 
-all: $(PROGRAMS) $(B)/closedloopd.catalog ## build the daemon and its tool
+all: $(PROGRAMS) $(B)/closedloopd.catalog ## build closedloopd and closedloopctl
 
 $(B)/%.o: %.c
 	@mkdir -p $(@D); echo '  CC   $@'; $(COMPILE) -c -o $@ $<
@@ -79,10 +79,10 @@ $(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(B)/libcl
 $(B)/closedloopd.catalog: $(B)/docs-tables
 	@echo '  GEN  $@'; $< catalog >$@.new && mv $@.new $@
 
-clean: ## remove what was built
+clean: ## remove build output
 	rm -rf build
 
-help: ## this list
+help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  \1\t\2/p' $(filter-out %.d,$(MAKEFILE_LIST)) | expand -t 20
 
 include systemd/install.mk tests/tests.mk tests/lint/lint.mk bench/bench.mk

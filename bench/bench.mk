@@ -4,7 +4,7 @@ BENCH_PROGRAMS := $(addprefix $(B)/bench/,bare_consumer bare_post feed sink)
 $(BENCH_PROGRAMS): %: %.o
 	$(LINK)
 
-bench: ## measure beside bare programs; PAGE=1 updates docs/performance.md, AGAINST=PROGRAM adds an earlier release, ONLY=PART,...
+bench: ## run the benchmarks and their baselines; PAGE=1 updates docs/performance.md, AGAINST=PROGRAM adds an earlier release, ONLY=PART,...
 	@tests/deps check
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS)
 	@$(MAKE) --no-print-directory B=build/lto LTO=-flto=auto build/lto/closedloopd build/lto/closedloopctl

@@ -54,16 +54,16 @@ check-system: ## the real daemon against a real Kafka; NAME=test_daemon:test_x f
 	@tests/deps full
 	@tests/check system $(NAME)
 
-check-inside: ## check-system, which fails where no systemd can be booted to run the daemon in its hardened unit
+check-inside: ## check-system with the daemon in its hardened unit; fails if systemd cannot be booted
 	@tests/deps full
 	@INSIDE=must tests/check system $(NAME)
 
-fuzz: ## look for bytes from strangers that do harm; MINUTES=1 (or 1/6) for each parser and for the daemon, NAME=http for one
+fuzz: ## fuzz untrusted input; MINUTES=1 (or 1/6) for each parser and for the daemon, NAME=http for one
 	@tests/deps fuzz
 	@$(MAKE) -s --no-print-directory FUZZING=yes CC=clang SAN=address B=build/fuzzing EXTRA_CFLAGS=-fsanitize=fuzzer-no-link \
 	        $(FUZZED:%=build/fuzzing/fuzz/%)
 	@for name in $(or $(NAME),$(FUZZED)); do \
-	        found=build/fuzzing/found/$$name; mkdir -p $$found; echo "$$name: what does harm is written to $$found-..."; \
+	        found=build/fuzzing/found/$$name; mkdir -p $$found; echo "$$name: failing inputs are written to $$found-..."; \
 	        build/fuzzing/fuzz/$$name -max_total_time=$$((60 * $(or $(MINUTES),1))) -timeout=10 -rss_limit_mb=1024 -verbosity=0 \
 	                -artifact_prefix=$$found- $$found tests/fuzz/$$name || exit 1; done
 	@[ -n "$(NAME)" ] || $(MAKE) -s --no-print-directory fuzz-daemon
@@ -79,7 +79,7 @@ soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check-rele
 	@$(MAKE) -s --no-print-directory $(PROGRAMS)
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
 
-demo: ## see it work, in a minute and without a Kafka; KEEP=1 leaves it running to play with, MACHINES=3 kills one of three
+demo: ## run a one-minute demo, no Kafka needed; KEEP=1 leaves it running, MACHINES=3 shows failover
 	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)
 	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)

@@ -7,11 +7,11 @@ ANALYZED := $(wildcard daemon/base/*.c daemon/core/*.c)
 
 LINT_STEPS := lint-text lint-format lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
 
-lint: ## what compilers, analysers and the house rules say
+lint: ## check compiler warnings, static analysis and project conventions
 	@tests/deps lint
 	@$(MAKE) --no-print-directory -j1 -k $(LINT_STEPS)
 
-format: ## lay the .c files out
+format: ## format the .c files with clang-format
 	@tests/deps lint
 	$(CLANG_FORMAT) -i $(FORMATTED)
 
