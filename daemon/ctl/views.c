@@ -25,27 +25,27 @@
 
 #define EVENT_LINE \
         "  {sequence:>3} {at:time} {kind:8} {by:13} " \
-        "{?kind=flagged}{?detail.unit}a shift{;}answer {detail.response:log}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
-        "{?kind=changed}answer {detail.response:log}, {?detail.rule}rule {detail.rule}{;}asks for no call{/}{/}" \
+        "{?kind=flagged}{?detail.unit}a shift{;}response {detail.response:log}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
+        "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
-                "{?said}{*said}{message} to {recipient}{,}{/}{;}times set anew{/}{/}{/}" \
+                "{?said}{*said}{message} to {recipient}{,}{/}{;}rescheduled{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
         "{?kind=close}outcome {detail.outcome}{/}" \
         "{?kind=plan,appointment}for {detail.due:time}{/}" \
         "{?kind=commit,refer}{detail.keeper}, by {detail.due:time}{/}" \
         "{?kind=kept}event {detail.keeps} is done{/}" \
-        "{?kind=undo}event {detail.undoes} is taken back: {back_to}{/}" \
+        "{?kind=undo}event {detail.undoes} is undone: {back_to}{/}" \
         "{?detail.silence}; held by silence {detail.silence}{/}" \
         "{?detail.reached_in}; no second call after case {detail.reached_in}{/}" \
-        "{?detail.note} ({detail.note:log}){/}{?detail.caller}, told by {detail.caller:log} with {detail.door}{/}\n"
+        "{?detail.note} ({detail.note:log}){/}{?detail.caller}, recorded by {detail.caller:log} via {detail.door}{/}\n"
 
 /* What rules and routes said: which of them decided, and by what. */
 #define TRAIL(list, name, note) \
         "{*" list "}{?decided}  > {;}    {/}{" name ":20} {result:8} {~}{clause}" note "{/}\n{/}"
 
-#define NEAR_KEYS "{?near}keys that are there\n{*near}    {~}{.}{/}\n{/}{/}"
+#define NEAR_KEYS "{?near}available keys\n{*near}    {~}{.}{/}\n{/}{/}"
 
 /* What is read from one message, and what becomes of it. */
 #define EXPLAINED \
@@ -61,7 +61,7 @@
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
 static const char CASES[] =
-        "{?data}  case state     severity owner      window ends            customer\n"
+        "{?data}  case state     severity owner      deadline                customer\n"
         "{*data}" CASE_LINE "{/}{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}"
         "{;}no such cases\n{/}";
 
@@ -76,14 +76,14 @@ static const char CASE[] =
         "  rule         {rule}{?unit}{;}, policy {policy.name} version {policy.version}{/}\n"
         TIME_LINE("submitted   ", "submitted_at")
         TIME_LINE("opened      ", "opened_at")
-        TIME_LINE("window ends ", "window_ends_at")
-        TIME_LINE("owner told  ", "told_at")
+        TIME_LINE("deadline    ", "window_ends_at")
+        TIME_LINE("notified    ", "told_at")
         "{?attempts}  attempts     {attempts}, the last: {last_attempt_result}; {attempts_apart} towards unreachable, the next "
         "from {apart_until:time}\n{/}"
         "{?state=open}" TIME_LINE("paused until", "paused_until") "{/}"
         TIME_LINE("contacted   ", "contacted_at")
         TIME_LINE("closed      ", "closed_at")
-        TIME_LINE("forgotten   ", "forgotten_at")
+        TIME_LINE("erased      ", "forgotten_at")
         "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}\n{/}"
         "{*follow_ups}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=did-you-meet}  planned      {who}, {due_at:time}\n{/}{/}"
@@ -97,27 +97,27 @@ static const char CASE[] =
         "{*data.deliveries}" DELIVERY_LINE "{/}";
 
 static const char WHEN[] =
-        "{*data}case {case}, window ends {window_ends_at:time}\n"
+        "{*data}case {case}, deadline {window_ends_at:time}\n"
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
         "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author} until {until:time}: {reason:log}{/}\n{/}"
-        "{?hands_over_at}  it may change hands at {hands_over_at:time}; what follows then is not shown\n{/}"
-        "{?steps}  each waits for its reader's working hours, unless it says any time\n"
+        "{?hands_over_at}  the case may be reassigned at {hands_over_at:time}; what follows then is not shown\n{/}"
+        "{?steps}  each step waits for the recipient's working hours, unless marked any time\n"
         "{*steps}  {at:time} {message:13} {recipient:8} {why:8} {reason}\n{/}"
         "{;}  nothing"
         "{?state=closed}: the case is closed{/}{?state=contacted}: the customer has been reached{/}"
-        "{?state=open}{?mode=shadow}: a shadow case, nobody is told{/}{?mode=unit}: a unit's case has no ladder{/}"
-                "{?mode=control}: a control case, nobody is told{/}"
-                "{?mode=too-old}: the answer came too late to alert, the catch-all has it on a list{/}{/}"
+        "{?state=open}{?mode=shadow}: a shadow case, nobody is notified{/}{?mode=unit}: a unit's case is not escalated{/}"
+                "{?mode=control}: a control case, nobody is notified{/}"
+                "{?mode=too-old}: the response was too old for an alert; it is listed for the catch-all{/}{/}"
         "\n{/}{/}";
 
 static const char EXPLAIN[] =
-        "{*data}case {case}: the working time of {owner}, by the clock of {time_zone}\n"
+        "{*data}case {case}: the working time of {owner}, in time zone {time_zone}\n"
         "  day        time        counts    sum\n"
         "{*lines}  {day:10} {times:11} {?what=work}{counts:>6} {sum:>6}{?clock_changes}  the clock was changed{/}{;}               "
                 "{?what=closed}{?holiday}{holiday:name=38}{;}closed{/}{/}{?what=answered}the customer answered{/}"
-                "{?what=told}the owner was told{/}{?what=rung}{after}: {message}{/}{?what=notice}least notice is over: {after}{/}"
-                "{?what=paused}the pause ends; no rung before{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
+                "{?what=told}the owner was notified{/}{?what=rung}{after}: {message}{/}{?what=notice}minimum notice ends: {after}{/}"
+                "{?what=paused}the escalation pause ends{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
         "{?is_cut}  and so on\n{/}"
         "Hours and holidays are today's. closedloopctl when {case} says what is sent when.\n{/}";
 
@@ -128,38 +128,38 @@ static const char AWAY[] =
 /* ---- why -------------------------------------------------------------------------------------------------------- */
 
 #define ANSWER \
-        "answer {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset})"
-#define WAITS "waits for more of itself until {settles_at:time}"
+        "response {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset})"
+#define WAITS "waits for further parts until {settles_at:time}"
 #define LOOKED_THROUGH \
-        "{looked_through} records since {?since_given}then{;}a week ago{/} were looked through; --since TIME looks further back"
+        "{looked_through} records since {?since_given}then{;}a week ago{/} were searched; --since TIME looks further back"
 
 /* Of a case; of an answer, or of all that a customer gave. Where since_given is there, Kafka was asked, too. */
 static const char WHY[] =
         "{*data}{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
         "owner {owner}\n{/}{?choice}  first owner: {~}{choice}{/}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
-        "{?changes}  {changes:+change}{?withdrawn}, asks for no call any more{/}: fields as they are now, rules as when it came to the case\n{/}"
+        "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}: current fields, rules as evaluated when it joined the case\n{/}"
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"
         "{?trail.erased}  erased: what they wrote{?trail.erased=person}, who they are{/}, and what was tried\n{;}"
         "  rules\n" TRAIL("trail.rules", "rule", "{?note} [{note}]{/}")
         "  routes\n" TRAIL("trail.routes", "route", "{?note} [{note}]{/}") "{/}{/}" PAGE
-        "{?acts}acts\n{*acts}" EVENT_LINE "{/}{/}"
+        "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"
-        "unhappy, in case {case}. What came again with this id was known, and nothing was done{/}{/}"
+        "unhappy, in case {case}. Any duplicates with this id were ignored{/}{/}"
         "{/}\n{/}"
         "{*cases}" CASE_LINE "{/}"
         "{*in_kafka}{~4}" ANSWER ": "
         "{?judged_today.reason}cannot be read: {judged_today.reason}; set aside, see closedloopctl dead-letters"
         "{;}{?settles_at}" WAITS
-        "{;}{?repeated}the same answer again, in case {case}{?changes}{;} already: nothing was done{/}"
+        "{;}{?repeated}a repeated response, in case {case}{?changes}{;} already: nothing was done{/}"
         "{;}{?case}case {case}; closedloopctl why {case}"
         "{;}{judged_today.becomes}, by today's configuration{/}{/}{/}{/}"
-        "{?case|settles_at}{;}{?judged_today.owner}. It has none: closedloopctl replay --source {source} --partition {partition} "
-        "--from {offset} --to {next_offset} judges it again{/}{/}{/}\n"
+        "{?case|settles_at}{;}{?judged_today.owner}. It has no case: closedloopctl replay --source {source} --partition {partition} "
+        "--from {offset} --to {next_offset} reprocesses it{/}{/}{/}\n"
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
         "{?since_given=yes,no}{~0}{?in_kafka}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
-        "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}Kafka was not looked through to the end: {trouble}"
+        "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}The Kafka search is incomplete: {trouble}"
         "{;}" LOOKED_THROUGH "{/}{/}\n{/}{/}{/}";
 
 /* ---- acts ------------------------------------------------------------------------------------------------------- */
@@ -176,16 +176,16 @@ static const char ACT[] =
 "{;}{?done}{?repeated}recorded before: {/}" CASE_NOW
         "{?answered_again_at}: they have answered again since, at {answered_again_at:time}{/}"
         "{?counts_as_attempt}: \"{counts_as_attempt}\" is an attempt by its policy (reached_by){/}"
-        "{?pauses=no}; the ladder does not pause for it: its policy allows {pauses_used:+pause}{/}"
-        "{?next_at}; the ladder goes on at {next_at:time}{/}"
-        "{*stands_by}. That is by event {event}, told by {caller}; --event {event} takes it back, too{/}"
+        "{?pauses=no}; escalation is not paused: the policy allows {pauses_used:+pause}{/}"
+        "{?next_at}; escalation resumes at {next_at:time}{/}"
+        "{*stands_by}. This is due to event {event}, recorded by {caller}; --event {event} undoes that too{/}"
         "{?can_undo}\nNot this customer? closedloopctl undo {case.number}{?by!=administrator} --by {by}{/}{/}"
 
-        "{;}{?in_doubt}{reason}. Look at the case when the database is back, before you tell it again"
+        "{;}{?in_doubt}{reason}. Look at the case when the database is back, before you repeat the command"
         "{;}{?put_off}not done: the store cannot be written to: {reason}. Nothing has changed; closedloopctl status says what "
         "is wrong, and when it can be tried again"
         "{;}not done: {reason}{?case}. As it stands: " CASE_NOW "{/}"
-        "{?can_reopen}. It can go on: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}{/}\n{/}";
+        "{?can_reopen}. To reopen it: closedloopctl reopen {case.number} --note WHY{/}{/}{/}{/}{/}\n{/}";
 
 /* ---- silences, drills, signals ---------------------------------------------------------------------------------- */
 
@@ -194,8 +194,8 @@ static const char SILENCES[] =
         "  why       {~}{reason:log}{/}\n"
         "  began     {began_at:time}, by {author}\n"
         "{?state=runs}  reminder  {remind_at:time}\n{/}"
-        "  {?state=ending,over}ended{;}ends {/}     {until:time}{?changed_by}, as {changed_by} has said{/}\n"
-        "{?cases_held}  {?state=ending}lets go{;}holds  {/}   {cases_held:+case}\n{/}{/}"
+        "  {?state=ending,over}ended{;}ends {/}     {until:time}{?changed_by}, set by {changed_by}{/}\n"
+        "{?cases_held}  {?state=ending}releases{;}holds   {/}  {cases_held:+case}\n{/}{/}"
         "{;}nothing is silenced\n{/}";
 
 static const char DRILLS[] =
@@ -211,7 +211,7 @@ static const char SIGNALS[] =
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: {all.cases:+case}\n"
         "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n"
-        "{?untold}not counted: {untold:+case} of units in which nobody is told\n{/}\n"
+        "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
         "{<46}{/}  cases  95 % interval\n"
         "{*definitions}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}"
@@ -268,7 +268,7 @@ static const char BASELINE[] =
 static const char CHART[] =
         "{*data}{?points_missing}no limit yet: it takes {points_missing:+more point}"
         "{;}usually {usual} % are unhappy; sigma z is {sigma_z}{/}\n"
-        "from       to         answers unhappy      %  limit\n"
+        "from       to       responses unhappy      %  limit\n"
         "{*points}{from} {to} {answers:>7} {unhappy:>7} {percent:>6} {limit:>6}{?above}  ABOVE{/}\n{/}\n"
         "{*charts}{unit}, {plot.title}: {?has_line}usually {usually}, {beyond:+point} beyond ({kind}){;}too early to say{/}\n{/}"
         "{*shifts}case {case}, {from} to {to}{?cause}, {cause}{/}\n" SHIFT_LINES "{/}{/}";
@@ -295,29 +295,29 @@ static const char EXPORT[] =
 
 static const char FORGET[] =
         "{*data}{~0}{?only_planned}Nothing has changed: this is what forgetting customer {customer:log} would do."
-        "{;}Customer {customer:log} is forgotten: {at:time}, told by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE
-        "{?is_in_files}{~0}NOT FINISHED: a backup is under way, or the store cannot be written to. It is finished by itself; "
-        "keep this, and give the command again to see that it is.{/}\n{/}"
+        "{;}Customer {customer:log} is forgotten: {at:time}, requested by {by:log}.{/}{/}\n" FORGOTTEN_BEFORE
+        "{?is_in_files}{~0}NOT FINISHED: a backup is under way, or the store cannot be written to. Erasure finishes automatically; "
+        "keep this report, and repeat the command to confirm.{/}\n{/}"
         "\n{?cases|beside|dead_letters}Erased here\n{;}Nothing is stored under this id.\n{/}"
         "{?cases}  cases         {~}{*cases}number {case.number}{?case.state!=closed} ({case.state} until now){/}{,}{/}: "
         "who the customer is{/}\n"
-        "  answers       {~}{answers}: {*fields}{name}{,}{/}{/}\n{/}"
+        "  responses     {~}{answers}: {*fields}{name}{,}{/}{/}\n{/}"
         "{?notes}  notes         {notes}\n{/}"
         "{?unsent}  messages      {unsent} that waited to be sent\n{/}"
         "{?dead_letters}  dead letters  {~}{*dead_letters}number {dead_letter}{,}{/}{/}\n{/}"
         "{?beside}  besides       {~}{*beside}{what}{,}{/}{/}\n{/}"
         "\nKept here\n"
-        "{?cases}  for figures   scores, times, territory, owner, outcome\n{/}"
-        "  a mark        by which their earlier answers are refused if they come again\n"
+        "{?cases}  statistics    scores, times, territory, owner, outcome\n{/}"
+        "  a marker      to reject their earlier responses if they are read again\n"
         "\nElsewhere, for others to remove\n"
-        "{*cases}{*responses}  Kafka         " PLACE ", answer {response:log}\n{/}{/}"
+        "{*cases}{*responses}  Kafka         " PLACE ", response {response:log}\n{/}{/}"
         "{*beside}{?row.topic}  Kafka         {row.topic}/{row.partition} offset {row.record_offset}\n{/}{/}"
         "{*dead_letters}  Kafka         {~}" PLACE "{?elsewhere.dead_letter_topic}, and its copy in "
         "{elsewhere.dead_letter_topic}{/}{/}\n{/}"
-        "{*elsewhere}  Kafka         {~}{*topics}{.}{,}{/}: answers that were never stored here; closedloopctl why "
+        "{*elsewhere}  Kafka         {~}{*topics}{.}{,}{/}: responses that were never stored here; closedloopctl why "
         "--customer ID --since TIME finds them{/}\n"
         "{?events_topic}{*cases}  Kafka         {events_topic}, key {case.id}\n{/}{/}"
-        "{?cases}{?acts_topic}  Kafka         {acts_topic}: what was told about these cases\n{/}{/}"
+        "{?cases}{?acts_topic}  Kafka         {acts_topic}: actions on these cases\n{/}{/}"
         "{*messages}  messages      {count} to {name}\n{/}"
         "{?cases}{?inbox}  mailbox       {inbox}: replies to these\n{/}{/}"
         "{?postgresql}  PostgreSQL    {~}the old rows stay in its files until VACUUM FULL, and in its write-ahead log and "
@@ -328,28 +328,28 @@ static const char FORGET[] =
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */
 
 static const char DEAD_LETTERS[] =
-        "{?data.left}dead letter {data.left} is left as it is; closedloopctl replay {data.left} still judges it again\n"
+        "{?data.left}dead letter {data.left} is left as it is; closedloopctl replay {data.left} still reprocesses it\n"
         "{;}{?data}{*data}{dead_letter:>7} {recorded_at:time} {topic}/{partition} offset {offset}, {bytes} bytes: {reason:log} "
         "({state})\n{/}"
         "{;}every record could be read\n{/}{/}";
 
 /* Of a source; or dead letters. */
-static const char PARTITION[] = "{*data}partition {partition} of \"{topic}\" is read on from offset {to}\n"
+static const char PARTITION[] = "{*data}partition {partition} of \"{topic}\" resumes at offset {to}\n"
                                 "{?skipped>0}{skipped} records are skipped and recorded as a gap\n{/}{/}";
-static const char CLOCK_TRUST[] = "{?data.was_in_doubt}the clock is trusted, what was held goes on"
+static const char CLOCK_TRUST[] = "{?data.was_in_doubt}the clock is trusted, held reminders and escalations resume"
                                   "{;}the clock is not in doubt, nothing is held{/}\n";
 static const char DELIVERIES[] = "{?data}{*data}" DELIVERY_LINE "{/}{;}no such messages\n{/}";
 
 static const char REPLAY[] =
-        "{*data}{?source}{read} read again: {satisfied} satisfied, {unjudgeable} cannot be judged, {unreadable} cannot be read, "
+        "{*data}{?source}{read} read again: {satisfied} satisfied, {unjudgeable} cannot be classified, {unreadable} cannot be read, "
         "{unhappy} unhappy.\n"
         "Unhappy: {known} known already, {opened} opened a case, {joined} joined one, {without_customer} without customer"
-        "{?growing}, {growing} of answers that grow{/}.\n"
+        "{?growing}, {growing} parts of multi-part responses{/}.\n"
 
-        "{;}{found} found: {replayed} replayed, {flagged} of them ask for a call; {unreadable} cannot be read still"
+        "{;}{found} found: {replayed} replayed, {flagged} of them need a call; {unreadable} still unreadable"
         "{?without_source}; {without_source} of topics that no source reads{/}"
         "{?deadly}; {deadly} would still kill the service, and stay set aside{/}"
-        "{?refused}; {refused:+act} refused still: {refusal:log}{/}\n{/}{/}";
+        "{?refused}; {refused:+action} still refused: {refusal:log}{/}\n{/}{/}";
 
 /* Of one message, or of several. */
 static const char MAP_TEST[] =
@@ -379,13 +379,13 @@ static const char TEST[] =
 
 static const char RELOAD[] =
         "{*data}{?words}{words}\n{/}{?changes}{?end=loaded}{changes}\n{;}{?only_planned}{changes}\n{/}{/}{/}"
-        "{?only_planned}{?change.needs_yes}So much at once looks like a file that was cut off or sorted wrongly.\n"
-        "If it is meant: closedloopctl reload --yes\n{/}{/}"
+        "{?only_planned}{?change.needs_yes}A change this large suggests a file that was cut off or sorted wrongly.\n"
+        "If it is intended: closedloopctl reload --yes\n{/}{/}"
         "{?end=loaded}configuration loaded{/}"
-        "{?end=waits}accepted: it comes into force when every instance has it{/}"
+        "{?end=waits}accepted: the configuration becomes active when every instance has it{/}"
         "{?end=planned}nothing was changed: this is what a reload would do{/}"
-        "{?end=refused}refused: the configuration in use goes on{/}"
-        "{?end=later}not now: the configuration in use goes on{/}\n{/}";
+        "{?end=refused}refused: keeping the previous configuration{/}"
+        "{?end=later}not now: keeping the previous configuration{/}\n{/}";
 
 /* ---- status ----------------------------------------------------------------------------------------------------- */
 
@@ -440,9 +440,7 @@ static const char STATUS[] =
         "{?anonymous>6}, ... (v_anonymous){/}{/}\n{/}"
         "{*unknown_territories}{~13}territories  source \"{source}\": {words}{/}\n{/}"
         "{*outbox}{~13}messages     {pending} queued, {on_their_way} in flight"
-        "{?failed}; {failed} failed: closedloopctl deliveries --failed{/}{/}\n{/}"
-        "{?inbox}{~13}replies      are not read: {inbox}{/}\n{/}"
-        "{?chats}{~13}chats        answers are not fetched: {chats}{/}\n{/}{/}";
+        "{?failed}; {failed} failed: closedloopctl deliveries --failed{/}{/}\n{/}{/}";
 
 const char DOCTOR_VIEW[] =
         "{*findings}{~8}{<7}{?level=fault}FAULT{;}{level}{/}{/} {check}: {words}{/}\n"
@@ -491,12 +489,12 @@ const char *const VIEWS[VERB_ID_MAX] = {
         [VERB_DEAD_LETTERS] = DEAD_LETTERS,
         [VERB_REPLAY] = REPLAY,
         [VERB_PARTITION] = PARTITION,
-        [VERB_CLUSTER_ACCEPT] = "this cluster is read from now on; closedloopctl status says where it stands\n",
+        [VERB_CLUSTER_ACCEPT] = "Kafka cluster accepted; closedloopctl status shows the progress\n",
         [VERB_MAP_TEST] = MAP_TEST,
         [VERB_NOTIFY_TEST] = "{*data}{?accepted}accepted{;}NOT accepted{/}: {answer}\n\nthe message was:\n{sent}\n{/}",
         [VERB_DIGEST] = "{*data}{title}\n{scope}\n" DIGEST_TEXT("{~0}", "{/}\n") "{/}",
         [VERB_DIGEST_SEND] = "digest {data.digest} is on its way to {data.reader}\n",
-        [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills says how far it has come\n",
+        [VERB_DRILL] = "drill {data.drill} is on its way; closedloopctl drills shows its progress\n",
         [VERB_DRILLS] = DRILLS,
         [VERB_CLOCK_TRUST] = CLOCK_TRUST,
         [VERB_STORY] = STORY,

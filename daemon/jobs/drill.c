@@ -116,14 +116,14 @@ static int drill_open(Txn *tx, DrillRow *d, Answer *answer, Text key)
                 r = case_on_response(tx, answer);
         if (r >= 0 && !answer->opened) {
                 d->case_number = 0;
-                return drill_fail(tx, d, TEXT("its answer has opened no case"));
+                return drill_fail(tx, d, TEXT("the test response opened no case"));
         }
         if (r >= 0)
                 r = store_case_load(tx->store, d->case_number, tx->arena, &c);
         if (r < 0)
                 return r;
         if (case_mode_tells_nobody(c.mode))
-                return drill_fail(tx, d, TEXT("its route is a shadow, so nobody is told"));
+                return drill_fail(tx, d, TEXT("the route is in shadow mode, so nobody is notified"));
         d->until = wall_add(d->until, wall_since(alert_due_at(tx, &c), tx->now));
         return store_drill_save(tx->store, d);
 }
@@ -143,11 +143,11 @@ int drill_on_record(Txn *tx, const DeadLetterRow *record)
                 judge_record(judge, tx->config, source, &record->place, record->value, tx->now, &answer, &reason);
         d.read_at = tx->now;
         if (judged == JUDGED_DEAD)
-                r = drill_fail(tx, &d, arena_textf(tx->arena, "its answer cannot be read: %s", reason));
+                r = drill_fail(tx, &d, arena_textf(tx->arena, "the test response cannot be read: %s", reason));
         else if (judged != JUDGED_FLAGGED)
-                r = drill_fail(tx, &d, TEXT("no rule asks for a call for its answer"));
+                r = drill_fail(tx, &d, TEXT("no rule flags the test response"));
         else if (answer_is_anonymous(answer.response))
-                r = drill_fail(tx, &d, TEXT("no customer is found in its answer"));
+                r = drill_fail(tx, &d, TEXT("the test response has no customer"));
         else
                 r = drill_open(tx, &d, &answer, record->key);
         (void)arena_free(answer.memory);
@@ -160,7 +160,7 @@ int drill_on_record(Txn *tx, const DeadLetterRow *record)
 static int record_await(Txn *tx, DrillJob *job, DrillRow *d, bool is_time_over)
 {
         if (is_time_over)
-                return drill_fail(tx, d, TEXT("its answer did not come back from Kafka"));
+                return drill_fail(tx, d, TEXT("the test response did not come back from Kafka"));
         if (job->produced == d->row)
                 return 0;
         tx->batch->result.figures.drill_key = drill_key(tx, d, tx->batch->arena);
@@ -223,7 +223,7 @@ static int planned_begin(Txn *tx, WallTime due)
         if (r < 0 || is_under_way(&d))
                 return r;
         r = drill_add(tx, is_missed ? due : tx->now, &d);
-        return r >= 0 && is_missed ? drill_fail(tx, &d, TEXT("the service did not work at its time")) : r;
+        return r >= 0 && is_missed ? drill_fail(tx, &d, TEXT("the service was unavailable at the scheduled time")) : r;
 }
 
 static int plan_follow(Txn *tx)

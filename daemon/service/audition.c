@@ -27,7 +27,7 @@ static void audition_end(Audition *a, const char *fault)
                 (void)child_wait(was.pid);
         }
         if (!fault && json_read_in(arena, results.json, &root) != JSON_FAULT_NONE)
-                fault = "their process ended before they did";
+                fault = "the test process exited early";
         if (fault)
                 results = (StoryResults){ .refusal = arena_textf(
                                                   arena, "stories.d: the stories could not be played: %s\n", fault) };
@@ -75,7 +75,8 @@ static int player_start(Audition *a, const char *config_path)
 void audition_start(Audition *a, sd_event *event, const char *config_path, StoriesDone done, void *userdata)
 {
         if (a->done) {
-                done(userdata, &(StoryResults){ .refusal = TEXT("the stories are being played for somebody else") });
+                done(userdata,
+                     &(StoryResults){ .refusal = TEXT("the stories are already running for another request") });
                 return;
         }
         *a = (Audition){ .event = event, .said = buffer_in(arena_new(READ_BYTES)), .done = done, .userdata = userdata };

@@ -62,7 +62,7 @@ void company_tick(Service *s)
         if (skew.data && !s->told_skew)
                 notice_log(NOTICE_CLOCK_APART, ABOUT_NOTHING, "it is " TEXT_F, TEXT_ARG(skew));
         if (service_files_differ(s) && !s->told_difference)
-                notice_log(NOTICE_CONFIG_DIFFERS, ABOUT_NOTHING, "this one's are " TEXT_F ", in force is " TEXT_F,
+                notice_log(NOTICE_CONFIG_DIFFERS, ABOUT_NOTHING, "local version " TEXT_F ", active version " TEXT_F,
                            TEXT_ARG(s->own->edition.mark), TEXT_ARG(s->config->edition.mark));
         s->told_skew = skew.data != NULL;
         s->told_difference = service_files_differ(s);

@@ -78,7 +78,7 @@ static void reload_run(void *userdata, Session *session, WallTime now)
         if (r >= 0 && !is_plan && service_is_shared(reload->service))
                 r = engine_offer(engine_of(session), reload->config, reload->arena, &awaited);
         if (awaited.data) {
-                reload->words = arena_join(reload->arena, reload->words, TEXT("other files are on "), awaited);
+                reload->words = arena_join(reload->arena, reload->words, TEXT("the files differ on "), awaited);
                 reload->end = RELOAD_WAITS;
                 return;
         }
@@ -131,7 +131,8 @@ static void reload_warn(Service *s, Reload *reload, Buffer *words)
         Text keys = config_restart_keys(s->started_with, reload->config, reload->arena);
         if (!keys.data)
                 return;
-        buffer_putf(words, "warning: " TEXT_F ": a restart is needed before this change counts\n", TEXT_ARG(keys));
+        buffer_putf(words, "warning: " TEXT_F ": a restart is needed before this change takes effect\n",
+                    TEXT_ARG(keys));
         if (reload->wish != RELOAD_PLAN)
                 notice_log(NOTICE_RESTART_NEEDED, ABOUT_NOTHING, TEXT_F, TEXT_ARG(keys));
 }
@@ -617,8 +618,7 @@ static void part_kept_tell(Service *s)
         if (!s->own->is_rescue_news)
                 return;
         committer_tell(s->committer,
-                       "the service has started with a part of the configuration as it was before, because of what it "
-                       "is now:\n" TEXT_F,
+                       "configuration partly rejected at startup; keeping the previous values for that part:\n" TEXT_F,
                        TEXT_ARG(words));
 }
 

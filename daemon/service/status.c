@@ -293,13 +293,13 @@ void service_notify(Service *s, const char *state)
         buffer_putf(&b, "%s\nSTATUS=Kafka %s, ", state, KAFKA_HEALTHS[kafka_health(s)].text);
         buffer_put_count(&b, (int64_t)lag.partitions, "partition");
         buffer_put_literal(&b, ", ");
-        buffer_put_count(&b, lag.answers, "answer");
+        buffer_put_count(&b, lag.answers, "response");
         buffer_put_literal(&b, " behind; ");
         buffer_put_count(&b, s->overview.counts.cases[CASE_OPEN], "case");
         buffer_putf(&b, " open, %lld overdue; ", (long long)s->overview.counts.overdue);
         buffer_put_count(&b, (int64_t)channels_load(s->channels).count, "message");
         const char *store = committer_trouble(s->committer, NULL);
-        buffer_putf(&b, " on the way%s%s%s", s->clock.doubt.is_open ? "; CLOCK IN DOUBT, rungs are held" : "",
+        buffer_putf(&b, " on the way%s%s%s", s->clock.doubt.is_open ? "; CLOCK IN DOUBT, escalations are held" : "",
                     store[0] ? "; STORE: " : "", store);
         uint64_t words = text_hash(buffer_text(&b));
         if (words != s->notified)

@@ -135,7 +135,7 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
         if (health != KAFKA_OK && KAFKA_HEALTHS[health].notice != NOTICE_MAX)
                 trouble_add(troubles, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);
         if (feed.unread > 0)
-                trouble_add(troubles, NOTICE_PARTITIONS_UNREAD, "who else is in kafka.group",
+                trouble_add(troubles, NOTICE_PARTITIONS_UNREAD, "another consumer in kafka.group",
                             arena_textf(arena, "%lld of them", (long long)feed.unread), WALL_NONE);
         if (s->clock.doubt.is_open)
                 trouble_add(troubles, service_is_shared(s) ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
@@ -158,20 +158,20 @@ static void troubles_find(const Service *s, Arena *arena, Troubles *troubles)
                             counts->poison_since);
         if (memory_limit() < MEMORY_ENOUGH)
                 trouble_add(troubles, NOTICE_MEMORY_LITTLE, "the unit's or the container's limits",
-                            arena_textf(arena, "it may use %lld MiB", (long long)(memory_limit() >> 20)), WALL_NONE);
+                            arena_textf(arena, "the service may use %lld MiB", (long long)(memory_limit() >> 20)),
+                            WALL_NONE);
         if (wall_is_set(feed.dying_since))
                 trouble_add(troubles, NOTICE_DIES_OFTEN, "this machine's memory, or this program",
-                            arena_textf(arena, "it has died %lld times in a row, and was started again",
+                            arena_textf(arena, "the service has died %lld times in a row and was restarted",
                                         (long long)feed.deaths),
                             feed.dying_since);
         if (feed.letters_error < 0)
                 trouble_add(troubles, NOTICE_DEAD_LETTERS_WAIT, "Kafka's dead-letter topic", TEXT_NONE, WALL_NONE);
         if (feed.events_error < 0)
-                trouble_add(troubles, NOTICE_EVENTS_WAIT, "Kafka's topic of events",
-                            arena_textf(arena, "%lld of them wait", (long long)counts->events_out),
-                            counts->events_since);
+                trouble_add(troubles, NOTICE_EVENTS_WAIT, "Kafka's events topic",
+                            arena_textf(arena, "%lld queued", (long long)counts->events_out), counts->events_since);
         if (s->overview.drill.fault.data)
-                trouble_add(troubles, NOTICE_DRILL_FAILED, "where it got stuck", s->overview.drill.fault,
+                trouble_add(troubles, NOTICE_DRILL_FAILED, "the stage named in the detail", s->overview.drill.fault,
                             s->overview.drill.began_at);
         if (s->own->rescued.data)
                 trouble_add(troubles, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
@@ -204,7 +204,7 @@ static void company_look(const Service *s, Arena *arena, Troubles *troubles)
                         trouble_add(troubles, NOTICE_INSTANCE_UNWELL, arena_text(arena, row->name).data, trouble,
                                     WALL_NONE);
                 if (company_differs(s, row))
-                        buffer_putf(&differing, "%s" TEXT_F, differing.len > 0 ? ", " : "other files are on ",
+                        buffer_putf(&differing, "%s" TEXT_F, differing.len > 0 ? ", " : "the files differ on ",
                                     TEXT_ARG(row->name));
         }
         if (differing.len > 0)

@@ -357,7 +357,7 @@ def test_who_told_an_act_is_recorded_beside_whose_it_is(env: Env):
     user = pwd.getpwuid(os.getuid()).pw_name
     assert (contact["by"], contact["detail"]["caller"]) == ("ana", user), contact
     shown = subprocess.run([str(CTL), "-s", daemon.socket, "case", "1"], capture_output=True, text=True, check=True)
-    assert f"told by {user} with closedloopctl" in shown.stdout, shown.stdout
+    assert f"recorded by {user} via closedloopctl" in shown.stdout, shown.stdout
 
 
 def test_a_contact_with_a_mistyped_number_names_the_customer_and_is_taken_back(env: Env):
@@ -371,7 +371,7 @@ def test_a_contact_with_a_mistyped_number_names_the_customer_and_is_taken_back(e
     assert made["customer"]["name"] in told.stdout and "closedloopctl undo 1 --by joe" in told.stdout, told
     tell("contact", "1", "--by", "joe")  # impatient
     still = tell("undo", "1", "--by", "joe")
-    assert "is contacted" in still.stdout and "--event 2 takes it back, too" in still.stdout, still
+    assert "is contacted" in still.stdout and "--event 2 undoes that too" in still.stdout, still
     back = tell("undo", "1", "--by", "joe", "--event", "2")
     assert back.returncode == 0 and "is open" in back.stdout, back
     assert [step["message"] for step in daemon.ctl("when", 1)["steps"]] == ["reminder", "window-missed"]

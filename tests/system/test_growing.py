@@ -45,7 +45,7 @@ def test_an_answer_in_pieces_survives_a_crash_alerts_once_and_is_corrected(env: 
 
     give(form("r-1", 2, customer="c-1", territory="UKI", first="Maria", last="Silva"), raw_line(None, key=b"r-1"),
          *(form(f"o-{i}", 3, customer=f"o-{i}") for i in range(OTHERS)))
-    eventually(lambda: "waits for more of itself" in shown(daemon, "why", "--response", f"o-{OTHERS - 1}"), "all is stored")
+    eventually(lambda: "waits for further parts" in shown(daemon, "why", "--response", f"o-{OTHERS - 1}"), "all is stored")
     assert daemon.ctl("cases") == [] and daemon.ctl("dead-letters") == []
     daemon.kill()
     daemon.start()
@@ -62,7 +62,7 @@ def test_an_answer_in_pieces_survives_a_crash_alerts_once_and_is_corrected(env: 
     assert [case["outcome"] for case in daemon.ctl("cases")] == ["withdrawn"]
     assert [message["type"] for message in sent(receivers)] == ["case.opened", "case.closed"]
     assert "Maria Silva" in shown(daemon, "case", "1")
-    assert "2 changes, asks for no call any more" in shown(daemon, "why", "1")
+    assert "2 changes, no longer needs a call" in shown(daemon, "why", "1")
 
 
 def test_the_second_owner_sees_who_is_in_touch_and_need_not_call_after_them(env: Env):

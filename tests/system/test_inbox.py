@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import subprocess
 from contextlib import closing
 
 from chats import secret_file
 from graph import Graph
-from harness import Env, eventually
+from harness import CTL, Env, eventually
 from identity import IdentityProvider
 from mailserver import Dovecot
 from proxy import Tinyproxy
@@ -30,6 +31,8 @@ def test_a_refused_password_makes_status_unhealthy_and_doctor_finds_it(env: Env)
     server = env.cleanup.enter_context(Dovecot(env.folder / "dovecot"))
     team = Team(env, {"inbox": server.settings(password=secret_file(env, "wrong", "hunter2-wrong"))})
     team.await_trouble("AUTHENTICATIONFAILED")
+    status = subprocess.run([CTL, "-s", team.daemon.socket, "status"], capture_output=True, text=True, check=False).stdout
+    assert status.count("AUTHENTICATIONFAILED") == 1, status
     assert doctor(team.daemon, "inbox").startswith("fault: the mail server refuses the login")
     server.deliver(reply_to(team.mail(team.open_case()), "I spoke to them"))
     team.configure(inbox=server.settings(imap=f"imaps://localhost:{server.tls_port}/Missing"))

@@ -108,7 +108,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     assert a.stop() == 0
     a.environment["NEW_KEY"] = env.secret()
     a.start()
-    eventually(lambda: "other files are on a" in said(b, "status") and seen_by(b)["a"]["state"]["partitions"], "b knows of it")
+    eventually(lambda: "the files differ on a" in said(b, "status") and seen_by(b)["a"]["state"]["partitions"], "b knows of it")
     company.alerts_reach("joe", "JP")
     assert (in_force(a), a.metric("closedloop_config_differs"), b.metric("closedloop_config_differs")) == (old, 1, 0)
     assert "local configuration differs from the cluster" in a.log.read_text()
@@ -136,7 +136,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     # A reload, one after the other.
     a.start()
     hire(a, "kim", "lee")
-    assert said(a, "reload", "--yes") == "other files are on b accepted: it comes into force when every instance has it"
+    assert said(a, "reload", "--yes") == "the files differ on b accepted: the configuration becomes active when every instance has it"
     company.alerts_reach("kim", "JP")
     hire(b, "kim", "lee")
     assert b.ctl("reload", "--yes")["loaded"]

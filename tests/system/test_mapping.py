@@ -119,9 +119,9 @@ def test_what_became_of_any_answer_can_be_asked(env: Env):
     assert "in case 2" in shown(daemon, "why", "--response", "r-old")
     assert "cannot be read: not JSON" in shown(daemon, "why", "--response", "r-broken")
     again = shown(daemon, "why", "--response", "r-called", "--since", "1 day")
-    assert "the same answer again, in case 1 already" in again, again
+    assert "a repeated response, in case 1 already" in again, again
     nothing = shown(daemon, "why", "--response", "r-none")
-    assert "None was found in Kafka. 6 records since a week ago were looked through" in nothing, nothing
+    assert "None was found in Kafka. 6 records since a week ago were searched" in nothing, nothing
     customer = daemon.ctl("why", "--customer", "c-1")
     assert [case["number"] for case in customer["cases"]] == [1], customer
     assert [(found["offset"], found["case"], found["repeated"]) for found in customer["in_kafka"]] == [
@@ -138,5 +138,5 @@ def test_without_a_broker_it_is_said_that_nothing_could_be_read_again(env: Env):
     kafka.stop()
     said = shown(daemon, "replay", "--source", SOURCE, "--since", "1 day")
     assert "after 0: " in said and "nobody is told twice" in said, said
-    assert "Kafka was not looked through to the end" in shown(daemon, "why", "--response", "r-none")
+    assert "The Kafka search is incomplete" in shown(daemon, "why", "--response", "r-none")
     assert daemon.stop() == 0, daemon.log_tail()

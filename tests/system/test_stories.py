@@ -126,7 +126,7 @@ def test_stories_that_hang_or_crash_hold_up_no_alert(env: Env) -> None:
     eventually(lambda: list(receivers.records("http")), "the alert has arrived")
     assert asks.poll() is None
     os.kill(player(), signal.SIGKILL)
-    assert "their process ended before they did" in asks.communicate()[1] and asks.returncode == 75
+    assert "the test process exited early" in asks.communicate()[1] and asks.returncode == 75
     asks = reloading()
     assert daemon.stop() == 0 and "the service is stopping" in asks.communicate()[1]
     eventually(lambda: not player(), "their process has ended with the daemon")

@@ -208,5 +208,5 @@ def test_what_was_pressed_while_the_service_was_away_or_telegram_was_down_is_not
     assert chat.case()["state"] == "contacted" and chat.daemon.ctl("status")["chats"] is None
     assert chat.daemon.stop() == 0
     env.fault("Answers: Telegram cannot be asked for them, or another program has the bot", within=60, over=60,
-              noticed="closedloopctl status says that answers are not fetched; what was pressed waits there",
+              noticed="closedloopctl status shows the error; what was pressed waits there",
               logged="could not fetch chat replies")
