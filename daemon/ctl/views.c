@@ -357,6 +357,9 @@ static const char MAP_TEST[] =
 
         "{;}{*data}{?reason}{<20}(message {#}){/} cannot be read: {reason}{?limit}; {limit}{/}"
         "{;}{id:20} {verdict:16} {~}{becomes}{/}{/}\n{/}"
+        /* A wrong path is missing from every message, so the first stands for all. */
+        "{*data}{?#=1}{?near}\n{~4}paths are missing from the first message{?fields}:{*fields}{?why}{?near} {name}{/}{/}{/}{/}{/}\n"
+        NEAR_KEYS "\n{/}{/}{/}"
         "{data:+message}:{*about.verdicts}{?#>1},{/} {count} {verdict}{/}"
         "{?about.unreadable}{?about.verdicts},{/} {about.unreadable} cannot be read{/}\n{/}";
 

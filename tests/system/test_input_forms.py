@@ -77,6 +77,13 @@ def test_map_test_lists_the_keys_if_the_split_path_is_missing(env: Env) -> None:
     assert done.returncode == 65 and "items" in done.stderr and "next_page" in done.stderr, done
 
 
+def test_map_test_lists_the_keys_once_for_many_records(env: Env) -> None:
+    for record in {"id": "r-1", "stars": 1}, {"stars": 1}:
+        (env.folder / "many.jsonl").write_text(f"{json.dumps(record)}\n" * 3)
+        done = run(CTL, "map", "test", "-c", BASE, "s", env.folder / "many.jsonl")
+        assert (done.stdout + done.stderr).count("stars") == 1, done
+
+
 def test_the_daemon_takes_the_configuration_directory(env: Env) -> None:
     etc = configured(env, {})
     by_file, by_directory = (run(DAEMON, "-T", "-c", where) for where in (etc / "closedloopd.conf", etc))
