@@ -1,6 +1,7 @@
 /* What a browser, a program or nobody we know sends to the port of the page, byte by byte; the routes decode all that they
  * can be asked for. "\377" in the bytes ends a piece: the next one comes later. */
 #include <arpa/inet.h>
+#include <errno.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -47,7 +48,8 @@ static int peer_new(const Web *web)
                                           .sin_addr.s_addr = htonl(INADDR_LOOPBACK + count++ % 65536) };
         int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
         must(fd >= 0 && bind(fd, (const struct sockaddr *)&from, sizeof(from)) == 0);
-        must(connect(fd, (const struct sockaddr *)&to, sizeof(to)) == 0);
+        /* libFuzzer's timeout check is a periodic SIGALRM. */
+        must(TEMP_FAILURE_RETRY(connect(fd, (const struct sockaddr *)&to, sizeof(to))) == 0);
         return fd;
 }
 
