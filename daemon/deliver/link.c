@@ -223,7 +223,7 @@ bool link_address_read(Text key, Text address, Text person, Arena *arena, Link *
                 return false;
         const Link link = { .case_number = number, .sequence = (int32_t)sequence, .person = person };
         Text ours = reply_tag(key, &link, arena);
-        if (ours.len != tag.len || strncasecmp(ours.data, tag.data, tag.len) != 0)
+        if (ours.len != tag.len || CRYPTO_memcmp(ours.data, arena_lower(arena, tag).data, tag.len) != 0)
                 return false;
         *ret = link;
         return true;

@@ -3,6 +3,7 @@
 
 #include "harness.h"
 
+/* Every seed names a case. The fuzzer can only sign another address if the comparison leaks the signature. */
 static void reply_address_try(Text text, Text key, Arena *arena)
 {
         Link link;
