@@ -117,6 +117,13 @@ void name_index_add(NameIndex *index, Text name, Text value)
 
 static const NameSlot *slot_find(const NameIndex *index, Text name)
 {
+        /* Every response's territory is looked up, and most are short codes in printable ASCII. */
+        char lower[32];
+        size_t len = 0;
+        for (; len < MIN_OF(name.len, sizeof(lower)) && name.data[len] > ' ' && name.data[len] <= '~'; len++)
+                lower[len] = char_lower(name.data[len]);
+        if (len > 0 && len == name.len)
+                return slot_of(index, (Text){ lower, len });
         CLEANUP(arena_freep) Arena *scratch = arena_new(SCRATCH_BYTES);
         return slot_of(index, name_key(scratch, name));
 }
