@@ -132,5 +132,5 @@ Text config_main_path(const char *where, Arena *arena)
 {
         struct stat info;
         bool is_folder = stat(where, &info) == 0 && S_ISDIR(info.st_mode);
-        return arena_textf(arena, "%s%s", where, is_folder ? "/closedloopd.conf" : "");
+        return is_folder ? arena_join(arena, text_from(where), TEXT("/closedloopd.conf")) : text_from(where);
 }
