@@ -5,6 +5,7 @@
 #include "core/datetime.h"
 #include "core/number.h"
 #include "core/response.h"
+#include "core/sink.h"
 #include "core/spelling.h"
 #include "core/timestamp.h"
 #include "format/decode.h"
@@ -354,4 +355,14 @@ Text sample_guess_split(const ResponseSample *s)
                 if (!text_starts(s->leaves[i].path, path) && score_rank(s->arena, &s->leaves[i]) == 2)
                         return TEXT_NONE;
         return path;
+}
+
+const char *sample_example_text(Arena *arena, Text value)
+{
+        enum {
+                EXAMPLE_BYTES = 40
+        };
+        return arena_join(arena, sink_log(arena, text_cut(value, EXAMPLE_BYTES)),
+                          value.len > EXAMPLE_BYTES ? TEXT("...") : TEXT(""))
+                .data;
 }

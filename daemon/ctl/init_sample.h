@@ -44,3 +44,5 @@ bool sample_is_comment(const ResponseSample *s, const SampleLeaf *leaf);
 /* The leaves that could be the score. */
 const SampleLeaf *sample_scores(const ResponseSample *s, size_t *ret_count);
 FieldId sample_score_kind(const SampleLeaf *leaf); /* by its name; FIELD_KNOWN_MAX if that does not say */
+
+const char *sample_example_text(Arena *arena, Text value); /* shortened, and safe to print */

@@ -1,0 +1,12 @@
+/* init_mapping.h - chooses the score, its threshold and the id fields, asking where the sample leaves doubt.
+ * Errors:  false after ask_fail(). */
+#pragma once
+
+#include "init_prompt.h"
+#include "init_source.h"
+
+/* *ret_rule: the condition for a dissatisfied response. */
+bool init_mapping_ask(InitPrompt *prompt, const ResponseSample *s, SourcePlan *source, Text *ret_rule);
+
+/* Asks for the ids that `loaded`, the source as planned so far, does not map. */
+bool init_ids_ask(InitPrompt *prompt, const ResponseSample *s, const Source *loaded, SourcePlan *source);

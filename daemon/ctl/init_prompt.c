@@ -1,0 +1,37 @@
+#include "init_prompt.h"
+
+#include <limits.h>
+#include <sysexits.h>
+
+bool prompt_line(InitPrompt *p, const char *prompt, Text fallback, Text *ret)
+{
+        char line[PATH_MAX];
+        (void)fflush(p->out);
+        fprintf(stderr, fallback.len > 0 ? "%s [" TEXT_F "]: " : "%s" TEXT_F ": ", prompt, TEXT_ARG(fallback));
+        if (!fgets(line, sizeof(line), stdin))
+                return ask_fail(p->q, EX_NOINPUT, "cancelled; nothing was written");
+        Text answer = text_trim(text_from(line));
+        *ret = answer.len > 0 ? arena_text(p->q->arena, answer) : fallback;
+        return true;
+}
+
+bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text *answer)
+{
+        const Text given = ask_option(p->q, question->option), fallback = *answer;
+        if (given.data) {
+                *answer = given;
+                return !question->is_valid || question->is_valid(given) ||
+                       ask_fail(p->q, EX_USAGE, "--%s takes %s", question->option, question->expected);
+        }
+        if (!p->is_interactive) {
+                if (fallback.len > 0)
+                        buffer_putf(&p->defaults, "  --%s " TEXT_F "\n", question->option, TEXT_ARG(fallback));
+                return true;
+        }
+        while (prompt_line(p, question->prompt, fallback, answer)) {
+                if (!question->is_valid || question->is_valid(*answer))
+                        return true;
+                fprintf(stderr, "Please enter %s.\n", question->expected);
+        }
+        return false;
+}

@@ -1,0 +1,24 @@
+/* init_prompt.h - gets each of init's values from its flag, from the terminal or from its default.
+ * Errors:  false after ask_fail(). */
+#pragma once
+
+#include <stdio.h>
+
+#include "desk/ask.h"
+
+typedef struct InitPrompt {
+        Ask *q;
+        bool is_interactive;
+        FILE *out;       /* for people */
+        Buffer defaults; /* the options that were neither given nor asked for */
+} InitPrompt;
+
+typedef struct InitQuestion {
+        const char *option, *prompt;
+        bool (*is_valid)(Text answer); /* NULL: anything is */
+        const char *expected;
+} InitQuestion;
+
+/* *answer holds the default. */
+bool prompt_ask(InitPrompt *p, const InitQuestion *question, Text *answer);
+bool prompt_line(InitPrompt *p, const char *prompt, Text fallback, Text *ret);
