@@ -108,11 +108,12 @@ static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
         return shorter.error ? d : shorter;
 }
 
-static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime now)
+static void record_explain(MapTest *t, Judge *judge, DecodedRecord *d, WallTime now, Arena *scratch)
 {
         Place place = { .topic = t->source->topic, .record_time = now };
+        const Text near = d->unsplit ? path_near(t->source->format->split, d->unsplit, scratch) : TEXT_NONE;
         if (d->error)
-                judge_explain_undecodable(t->source, d->error, d->near, &t->q->json);
+                judge_explain_undecodable(t->source, d->error, near, &t->q->json);
         t->unreadable += d->error != NULL;
         t->count += d->count;
         for (Text json; decoded_next(d, &json); place.item++) {
@@ -144,7 +145,7 @@ static void test_run(MapTest *t, WallTime now)
                         json_open(&q->json, '[');
                         is_list = true;
                 }
-                record_explain(t, judge, &d, now);
+                record_explain(t, judge, &d, now, scratch);
         }
         if (is_list)
                 json_close(&q->json, ']');

@@ -46,8 +46,7 @@ const char *split_begin(const Source *source, DecodedRecord *d, Arena *arena)
         if (fault != JSON_FAULT_NONE)
                 return json_fault_text(fault);
         const JsonValue *list = format->split->count > 0 ? path_find(format->split, root) : root;
-        if (!list)
-                d->near = path_near(format->split, root, arena);
+        d->unsplit = list ? NULL : root;
         if (json_type(list) != JSON_ARRAY && json_type(list) != JSON_OBJECT)
                 return "no array of responses at the source's split path";
         /* Some producers leave out the array around a single item. */

@@ -37,10 +37,11 @@ SchemaHeader schema_header_of_letter(Text headers_json, Arena *arena);
 
 typedef struct DecodedRecord {
         const char *error; /* why it is unreadable; holds no record data */
-        Text near;         /* if the split path is missing: the keys that are there */
         Text json;         /* the whole record; absent for a tombstone */
         int32_t count;     /* responses */
         int32_t item;      /* index of the one that decoded_next() returned last */
+
+        const JsonValue *unsplit; /* the parsed record, if it lacks the split path */
 
         Text schema_url; /* absent: no registry schema is involved */
         bool has_schema;
