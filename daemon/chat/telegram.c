@@ -384,9 +384,7 @@ static void bot_hear(Bot *bot, const Reply *reply)
         }
         if (!is_json || !json_is_true(json_get(root, TEXT("ok")))) {
                 Text said = json_text(json_get(root, TEXT("description")));
-                bot_fail(bot, said.data            ? said
-                              : reply->reason.data ? reply->reason
-                                                   : TEXT("no answer that makes sense"));
+                bot_fail(bot, said.data ? said : reply->reason.data ? reply->reason : TEXT("unexpected response"));
                 return;
         }
         bot_works(bot);

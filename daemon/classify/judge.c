@@ -426,21 +426,21 @@ static Text fate_text(Judge *judge, const Source *source, Response *r, const Ver
                       bool is_too_old)
 {
         if (verdict->kind == VERDICT_UNJUDGEABLE)
-                return TEXT("counted, no case: no score could be read by which a rule judges");
+                return TEXT("counted, no case: no score that the rules use could be read");
         if (is_promoter(verdict, r) && !routed->is_shadow)
                 return arena_textf(judge->scratch, "no case: for the weekly list of " TEXT_F ", to be thanked",
                                    TEXT_ARG(party_id(routed->owner)));
         if (verdict->kind != VERDICT_CALL)
-                return TEXT("counted, no case: nobody has to call");
+                return TEXT("counted, no case: no call is needed");
         if (answer_is_anonymous(r))
                 return arena_textf(judge->scratch, "counted, no case: it has no customer%s",
-                                   source->place_of[FIELD_CUSTOMER] ? "" : ", and its source names no place for one");
+                                   source->place_of[FIELD_CUSTOMER] ? "" : ", and its source maps none");
         return arena_textf(judge->scratch, "a case for " TEXT_F "%s%s%s", TEXT_ARG(party_id(routed->owner)),
                            source->settle.us > 0 && answer_is_complete(r, judge->scratch) != TRUTH_TRUE
                                    ? ", once it has settled"
                                    : "",
                            is_too_old ? ", but too old to alert" : "",
-                           routed->is_shadow ? ", of which nobody is told: its route is a shadow" : "");
+                           routed->is_shadow ? ", without notifications: its route is in shadow mode" : "");
 }
 
 static void routes_write(const Routed *routed, JsonWriter *w)

@@ -21,8 +21,8 @@ static void calendar_read(Loader *l, Text file, Text content)
         if (fault)
                 report_error(l->report, file, 0, "%s", fault);
         else if (leave.strangers > 0 && !l->people_are_incomplete)
-                report_warning(l->report, file, 0,
-                               "events that name nobody of people.csv, by name or mail address: %zu", leave.strangers);
+                report_warning(l->report, file, 0, "events that match no name or email address in people.csv: %zu",
+                               leave.strangers);
 }
 
 static void file_take(Loader *l, const Setting *item)

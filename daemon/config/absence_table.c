@@ -64,7 +64,7 @@ static Text cell_party(const AbsenceRow *row, int column)
                 report_warning(l->report, row->file, row->line, "%s %s matches several people; use the exact id",
                                AWAY_CSV[column].name, quoted(l, written));
         else if (!l->people_are_incomplete)
-                report_warning(l->report, row->file, row->line, "%s %s is nobody in people.csv and does not count%s",
+                report_warning(l->report, row->file, row->line, "%s %s is not in people.csv and is ignored%s",
                                AWAY_CSV[column].name, quoted(l, written), suggestion_text(&nearest, l->scratch));
         return TEXT_NONE;
 }

@@ -25,7 +25,7 @@ static bool url_sample(Loader *l, const Setting *setting, Channel *channel, Text
         *url = body_url_render(channel->url_template, values, l->scratch);
         if (text_equal(url_origin(written), url_origin(*url)))
                 return true;
-        setting_error(l, setting, "url has a tag in its host; it may stand behind that");
+        setting_error(l, setting, "url has a template tag in its host; tags are allowed only after the host");
         return false;
 }
 
@@ -120,7 +120,7 @@ static void body_read(Loader *l, const Setting *group, Channel *channel)
                 return;
         }
         if (body->kind != BODY_JSON && !setting_child(group, "body"))
-                setting_error(l, type, "content_type is that of a body of its own; key \"body\" is missing");
+                setting_error(l, type, "content_type applies to a custom body; key \"body\" is missing");
         while (other < channel && !(text_equal(other->body.file, body->file) && other->body.kind == body->kind))
                 other++;
         if (file && other < channel) /* one file is read once, however many channels it is the body of */
@@ -220,7 +220,7 @@ static void smtp_read(Loader *l, const Setting *group, Channel *channel)
                 setting_warning(l, smtp, "port 465 speaks TLS from the start; write smtps:// with it");
         else if (smtp && text_starts(smtp->text, TEXT("smtps://")) &&
                  (text_ends(smtp->text, TEXT(":587")) || text_ends(smtp->text, TEXT(":25"))))
-                setting_warning(l, smtp, "this port begins without TLS, and turns to it; write smtp:// with it");
+                setting_warning(l, smtp, "this port uses STARTTLS; use smtp:// with it");
         channel->url = setting_text(group, "smtp");
         channel->ehlo = setting_text(group, "ehlo");
         channel->envelope_from = setting_text(group, "envelope_from");
@@ -270,7 +270,7 @@ static void email_read(Loader *l, Setting *group, Channel *channel)
         else
                 smtp_read(l, group, channel);
         if (from && !mailbox_parse(from->text, &channel->from_name, &channel->from_address))
-                setting_error(l, from, "from %s is no sender; write \"Name <name@example.com>\"",
+                setting_error(l, from, "from %s is not a valid sender; write \"Name <name@example.com>\"",
                               quoted(l, from->text));
         channel->from_name = arena_text(l->arena, channel->from_name);
         channel->from_address = arena_text(l->arena, channel->from_address);
@@ -339,9 +339,10 @@ static void chat_read(Loader *l, Setting *group, Channel *channel)
         if (habit)
                 setting_error(l, setting_child(group, "url"), "%s", habit);
         if (to && channel->type == CHANNEL_NTFY && (to->text.len > 64 || !text_is_word(to->text, "-_")))
-                setting_error(l, to, "to %s is no topic: letters, digits, - and _, at most 64", quoted(l, to->text));
+                setting_error(l, to, "to %s is not a valid topic: letters, digits, - and _, at most 64",
+                              quoted(l, to->text));
         if (to && channel->type == CHANNEL_TELEGRAM && (to->text.len > 64 || !text_is_word(to->text, "-_@")))
-                setting_error(l, to, "to %s is no chat: its number, such as \"-1001234567890\", or @name",
+                setting_error(l, to, "to %s is not a valid chat: use its number, such as \"-1001234567890\", or @name",
                               quoted(l, to->text));
         if (channel->type == CHANNEL_SLACK_APP)
                 app_read(l, group, channel);

@@ -145,7 +145,7 @@ static void collect_signals(CrossCheck *c)
         SignalPlan *plan = &l->config->signals;
         const Setting *signals = setting_get(l->tree->main, "signals"),
                       *accounts = setting_get(signals, "key_accounts");
-        plan->readers = readers_collect(c, signals, "tell", "they are told of signals", &plan->reader_count);
+        plan->readers = readers_collect(c, signals, "tell", "they are notified of signals", &plan->reader_count);
         if (accounts && loader_fields_are_mapped(l, accounts, UINT64_C(1) << FIELD_ACCOUNT))
                 plan->key_accounts = loader_expression(l, accounts);
         for (const Setting *unit = NULL; (unit = setting_item(setting_get(l->tree->main, "units"), unit));) {
@@ -253,20 +253,21 @@ static void told_by_office(CrossCheck *c, const Setting *rung, RecipientKind kin
                                                : owner.person->delegate;
         Party party = roster_party(&l->config->roster, id, l->now);
         if (text_is_empty(id)) {
-                setting_error(l, rung, "tell \"%s\": %s has no %s, so nobody would be told", office,
+                setting_error(l, rung, "tell \"%s\": %s has no %s, so nobody would be notified", office,
                               quoted(l, party_id(owner)), office);
         } else if (!party_is_somebody(party)) {
                 /* Dates pass while the daemon runs: what was good yesterday must not keep it from starting today. */
                 if (roster_knows_person(l, id))
-                        setting_warning(l, rung, "tell \"%s\": %s of %s is not there today; the next above is told",
+                        setting_warning(l, rung,
+                                        "tell \"%s\": %s of %s is not active today; the next manager up is notified",
                                         office, quoted(l, id), quoted(l, party_id(owner)));
         } else if (!is_another(party, owner)) {
-                setting_error(l, rung, "tell \"%s\": %s is their own %s, so the owner would be told again", office,
+                setting_error(l, rung, "tell \"%s\": %s is their own %s, so the owner would be notified again", office,
                               quoted(l, party_id(owner)), office);
         } else if (!party.person || !c->reasons[party.person - l->config->roster.persons]) {
                 party_must_be_reached(c, id,
-                                      arena_textf(l->scratch, "%sthey are told as %s of %s", setting_context(l, rung),
-                                                  office, quoted(l, party_id(owner)))
+                                      arena_textf(l->scratch, "%sthey are notified as %s of %s",
+                                                  setting_context(l, rung), office, quoted(l, party_id(owner)))
                                               .data);
         }
 }
@@ -281,7 +282,7 @@ static void told_check(CrossCheck *c, const Setting *rung, const Recipient *reci
                 return;
         Party party = roster_party(&c->l->config->roster, recipient->name, c->l->now);
         if (party_is_somebody(party) && !is_another(party, owner))
-                setting_error(c->l, rung, "tell %s: for cases of theirs the owner would be told again",
+                setting_error(c->l, rung, "tell %s: for their own cases, the owner would be notified again",
                               quoted(c->l, recipient->name));
 }
 

@@ -79,7 +79,7 @@ static bool heading_take(CsvReader *c, Text heading, ColumnPlaces *places)
                 found++;
         }
         if (found > 1)
-                csv_error(c, "column %s stands here twice", report_quote(c->report->arena, heading));
+                csv_error(c, "column %s appears twice", report_quote(c->report->arena, heading));
         return found > 0;
 }
 
@@ -134,9 +134,8 @@ static bool row_is_one_cell(const CsvReader *c)
                 separators += strchr(",;\t", c->scan.cells[0].data[i]) != NULL;
         if (separators == 0 || separators + 1 < c->width)
                 return false;
-        csv_error(c,
-                  "the whole row stands in one cell; import the file as text into the spreadsheet, with its separator, "
-                  "and save it again");
+        csv_error(c, "the whole row is in one cell; import the file as text into the spreadsheet, with its separator, "
+                     "and save it again");
         return true;
 }
 
@@ -330,7 +329,7 @@ int csv_read(Arena *arena, Text file, Text content, const CsvLayout *layout, con
                 return -EINVAL;
         if (text.len > 0 && strchr("{[<", text.data[0])) {
                 report_error(report, file, 1,
-                             "this is no table, but what a web server answers; look into the file for the reason");
+                             "the file holds a web server's response instead of a table; open it to see the error");
                 return -EINVAL;
         }
         mapping_check(&c);

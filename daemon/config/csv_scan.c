@@ -52,7 +52,7 @@ static Text cell_take(CsvScanner *s)
                 return cell;
         /* The quotes of "Joe" Marsh were typed. If they enclose a separator, a closing quote is missing instead. */
         if (memchr(cell.data, s->separator, cell.len) || text_has_control(cell))
-                s->fault = "text stands behind the closing quote of a cell; within one, a quote is written twice";
+                s->fault = "text follows the closing quote of a cell; inside a cell, write a quote twice";
         return (Text){ start, (size_t)(s->rest.data - start) };
 }
 

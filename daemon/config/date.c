@@ -16,7 +16,7 @@ const char *date_read(Text text, DateOrder order, Arena *arena, DateTime *ret)
                 return arena_textf(arena, "is ambiguous; write it as %s or %s (CSV files: see date_order)",
                                    iso_text(arena, &a), iso_text(arena, &b))
                         .data;
-        return "is no date; write it as 2026-01-31";
+        return "is not a date; write it as 2026-01-31";
 }
 
 bool date_is_whole_day(const DateTime *t)

@@ -17,7 +17,7 @@ static void times_read(Loader *l, const Setting *group, DrillPlan *plan)
                 if (wall_parse(plan->times[i], &t, &has_zone) ||
                     !timestamp_said(plan->times[i], l->zone, l->now, true, &t))
                         setting_error(l, setting_get(group, "at"),
-                                      "drill.at %s is no time of the day or the week, such as \"Mon 09:00\"",
+                                      "drill.at %s is not a time of the day or week, such as \"Mon 09:00\"",
                                       quoted(l, plan->times[i]));
         }
 }

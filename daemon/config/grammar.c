@@ -236,22 +236,21 @@ static void slip_value(Grammar *g)
         const char *behind = g->text + p.end + strspn(g->text + p.end, " ");
         bool is_below = g->place == PLACE_VALUE && line_of(g, g->name.end) < line_of(g, p.start);
         if (is_in_list(g) && is_name(g) && *behind == '=')
-                slip(g, p.start, "names stand in { }, not in ( ) or [ ]");
+                slip(g, p.start, "named settings belong in { }, not in ( ) or [ ]");
         else if (p.kind == PIECE_OPEN)
                 slip(g, p.start, "the quote that opens here is not closed");
         else if (is_sign(g, "="))
                 slip(g, p.start, "one \"=\" is enough");
         else if (g->place == PLACE_NEXT && is_sign(g, ")]"))
-                slip(g, p.start, "a comma stands before this %s, and nothing between them; leave the comma out",
-                     shown(g, p));
+                slip(g, p.start, "trailing comma before this %s; remove the comma", shown(g, p));
         else if (p.kind == PIECE_END || p.kind == PIECE_SIGN)
                 slip(g, p.start, "a value is missing before this");
         else if (is_below)
-                slip(g, g->name.start, "%s has no value; a text stands in quotes, a group in { }", shown(g, g->name));
+                slip(g, g->name.start, "%s has no value; put a string in quotes, a group in { }", shown(g, g->name));
         else if (is_yes || is_no)
                 slip(g, p.start, "a yes is written true, a no is written false; write %s", is_yes ? "true" : "false");
         else
-                slip(g, p.start, "a text stands in %s; write %s",
+                slip(g, p.start, "a string needs %s; write %s",
                      quote == 0   ? "quotes"
                      : quote == 1 ? "double quotes"
                                   : "straight quotes",
@@ -283,9 +282,9 @@ static void slip_after(Grammar *g)
         else if (v.kind == PIECE_TEXT)
                 slip(g, v.end - 1, "a quote within a text ends it; write ' for those within: %s", meant);
         else if (v.kind == PIECE_WORD)
-                slip(g, v.start, "a text stands in quotes; write %s", meant);
+                slip(g, v.start, "a string needs quotes; write %s", meant);
         else
-                slip(g, g->piece.start, "%s cannot stand here; is a \";\" or a \",\" missing before it?",
+                slip(g, g->piece.start, "%s is unexpected here; is a \";\" or a \",\" missing before it?",
                      shown(g, g->piece));
 }
 
@@ -325,7 +324,7 @@ static void read_name(Grammar *g)
                    g->text[g->piece.start - 1] == ',') {
                 slip(g, g->piece.start - 1, "a number has a point, not a comma, as in 2.5");
         } else if (is_sign(g, ";,")) {
-                slip(g, g->piece.start, "nothing stands before this %s; leave it out", shown(g, g->piece));
+                slip(g, g->piece.start, "nothing precedes this %s; remove it", shown(g, g->piece));
         } else if (stands_at(g, g->piece.start, "@include")) {
                 report_error(
                         g->report, g->file, line_of(g, g->piece.start),
@@ -336,7 +335,7 @@ static void read_name(Grammar *g)
                      TEXT_ARG(((Text){ word.data, (size_t)(dot - word.data) })),
                      arena_text(g->report->arena, text_from_offset(word, (size_t)(dot + 1 - word.data))).data);
         } else if (g->piece.kind == PIECE_TEXT) {
-                slip(g, g->piece.start, "a name stands without quotes, as in name = \"value\";");
+                slip(g, g->piece.start, "a name takes no quotes, as in name = \"value\";");
         } else {
                 slip(g, g->piece.start, "a name is expected here, as in name = \"value\"; or name = { ... };");
         }
@@ -373,7 +372,7 @@ static void read_after_element(Grammar *g)
         if (is_sign(g, ","))
                 g->place = PLACE_NEXT;
         else if (is_sign(g, ";"))
-                slip(g, g->piece.start, "what stands in ( ) or [ ] is separated by \",\", not by \";\"");
+                slip(g, g->piece.start, "items in ( ) or [ ] are separated by \",\", not by \";\"");
         else if (is_sign(g, ")]}") || g->piece.kind == PIECE_END)
                 close_bracket(g);
         else if (is_text && g->piece.start == g->value.end)

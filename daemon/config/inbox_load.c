@@ -47,7 +47,7 @@ static void server_read(Loader *l, const Setting *imap, InboxAccess *inbox)
         if (text_starts(imap->text, TEXT("imap://")) && text_ends(inbox->imap, TEXT(":993")))
                 setting_warning(l, imap, "port 993 speaks TLS from the start; write imaps:// with it");
         if (text_starts(imap->text, TEXT("imaps://")) && text_ends(inbox->imap, TEXT(":143")))
-                setting_warning(l, imap, "port 143 begins without TLS, and turns to it; write imap:// with it");
+                setting_warning(l, imap, "port 143 uses STARTTLS; use imap:// with it");
 }
 
 /* ".../users/MAILBOX", optionally followed by "/mailFolders/FOLDER". */
@@ -85,15 +85,15 @@ static void address_read(Loader *l, const Setting *group, InboxAccess *inbox)
                 return;
         if (!written && !sink_mail_address_is_valid(user->text))
                 setting_error(l, user,
-                              "inbox.user %s is no mail address, so inbox.address has to say where replies go, such as "
+                              "inbox.user %s is not an email address; set inbox.address to the reply address, such as "
                               "loop@example.com",
                               quoted(l, user->text));
         else if (!sink_mail_address_is_valid(where->text))
-                setting_error(l, where, "inbox.address %s is no mail address; write name@example.com",
+                setting_error(l, where, "inbox.address %s is not an email address; write name@example.com",
                               quoted(l, where->text));
         else if (memchr(where->text.data, '+', where->text.len))
                 setting_error(l, where,
-                              "inbox.%s %s has a \"+\" already; what tells the cases apart is put there: "
+                              "inbox.%s %s already has a \"+\"; reply addresses use it to identify the case: "
                               "name+...@example.com",
                               written ? "address" : "user", quoted(l, where->text));
         inbox->address = where->text;
@@ -124,12 +124,11 @@ void load_inbox(Loader *l)
         if (imap && !setting_child(group, "user"))
                 setting_error(l, group, "inbox.user is missing: the user name at the mail server");
         if (imap && !setting_child(group, "password") && !setting_child(group, "oauth"))
-                setting_error(l, group, "inbox.password is missing: that of the user at the mail server");
+                setting_error(l, group, "inbox.password is missing: the user's password on the mail server");
         if (!setting_child(group, "graph") && !setting_child(group, "imap") && !setting_child(group, "address"))
-                setting_error(
-                        l, group,
-                        "inbox says where people reply: imap, a mailbox; or address, if the mail server hands mails "
-                        "over to closedloopctl mail");
+                setting_error(l, group,
+                              "inbox needs imap for a mailbox, or address if the mail server pipes replies to "
+                              "closedloopctl mail");
         address_read(l, group, inbox);
         (void)secret_read(l, group, "password", &inbox->password);
         if (inbox->tls != MAIL_TLS_REQUIRED && !text_starts(inbox->imap, TEXT("imaps://")))

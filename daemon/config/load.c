@@ -80,7 +80,7 @@ static bool file_collect(Loader *l, Text file, Section only)
                 }
                 suggestion_offer(&nearest, text_from(SECTIONS[only].one));
                 suggestion_offer(&nearest, text_from(SECTIONS[only].many));
-                report_error(l->report, s->file, s->line, "unknown key %s%s; only %s stand in %s", quoted(l, s->name),
+                report_error(l->report, s->file, s->line, "unknown key %s%s; only %s belong in %s", quoted(l, s->name),
                              suggestion_text(&nearest, l->scratch), SECTIONS[only].many, SECTIONS[only].folder);
         }
         for (Section i = 0; i < SECTION_MAX; i++)
@@ -94,7 +94,7 @@ static void folder_look_beside(Loader *l, Section section)
         const SectionNames *names = &SECTIONS[section];
         Text wrong = arena_textf(l->scratch, "%s.d", names->folder ? names->one : names->many);
         if (access(loader_path(l, wrong).data, F_OK) == 0)
-                report_warning(l->report, wrong, 0, "it is not read: %s stand in %s", names->many,
+                report_warning(l->report, wrong, 0, "ignored: %s belong in %s", names->many,
                                names->folder ? names->folder : "closedloopd.conf");
 }
 
@@ -113,8 +113,8 @@ static void folder_collect(Loader *l, Section section)
                         /* An editor saves nps.conf as nps.conf.txt, and a rule is gone without a word. */
                         if (!name_is_put_aside(list.names[i]))
                                 report_warning(l->report, name, 0,
-                                               "it is not read: only names that end in .conf are. To put it aside, add "
-                                               ".off");
+                                               "ignored: only names that end in .conf are read. To disable the file, "
+                                               "add .off");
                         continue;
                 }
                 (void)file_collect(l, name, section);
@@ -166,7 +166,7 @@ static void section_check(Loader *l, Section section)
                         l->report, l->main_file, 0,
                         "no route is defined; the last one of routes must name a person or a group for every case");
         else
-                report_error(l->report, l->main_file, 0, "no %s is defined; %s stand here or in %s",
+                report_error(l->report, l->main_file, 0, "no %s is defined; %s belong here or in %s",
                              SECTIONS[section].one, SECTIONS[section].many, SECTIONS[section].folder);
         l->is_incomplete[section] = true;
 }

@@ -23,7 +23,7 @@ static const RefusedProperty REFUSED_PROPERTIES[] = {
         { "bootstrap.servers", "say kafka.brokers" },
         { "metadata.broker.list", "say kafka.brokers" },
         { "group.id", "say kafka.group" },
-        { "group.instance.id", "say kafka.static_member = true; the name is that of store.instance" },
+        { "group.instance.id", "set kafka.static_member = true; the name is taken from store.instance" },
         { "group.protocol", EAGER_REASON },
         { "partition.assignment.strategy", EAGER_REASON },
         { "enable.auto.commit", "offsets are kept in the store, in the same transaction as the cases" },
@@ -35,18 +35,18 @@ static const RefusedProperty REFUSED_PROPERTIES[] = {
         { "enable.partition.eof", "the daemon sets it itself" },
         { "allow.auto.create.topics", "a topic of a wrong name would be made and wait for ever" },
         { "check.crcs", "damaged records must not be read" },
-        { "enable.idempotence", "what is published must not come twice" },
-        { "acks", "what is published must be kept by all replicas" },
-        { "request.required.acks", "what is published must be kept by all replicas" },
+        { "enable.idempotence", "published records must not be duplicated" },
+        { "acks", "published records must be acknowledged by all replicas" },
+        { "request.required.acks", "published records must be acknowledged by all replicas" },
         { "transactional.id", "the daemon does not use Kafka's transactions" },
         { "statistics.interval.ms", "new partitions are learnt from the statistics" },
         { "log.queue", "the daemon reads the client's log itself" },
         { "plugin.library.paths", "no foreign code is loaded into the daemon" },
-        { "sasl.password", "use kafka.password; secrets do not stand in this file" },
-        { "sasl.oauthbearer.client.secret", "secrets do not stand in this file" },
-        { "ssl.key.pem", "secrets do not stand in this file; use ssl.key.location" },
-        { "ssl.key.password", "secrets do not stand in this file; use a key that only the daemon can read" },
-        { "ssl.keystore.password", "secrets do not stand in this file; use ssl.key.location" },
+        { "sasl.password", "use kafka.password; secrets are not allowed in this file" },
+        { "sasl.oauthbearer.client.secret", "secrets are not allowed in this file" },
+        { "ssl.key.pem", "secrets are not allowed in this file; use ssl.key.location" },
+        { "ssl.key.password", "secrets are not allowed in this file; use a key that only the daemon can read" },
+        { "ssl.keystore.password", "secrets are not allowed in this file; use ssl.key.location" },
 };
 
 static void properties_check(Loader *l, const Setting *kafka)
@@ -69,7 +69,7 @@ static Text topic_read(Loader *l, const Setting *kafka, const char *name)
 {
         const Setting *topic = setting_get(kafka, name);
         if (topic && !topic_is_good(topic->text))
-                setting_error(l, topic, "kafka.%s %s is no topic; at most 249 of a-z A-Z 0-9 . _ -", name,
+                setting_error(l, topic, "kafka.%s %s is not a valid topic; at most 249 of a-z A-Z 0-9 . _ -", name,
                               quoted(l, topic->text));
         return setting_text(kafka, name);
 }
@@ -84,7 +84,7 @@ static void acts_read(Loader *l, const Setting *kafka)
         for (size_t i = 0; i < COUNT_OF(WRITTEN); i++)
                 if (text_equal(topic, setting_text(kafka, WRITTEN[i])))
                         setting_error(l, setting_get(kafka, "acts"),
-                                      "kafka.acts %s is kafka.%s; what is written there would be read again",
+                                      "kafka.acts %s is kafka.%s; the daemon would consume its own output",
                                       quoted(l, topic), WRITTEN[i]);
         Source *acts = arena_new_of(l->arena, Source);
         *acts = (Source){ .topic = topic, .start = START_EARLIEST };
@@ -139,8 +139,9 @@ static Text instance_read(Loader *l, const Setting *store)
         must(uname(&host) == 0);
         Text name = arena_text(l->arena, said ? said->text : text_from(host.nodename));
         if (name.len == 0 || name.len > INSTANCE_BYTES_MAX || !text_is_word(name, "._-"))
-                setting_error(l, said ? said : store, "store.instance %s is no name; at most %d of a-z A-Z 0-9 . _ -",
-                              quoted(l, name), INSTANCE_BYTES_MAX);
+                setting_error(l, said ? said : store,
+                              "store.instance %s is not a valid name; at most %d of a-z A-Z 0-9 . _ -", quoted(l, name),
+                              INSTANCE_BYTES_MAX);
         return name;
 }
 
@@ -151,7 +152,7 @@ static void postgresql_read(Loader *l, const Setting *store, const Setting *conn
         access->conninfo = arena_text(l->arena, conninfo->text);
         if (conninfo_has_password(access->conninfo.data))
                 setting_error(l, conninfo,
-                              "store.postgresql holds a password; secrets do not stand in this file. Say "
+                              "store.postgresql holds a password; secrets are not allowed in this file. Set "
                               "store.password = { credential = \"db\"; }");
         (void)secret_read(l, store, "password", &access->password);
         access->instance = instance_read(l, store);
@@ -185,7 +186,7 @@ static void store_read(Loader *l)
         postgresql_read(l, store, postgresql);
         if (sqlite && !sqlite->is_default)
                 setting_error(l, postgresql,
-                              "store.postgresql stands in the place of store.sqlite; say only one of them");
+                              "store.postgresql and store.sqlite are alternatives; set only one of them");
         else if (sqlite)
                 setting_child(store, "sqlite")->is_bad = true; /* -T does not print it */
 }
@@ -223,9 +224,7 @@ static const char *page_fault(Loader *l, Text url)
         if (fault)
                 return fault;
         if (!text_is_word(url, "-._~/:[]%"))
-                return "holds a sign that some chats would take for the link's end; letters, digits and - . _ ~ / : % "
-                       "can "
-                       "stand in it";
+                return "has a character at which some chat apps end a link; use letters, digits and - . _ ~ / : %";
         return url.len > PAGE_URL_BYTES_MAX ? "is longer than 100 bytes; links begin with it" : NULL;
 }
 
@@ -236,7 +235,7 @@ static void user_header_read(Loader *l, const Setting *web)
         if (!header)
                 return;
         if (header->text.len == 0 || !text_is_word(header->text, "-"))
-                setting_error(l, header, "web.user_header %s is no name of a header", quoted(l, header->text));
+                setting_error(l, header, "web.user_header %s is not a valid header name", quoted(l, header->text));
         else if (!text_starts(l->config->web.listen, TEXT("127.")) &&
                  !text_starts(l->config->web.listen, TEXT("[::1]")))
                 setting_error(

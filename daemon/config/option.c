@@ -136,7 +136,7 @@ static void check_choice(Loader *l, Setting *s)
         if (s->type != SETTING_TEXT)
                 bad(l, s, "must be one of %s, not %s", words, setting_type_text(s->type));
         else if (!is_one_of(s->text, text_from(s->option->words)))
-                bad(l, s, "%s is not allowed; it is one of %s", quoted(l, s->text), words);
+                bad(l, s, "%s is not allowed; expected one of %s", quoted(l, s->text), words);
 }
 
 static void check_integer(Loader *l, Setting *s)
@@ -337,7 +337,7 @@ static const char *section_hint(Arena *arena, Text name)
 {
         for (Section i = 0; i < SECTION_MAX; i++)
                 if (text_is(name, SECTIONS[i].one) || text_is(name, SECTIONS[i].many))
-                        return arena_textf(arena, "; %s stand in closedloopd.conf%s%s", SECTIONS[i].many,
+                        return arena_textf(arena, "; %s belong in closedloopd.conf%s%s", SECTIONS[i].many,
                                            SECTIONS[i].folder ? " or in " : "",
                                            SECTIONS[i].folder ? SECTIONS[i].folder : "")
                                 .data;

@@ -14,7 +14,7 @@ static bool rung_recipients(Loader *l, const Setting *group, Rung *rung)
         rung->tell = tell;
         for (size_t i = 0; i < rung->tell_count; i++)
                 if (!recipient_parse(texts[i], &tell[i]) || tell[i].kind == RECIPIENT_CATCH_ALL)
-                        setting_error(l, setting, "tell %s is not allowed; it is " TELL_FORMS, quoted(l, texts[i]));
+                        setting_error(l, setting, "tell %s is not allowed; expected " TELL_FORMS, quoted(l, texts[i]));
         if (rung->tell_count == 0 && setting)
                 setting_error(l, setting, "tell names nobody");
         return l->report->errors == errors_before;
@@ -67,12 +67,11 @@ static void ladder_check(const Loader *l, const Setting *ladder, const Policy *p
                         repeats |= rung->repeats && kind != RECIPIENT_CHANNEL && kind != RECIPIENT_INFORM;
                 }
         if (!alerts)
-                setting_error(l, ladder, "no rung of the ladder tells the owner the alert");
+                setting_error(l, ladder, "no escalation step sends the alert to the owner");
         if (!repeats)
-                setting_error(
-                        l, ladder,
-                        "the ladder ends in silence; one of its rungs that tells people must have repeat, such as "
-                        "\"1 working day\"");
+                setting_error(l, ladder,
+                              "escalation would stop with the case still open; one step that notifies people must have "
+                              "repeat, such as \"1 working day\"");
 }
 
 /* The least that it can be: working hours run no faster than the clock, and a working day may begin in a moment. */
@@ -105,21 +104,20 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                 if (rung->after.kind == DELAY_WINDOW || !setting_get(group, "after") || policy->window.us <= 0)
                         continue;
                 if (i < end && delay_least_us(rung->after) >= policy->window.us)
-                        setting_warning(
-                                l, group,
-                                "%s is never before the end of the window (%s), where this rung stands; write a "
-                                "shorter time",
-                                after, window);
+                        setting_warning(l, group,
+                                        "%s is never before the end of the window (%s), but this step is listed before "
+                                        "it; use a shorter time",
+                                        after, window);
                 else if (i < end && rung_is_held(rung) && delay_least_us(policy->least_notice) >= policy->window.us)
                         setting_warning(l, group,
-                                        "least_notice holds this rung until after the end of the window (%s), where it "
-                                        "stands; write a shorter one",
+                                        "least_notice delays this step past the end of the window (%s), but it is "
+                                        "listed before it; use a shorter notice",
                                         window);
                 else if (rung->message == MESSAGE_WINDOW_MISSED && rung->after.kind == DELAY_ELAPSED &&
                          rung->after.span.us < policy->window.us)
                         setting_warning(l, group,
-                                        "it says that the window is missed %s after the answer, and the window is %s; "
-                                        "write after = \"window\"",
+                                        "this step reports a missed window %s after the response, but the window is "
+                                        "%s; write after = \"window\"",
                                         after, window);
         }
 }
@@ -137,7 +135,7 @@ static bool ladder_read(Loader *l, const Setting *group, Policy *policy)
         for (const Setting *s = setting_item(ladder, NULL); s; s = setting_item(ladder, s), rungs++)
                 is_good &= !s->is_bad && rung_read(l, s, rungs);
         if (count > RUNGS_MAX)
-                setting_error(l, ladder, "the ladder has %zu rungs; at most %d are allowed", count, RUNGS_MAX);
+                setting_error(l, ladder, "the ladder has %zu steps; at most %d are allowed", count, RUNGS_MAX);
         is_good &= count <= RUNGS_MAX;
         if (is_good) {
                 ladder_check(l, ladder, policy);
@@ -154,7 +152,7 @@ static void reached_by_read(Loader *l, const Setting *group, Policy *policy)
         for (size_t i = 0; i < policy->reached_by_count; i++)
                 if (!text_is_one_of(policy->reached_by[i], results))
                         setting_error(l, setting,
-                                      "reached_by %s is no result of a contact; it is \"spoke\", \"visited\" or "
+                                      "reached_by %s is not a contact result; expected \"spoke\", \"visited\" or "
                                       "\"customer-replied\"",
                                       quoted(l, policy->reached_by[i]));
         if (setting && policy->reached_by_count == 0)

@@ -36,7 +36,7 @@ static void pilot_read(Loader *l, const Setting *pilot, const Setting *reports)
         if (pilot && setting_span(reports, "second_score").us < 7 * SPAN_DAY.us)
                 setting_error(
                         l, pilot,
-                        "pilot: reports.second_score has to say for how long customers are followed, 7 days or more");
+                        "pilot: set reports.second_score, the time for which customers are tracked, to 7 days or more");
 }
 
 static void confirm_read(Loader *l, const Setting *confirm)
@@ -49,7 +49,7 @@ static void confirm_read(Loader *l, const Setting *confirm)
         const Source *source = config_source(config, name->text);
         if (!config->kafka.events.data)
                 setting_error(l, confirm,
-                              "reports.confirm needs kafka.events: there the survey tool hears whom to ask");
+                              "reports.confirm needs kafka.events, where the survey tool reads which customers to ask");
         if (!source && !l->is_incomplete[SECTION_SOURCE])
                 setting_error(l, name, "reports.confirm: unknown source %s%s", quoted(l, name->text),
                               loader_nearest(l, SECTION_SOURCE, name->text));
@@ -69,7 +69,7 @@ static void wins_read(Loader *l, const Setting *reports, ReportPlan *plan)
                 const Channel *room = config_channel(l->config, plan->rooms[i]);
                 if (!room || !room->is_shared || room->needs_email || room->needs_phone)
                         setting_error(l, setting_child(reports, "wins"),
-                                      "reports.wins: %s is no room, which is a chat or webhook with shared = true%s",
+                                      "reports.wins: %s is not a chat or webhook channel with shared = true%s",
                                       quoted(l, plan->rooms[i]),
                                       room ? "" : loader_nearest(l, SECTION_CHANNEL, plan->rooms[i]));
         }

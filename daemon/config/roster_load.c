@@ -171,7 +171,7 @@ static void roster_look_aside(Loader *l, const char *key, Text name)
                 return;
         for (size_t i = 0; i < list.count; i++)
                 if (strncasecmp(list.names[i].data, key, strlen(key)) == 0 && !name_is_put_aside(list.names[i]))
-                        report_warning(l->report, list.names[i], 0, "it is not read: the file is called " TEXT_F,
+                        report_warning(l->report, list.names[i], 0, "ignored: the expected file name is " TEXT_F,
                                        TEXT_ARG(name));
 }
 
@@ -228,7 +228,7 @@ static Text cell_line(const RosterRow *row, size_t column)
                         "again",
                         name, quoted(row->l, cell));
         else if (is_failed_formula(cell))
-                cell_report(row, column, "%s %s is a formula that failed in the spreadsheet; mend it there", name,
+                cell_report(row, column, "%s %s is a formula that failed in the spreadsheet; fix it there", name,
                             quoted(row->l, cell));
         else
                 return cell;
@@ -322,7 +322,7 @@ static void row_begin(RosterRow *row, DateOrder order)
         if (text_is_empty(row->id))
                 row_error(row, "%s is empty", name);
         else if (id.data && row->list != LIST_TERRITORIES && !name_is_id(id))
-                row_error(row, "%s %s is no id; it has no white space, ':' or ',' and at most %d bytes", name,
+                row_error(row, "%s %s is not a valid id; use no white space, ':' or ',' and at most %d bytes", name,
                           quoted(row->l, id), NAME_BYTES_MAX);
         row->id = id.data ? id : arena_text(row->l->arena, row->id);
         if (from == 0)
@@ -340,8 +340,7 @@ static void rows_check_days(const RosterRow *rows, size_t count)
                 const RosterRow *a = &rows[longest], *b = &rows[i];
                 bool is_same = b->id.len > 0 && text_equal(a->id, b->id);
                 if (is_same && b->first_day <= a->last_day)
-                        row_error(a->line > b->line ? a : b,
-                                  "this row and that of line %u are in force on the same day",
+                        row_error(a->line > b->line ? a : b, "this row's dates overlap those of line %u",
                                   MIN_OF(a->line, b->line));
                 if (!is_same || a->last_day < b->last_day)
                         longest = i;
@@ -502,7 +501,7 @@ static Text party_resolve(const RosterRow *row, size_t column, Text written)
         if (roster_is_ambiguous(&l->config->roster, written))
                 cell_report(row, column, "%s %s matches several people; use the exact id", name, quoted(l, written));
         else
-                cell_report(row, column, "%s %s is nobody in people.csv or groups.csv%s", name, quoted(l, written),
+                cell_report(row, column, "%s %s is not in people.csv or groups.csv%s", name, quoted(l, written),
                             nearest_party(l, written));
         return written;
 }
@@ -554,7 +553,7 @@ static void person_channel(const RosterRow *row, Person *person, Text *names, Te
         const Channel *channel = channel_named(l->config, written);
         Text name = channel ? channel->name : written;
         if (text_is_among(name, names, person->channel_count))
-                row_warning(row, "channel %s stands here twice", quoted(l, name));
+                row_warning(row, "channel %s appears twice", quoted(l, name));
         else if (!channel && !l->is_incomplete[SECTION_CHANNEL])
                 row_warning(row, "unknown channel %s%s", quoted(l, name), loader_nearest(l, SECTION_CHANNEL, name));
         else if (channel && channel->needs_email && text_is_empty(person->email))
@@ -595,7 +594,7 @@ static Text cell_email(const RosterRow *row)
         if (written.data && mailbox_parse(written, &name, &address))
                 return arena_text(row->l->arena, address);
         if (written.data)
-                row_warning(row, "email %s is no address; one stands here, such as ana@example.com",
+                row_warning(row, "email %s is not a valid address; expected one address, such as ana@example.com",
                             quoted(row->l, written));
         return TEXT_NONE;
 }
@@ -699,10 +698,10 @@ static void group_members(const RosterRow *row, Group *group, Text *members, con
                         const Group **last = &last_group[roster_first_row(roster, id)];
                         if (!roster_knows_person(l, id)) {
                                 if (id.len > 0 && !l->people_are_incomplete)
-                                        row_error(row, "member %s is nobody in people.csv%s", quoted(l, id),
+                                        row_error(row, "member %s is not in people.csv%s", quoted(l, id),
                                                   nearest_party(l, id));
                         } else if (*last == group) {
-                                row_warning(row, "member %s stands in it twice", quoted(l, id));
+                                row_warning(row, "member %s appears twice", quoted(l, id));
                         } else {
                                 *last = group;
                                 members[group->member_count++] = id;
@@ -797,7 +796,7 @@ static Territory territory_read(const RosterRow *row)
         Territory t = { .pattern = row->id, .owner = cell_party(row, TERRITORY_OWNER) };
         const char *star = t.pattern.data ? strchr(t.pattern.data, '*') : NULL;
         if (star && star != t.pattern.data + t.pattern.len - 1)
-                row_error(row, "a '*' stands only at the end of a territory");
+                row_error(row, "a '*' is allowed only at the end of a territory");
         if (text_is_empty(row->cells[TERRITORY_OWNER]))
                 row_error(row, "owner is empty");
         return t;

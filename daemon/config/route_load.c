@@ -16,7 +16,7 @@ static bool route_field(Loader *l, const Setting *where, Text name, bool allows_
         }
         FieldType type = fields->fields[*ret].type;
         if (type != FIELD_TYPE_TEXT && (type != FIELD_TYPE_LIST || !allows_list)) {
-                setting_error(l, where, TEXT_F ": field %s is a %s; ids of people stand in a text%s",
+                setting_error(l, where, TEXT_F ": field %s is a %s; ids of people need a text field%s",
                               TEXT_ARG(where->name), quoted(l, name), field_type_text(type),
                               allows_list ? " or a list" : "");
                 return false;
@@ -31,7 +31,7 @@ static const char *as_list(const Loader *l, Text names)
         Text name;
         for (Text rest = names; text_split(&rest, ',', &name);)
                 buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", quoted(l, text_trim(name)));
-        return arena_textf(l->scratch, "; several stand in a list: [ " TEXT_F " ]", TEXT_ARG(buffer_text(&b))).data;
+        return arena_textf(l->scratch, "; put several in a list: [ " TEXT_F " ]", TEXT_ARG(buffer_text(&b))).data;
 }
 
 /* A misspelt "manager" looks like the id of a person. */
@@ -64,7 +64,7 @@ bool loader_recipient(Loader *l, const Setting *where, Recipient *recipient)
                 return true;
         }
         setting_error(l, where, TEXT_F ": %s is %s%s", TEXT_ARG(where->name), quoted(l, name),
-                      is_group ? "no group in groups.csv" : "nobody in people.csv or groups.csv",
+                      is_group ? "no group in groups.csv" : "not in people.csv or groups.csv",
                       nearest_recipient(l, where, name, recipient->kind));
         return false;
 }
@@ -90,11 +90,10 @@ static void route_owner(Loader *l, const Setting *group, Route *route)
         if (text_is(owner->text, "territory")) {
                 route->owner_kind = ROUTE_OWNER_TERRITORY;
         } else if (!is_somebody(l, owner->text, &recipient)) {
-                setting_error(
-                        l, owner,
-                        "owner %s is not allowed; it is \"territory\", \"field:NAME\", or the id of a person or a "
-                        "group",
-                        quoted(l, owner->text));
+                setting_error(l, owner,
+                              "owner %s is not allowed; expected \"territory\", \"field:NAME\", or the id of a person "
+                              "or a group",
+                              quoted(l, owner->text));
         } else if (recipient.kind == RECIPIENT_FIELD) {
                 route->owner = recipient.name;
                 route->owner_kind = ROUTE_OWNER_FIELD;
@@ -118,7 +117,7 @@ static void route_inform(Loader *l, const Setting *group, Route *route)
                 else
                         setting_error(
                                 l, setting,
-                                "inform %s is not allowed; it is \"field:NAME\", or the id of a person or a group",
+                                "inform %s is not allowed; expected \"field:NAME\", or the id of a person or a group",
                                 quoted(l, texts[i]));
 }
 

@@ -131,10 +131,9 @@ static void check_promoters(Loader *l)
                         happy = setting_get(group, "when");
         }
         if (happy)
-                setting_warning(
-                        l, happy,
-                        "it calls who gave %g, and no rule calls who gave %g; an unhappy customer gives a low nps",
-                        scale.max, scale.min);
+                setting_warning(l, happy,
+                                "it flags a score of %g, but no rule flags %g; a dissatisfied customer gives a low nps",
+                                scale.max, scale.min);
 }
 
 void load_rules(Loader *l)

@@ -21,15 +21,14 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
 {
         const char *folder = getenv("CREDENTIALS_DIRECTORY");
         if (memchr(name.data, '/', name.len) || text_starts(name, TEXT("."))) {
-                setting_error(l, where, "%s has a name that is no file name", what);
+                setting_error(l, where, "%s has a name that is not a valid file name", what);
                 return NULL;
         }
         if (!folder) {
-                setting_error(
-                        l, where,
-                        "%s could not be read: $CREDENTIALS_DIRECTORY is not set; systemd sets it for a unit with "
-                        "LoadCredential=, by hand it is the folder of the secrets",
-                        what);
+                setting_error(l, where,
+                              "%s could not be read: $CREDENTIALS_DIRECTORY is not set; systemd sets it for a unit "
+                              "with LoadCredential=, otherwise set it to the directory of the secrets",
+                              what);
                 return NULL;
         }
         const char *path = arena_textf(l->scratch, "%s/" TEXT_F, folder, TEXT_ARG(name)).data;
@@ -126,7 +125,7 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 if (text_is_empty(secret.value))
                         return fail(l, where, "%s: the secret is empty", key);
                 if (text_has_control(secret.value))
-                        return fail(l, where, "%s: the secret holds control characters; it is one line", key);
+                        return fail(l, where, "%s: the secret holds control characters; it must be one line", key);
                 secret.value = arena_text(l->arena, secret.value);
         }
         *ret = secret;

@@ -80,7 +80,7 @@ static void syntax_report(Text file, Text content, const config_t *parsed, Repor
         const char *hint =
                 "; something is wrong here or shortly before, such as a missing \";\", \",\", quote or bracket";
         if (text_is(reason, "duplicate setting name"))
-                hint = "; a name stands once in its group";
+                hint = "; a name may appear only once in its group";
         else if (text_is(reason, "mismatched element type in array"))
                 hint = "; in [ ] all are of one kind, in ( ) they need not be";
         Text text = line_text(content, line);

@@ -53,15 +53,14 @@ static void scale_read(Loader *l, const Setting *s, FieldType type, FieldPlace *
                 place->has_scale = place->field == FIELD_NPS;
                 place->scale_max = place->has_scale ? 10 : 0;
                 if ((place->field == FIELD_CSAT || place->field == FIELD_CES) && !setting_child(s, "scale"))
-                        setting_warning(l, s, "field %s has no scale; any number is taken for an answer",
-                                        quoted(l, s->name));
+                        setting_warning(l, s, "field %s has no scale; any number is accepted", quoted(l, s->name));
                 return;
         }
         place->has_scale = true;
         place->scale_min = setting_number(scale->first);
         place->scale_max = setting_number(scale->last);
         if (type != FIELD_TYPE_NUMBER)
-                setting_error(l, scale, "field %s: only a number has a scale; say type = \"number\"",
+                setting_error(l, scale, "field %s: only a number has a scale; set type = \"number\"",
                               quoted(l, s->name));
         else if (!(place->scale_min < place->scale_max))
                 setting_error(l, scale, "field %s: the scale begins with its smallest number", quoted(l, s->name));
@@ -72,7 +71,7 @@ static void labels_read(Loader *l, const Setting *s, FieldType type, FieldPlace 
 {
         const Setting *list = setting_get(s, "labels");
         if (list && type != FIELD_TYPE_NUMBER)
-                setting_error(l, list, "field %s: labels stand for numbers; say type = \"number\"", quoted(l, s->name));
+                setting_error(l, list, "field %s: labels map to numbers; set type = \"number\"", quoted(l, s->name));
         if (!list || type != FIELD_TYPE_NUMBER)
                 return;
         Label *labels = arena_array(l->arena, Label, setting_count(list) + 1);
@@ -111,7 +110,7 @@ static void erased_with_read(Loader *l, const Setting *s, FieldType type, FieldP
         place->erased_with = with ? (Erasure)text_index(with->text, words, COUNT_OF(words))
                                   : field_erased_with(place->field, type == FIELD_TYPE_TEXT || type == FIELD_TYPE_LIST);
         if (with && (place->field <= FIELD_CUSTOMER || place->field == FIELD_TERRITORY))
-                setting_error(l, with, "field %s is a part of the case; when it is erased cannot be chosen",
+                setting_error(l, with, "field %s is a part of the case; its retention cannot be changed",
                               quoted(l, s->name));
 }
 
@@ -123,7 +122,7 @@ static bool place_read(Loader *l, const Setting *s, FieldPlace *ret)
         if (!expr_is_field_name(s->name)) {
                 setting_error(l, s,
                               "field %s cannot be named in a rule; a name has at most %d letters, digits and _, and is "
-                              "no word of the rule language",
+                              "not a keyword of the rule language",
                               quoted(l, s->name), FIELD_NAME_BYTES_MAX);
                 return false;
         }
@@ -164,16 +163,15 @@ static void fields_check(Loader *l, const Setting *group, const Setting *fields,
         const FieldPlace *id = source->place_of[FIELD_ID], *customer = source->place_of[FIELD_CUSTOMER];
         if (id && customer && id->path_count > 0 && customer->path_count > 0 &&
             text_equal(id->paths[0].text, customer->paths[0].text))
-                setting_warning(
-                        l, fields,
-                        "id and customer stand at the same place; the second answer of a customer would be taken "
-                        "for the first, sent again. id is the answer's own");
+                setting_warning(l, fields,
+                                "id and customer have the same path; a customer's second response would be dropped as "
+                                "a duplicate. id must identify the response");
         if (!setting_child(fields, "id") && !(meant >> FIELD_ID & 1))
-                setting_warning(l, fields, "fields has no id; an answer that is sent twice is taken for two answers");
+                setting_warning(l, fields, "fields has no id; duplicate responses are not detected");
         if (!setting_child(fields, "customer") && !(meant >> FIELD_CUSTOMER & 1) && anonymous && anonymous->is_default)
                 setting_warning(l, fields,
-                                "fields has no customer; unhappy answers are counted and nobody is told. If that is "
-                                "meant, say anonymous = \"count\"; \"case\" opens a case for each");
+                                "fields has no customer; dissatisfied responses are counted and nobody is notified. If "
+                                "that is intended, set anonymous = \"count\"; \"case\" opens a case for each");
 }
 
 static void range_widen(Loader *l, const FieldPlace *place)
@@ -237,7 +235,7 @@ static void timestamp_format_read(Loader *l, const Setting *group, Source *sourc
         source->timestamp_pattern = format->text;
         if (!memchr(format->text.data, '%', format->text.len))
                 setting_error(l, format,
-                              "timestamp_format %s is not known; it is \"iso8601\", \"epoch seconds\", \"epoch "
+                              "timestamp_format %s is not known; expected \"iso8601\", \"epoch seconds\", \"epoch "
                               "milliseconds\" or a pattern such as \"%%d.%%m.%%Y %%H:%%M\"",
                               quoted(l, format->text));
         else if (timestamp_pattern_check(format->text, &fault) < 0)
@@ -256,11 +254,10 @@ static void start_read(Loader *l, const Setting *group, Source *source)
         } else if (wall_parse(start->text, &source->start_time, &has_zone) && has_zone) {
                 source->start = START_TIME;
         } else {
-                setting_error(
-                        l, start,
-                        "start %s is not allowed; it is \"latest\", \"earliest\" or a time with its zone, such as "
-                        "\"2026-01-31T08:00Z\"",
-                        quoted(l, start->text));
+                setting_error(l, start,
+                              "start %s is not allowed; expected \"latest\", \"earliest\" or a time with its zone, "
+                              "such as \"2026-01-31T08:00Z\"",
+                              quoted(l, start->text));
         }
 }
 
@@ -275,10 +272,10 @@ static void topic_check(Loader *l, const Setting *group)
                               : text_equal(topic->text, l->config->kafka.events)     ? "events"
                                                                                      : NULL;
         if (written)
-                setting_error(l, topic, "topic %s is kafka.%s; what is written there would be read again",
+                setting_error(l, topic, "topic %s is kafka.%s; the daemon would consume its own output",
                               quoted(l, topic->text), written);
         if (l->config->acts && text_equal(topic->text, l->config->acts->topic))
-                setting_error(l, topic, "topic %s is kafka.acts; what people did stands there, and no answers",
+                setting_error(l, topic, "topic %s is kafka.acts, which holds actions, not responses",
                               quoted(l, topic->text));
         for (size_t i = 0; i < l->config->source_count; i++)
                 if (text_equal(l->config->sources[i].topic, topic->text))
@@ -303,7 +300,7 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
                 setting_error(l, at_most, "settle_at_most is shorter than settle");
         if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id"))
                 setting_error(l, group,
-                              "complete, settle and updates need the field id: by it an answer is known again");
+                              "complete, settle and updates need the field id to recognise an updated response");
 }
 
 /* What the group does not say is as for all sources. */
@@ -315,8 +312,8 @@ static Retention retention_read(Loader *l, const Setting *group)
         (void)period_parse(setting_text(written, "people"), &r.people);
         if (says_comments && period_days(r.comments) > period_days(r.people))
                 setting_error(l, written,
-                              "retention.comments is longer than retention.people; a comment may say who wrote it, "
-                              "and goes with them at the latest");
+                              "retention.comments is longer than retention.people; a comment may identify its author, "
+                              "so it is erased with the personal data");
         l->config->has_retention |= MIN_OF(period_days(r.comments), period_days(r.people)) < INT32_MAX;
         return r;
 }

@@ -141,7 +141,7 @@ static const char *authority_fault(Text authority)
         if (memchr(authority.data, '@', authority.len))
                 return "must not hold a user name or a password";
         if (!host_split(authority, &host, &port, &is_ipv6) || !host_is_good(host, is_ipv6))
-                return "has a host that is no name and no address";
+                return "has an invalid host name or address";
         if (port.data && !port_is_good(port, 1))
                 return "has a port that is not in 1..65535";
         return NULL;

@@ -46,9 +46,9 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
                 details_template_names(fields, l->config->sources, l->config->source_count, l->scratch);
         int r = loader_read(l, l->arena, file, TEMPLATE_BYTES_MAX, &content);
         if (is_shared && language > 0)
-                report_error(l->report, file, 0, "rooms are told in English");
+                report_error(l->report, file, 0, "shared channels always use English");
         else if (is_shared && !wording_is_for_rooms(message))
-                report_error(l->report, file, 0, "rooms are never told \"%s\"", message_text(message));
+                report_error(l->report, file, 0, "shared channels never receive \"%s\"", message_text(message));
         else if (r < 0)
                 report_error(l->report, file, 0, "could not be read: %s",
                              file_error_text(l->scratch, r, TEMPLATE_BYTES_MAX));

@@ -18,7 +18,7 @@ static const char *const doubt_end_texts[DOUBT_END_MAX] = {
         [DOUBT_SYNCHRONISED] = "it is synchronised",
         [DOUBT_TRUSTED] = "an operator says that it is right",
         [DOUBT_BACK] = "it is back where it was",
-        [DOUBT_HELD_LONG_ENOUGH] = "nobody has set it for as long as rungs may be held",
+        [DOUBT_HELD_LONG_ENOUGH] = "it has not changed for the longest time that escalation may be paused",
         [DOUBT_ELSEWHERE] = "another instance has ended the doubt",
 };
 DEFINE_TEXT(DoubtEnd, doubt_end)

@@ -150,8 +150,8 @@ static void id_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scrat
         if (fit->id_next > IDS_KNOWN && fit_count(fit, FIELD_ID, is_new, r->place.record_time))
                 misfit_begin(fit, FIELD_ID,
                              arena_textf(scratch,
-                                         "id is the same in answer after answer, at " TEXT_F
-                                         ": all but the first are taken for repeats",
+                                         "id is the same in consecutive responses, at " TEXT_F
+                                         ": all but the first are treated as duplicates",
                                          TEXT_ARG(place->paths[0].text)));
 }
 
@@ -205,7 +205,8 @@ static void share_look(Fit *fit, bool is_unhappy, WallTime at, Arena *scratch)
         bool has_changed = odd >= SURPRISE && (is_other(was, is) || is_other(1 - was, 1 - is));
         if (has_changed && !is_wrong(fit, MISFIT_SHARE))
                 misfit_begin(fit, MISFIT_SHARE,
-                             arena_textf(scratch, "%u of the last %u answers are unhappy, %u of %u were before",
+                             arena_textf(scratch,
+                                         "%u of the last %u responses are dissatisfied, against %u of %u before",
                                          now->unhappy, now->answers, before->unhappy, before->answers));
         if (now->answers < SHARE_WINDOW || (!has_changed && odd >= SURPRISE / 4 && now->answers < SHARE_WINDOW * 4))
                 return;

@@ -240,7 +240,7 @@ static int answer_print(Text answer, const Words *words, bool wants_json, Arena 
         int64_t code;
         if (json_read_in(arena, answer, &root) != JSON_FAULT_NONE ||
             !json_integer(json_get(root, TEXT("exit")), &code)) {
-                fprintf(stderr, "closedloopctl: the answer cannot be read\n");
+                fprintf(stderr, "closedloopctl: could not parse the daemon's reply\n");
                 return EX_PROTOCOL;
         }
         Text data = data_text(answer, root), reason = json_text(json_get(root, TEXT("reason"))),
@@ -381,7 +381,7 @@ static int verb_do(const Options *o, int argc, char **argv, Arena *arena)
                 return (is_rehearsal ? rehearse_run : migrate_run)(files, rest.list, rest.count, o->wants_json, arena);
         }
         if (!is_known) { /* also while the daemon is down */
-                fprintf(stderr, "closedloopctl: there is no verb \"%s\"; closedloopctl --help lists them\n", argv[0]);
+                fprintf(stderr, "closedloopctl: unknown command \"%s\"; see closedloopctl --help\n", argv[0]);
                 return EX_USAGE;
         }
         bool is_test =

@@ -80,8 +80,8 @@ bool ask_read(Ask *q, const Text *words, size_t count)
         must(count <= ASK_WORDS_MAX);
         if (id == VERB_ID_MAX) {
                 Text first = count > 0 ? words[0] : TEXT("");
-                return ask_fail(q, EX_USAGE, "%s \"" TEXT_F "\"; closedloopctl --help lists them",
-                                verb_is_known(first) ? "there is more than one word to" : "there is no verb",
+                return ask_fail(q, EX_USAGE, "%s \"" TEXT_F "\"; see closedloopctl --help",
+                                verb_is_known(first) ? "missing or unknown subcommand of" : "unknown command",
                                 TEXT_ARG(first));
         }
         return ask_read_as(q, &VERBS[id], words + own, count - own);

@@ -353,7 +353,7 @@ static bool inquiry_start(Ask *q, bool is_export)
         Inquiry *n = arena_new_of(q->arena, Inquiry);
         *n = (Inquiry){ .q = q, .customer = text_trim(ask_option(q, "customer")), .is_export = is_export };
         if (n->customer.len == 0)
-                return ask_misused(q, TEXT("--customer says whom, by the id that their answers have"));
+                return ask_misused(q, TEXT("--customer is required: the customer id used in the responses"));
         viewer_ask(q->desk->viewer, *q->desk->config,
                    (Call){ .run = inquiry_run, .done = inquiry_done, .userdata = n });
         return true;

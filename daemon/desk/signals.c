@@ -27,7 +27,7 @@ static bool is_configured(Ask *q, Session *session)
 {
         return session_config(session)->signals.reader_count > 0 ||
                ask_fail(q, EX_CONFIG,
-                        "nothing is counted until closedloopd.conf says: signals = { tell = [ \"PERSON\" ]; };");
+                        "signals are off; enable them in closedloopd.conf: signals = { tell = [ \"PERSON\" ]; };");
 }
 
 void desk_signals(Ask *q, Session *session, WallTime now UNUSED)

@@ -102,8 +102,7 @@ static void partition_fail(Ask *q, const Placement *p)
 {
         if (p->error == -EAGAIN)
                 ask_fail(q, EX_UNAVAILABLE,
-                         "Kafka does not say where partition %d of \"" TEXT_F "\" begins and ends: "
-                         "try again later",
+                         "could not get the offsets of partition %d of \"" TEXT_F "\" from Kafka; try again later",
                          p->partition, TEXT_ARG(p->topic));
         else if (p->error == -ENOENT)
                 ask_fail(q, EX_NOINPUT, "topic \"" TEXT_F "\" has no partition %d", TEXT_ARG(p->topic), p->partition);
@@ -112,7 +111,7 @@ static void partition_fail(Ask *q, const Placement *p)
                          (long long)p->offset, (long long)p->begin, (long long)p->end);
         else
                 ask_fail(q, EX_TEMPFAIL,
-                         "could not store it: closedloopctl status says why, and where the partition stands");
+                         "could not store the offset; closedloopctl status shows the reason and the current offset");
 }
 
 static void partition_answer(Placement *p)
@@ -131,7 +130,7 @@ static bool placement_read(Ask *q, Placement *p)
         Text from = ask_option(q, "from");
         int64_t number;
         if (!text_integer(q->operands[1], &number) || number < 0 || number > INT32_MAX)
-                return ask_fail(q, EX_USAGE, "\"" TEXT_F "\" is no partition: they are counted from 0",
+                return ask_fail(q, EX_USAGE, "\"" TEXT_F "\" is not a partition number; they start at 0",
                                 TEXT_ARG(q->operands[1]));
         p->topic = q->operands[0];
         p->partition = (int32_t)number;
@@ -163,8 +162,8 @@ static void replay_answer(Replay *p)
         Ask *q = p->userdata;
         if (p->number > 0 && p->found == 0)
                 ask_fail(q, EX_NOINPUT,
-                         "there is no dead letter %lld to replay: it is not there, has lost its bytes or was "
-                         "replayed before",
+                         "cannot replay dead letter %lld: it does not exist, its payload was erased, or it was already "
+                         "replayed",
                          (long long)p->number);
         else if (p->error < 0)
                 ask_fail(q, EX_TEMPFAIL, "could not read the store; %zu were replayed until then", p->replayed);
@@ -189,7 +188,7 @@ static void reread_answer(Reread *r)
 {
         Ask *q = r->userdata;
         if (r->error < 0)
-                ask_fail(q, EX_TEMPFAIL, "after %zu: " TEXT_F ". Give the same command again: nobody is told twice",
+                ask_fail(q, EX_TEMPFAIL, "after %zu: " TEXT_F ". Run the same command again; nobody is notified twice",
                          r->read, TEXT_ARG(r->words));
         else
                 json_object(&q->json, J_TEXT("source", r->source), J_INTEGER("read", r->read),
@@ -216,7 +215,7 @@ static bool reread_start(Ask *q)
                 return false;
         r->partition = (int32_t)partition;
         if (!wall_is_set(r->since) && (r->from < 0 || partition < 0))
-                return ask_fail(q, EX_USAGE, "from where on? --since TIME, or --partition NUMBER --from OFFSET");
+                return ask_fail(q, EX_USAGE, "replay needs a start: --since TIME, or --partition NUMBER --from OFFSET");
         q->progress = &r->read;
         const char *reason = feed_reread(q->desk->feed, r);
         return !reason || ask_fail(q, EX_NOINPUT, "%s", reason);

@@ -255,11 +255,9 @@ static int disk_notify(const Engine *engine, Txn *tx)
         if (engine->is_low == engine->told_low)
                 return 0;
         return outbox_notify_operators(
-                tx,
-                engine->is_low
-                        ? TEXT("the disk of the store is full: no answer is read until there is room. What people do "
-                               "is still recorded and messages still go out, for a while")
-                        : TEXT("the disk of the store has room again: answers are read from where it stopped"));
+                tx, engine->is_low ? TEXT("the database disk is full: no responses are consumed until there is space. "
+                                          "Actions are still recorded and notifications sent, for a while")
+                                   : TEXT("the database disk has space again: consuming resumes where it stopped"));
 }
 
 /* No longer out once this is committed, and perhaps due: this turn has passed over it, whatever has made it so. */

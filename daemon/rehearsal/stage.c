@@ -184,7 +184,7 @@ int stage_turn(Stage *s)
                 s->hooks.prepare(s->userdata, batch);
         engine_run(s->engine, batch);
         if (batch->result.error != 0) {
-                s->fault = arena_textf(s->arena, "a turn failed: %s: " TEXT_F, strerror(-batch->result.error),
+                s->fault = arena_textf(s->arena, "a transaction failed: %s: " TEXT_F, strerror(-batch->result.error),
                                        TEXT_ARG(batch->result.error_text));
                 return batch->result.error;
         }
@@ -233,7 +233,7 @@ int stage_advance(Stage *s, WallTime until, bool also_then)
              !s->is_busy && ((next = next_moment(s, &instance)).us < until.us || (also_then && next.us == until.us));) {
                 turns = next.us <= s->now.us ? turns + 1 : 0;
                 if (turns == TURNS_AT_ONCE_MAX) {
-                        s->fault = TEXT("the turns do not come to rest at one moment");
+                        s->fault = TEXT("the engine does not become idle at one instant");
                         return -ELOOP;
                 }
                 s->now = wall_later(s->now, next);

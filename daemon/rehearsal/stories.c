@@ -44,7 +44,8 @@ static void case_explain(World *w, const Case *c)
         CaseOutlook outlook;
         buffer_putf(w->said, "    Case %lld is %s (%s): rule " TEXT_F ", owner " TEXT_F ", policy " TEXT_F " %d.\n",
                     (long long)c->number, case_state_text(c->state),
-                    case_mode_tells_nobody(c->mode) ? "its route is not live: nobody is told" : case_mode_text(c->mode),
+                    case_mode_tells_nobody(c->mode) ? "its route is not live: nobody is notified"
+                                                    : case_mode_text(c->mode),
                     TEXT_ARG(c->rule), TEXT_ARG(c->owner), TEXT_ARG(c->policy_name), c->policy_version);
         if (query_forecast(w->stage.session, c->number, w->stage.now, 2, w->arena, &outlook) < 0)
                 return;

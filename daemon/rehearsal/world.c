@@ -18,8 +18,8 @@ enum {
 void world_spend(World *w)
 {
         if (w->venue->is_company && (++w->effort > EFFORT_MAX || arena_bytes(w->arena) > MEMORY_BYTES_MAX))
-                misspelt(w, "too much happens in this story. Tell of a few answers and a few weeks; closedloopctl "
-                            "rehearse is for more");
+                misspelt(w,
+                         "this scenario is too large. Use a few responses over a few weeks, or closedloopctl rehearse");
 }
 
 /* ---- receivers -------------------------------------------------------------------------------------------------- */

@@ -348,7 +348,7 @@ static void low_follow(Committer *c, const Batch *batch)
                 return;
         c->is_low = batch->result.is_low;
         if (c->is_low) {
-                trouble_set(c, "the disk is full: no answer is read; what people do is still recorded", TEXT_NONE);
+                trouble_set(c, "the disk is full: no responses are consumed; actions are still recorded", TEXT_NONE);
                 notice_log_plain(NOTICE_STORE_LOW, ABOUT_NOTHING);
         }
 }

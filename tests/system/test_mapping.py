@@ -114,7 +114,7 @@ def test_what_became_of_any_answer_can_be_asked(env: Env):
     kafka.produce_raw(topic, [raw_line(b'{"response_id": "r-broken", ')])
     eventually(lambda: daemon.ctl("status")["answers_read"] == 6, "all are read")
     assert "in case 1" in shown(daemon, "why", "--response", "r-called")
-    assert "nobody has to call" in shown(daemon, "why", "--response", "r-content")
+    assert "no call is needed" in shown(daemon, "why", "--response", "r-content")
     assert "it has no customer" in shown(daemon, "why", "--response", "r-nobody")
     assert "in case 2" in shown(daemon, "why", "--response", "r-old")
     assert "cannot be read: not JSON" in shown(daemon, "why", "--response", "r-broken")
@@ -137,6 +137,6 @@ def test_without_a_broker_it_is_said_that_nothing_could_be_read_again(env: Env):
     settled(daemon, produced, receivers)
     kafka.stop()
     said = shown(daemon, "replay", "--source", SOURCE, "--since", "1 day")
-    assert "after 0: " in said and "nobody is told twice" in said, said
+    assert "after 0: " in said and "nobody is notified twice" in said, said
     assert "The Kafka search is incomplete" in shown(daemon, "why", "--response", "r-none")
     assert daemon.stop() == 0, daemon.log_tail()

@@ -59,8 +59,8 @@ def test_a_story_says_why_it_fails(env: Env) -> None:
         "sentence": (FRIDAY + "ana dances", '"ana dances" is no sentence'),
         "timeless": ("answer r-1 nps=2", "a story begins with its time"),
         "others": (FRIDAY + "reload ../../etc", "is played by the files beside it"),
-        "endless": (ANSWER + "after 3650 days\n" * 9, "too much happens"),
-        "flood": (FRIDAY + "every day 999999999999 answers unhappy=999999999999\n1 day passes", "too much happens"),
+        "endless": (ANSWER + "after 3650 days\n" * 9, "scenario is too large"),
+        "flood": (FRIDAY + "every day 999999999999 answers unhappy=999999999999\n1 day passes", "scenario is too large"),
     }
     env.config("127.0.0.1:1", "answers", None, {f"stories.d/{name}.scn": text for name, (text, _) in stories.items()} | {
         "stories.d/saved.scn.txt": ANAS, "stories.d/aside.scn.off": "ana dances", "closedloopd.conf": {"web": page(env)},

@@ -63,9 +63,8 @@ static void a_verb_is_known_by_all_its_words(void **state)
 {
         (void)state;
         assert_ptr_equal(asked("cluster accept").verb, &VERBS[VERB_CLUSTER_ACCEPT]);
-        assert_asked("cluster", EX_USAGE,
-                     "there is more than one word to \"cluster\"; closedloopctl --help lists them");
-        assert_asked("clusters", EX_USAGE, "there is no verb \"clusters\"; closedloopctl --help lists them");
+        assert_asked("cluster", EX_USAGE, "missing or unknown subcommand of \"cluster\"; see closedloopctl --help");
+        assert_asked("clusters", EX_USAGE, "unknown command \"clusters\"; see closedloopctl --help");
 }
 
 static void of_words_to_choose_from_the_first_is_meant_without_one(void **state)

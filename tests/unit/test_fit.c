@@ -132,8 +132,8 @@ static void the_surveys_id_in_place_of_the_answers_is_noticed(void **state UNUSE
         Survey *s = survey();
         look(s, 100, VERDICT_SATISFIED, "{\"response_id\":\"same\",\"answers\":{\"nps\":9}}");
         assert_string_equal(wrong(FIELD_ID),
-                            "id is the same in answer after answer, at response_id: all but the first are "
-                            "taken for repeats");
+                            "id is the same in consecutive responses, at response_id: all but the first are "
+                            "treated as duplicates");
         s = survey();
         for (int i = 0; i < 3000; i++) /* an answer that comes again and again */
                 look(s, 1, VERDICT_SATISFIED,
