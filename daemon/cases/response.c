@@ -11,6 +11,7 @@
 #include "store/id.h"
 #include "store/responses.h"
 #include "store/retention.h"
+#include "txn/contact_details.h"
 
 static bool is_joinable(const Txn *tx, const Case *c, const Policy *of_case)
 {
@@ -278,6 +279,19 @@ int response_skip_duplicate(Txn *tx, Answer *answer)
         return 0;
 }
 
+/* On a copy, because a retried transaction stores the original again. */
+static int joining_response_complete(Txn *tx, Subject *s)
+{
+        if (s->c.state == CASE_NEW)
+                return 0;
+        Case joined = s->c;
+        joined.responses++;
+        Response *copy = arena_new_of(s->memory, Response);
+        *copy = *s->response;
+        s->response = copy;
+        return contact_details_complete(tx->store, &joined, copy);
+}
+
 int case_on_response(Txn *tx, Answer *answer)
 {
         Response *r = answer->response;
@@ -296,9 +310,10 @@ int case_on_response(Txn *tx, Answer *answer)
         if (s.c.state == CASE_NEW)
                 error = store_case_next(tx->store, &s.c.number);
         int is_new = error < 0 ? error : response_store(tx, answer, &routed, &s);
-        if (is_new > 0)
-                return answer_case(tx, answer, &routed, &s);
-        return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
+        if (is_new <= 0)
+                return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);
+        error = joining_response_complete(tx, &s);
+        return error < 0 ? error : answer_case(tx, answer, &routed, &s);
 }
 
 int dead_letters_trim(Txn *tx)

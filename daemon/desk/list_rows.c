@@ -6,23 +6,23 @@
 #include "store/case_scan.h"
 #include "store/cases.h"
 #include "store/responses.h"
+#include "txn/contact_details.h"
 #include "txn/credit.h"
 
-int page_response_load(const PageView *p, int64_t case_number, int64_t row, Arena *arena, Response *ret)
+int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *arena, Response *ret)
 {
         Store *store = session_store(p->session);
         ResponseRow stored = { 0 };
         const JsonValue *fields = NULL;
         const int r = row > 0 ? store_response_by_number(store, row, arena, &stored)
-                              : store_response_of_case(store, case_number, arena, &stored);
+                              : store_response_of_case(store, c->number, arena, &stored);
         if (r < 0 && r != -ENOENT)
                 return r;
-        if (r < 0 || stored.case_number != case_number ||
-            json_read_in(arena, stored.fields, &fields) != JSON_FAULT_NONE)
+        if (r < 0 || stored.case_number != c->number || json_read_in(arena, stored.fields, &fields) != JSON_FAULT_NONE)
                 fields = NULL;
         *ret = (Response){ .source = config_source(p->config, stored.source), .submitted = stored.submitted_at };
         response_read_fields(fields, &p->config->fields, arena, ret);
-        return 0;
+        return row > 0 ? 0 : contact_details_complete(store, c, ret);
 }
 
 static void status_describe(const PageView *p, ListRow *row)
@@ -63,7 +63,7 @@ int list_row_load(const PageView *p, const Access *access, const CaseHit *hit, A
         const Case *c = &row.c;
         int r = store_case_load(session_store(p->session), hit->number, arena, &row.c);
         if (r >= 0)
-                r = page_response_load(p, hit->number, hit->response, arena, &row.response);
+                r = page_response_load(p, c, hit->response, arena, &row.response);
         if (r < 0)
                 return r;
         /* Decided again, since an export reads its rows some time after selecting them. */

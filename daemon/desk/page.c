@@ -351,7 +351,7 @@ static bool has_postscript(const EventRow *newest, int count)
 static int details_write(const PageView *p, const Case *c)
 {
         Response response;
-        int r = page_response_load(p, c->number, 0, p->q->arena, &response);
+        int r = page_response_load(p, c, 0, p->q->arena, &response);
         const Details details = details_of(r < 0 ? NULL : &response, p->eyes.language, p->q->arena);
         json_field_open(&p->q->json, "details", '[');
         for (size_t i = 0; i < details.count; i++)

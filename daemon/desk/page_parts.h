@@ -22,4 +22,4 @@ int page_commitments_write(const PageView *p) MUST_CHECK;
 
 /* list_rows.c */
 /* row 0: the case's latest response. Where there is none, all fields are unknown. */
-int page_response_load(const PageView *p, int64_t case_number, int64_t row, Arena *arena, Response *ret) MUST_CHECK;
+int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *arena, Response *ret) MUST_CHECK;

@@ -13,6 +13,7 @@
 #include "store/events.h"
 #include "store/outbox.h"
 #include "store/responses.h"
+#include "txn/contact_details.h"
 
 enum {
         LIMIT_DEFAULT = 50,
@@ -61,7 +62,6 @@ bool store_answered(Ask *q, Session *session, int r)
 
 /* ---- cases ------------------------------------------------------------------------------------------------------ */
 
-/* As the newest answer says it. */
 static Text customer_name(Session *session, const Case *c, Arena *arena)
 {
         ResponseRow row;
@@ -69,7 +69,9 @@ static Text customer_name(Session *session, const Case *c, Arena *arena)
         if (store_response_of_case(session_store(session), c->number, arena, &row) < 0 ||
             json_read_in(arena, row.fields, &fields) != JSON_FAULT_NONE)
                 return TEXT_NONE;
-        return json_text(json_get(fields, TEXT("name")));
+        Response r = { 0 };
+        response_read_fields(fields, &session_config(session)->fields, arena, &r);
+        return contact_details_complete(session_store(session), c, &r) < 0 ? TEXT_NONE : response_text(&r, FIELD_NAME);
 }
 
 void desk_cases(Ask *q, Session *session, WallTime now)

@@ -5,6 +5,7 @@
 
 #include "store/cases.h"
 #include "store/promoters.h"
+#include "txn/contact_details.h"
 #include "txn/reassignment.h"
 
 Party txn_catch_all(Txn *tx)
@@ -106,7 +107,7 @@ int subject_answer(Txn *tx, Subject *s)
                 return r == -ENOENT ? 0 : r;
         s->response = s->scene.response = arena_new_of(s->memory, Response);
         response_restore(tx, &row, s->memory, s->response);
-        return 0;
+        return contact_details_complete(tx->store, &s->c, s->response);
 }
 
 void subject_done(Subject *s)

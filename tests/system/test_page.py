@@ -119,6 +119,31 @@ def test_what_the_call_was_worth_and_who_helped_is_told_with_its_end(env: Env) -
     assert daemon.stop() == 0
 
 
+def test_a_later_response_without_contact_details_keeps_the_earlier_ones(env: Env) -> None:
+    daemon, receivers, ana = opened(env)
+    topic = daemon.ctl("why", 1)["responses"][0]["topic"]
+
+    def page_after(comment: str, **customer: str) -> str:
+        response = answers(1)[0] | {"response_id": comment, "answers": {"nps": 1, "reason": comment}}
+        response["customer"] = {"id": response["customer"]["id"], **customer}
+        env.kafka().produce(topic, [response])
+        eventually(lambda: comment in ana.ask().text, "the response joins the case")
+        return ana.ask().text
+
+    daemon.ctl("close", 1, "--by", "ana", "--outcome", "already-handled")
+    for comment in ("Still waiting", "And again"):
+        text = page_after(comment)
+        assert "Maria Silva" in text and "5550 0199" in text
+    alerts = eventually(lambda: [r["body"] for r in receivers.records("http") if "Still waiting" in r["body"]], "Ana is alerted again")
+    assert "5550 0199" in alerts[0]
+    assert "Maria Silva" in daemon.ctl("cases")[0].values()
+    assert "5550 0199" not in page_after("New number", phone="+44 20 5550 0123")
+    assert "5550 0123" in page_after("Call me", name="MARIA SILVA")
+    assert "5550 01" not in page_after("I am her colleague", name="Tom Reed")
+    text = page_after("Anyone there")
+    assert "Tom Reed" in text and "5550 01" not in text
+
+
 def test_an_earlier_case_of_the_customer_stands_there_with_its_own_ending(env: Env) -> None:
     daemon, receivers, ana = opened(env, policy={"policy.reopens": "0 days"})
     ana.send(result="spoke")
