@@ -126,7 +126,7 @@ def test_on_a_full_disk_reading_pauses_and_what_people_do_is_still_recorded(env:
     eventually(lambda: len(disk.told_operators()) == 2, "operators are told once, and when it is over")
     assert daemon.stop() == 0, daemon.log_tail()
     env.fault("Store: the disk is full, with room kept for it (store.ballast)", within=60, over=60,
-              logged="the database disk is full", noticed="/readyz answers 503, systemctl status, closedloopctl status and a message "
+              logged="the disk of the store is full", noticed="/readyz answers 503, systemctl status, closedloopctl status and a message "
               "to the operators say so; reading pauses and goes on by itself; what people do is recorded, messages go out")
 
 
