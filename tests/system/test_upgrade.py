@@ -156,3 +156,11 @@ def test_from_445de42b(env):
 
 def test_from_445de42b_on_postgresql(env):
     upgraded(env, "445de42b", "postgresql")
+
+
+def test_from_c5571813(env):
+    upgraded_with_links(env, "c5571813")
+
+
+def test_from_c5571813_on_postgresql(env):
+    upgraded(env, "c5571813", "postgresql")
