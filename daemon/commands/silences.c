@@ -17,22 +17,21 @@ static int silence_write(Request *q, Session *session, const Silence *s)
         return r;
 }
 
-/* By the clock of who says it. A day alone is its beginning. */
+/* In the author's time zone; a day alone is its beginning. Durations come first, because "2h" is also a time of day. */
 static bool take_end(Request *q, const Config *config, Text author, Text until, WallTime now, WallTime *ret)
 {
         const Person *by = roster_person(&config->roster, author, now);
         const Zone *zone = by ? by->zone : config->zone;
         Delay delay;
-        if (!until.data || timestamp_said(until, zone, now, true, ret) ||
-            timestamp_said(arena_join(q->arena, until, TEXT(" 00:00")), zone, now, true, ret))
+        if (delay_parse(arena_lower(q->arena, until), false, false, &delay)) {
+                *ret = wall_add(now, delay.span);
                 return true;
-        if (!delay_parse(until, false, false, &delay))
-                return request_fail(
-                        q, ERROR_USAGE,
-                        "--until takes a time such as \"Fri 15:00\", 2026-11-20 or \"2 days\", not \"" TEXT_F "\"",
-                        TEXT_ARG(until));
-        *ret = wall_add(now, delay.span);
-        return true;
+        }
+        return !until.data || timestamp_said(until, zone, now, true, ret) ||
+               timestamp_said(arena_join(q->arena, until, TEXT(" 00:00")), zone, now, true, ret) ||
+               request_fail(q, ERROR_USAGE,
+                            "--until takes a time such as \"Fri 15:00\" or 2026-11-20, or a duration such as 2h, not \"" TEXT_F "\"",
+                            TEXT_ARG(until));
 }
 
 static void silence_store(Request *q, Silence s, Text until, Session *session, WallTime now)

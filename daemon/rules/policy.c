@@ -1,5 +1,7 @@
 #include "rules/policy.h"
 
+#include "values/spelling.h"
+
 /* Ten years: longer than any promise to a customer, and far from where microseconds overflow. */
 enum {
         DELAY_DAYS_MAX = 3660,
@@ -35,6 +37,39 @@ static const DelayUnit *delay_unit(Text word)
         return NULL;
 }
 
+/* "1h30m", "90 min", "2w", with the units of systemd and Prometheus. */
+static bool abbreviated_parse(Text rest, Delay *ret)
+{
+        static const struct {
+                const char *names;
+                int64_t seconds;
+        } UNITS[] = {
+                { "w|week|weeks", 7 * 86400 },     { "d|day|days", 86400 },         { "h|hr|hrs|hour|hours", 3600 },
+                { "m|min|minute|minutes", 60 }, { "s|sec|second|seconds", 1 },
+        };
+        int64_t seconds = 0, number;
+        for (size_t i = 0; i < COUNT_OF(UNITS); i++) {
+                Text digits = { rest.data, 0 };
+                while (digits.len < rest.len && char_is_digit(rest.data[digits.len]))
+                        digits.len++;
+                Text after = text_from_offset(rest, digits.len);
+                (void)text_scan(&after, " ");
+                Text unit = { after.data, 0 };
+                while (unit.len < after.len && char_is_letter(after.data[unit.len]))
+                        unit.len++;
+                if (digits.len > DIGITS_MAX || !text_integer(digits, &number) || !spelling_is_one_of(unit, UNITS[i].names) ||
+                    char_lower(unit.data[0]) != unit.data[0]) /* "M" is a month to systemd */
+                        continue;
+                seconds += number * UNITS[i].seconds;
+                rest = text_from_offset(after, unit.len);
+                (void)text_scan(&rest, " ");
+        }
+        if (rest.len > 0 || seconds > DELAY_DAYS_MAX * INT64_C(86400))
+                return false;
+        *ret = (Delay){ DELAY_ELAPSED, span_times(SPAN_SECOND, seconds) };
+        return true;
+}
+
 bool delay_parse(Text text, bool allows_window, bool allows_working, Delay *ret)
 {
         Text number_text, rest = text_trim(text);
@@ -43,6 +78,8 @@ bool delay_parse(Text text, bool allows_window, bool allows_working, Delay *ret)
                         *ret = (Delay){ .kind = DELAY_WINDOW };
                 return allows_window;
         }
+        if (rest.len > 0 && abbreviated_parse(rest, ret))
+                return true;
         int64_t number;
         if (!text_split(&rest, ' ', &number_text) || !rest.data || number_text.len > DIGITS_MAX ||
             !text_is_word(number_text, "") || !text_integer(number_text, &number)) /* digits only, so no sign */

@@ -1,5 +1,7 @@
 #include "rules/retention.h"
 
+#include "rules/policy.h"
+
 bool period_parse(Text text, Period *ret)
 {
         static const struct {
@@ -13,8 +15,13 @@ bool period_parse(Text text, Period *ret)
         };
         Text unit = text, number;
         int64_t count;
+        Delay delay;
         if (text_is(text, "for ever")) {
                 *ret = (Period){ 0 };
+                return true;
+        }
+        if (delay_parse(text, false, false, &delay) && delay.span.us > 0 && delay.span.us % SPAN_DAY.us == 0) {
+                *ret = (Period){ .days = (int32_t)(delay.span.us / SPAN_DAY.us) };
                 return true;
         }
         if (!text_split(&unit, ' ', &number) || !text_integer(number, &count) || count < 1)

@@ -19,8 +19,8 @@ typedef struct Delay {
         int days; /* DELAY_WORKING_DAYS */
 } Delay;
 
-/* A whole number, one space, a unit in singular or plural; at most ten years. False if it is none of that; "window"
- * only where allows_window, working hours and days only where allows_working. */
+/* A whole number, one space, a unit in singular or plural, or a short form such as "2h" or "1h30m"; at most ten years.
+ * False if it is none of that; "window" only where allows_window, working hours and days only where allows_working. */
 bool delay_parse(Text text, bool allows_window, bool allows_working, Delay *ret);
 /* "4 working hours", in the words of the configuration and the largest unit that leaves no rest ("1 day" for 24 hours).
  * Reads back as the same delay. */
