@@ -170,17 +170,20 @@ static void field_write(JsonWriter *w, const Parameter *field)
 {
         Buffer choices = buffer_in(w->buffer->arena);
         const Parameter *first = NULL;
+        Parameter common = *field;
         EACH_ACTION (c)
                 for (const Parameter *p = c->parameters; p->member; p++)
                         if (p->offset == field->offset) {
                                 first = first ? first : p;
+                                if (!text_is(text_from(p->about), field->about))
+                                        common.about = NULL;
                                 if (p->choices && !strstr(buffer_text(&choices).data, p->choices))
                                         buffer_putf(&choices, "%s%s", choices.len > 0 ? "|" : "", p->choices);
                         }
         if (first != field || field->is_operand || field->excluded & INTERFACE_API)
                 return;
         json_field_open(w, field->member, '{');
-        schema_write(w, field, buffer_text(&choices));
+        schema_write(w, &common, buffer_text(&choices));
         json_close(w, '}');
 }
 

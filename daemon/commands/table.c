@@ -26,12 +26,12 @@ enum {
 #define ARG(type, member, ...) \
         { PARAMETER_##type, _Generic(((Args *)0)->member, Argument##type: offsetof(Args, member)), \
           sizeof(Argument##type), #member, __VA_ARGS__ },
-#define ACTION(id, name, group, interfaces, kind, list, description) \
+#define ACTION(id, name, group, interfaces, kind, list, description, ...) \
         case COMMAND_##id: { \
                 typedef ActionArgs Args; \
                 static const Parameter parameters[] = { ARG(CASE, number, "NUMBER", OPERAND, EXPECTED) list ARG_KEY { 0 } }; \
                 static const Command c = { COMMAND_##id, name, GROUP_##group, interfaces, OPERATION_OF(kind), parameters, \
-                                           sizeof(Args), description, true, kind, .view = ACT }; \
+                                           sizeof(Args), description, true, kind, .view = ACT, __VA_ARGS__ }; \
                 return &c; \
         }
 #define COMMAND(id, name, group, interfaces, operation, where, handler, Type, list, ...) \

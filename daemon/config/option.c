@@ -376,6 +376,28 @@ static const char *section_hint(Arena *arena, Text name)
         return NULL;
 }
 
+/* By the name or one of its parts, as in "response_deadline". */
+static bool is_also_called(const Option *o, Text name)
+{
+        for (Text rest = name, part; text_split(&rest, '_', &part);)
+                if (is_one_of(part, text_from(o->also)))
+                        return true;
+        return is_one_of(name, text_from(o->also));
+}
+
+/* The options of other groups that have this name or synonym; "" if there are none, or too many to help. */
+static const char *elsewhere_hint(Arena *arena, Text name)
+{
+        Buffer b = buffer_in(arena);
+        size_t count = 0;
+        for (const Option *o = OPTIONS; o < OPTIONS + OPTION_COUNT; o++) {
+                const char *dot = strrchr(o->path, '.');
+                if (text_is(name, dot ? dot + 1 : o->path) || is_also_called(o, name))
+                        buffer_putf(&b, "%s%s", count++ > 0 ? " or " : "; see ", o->path);
+        }
+        return count > 0 && count <= 4 ? buffer_text(&b).data : "";
+}
+
 static void report_unknown(Loader *l, Setting *s, const char *path)
 {
         Arena *arena = l->scratch;
@@ -385,6 +407,11 @@ static void report_unknown(Loader *l, Setting *s, const char *path)
                 suggestion_offer(&nearest, row_name(&OPTIONS[i], path));
         for (Section i = 0; i < SECTION_MAX && path[0] == '\0'; i++)
                 suggestion_offer(&nearest, text_from(SECTIONS[i].many));
+        for (const Option *o = OPTIONS; o < OPTIONS + OPTION_COUNT; o++)
+                if (row_name(o, path).data && is_also_called(o, s->name) && nearest.distance > 0)
+                        nearest = (Suggestion){ s->name, row_name(o, path) };
+        if (!hint && (!nearest.nearest.data || nearest.distance > 1) && *elsewhere_hint(arena, s->name))
+                hint = elsewhere_hint(arena, s->name);
         s->is_bad = true;
         setting_error(l, s, "unknown key %s%s", report_quote(arena, setting_key(l, s)),
                       hint ? hint : suggestion_text(&nearest, arena));
@@ -479,23 +506,16 @@ static const char *range_text(const Option *o, const ChannelDriver *const *drive
         return "";
 }
 
-void option_write_table(const ChannelDriver *const *drivers, Buffer *b)
+void option_write_value(const Option *o, const ChannelDriver *const *drivers, Buffer *b)
 {
-        buffer_put_literal(b, "| option | what it is | value |\n|---|---|---|\n");
-        for (size_t i = 0; i < OPTION_COUNT; i++) {
-                const Option *o = &OPTIONS[i];
-                bool has_value = o->kind != OPTION_GROUP && o->kind != OPTION_GROUPS;
-                buffer_putf(b, "| `%s` | %s | %s%s", o->path, o->sentence, KINDS[o->kind].text,
-                            range_text(o, drivers, b->arena));
-                if (o->is_required)
-                        buffer_put_literal(b, "; required");
-                if (o->fallback && has_value)
-                        buffer_putf(b, "; default %s", o->fallback);
-                if (o->only)
-                        buffer_putf(b, "; only for %s", only_text(o, drivers, b->arena));
-                if (o->needs_restart && has_value)
-                        buffer_put_literal(b, "; needs a restart");
-
-                buffer_put_literal(b, " |\n");
-        }
+        bool has_value = o->kind != OPTION_GROUP && o->kind != OPTION_GROUPS;
+        buffer_putf(b, "%s%s", KINDS[o->kind].text, range_text(o, drivers, b->arena));
+        if (o->is_required)
+                buffer_put_literal(b, "; required");
+        if (o->fallback && has_value)
+                buffer_putf(b, "; default %s", o->fallback);
+        if (o->only)
+                buffer_putf(b, "; only for %s", only_text(o, drivers, b->arena));
+        if (o->needs_restart && has_value)
+                buffer_put_literal(b, "; needs a restart");
 }

@@ -11,7 +11,7 @@ static bool route_field(Loader *l, const Setting *where, Text name, bool allows_
                         suggestion_offer(&nearest, fields->fields[i].name);
                 if (!l->is_incomplete[SECTION_SOURCE])
                         setting_error(l, where, TEXT_F ": unknown field %s%s", TEXT_ARG(where->name), quoted(l, name),
-                                      suggestion_text(&nearest, l->scratch));
+                                      nearest.nearest.data ? suggestion_text(&nearest, l->scratch) : loader_mapped_text(l));
                 return false;
         }
         FieldType type = fields->fields[*ret].type;

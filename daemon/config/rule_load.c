@@ -1,6 +1,16 @@
 /* Rules: conditions over fields, and what follows. */
 #include "config/loader.h"
 
+const char *loader_mapped_text(const Loader *l)
+{
+        Buffer b = buffer_in(l->scratch);
+        for (size_t i = 0; i < l->config->fields.count; i++)
+                if (l->mapped_fields & UINT64_C(1) << i)
+                        buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? ", " : "; the mapped fields are ",
+                                    TEXT_ARG(l->config->fields.fields[i].name));
+        return buffer_text(&b).data;
+}
+
 bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
 {
         uint64_t missing = reads & ~(l->mapped_fields | l->unsure_fields);
@@ -8,8 +18,8 @@ bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads)
                 return true;
         for (size_t i = 0; i < l->config->fields.count; i++)
                 if (missing & UINT64_C(1) << i)
-                        setting_error(l, where, TEXT_F " reads field %s, which no source gives", TEXT_ARG(where->name),
-                                      quoted(l, l->config->fields.fields[i].name));
+                        setting_error(l, where, TEXT_F " reads field %s, which no source gives%s", TEXT_ARG(where->name),
+                                      quoted(l, l->config->fields.fields[i].name), loader_mapped_text(l));
         return missing == 0;
 }
 
@@ -18,10 +28,12 @@ Expr *loader_expression(Loader *l, const Setting *setting)
         Expr *expr;
         TextFault fault;
         if (expr_compile(l->arena, setting->text, &l->config->fields, &expr, &fault) < 0) {
+                const bool is_unknown = text_starts(fault.message, TEXT("unknown field"));
+                const bool lists_fields = is_unknown && !text_ends(fault.message, TEXT("?"));
                 /* Where a source or a model could not be read, its fields are unknown for that reason. */
-                if (!(l->is_incomplete[SECTION_SOURCE] || l->has_unusable_model) ||
-                    !text_starts(fault.message, TEXT("unknown field")))
-                        setting_error(l, setting, TEXT_F "%s", TEXT_ARG(fault.message),
+                if (!(l->is_incomplete[SECTION_SOURCE] || l->has_unusable_model) || !is_unknown)
+                        setting_error(l, setting, TEXT_F "%s%s", TEXT_ARG(fault.message),
+                                      lists_fields ? loader_mapped_text(l) : "",
                                       report_caret(l->scratch, setting->text, fault.offset));
                 return NULL;
         }

@@ -12,6 +12,7 @@
 #include "commands/map_test.h"
 #include "commands/sheet.h"
 #include "ctl/command_line.h"
+#include "ctl/help.h"
 #include "files/file.h"
 #include "peer.h"
 #include "progress.h"
@@ -146,11 +147,16 @@ static Text data_text(Text answer, const JsonValue *root)
         return (Text){ data.data, data.len - 1 };
 }
 
-/* wanted: a command's first word; absent: all of them. */
-static int help_print(FILE *to, int code, Text wanted, Arena *arena)
+/* words: those of a command; none: the overview. */
+static int help_print(FILE *to, int code, const Text *words, size_t count, Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        help_put(&b, wanted);
+        const Text topic = count > 0 ? words[0] : TEXT_NONE;
+        if (!(count > 1 && help_put(&b, arena_join(arena, topic, TEXT(" "), words[1]))) &&
+            !help_put(&b, text_is(topic, "check") ? TEXT("doctor") : topic)) {
+                fprintf(stderr, "closedloopctl: %s\n", help_unknown(topic, arena).data);
+                return EX_USAGE;
+        }
         fprintf(to, TEXT_F, TEXT_ARG(buffer_text(&b)));
         return code;
 }
@@ -340,8 +346,10 @@ static int command_do(const ClientOptions *o, int argc, char **argv, Arena *aren
         for (int i = 0; i < argc; i++)
                 words.list[i] = text_from(i == 0 && strcmp(argv[0], "check") == 0 ? "doctor" : argv[i]);
         const bool is_known = command_word_is_known(words.list[0]);
-        if (wants_help(is_known ? argc : 1, argv))
-                return help_print(stdout, 0, is_known ? words.list[0] : TEXT_NONE, arena);
+        if (wants_help(is_known ? argc : 1, argv)) {
+                const size_t skipped = is_known ? 0 : argc > 1 && wants_help(1, argv + 1) ? words.count : 1;
+                return help_print(stdout, 0, words.list + skipped, words.count - skipped, arena);
+        }
         request_init(&q, NULL, arena, NULL, NULL);
         q.interface = (Interface)COMMAND_LINE_INTERFACES;
         if (command_line_read(&q, words.list, words.count) && arguments_check(&q)) {
@@ -359,7 +367,7 @@ int main(int argc, char **argv)
         CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
         ClientOptions o = options_take(&argc, argv);
         if (argc == 0)
-                return help_print(stderr, EX_USAGE, TEXT_NONE, arena);
+                return help_print(stderr, EX_USAGE, NULL, 0, arena);
         if (strcmp(argv[0], "--version") == 0) {
                 printf("closedloopctl %s\n", CLOSEDLOOP_VERSION);
                 return 0;

@@ -12,247 +12,335 @@
  *     REQUIRED    command_run() rejects a request without it
  *     EXPECTED    the usage shows it as required, but the handler decides
  *     OR          is an alternative to the parameter before it
- *     CLI_ONLY, NO_PAGE, or any member of Parameter
+ *     CLI_ONLY, NO_PAGE, or any member of Parameter; every option needs an .about for `help COMMAND`
  *
+ * A command with parameters needs an .example: the words after its name.
  * A .view names a template in daemon/commands/views.h; without one, closedloopctl prints JSON. */
 #pragma once
 
 #define ARG_CASE ARG(CASE, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_BY ARG(ACTOR, by, "PERSON", .about = "who did it; default: the token's person, or the administrator")
 #define ARG_BY_REQUIRED ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who did it", .about = "who did it")
-#define ARG_NOTE ARG(TEXT, note, "TEXT")
-#define ARG_REASON ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: the reason")
+#define ARG_NOTE ARG(TEXT, note, "TEXT", .about = "a note for the case's history")
+#define ARG_REASON ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: the reason", .about = "the reason")
 #define ARG_KEY ARG(TEXT, key, "KEY", .about = "idempotency key: a repeated action with the same key is applied once")
 #define ARG_EVENT ARG(NUMBER, event, "NUMBER", .about = "the sequence number of the event that is meant")
-#define ARG_LIMIT ARG(LIMIT, limit, "N")
+#define ARG_LIMIT ARG(LIMIT, limit, "N", .about = "the maximum number of rows")
 #define ARG_SKIP ARG(NUMBER, skip, "N", .about = "leave out the first rows")
 #define ARG_FOR ARG(VIEWER, viewer, "PERSON", NO_PAGE, .name = "for", .about = "show what this person may see")
-#define ARG_CONFIG(...) ARG(CONFIG, config, __VA_ARGS__, .name = "c")
-#define ARG_HTML ARG(HTML, html, NULL, NO_PAGE)
-#define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE)
+#define ARG_CONFIG(...) ARG(CONFIG, config, __VA_ARGS__, .name = "c", .about = "the configuration's directory or main file")
+#define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
+#define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 /* Pages take no days: two reports that are one day apart would reveal that day's few cases. */
 #define ARG_DAYS ARG(DAY, from, "DAY", NO_PAGE, .about = "first day") ARG(DAY, until, "DAY", NO_PAGE, .about = "last day")
 #define OUTCOME_NAMES "recovered|partly|lost|declined|wrong-person|already-handled|duplicate|not-a-complaint|unreachable"
 #define PERIOD_NAMES "30-days|week|month|last-month|quarter|last-quarter|year|last-year|all"
 #define ARG_PERIOD ARG(CHOICE, period, "PERIOD", .choices = PERIOD_NAMES, .about = "default: 30-days") ARG_DAYS
-#define ARG_GROUPING ARG(TEXT, by, "GROUPING") ARG(TEXT, only, "GROUPING=NAME", .about = "one group, such as unit=South")
+#define ARG_GROUPING \
+        ARG(TEXT, by, "GROUPING", .about = "add a row for each unit, week or other group") \
+        ARG(TEXT, only, "GROUPING=NAME", .about = "one group, such as unit=South")
 #define ARG_DIGEST \
-        ARG(PERSON, person, "PERSON", OPERAND, REQUIRED) ARG(CHOICE, of, .choices = "week|month|first") ARG(DAY, until, "DAY")
+        ARG(PERSON, person, "PERSON", OPERAND, REQUIRED) \
+        ARG(CHOICE, of, .choices = "week|month|first", .about = "the weekly, monthly or introductory digest") \
+        ARG(DAY, until, "DAY", .about = "the last day that it covers")
 #define ARG_IMPROVEMENT ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_IMPROVEMENT_DETAILS \
         ARG(UNIT, unit, "NAME", .about = "only this unit's cases match") \
-        ARG(TEXT, department, "NAME", .about = "who does the work and gets the credit") ARG(TEXT, notes, "TEXT")
-#define ARG_CUSTOMER ARG(TEXT, customer, "ID", REQUIRED, .missing = "is required: the customer id used in the responses")
-#define ARG_PLANNED ARG(TEXT, at, "TIME", REQUIRED, .missing = "is required: the time") ARG_BY ARG_NOTE
+        ARG(TEXT, department, "NAME", .about = "who does the work and gets the credit") \
+        ARG(TEXT, notes, "TEXT", .about = "free text")
+#define ARG_CUSTOMER \
+        ARG(TEXT, customer, "ID", REQUIRED, .missing = "is required: the customer id used in the responses", \
+            .about = "the customer ID used in the responses")
+#define ARG_PLANNED \
+        ARG(TEXT, at, "TIME", REQUIRED, .missing = "is required: the time", .about = "when, in the person's time zone") ARG_BY ARG_NOTE
 #define ARG_CALL(results) \
-        ARG_BY_REQUIRED ARG(CHOICE, channel, .choices = "phone|visit|email|chat") ARG(CHOICE, result, .choices = results) \
+        ARG_BY_REQUIRED ARG(CHOICE, channel, .choices = "phone|visit|email|chat", .about = "default: phone") \
+        ARG(CHOICE, result, .choices = results, .about = "default: spoke for a contact, no-answer for an attempt") \
         ARG_NOTE ARG(TEXT, at, "TIME", .about = "2026-11-20T15:10:00+01:00, or \"Fri 15:10\" in the person's time zone") \
         ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "working time spent")
 
 /* Actions on a case share command_action() and ActionArgs. Each also takes the case's number and an idempotency key.
- *     X(ID, name, help group, interfaces, EventKind, parameters, description) */
+ *     X(ID, name, help group, interfaces, EventKind, parameters, description, .example) */
 #define ACTION_ROWS(X) \
         X(CONTACT, "contact", WORK, ANY, EVENT_CONTACT, ARG_CALL("spoke|visited|customer-replied"), \
-          "record that the customer was reached; stops escalation") \
+          "record that the customer was reached; stops escalation", .example = "12 --by ana --note \"Refund agreed\"") \
         X(ATTEMPT, "attempt", WORK, ANY, EVENT_ATTEMPT, ARG_CALL("no-answer|voicemail|bounced"), \
-          "record an unsuccessful attempt; pauses escalation") \
+          "record an unsuccessful attempt; pauses escalation", .example = "12 --by ana --result voicemail") \
         X(PLAN, "plan", WORK, ANY & ~REPLY, EVENT_PLAN, ARG_PLANNED, \
-          "plan a call. There are no reminders until then; afterwards you are asked for the result") \
+          "plan a call. There are no reminders until then; afterwards you are asked for the result", \
+          .example = "12 --by ana --at \"Fri 15:00\"") \
         X(APPOINTMENT, "appointment", WORK, ANY & ~REPLY, EVENT_APPOINTMENT, ARG_PLANNED, \
-          "record an appointment with the customer. Escalation pauses until then; afterwards you are asked for the result") \
-        X(COMMIT, "commit", WORK, ANY & ~REPLY, EVENT_COMMIT, \
-          ARG(TEXT, what, "TEXT", EXPECTED) ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the due time") ARG_BY, \
-          "record a commitment to the customer. You are reminded until it is kept") \
+          "record an appointment with the customer. Escalation pauses until then; afterwards you are asked for the result", \
+          .example = "12 --by ana --at \"Mon 10:00\"") \
+        X(COMMIT, "commit", WORK, ANY & ~REPLY, EVENT_COMMIT, ARG(TEXT, what, "TEXT", EXPECTED, .about = "what was promised") \
+          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the due time", \
+              .about = "when it is due, such as \"Fri 15:00\"") ARG_BY, \
+          "record a commitment to the customer. You are reminded until it is kept", \
+          .example = "12 --by ana --what Refund --due \"Fri 15:00\"") \
         X(REFER, "refer", WORK, ANY & ~REPLY, EVENT_REFER, \
           ARG(PERSON, to, "PERSON", REQUIRED, .missing = "is required: who does it", .about = "a person or a group") \
-          ARG(TEXT, what, "TEXT", EXPECTED) ARG(TEXT, due, "TIME", EXPECTED) ARG_BY, \
-          "refer a task to a colleague or department. The case stays with its owner") \
+          ARG(TEXT, what, "TEXT", EXPECTED, .about = "the task") \
+          ARG(TEXT, due, "TIME", EXPECTED, .about = "when it is due, such as \"Fri 15:00\"") ARG_BY, \
+          "refer a task to a colleague or department. The case stays with its owner", \
+          .example = "12 --by ana --to ben --what Refund --due \"Fri 15:00\"") \
         X(KEPT, "kept", WORK, ANY, EVENT_KEPT, ARG_EVENT ARG_BY ARG_NOTE, \
-          "mark a commitment as done. --event selects one of several") \
+          "mark a commitment as done. --event selects one of several", .example = "12 --by ana") \
         X(RESCHEDULE, "reschedule", WORK, ANY & ~REPLY, EVENT_RESCHEDULE, \
-          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the new due time") ARG_REASON ARG_EVENT ARG_BY, \
-          "move a commitment to another time. --event selects one of several") \
+          ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the new due time", .about = "the new due time") ARG_REASON \
+          ARG_EVENT ARG_BY, \
+          "move a commitment to another time. --event selects one of several", \
+          .example = "12 --by ana --due \"Mon 12:00\" --note \"Out of stock\"") \
         X(DECLINE, "decline", WORK, ANY & ~REPLY, EVENT_DECLINE, ARG_REASON ARG_EVENT ARG_BY, \
-          "end a commitment that will not be kept. The case's owner is notified") \
+          "end a commitment that will not be kept. The case's owner is notified", \
+          .example = "12 --by ben --note \"Out of warranty\"") \
         X(CORRECT, "correct", WORK, ANY & ~REPLY, EVENT_CORRECT, \
-          ARG(TEXT, phone, "NUMBER") ARG(TEXT, email, "ADDRESS") ARG(TEXT, name, "NAME") ARG_BY ARG_NOTE, \
-          "correct the customer's phone number, email address or name") \
+          ARG(TEXT, phone, "NUMBER", .about = "the correct phone number") \
+          ARG(TEXT, email, "ADDRESS", .about = "the correct email address") \
+          ARG(TEXT, name, "NAME", .about = "the correct name") ARG_BY ARG_NOTE, \
+          "correct the customer's phone number, email address or name", .example = "12 --by ana --phone \"+49 30 901820\"") \
         X(ESCALATE, "escalate", WORK, ANY & ~REPLY, EVENT_ESCALATE, \
-          ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: what they can help with") ARG_BY, \
-          "ask the next manager for help now") \
-        X(NOTE, "note", WORK, ANY, EVENT_NOTE, ARG(TEXT, note, "TEXT", REQUIRED, .missing = "is required: the text") ARG_BY, \
-          "add a note to a case") \
-        X(CLAIM, "claim", TEAM, ANY, EVENT_CLAIM, ARG_BY_REQUIRED ARG_NOTE, "take a case that belongs to your group") \
+          ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: what they can help with", \
+              .about = "what the manager can help with") ARG_BY, \
+          "ask the next manager for help now", .example = "12 --by ana --note \"Needs a refund\"") \
+        X(NOTE, "note", WORK, ANY, EVENT_NOTE, \
+          ARG(TEXT, note, "TEXT", REQUIRED, .missing = "is required: the text", .about = "the text") ARG_BY, \
+          "add a note to a case", .example = "12 --by ana --note \"Prefers mornings\"") \
+        X(CLAIM, "claim", TEAM, ANY, EVENT_CLAIM, ARG_BY_REQUIRED ARG_NOTE, "take a case that belongs to your group", \
+          .example = "12 --by ana") \
         X(ASSIGN, "assign", TEAM, ANY & ~REPLY, EVENT_ASSIGN, \
-          ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY) ARG(FLAG, plan, NULL, CLI_ONLY) \
-          ARG(PERSON, to, "PERSON", EXPECTED) ARG_BY ARG_NOTE, \
-          "reassign a case. --from-owner reassigns all open cases of one owner; --plan only lists them") \
+          ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY, .about = "reassign all open cases of this person or group") \
+          ARG(FLAG, plan, NULL, CLI_ONLY, .about = "only list the cases") \
+          ARG(PERSON, to, "PERSON", EXPECTED, .about = "the new owner: a person or a group") ARG_BY ARG_NOTE, \
+          "reassign a case. --from-owner reassigns all open cases of one owner; --plan only lists them", \
+          .example = "12 --to ben") \
         X(NOT_MINE, "not-mine", TEAM, ANY, EVENT_ASSIGN, ARG_BY ARG_NOTE, \
-          "pass a case to the next matching route or the catch-all") \
+          "pass a case to the next matching route or the catch-all", .example = "12 --by ana") \
         X(CLOSE, "close", WORK, ANY, EVENT_CLOSE, \
-          ARG(CHOICE, outcome, "OUTCOME", REQUIRED, .choices = OUTCOME_NAMES) \
-          ARG_BY ARG(TEXT, cause, "CAUSE") ARG_NOTE ARG(AMOUNT, amount, "N") ARG(TEXT, reference, "TEXT") \
-          ARG(TEXT, credit, "TEXT") ARG(FLAG, may_quote), \
+          ARG(CHOICE, outcome, "OUTCOME", REQUIRED, .choices = OUTCOME_NAMES, .about = "how the case ended") ARG_BY \
+          ARG(TEXT, cause, "CAUSE", .about = "the root cause, one of outcomes.causes") ARG_NOTE \
+          ARG(AMOUNT, amount, "N", .about = "money at stake or saved, in the company's currency") \
+          ARG(TEXT, reference, "TEXT", .about = "an order or ticket number") \
+          ARG(TEXT, credit, "TEXT", .about = "the department that helped") \
+          ARG(FLAG, may_quote, .about = "the customer agrees to be quoted by name"), \
           "close a case with an outcome. Outcomes: recovered, partly, lost (these need a contact), declined, " \
-          "wrong-person, already-handled, duplicate, not-a-complaint, unreachable") \
+          "wrong-person, already-handled, duplicate, not-a-complaint, unreachable", \
+          .example = "12 --by ana --outcome recovered --cause billing") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
-          "undo your last action on a case. After ten minutes only an administrator can, without --by") \
-        X(REOPEN, "reopen", WORK, ANY & ~REPLY, EVENT_REOPEN, \
-          ARG(TEXT, note, "WHY", REQUIRED, .missing = "is required: the reason") ARG_BY, "reopen a contacted or closed case")
+          "undo your last action on a case. After ten minutes only an administrator can, without --by", \
+          .example = "12 --by ana") \
+        X(REOPEN, "reopen", WORK, ANY & ~REPLY, EVENT_REOPEN, ARG_REASON ARG_BY, \
+          "reopen a contacted or closed case", .example = "12 --by ana --note \"Still broken\"")
 
 #define COMMAND_ROWS(X) \
-        X(STATUS, "status", OPERATIONS, CLI, ADMINISTER, TASK, command_status, StatusArgs, ARG(FLAG, check), \
-          "show the health of Kafka, the database and the channels. --check exits with 69 unless healthy", \
-          .view = STATUS, .reports_failures = true) \
+        X(STATUS, "status", OPERATIONS, CLI, ADMINISTER, TASK, command_status, StatusArgs, \
+          ARG(FLAG, check, .about = "exit with 69 unless healthy, for monitoring probes"), \
+          "show the health of Kafka, the database and the channels. --check exits with 69 unless healthy", .view = STATUS, \
+          .reports_failures = true, .example = "--check") \
         X(CASES, "cases", FIND, CLI | API, READ_CASES, READ, command_cases, CasesArgs, \
           ARG(TEXT, search, "TEXT", .about = "words in the name, account, phone, email or comment, or a case number") \
-          ARG(FLAG, open) ARG(FLAG, overdue, NULL, OR) ARG(PERSON, owner, "ID") ARG(TEXT, customer, "ID") \
+          ARG(FLAG, open, .about = "only cases that are not closed") \
+          ARG(FLAG, overdue, NULL, OR, .about = "only cases that are past their deadline without a contact") \
+          ARG(PERSON, owner, "ID", .about = "only cases of this person or group") \
+          ARG(TEXT, customer, "ID", .about = "only cases of this customer") \
           ARG(TEXT, state, .choices = "open|waiting|overdue|contacted|closed", \
               .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline") \
-          ARG(UNIT, unit, "NAME") ARG(TEXT, territory, "T") ARG(TEXT, department, "NAME") \
-          ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical") ARG(TEXT, topic, "NAME") \
-          ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES) ARG(TEXT, from, "DAY", .about = "first day of submission") \
-          ARG(TEXT, until, "DAY", .about = "last day of submission") ARG(TEXT, sort, .choices = "newest|urgent") ARG_LIMIT \
-          ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only lower case numbers; see the Link header") \
-          ARG_SKIP ARG(VIEWER, viewer, "PERSON", CLI_ONLY, .name = "for") ARG(CSV, csv, NULL, CLI_ONLY), \
+          ARG(UNIT, unit, "NAME", .about = "only cases of this unit") \
+          ARG(TEXT, territory, "T", .about = "only cases in this territory") \
+          ARG(TEXT, department, "NAME", .about = "only cases about this department") \
+          ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical", .about = "only cases of this severity") \
+          ARG(TEXT, topic, "NAME", .about = "only cases whose comment has this topic") \
+          ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES, .about = "only responses of this period") \
+          ARG(TEXT, from, "DAY", .about = "first day of submission") ARG(TEXT, until, "DAY", .about = "last day of submission") \
+          ARG(TEXT, sort, .choices = "newest|urgent", .about = "the order; default: newest") ARG_LIMIT \
+          ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only lower case numbers; see the Link header") ARG_SKIP \
+          ARG(VIEWER, viewer, "PERSON", CLI_ONLY, .name = "for", .about = "use this person's access and language") \
+          ARG(CSV, csv, NULL, CLI_ONLY, .about = "export all matches for a spreadsheet"), \
           "list and search cases. --search matches name, account, case number, phone and comment; --csv exports " \
-          "all matches for a spreadsheet; --for uses that person's access and language", \
-          .view = CASES, .is_filtered = true, .route = { "cases", "listCases", "Case", .is_list = true }) \
+          "all matches for a spreadsheet; --for uses that person's access and language", .view = CASES, .is_filtered = true, \
+          .route = { "cases", "listCases", "Case", .is_list = true }, .example = "--overdue --owner ana") \
         X(QUEUE, "queue", FIND, CLI | API, READ_CASES, READ, command_queue, QueueArgs, \
-          ARG(PERSON, person, "PERSON", OPERAND, EXPECTED, .api_name = "person", .about = "default: the token's person") ARG_LIMIT ARG_SKIP, \
+          ARG(PERSON, person, "PERSON", OPERAND, EXPECTED, .api_name = "person", .about = "default: the token's person") \
+          ARG_LIMIT ARG_SKIP, \
           "show a person's work queue, in working order", .view = QUEUE, .is_filtered = true, \
-          .route = { "queue", "getQueue", "Queue" }) \
+          .route = { "queue", "getQueue", "Queue" }, .example = "ana") \
         X(CASE, "case", FIND, CLI | API, READ_CASES, READ, command_case, CaseArgs, ARG_CASE ARG_LIMIT ARG_SKIP, \
-          "show a case with its events and notifications", .view = CASE, .route = { "cases/{number}", "getCase", "CaseHistory" }) \
-        X(WHY, "why", FIND, CLI, READ_CASES, READ, command_why, WhyArgs, \
-          ARG(CASE, number, "NUMBER", OPERAND, EXPECTED) ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED) \
-          ARG(TEXT, customer, "ID", OR, EXPECTED) ARG(SINCE, since, "TIME"), \
+          "show a case with its events and notifications", .view = CASE, \
+          .route = { "cases/{number}", "getCase", "CaseHistory" }, .example = "12") \
+        X(WHY, "why", FIND, CLI, READ_CASES, READ, command_why, WhyArgs, ARG(CASE, number, "NUMBER", OPERAND, EXPECTED) \
+          ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "the survey response with this ID") \
+          ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "the responses of this customer") \
+          ARG(SINCE, since, "TIME", .about = "search Kafka from this time; default: a week ago"), \
           "explain how a response was classified and routed. Shows the fields read and every rule and route that was tried", \
-          .view = WHY) \
+          .view = WHY, .example = "12") \
         X(WHEN, "when", FIND, CLI, READ_CASES, READ, command_when, WhenArgs, ARG_CASE, \
-          "show a case's upcoming reminders and escalations", .view = WHEN) \
+          "show a case's upcoming reminders and escalations", .view = WHEN, .example = "12") \
         X(EXPLAIN, "explain", FIND, CLI, READ_CASES, READ, command_explain, ExplainArgs, ARG_CASE, \
-          "show how a case's working time was counted", .view = EXPLAIN) \
+          "show how a case's working time was counted", .view = EXPLAIN, .example = "12") \
         X(STORY, "story", REPORTS, CLI, READ_CASES, READ, command_story, StoryArgs, ARG_CASE ARG_FOR ARG_HTML, \
           "summarise a case for presentation. Compares it with a similar missed case; --for uses that person's " \
-          "language and time zone", .view = STORY, .html = PAGE_STORY_HTML) \
+          "language and time zone", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
         X(SILENCE_EXTEND, "silence extend", TEAM, CLI, ADMINISTER, WRITE, command_silence_extend, SilenceExtendArgs, \
-          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG(TEXT, until, "TIME", EXPECTED) ARG(PERSON, by, "PERSON", EXPECTED), \
-          "extend a silence", .view = SILENCES) \
+          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) \
+          ARG(TEXT, until, "TIME", EXPECTED, .about = "the new end: a time, or a duration from now") \
+          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for it"), \
+          "extend a silence", .view = SILENCES, .example = "3 --until 2d --by joe") \
         X(SILENCE_END, "silence end", TEAM, CLI, ADMINISTER, WRITE, command_silence_end, SilenceEndArgs, \
-          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG(PERSON, by, "PERSON", EXPECTED), \
-          "end a silence and release its held notifications", .view = SILENCES) \
+          ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) ARG(PERSON, by, "PERSON", EXPECTED, .about = "who ends it"), \
+          "end a silence and release its held notifications", .view = SILENCES, .example = "3 --by joe") \
         X(SILENCE, "silence", TEAM, CLI, ADMINISTER, WRITE, command_silence, SilenceArgs, \
-          ARG(TEXT, until, "TIME", EXPECTED) ARG(TEXT, reason, "WHY", EXPECTED) ARG(PERSON, by, "PERSON", EXPECTED) \
-          ARG(TEXT, rule, "NAME") ARG(TEXT, source, "NAME") ARG(TEXT, territory, "T") ARG(TEXT, customer, "ID") \
-          ARG(UNIT, unit, "NAME"), "hold the notifications of matching cases until a given time", .view = SILENCES) \
-        X(SILENCES, "silences", TEAM, CLI, ADMINISTER, READ, command_silences, SilencesArgs, ARG(FLAG, all), \
-          "list active silences. --all includes expired ones", .view = SILENCES) \
-        X(REPORT, "report", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_report, ReportArgs, \
-          ARG_PERIOD ARG_FOR ARG_FORMATS ARG_GROUPING, \
+          ARG(TEXT, until, "TIME", EXPECTED, .about = "the end: a time such as \"Fri 15:00\", a day, or a duration such as 2h") \
+          ARG(TEXT, reason, "WHY", EXPECTED, .about = "why, for those who wonder about the missing alerts") \
+          ARG(PERSON, by, "PERSON", EXPECTED, .about = "who is responsible for it, and is reminded before it ends") \
+          ARG(TEXT, rule, "NAME", .about = "only cases of this rule") \
+          ARG(TEXT, source, "NAME", .about = "only cases of this source") \
+          ARG(TEXT, territory, "T", .about = "only this territory; a final * is a wildcard") \
+          ARG(TEXT, customer, "ID", .about = "only this customer") \
+          ARG(UNIT, unit, "NAME", .about = "only cases whose owner is in this unit"), \
+          "hold the notifications of matching cases until a given time", .view = SILENCES, \
+          .example = "--territory North --until 2h --reason Outage --by joe") \
+        X(SILENCES, "silences", TEAM, CLI, ADMINISTER, READ, command_silences, SilencesArgs, \
+          ARG(FLAG, all, .about = "include expired silences"), \
+          "list active silences. --all includes expired ones", .view = SILENCES, .example = "--all") \
+        X(REPORT, "report", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_report, ReportArgs, ARG_PERIOD ARG_FOR \
+          ARG_FORMATS ARG_GROUPING, \
           "report response times, recovery, revenue and root causes. Groupings: rep, unit, department, territory, " \
           "rule, source, cause, week, month, year, or a labelled field. Periods: 30-days (default), week, month, " \
-          "last-month, quarter, last-quarter, year, last-year, all; --for shows what that person may see", \
-          .view = REPORT, .html = PAGE_REPORT_HTML, .csv = "groups", .is_filtered = true, \
-          .route = { "report", "getReport", "Report" }) \
-        X(SCORES, "scores", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_scores, ScoresArgs, \
-          ARG_PERIOD ARG_FOR ARG_FORMATS ARG_GROUPING, \
+          "last-month, quarter, last-quarter, year, last-year, all; --for shows what that person may see", .view = REPORT, \
+          .html = PAGE_REPORT_HTML, .csv = "groups", .is_filtered = true, .route = { "report", "getReport", "Report" }, \
+          .example = "--period last-month --by unit") \
+        X(SCORES, "scores", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_scores, ScoresArgs, ARG_PERIOD ARG_FOR \
+          ARG_FORMATS ARG_GROUPING, \
           "report NPS, CSAT and CES over all responses. Groupings: unit, territory, department, source, day, week, " \
           "month, quarter, year. Periods as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
-          .is_filtered = true, .route = { "scores", "getScores", "Scores" }) \
+          .is_filtered = true, .route = { "scores", "getScores", "Scores" }, .example = "--period year --by month") \
         X(TOPICS, "topics", REPORTS, CLI | API, READ_REPORTS, READ, command_topics, TopicsArgs, ARG_PERIOD ARG_FOR, \
           "rank the topics of the stored comments. Periods as for report. With --json it also prints each topic's condition", \
-          .view = TOPICS, .is_filtered = true, .route = { "topics", "getTopics", "Topics" }) \
+          .view = TOPICS, .is_filtered = true, .route = { "topics", "getTopics", "Topics" }, .example = "--period quarter") \
         X(IMPROVEMENT_ADD, "improvement add", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, command_improvement_add, \
-          ImprovementAddArgs, ARG(TEXT, title, "TEXT", REQUIRED) ARG(PERSON, owner, "PERSON", REQUIRED) \
-          ARG(TEXT, due, "DAY", REQUIRED) ARG(TEXT, cause, "NAME", EXPECTED) ARG(TEXT, topic, "NAME", OR, EXPECTED) \
-          ARG_IMPROVEMENT_DETAILS, "start an improvement for a root cause or topic. Its owner is notified, and reminded when it is due", \
-          .view = IMPROVEMENT, .is_filtered = true, .route = { "improvements", "addImprovement", "Improvement", .is_post = true }) \
+          ImprovementAddArgs, ARG(TEXT, title, "TEXT", REQUIRED, .about = "what is to be improved") \
+          ARG(PERSON, owner, "PERSON", REQUIRED, .about = "who is responsible") \
+          ARG(TEXT, due, "DAY", REQUIRED, .about = "the target date") \
+          ARG(TEXT, cause, "NAME", EXPECTED, .about = "the root cause that it addresses") \
+          ARG(TEXT, topic, "NAME", OR, EXPECTED, .about = "the comment topic that it addresses") ARG_IMPROVEMENT_DETAILS, \
+          "start an improvement for a root cause or topic. Its owner is notified, and reminded when it is due", \
+          .view = IMPROVEMENT, .is_filtered = true, \
+          .route = { "improvements", "addImprovement", "Improvement", .is_post = true }, \
+          .example = "--title \"Clearer invoices\" --cause billing --owner joe --due 2027-03-31") \
         X(IMPROVEMENT_UPDATE, "improvement update", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, \
-          command_improvement_update, ImprovementUpdateArgs, ARG_IMPROVEMENT ARG(TEXT, title, "TEXT") \
-          ARG(PERSON, owner, "PERSON") ARG(TEXT, due, "DAY") ARG(TEXT, cause, "NAME") ARG(TEXT, topic, "NAME", OR) \
-          ARG_IMPROVEMENT_DETAILS ARG(FLAG, reopen) ARG(NUMBER, if_version, "N", .about = "refuse if it has another version"), \
+          command_improvement_update, ImprovementUpdateArgs, ARG_IMPROVEMENT ARG(TEXT, title, "TEXT", .about = "the new title") \
+          ARG(PERSON, owner, "PERSON", .about = "the new owner") ARG(TEXT, due, "DAY", .about = "the new target date") \
+          ARG(TEXT, cause, "NAME", .about = "the new root cause") \
+          ARG(TEXT, topic, "NAME", OR, .about = "the new comment topic") ARG_IMPROVEMENT_DETAILS \
+          ARG(FLAG, reopen, .about = "reopen a done or dropped improvement") \
+          ARG(NUMBER, if_version, "N", .about = "refuse if it has another version"), \
           "change or reopen an improvement. An empty value clears the unit, department or notes", .view = IMPROVEMENT, \
-          .is_filtered = true, .route = { "improvements/{number}", "updateImprovement", "Improvement", .is_post = true }) \
+          .is_filtered = true, .route = { "improvements/{number}", "updateImprovement", "Improvement", .is_post = true }, \
+          .example = "4 --owner ines") \
         X(IMPROVEMENT_DONE, "improvement done", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, command_improvement_done, \
           ImprovementDoneArgs, ARG_IMPROVEMENT ARG(TEXT, on, "DAY", .about = "default: today"), \
           "complete an improvement. --on backdates it, or corrects the date", .view = IMPROVEMENT, .is_filtered = true, \
-          .route = { "improvements/{number}/done", "completeImprovement", "Improvement", .is_post = true }) \
+          .route = { "improvements/{number}/done", "completeImprovement", "Improvement", .is_post = true }, \
+          .example = "4 --on yesterday") \
         X(IMPROVEMENT_DROP, "improvement drop", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, command_improvement_drop, \
-          ImprovementDropArgs, ARG_IMPROVEMENT, "abandon an improvement", .view = IMPROVEMENT, .is_filtered = true, \
-          .route = { "improvements/{number}/drop", "dropImprovement", "Improvement", .is_post = true }) \
+          ImprovementDropArgs, ARG_IMPROVEMENT, \
+          "abandon an improvement", .view = IMPROVEMENT, .is_filtered = true, \
+          .route = { "improvements/{number}/drop", "dropImprovement", "Improvement", .is_post = true }, .example = "4") \
         X(IMPROVEMENT, "improvement", REPORTS, CLI | API, READ_IMPROVEMENTS, READ, command_improvement, ImprovementArgs, \
-          ARG_IMPROVEMENT, "show an improvement and whether it worked", .view = IMPROVEMENT, .is_filtered = true, \
-          .route = { "improvements/{number}", "getImprovement", "Improvement" }) \
+          ARG_IMPROVEMENT, \
+          "show an improvement and whether it worked", .view = IMPROVEMENT, .is_filtered = true, \
+          .route = { "improvements/{number}", "getImprovement", "Improvement" }, .example = "4") \
         X(IMPROVEMENTS, "improvements", REPORTS, CLI | API, READ_IMPROVEMENTS, READ, command_improvements, ImprovementsArgs, \
-          ARG(CHOICE, state, .choices = "open|done|dropped"), "list improvements, the open ones first", .view = IMPROVEMENTS, \
-          .is_filtered = true, .route = { "improvements", "listImprovements", "Improvement", .is_list = true }) \
+          ARG(CHOICE, state, .choices = "open|done|dropped", .about = "only improvements in this state"), \
+          "list improvements, the open ones first", .view = IMPROVEMENTS, .is_filtered = true, \
+          .route = { "improvements", "listImprovements", "Improvement", .is_list = true }, .example = "--state open") \
         X(DIGEST_SEND, "digest send", REPORTS, CLI, ADMINISTER, WRITE, command_digest_send, DigestSendArgs, ARG_DIGEST, \
-          "send a digest now, in addition to the scheduled ones", .view = DIGEST_SEND) \
+          "send a digest now, in addition to the scheduled ones", .view = DIGEST_SEND, .example = "ines --of month") \
         X(DIGEST, "digest", REPORTS, CLI, ADMINISTER, READ, command_digest, DigestArgs, ARG_DIGEST ARG_HTML, \
-          "preview a person's digest. Covers the last full week or month, or the one that ends on --until", \
-          .view = DIGEST, .html = PAGE_DIGEST_HTML) \
+          "preview a person's digest. Covers the last full week or month, or the one that ends on --until", .view = DIGEST, \
+          .html = PAGE_DIGEST_HTML, .example = "ines --html") \
         X(SIGNALS, "signals", REPORTS, CLI, ADMINISTER, READ, command_signals, SignalsArgs, , \
           "list silent sources and accounts, and detected shifts", .view = SIGNALS) \
         X(CHART, "chart", REPORTS, CLI | WEB, READ_REPORTS, READ, command_chart, ChartArgs, \
-          ARG(UNIT, name, "UNIT", OPERAND, EXPECTED) ARG(UNIT, unit, "UNIT", OR, EXPECTED) ARG_LIMIT ARG_FOR ARG_FORMATS, \
-          "show a unit's control charts", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true) \
-        X(BASELINE, "baseline", REPORTS, CLI | WEB, READ_REPORTS, READ, command_baseline, BaselineArgs, \
-          ARG_DAYS ARG_FOR ARG_FORMATS, \
-          "report the period before the first unit went live. Also estimates what a pilot could detect", \
-          .view = BASELINE, .html = PAGE_BASELINE_HTML, .csv = "units") \
+          ARG(UNIT, name, "UNIT", OPERAND, EXPECTED) ARG(UNIT, unit, "UNIT", OR, EXPECTED, .about = "the same as UNIT") \
+          ARG_LIMIT ARG_FOR ARG_FORMATS, \
+          "show a unit's control charts", .view = CHART, .html = PAGE_CHART_HTML, .csv = "points", .is_filtered = true, \
+          .example = "South") \
+        X(BASELINE, "baseline", REPORTS, CLI | WEB, READ_REPORTS, READ, command_baseline, BaselineArgs, ARG_DAYS ARG_FOR \
+          ARG_FORMATS, \
+          "report the period before the first unit went live. Also estimates what a pilot could detect", .view = BASELINE, \
+          .html = PAGE_BASELINE_HTML, .csv = "units", .example = "--html") \
         X(PILOT, "pilot", REPORTS, CLI | WEB, READ_REPORTS, READ, command_pilot, PilotArgs, ARG_DAYS ARG_FOR ARG_FORMATS, \
-          "compare live units with control units", .view = PILOT, .html = PAGE_PILOT_HTML, .csv = "figures") \
-        X(AWAY, "away", TEAM, CLI | WEB, RECORD_ABSENCE, TASK, command_away, AwayArgs, \
-          ARG(ACTOR, person, "PERSON", OPERAND) ARG(TEXT, until, "DAY") ARG(TEXT, from, "DAY") \
-          ARG(PERSON, delegate, "PERSON") ARG(FLAG, back), \
-          "list or record absences and delegates. --until records one with its last day; --back ends it", \
-          .view = AWAY, .is_filtered = true) \
+          "compare live units with control units", .view = PILOT, .html = PAGE_PILOT_HTML, .csv = "figures", \
+          .example = "--from 2027-01-01") \
+        X(AWAY, "away", TEAM, CLI | WEB, RECORD_ABSENCE, TASK, command_away, AwayArgs, ARG(ACTOR, person, "PERSON", OPERAND) \
+          ARG(TEXT, until, "DAY", .about = "the last day of the absence") \
+          ARG(TEXT, from, "DAY", .about = "the first day; default: now") \
+          ARG(PERSON, delegate, "PERSON", .about = "who covers; default: the delegate in people.csv") \
+          ARG(FLAG, back, .about = "end the absence"), \
+          "list or record absences and delegates. --until records one with its last day; --back ends it", .view = AWAY, \
+          .is_filtered = true, .example = "ana --until Friday --delegate ben") \
         X(EXPORT, "export", PRIVACY, CLI, ADMINISTER, TASK, command_export, ExportArgs, ARG_CUSTOMER, \
-          "export all data about a customer (GDPR access request)", .view = EXPORT) \
-        X(FORGET, "forget", PRIVACY, CLI, ADMINISTER, TASK, command_forget, ForgetArgs, ARG_CUSTOMER ARG(FLAG, plan), \
+          "export all data about a customer (GDPR access request)", .view = EXPORT, .example = "--customer c-1042") \
+        X(FORGET, "forget", PRIVACY, CLI, ADMINISTER, TASK, command_forget, ForgetArgs, ARG_CUSTOMER \
+          ARG(FLAG, plan, .about = "only show what would be erased"), \
           "permanently erase a customer's data. Lists copies in other systems; --plan only shows what would be erased", \
-          .view = FORGET) \
+          .view = FORGET, .example = "--customer c-1042 --plan") \
         X(DELIVERIES, "deliveries", OPERATIONS, CLI | API, READ_CASES, READ, command_deliveries, DeliveriesArgs, \
-          ARG(FLAG, failed) ARG(NUMBER, number, "NUMBER", .name = "case") ARG(NUMBER, list, "NUMBER") ARG_LIMIT, \
+          ARG(FLAG, failed, .about = "only failed notifications") \
+          ARG(NUMBER, number, "NUMBER", .name = "case", .about = "only notifications about this case") \
+          ARG(NUMBER, list, "NUMBER", .about = "only the entries of this grouped notification") ARG_LIMIT, \
           "list notifications and their delivery state", .view = DELIVERIES, \
-          .route = { "deliveries", "listDeliveries", "Delivery", .is_list = true }) \
+          .route = { "deliveries", "listDeliveries", "Delivery", .is_list = true }, .example = "--failed") \
         X(CASE_DELIVERIES, "deliveries", OPERATIONS, API, READ_CASES, READ, command_case_deliveries, CaseDeliveriesArgs, \
-          ARG(FLAG, failed) ARG(CASE, number, "NUMBER", REQUIRED, .name = "case") ARG(NUMBER, list, "NUMBER") ARG_LIMIT, \
+          ARG(FLAG, failed, .about = "only failed notifications") ARG(CASE, number, "NUMBER", REQUIRED, .name = "case") \
+          ARG(NUMBER, list, "NUMBER", .about = "only the entries of this grouped notification") ARG_LIMIT, \
           "list the notifications about a case", \
           .route = { "cases/{number}/deliveries", "listDeliveriesOfCase", "Delivery", .is_list = true }) \
         X(RETRY, "retry", OPERATIONS, CLI, ADMINISTER, WRITE, command_retry, RetryArgs, \
-          ARG(NUMBER, delivery, "DELIVERY", OPERAND, EXPECTED) ARG(FLAG, failed, NULL, OR, EXPECTED) ARG(TEXT, channel, "NAME"), \
-          "retry failed notifications now", .view = RETRY) \
-        X(DEAD_LETTERS, "dead-letters", OPERATIONS, CLI, ADMINISTER, TASK, command_dead_letters, DeadLettersArgs, \
-          ARG_LIMIT ARG(NUMBER, leave, "NUMBER", OR), \
-          "list unreadable records with the reason. --leave dismisses one", .view = DEAD_LETTERS) \
+          ARG(NUMBER, delivery, "DELIVERY", OPERAND, EXPECTED) \
+          ARG(FLAG, failed, NULL, OR, EXPECTED, .about = "all failed notifications that are still needed") \
+          ARG(TEXT, channel, "NAME", .about = "with --failed: only those of this channel"), \
+          "retry failed notifications now", .view = RETRY, .example = "--failed --channel mail") \
+        X(DEAD_LETTERS, "dead-letters", OPERATIONS, CLI, ADMINISTER, TASK, command_dead_letters, DeadLettersArgs, ARG_LIMIT \
+          ARG(NUMBER, leave, "NUMBER", OR, .about = "dismiss this dead letter; it can still be replayed"), \
+          "list unreadable records with the reason. --leave dismisses one", .view = DEAD_LETTERS, .example = "--limit 10") \
         X(REPLAY, "replay", OPERATIONS, CLI, ADMINISTER, TASK, command_replay, ReplayArgs, \
-          ARG(NUMBER, number, "NUMBER", OPERAND, EXPECTED) ARG(TEXT, reason, "TEXT", OR, EXPECTED) \
-          ARG(FLAG, all, NULL, OR, EXPECTED) ARG(TEXT, source, "NAME", OR, EXPECTED) ARG(TEXT, topic, "TOPIC", OR, EXPECTED) \
-          ARG(SINCE, since, "TIME") ARG(OFFSET, partition, "NUMBER", .max = INT32_MAX) ARG(OFFSET, from, "OFFSET") \
-          ARG(OFFSET, to, "OFFSET"), "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying") \
+          ARG(NUMBER, number, "NUMBER", OPERAND, EXPECTED, .about = "one dead letter") \
+          ARG(TEXT, reason, "TEXT", OR, EXPECTED, .about = "the dead letters with this reason") \
+          ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
+          ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
+          ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
+          ARG(SINCE, since, "TIME", .about = "start at this time, or so long ago") \
+          ARG(OFFSET, partition, "NUMBER", .max = INT32_MAX, .about = "only this partition") \
+          ARG(OFFSET, from, "OFFSET", .about = "the first offset") \
+          ARG(OFFSET, to, "OFFSET", .about = "stop before this offset"), \
+          "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying", \
+          .example = "--source survey --since 2d") \
         X(AUDIT, "audit", OPERATIONS, CLI, ADMINISTER, TASK, command_audit, AuditArgs, \
-          ARG(SINCE, since, "TIME") ARG(TEXT, source, "NAME") ARG(FLAG, repair) ARG(FLAG, dismiss, NULL, OR), \
+          ARG(SINCE, since, "TIME", .about = "start at this time, or so long ago; default: one day") \
+          ARG(TEXT, source, "NAME", .about = "only this source") \
+          ARG(FLAG, repair, .about = "open cases and alert for the missing responses") \
+          ARG(FLAG, dismiss, NULL, OR, .about = "accept the findings and warnings of earlier audits"), \
           "check that every flagged response has reached a person. Rereads the last day from Kafka, and exits " \
           "with 65 if any is missing, or 75 if it could not read everything. --repair alerts for the missing " \
-          "ones; --dismiss accepts the findings and warnings of earlier audits", \
-          .view = AUDIT, .progress = "Auditing", .reports_failures = true) \
+          "ones; --dismiss accepts the findings and warnings of earlier audits", .view = AUDIT, .progress = "Auditing", \
+          .reports_failures = true, .example = "--since 7d") \
         X(PARTITION, "partition", OPERATIONS, CLI, ADMINISTER, TASK, command_partition, PartitionArgs, \
           ARG(TEXT, topic, "TOPIC", OPERAND, REQUIRED) ARG(TEXT, number, "NUMBER", OPERAND, REQUIRED) \
-          ARG(TEXT, from, "beginning|end|OFFSET", EXPECTED, .choices = "beginning|end"), \
-          "set the offset of a partition. Responses read twice are deduplicated by id", .view = PARTITION) \
+          ARG(TEXT, from, "beginning|end|OFFSET", EXPECTED, .choices = "beginning|end", .about = "where to continue reading"), \
+          "set the offset of a partition. Responses read twice are deduplicated by id", .view = PARTITION, \
+          .example = "survey-responses 0 --from beginning") \
         X(CLUSTER_ACCEPT, "cluster accept", OPERATIONS, CLI, ADMINISTER, TASK, command_cluster_accept, ClusterAcceptArgs, , \
           "accept a replaced Kafka cluster", .view = CLUSTER_ACCEPT) \
-        X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, \
-          ARG_CONFIG("DIR") ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
-          ARG(TEXT, header, "NAME=HEX"), \
+        X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, ARG_CONFIG("DIR") \
+          ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
+          ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID"), \
           "test the field mapping and rules on sample records. FILE may be - for standard input; a single record is " \
           "shown field by field; -c uses the configuration in DIR, without the daemon; --header gives the record " \
-          "header that holds the schema id", .view = MAP_TEST) \
+          "header that holds the schema id", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
         X(NOTIFY_TEST, "notify test", SETUP, CLI, ADMINISTER, TASK, command_notify_test, NotifyTestArgs, \
           ARG(TEXT, channel, "CHANNEL", OPERAND, REQUIRED) ARG(PERSON, person, "PERSON", OPERAND, REQUIRED), \
-          "send a notification marked [TEST]", .view = NOTIFY_TEST) \
+          "send a notification marked [TEST]", .view = NOTIFY_TEST, .example = "mail ana") \
         X(DRILL, "drill", OPERATIONS, CLI, ADMINISTER, WRITE, command_drill, DrillArgs, , \
           "run a synthetic check from Kafka to the case owner. Its alert is marked [DRILL]", .view = DRILL) \
         X(DRILLS, "drills", OPERATIONS, CLI, ADMINISTER, READ, command_drills, DrillsArgs, , \
@@ -262,56 +350,108 @@
         X(CLOCK_TRUST, "clock trust", OPERATIONS, CLI, ADMINISTER, WRITE, command_clock_trust, ClockTrustArgs, , \
           "confirm the system clock and release held escalations", .view = CLOCK_TRUST) \
         X(TEST, "test", SETUP, CLI, ADMINISTER, TASK, command_test, TestArgs, ARG_CONFIG("DIR"), \
-          "run the scenario tests in stories.d. Uses the files on disk; -c uses those in DIR, without the daemon", .view = TEST) \
-        X(RELOAD, "reload", SETUP, CLI, ADMINISTER, TASK, command_reload, ReloadArgs, ARG(FLAG, plan) ARG(FLAG, yes, NULL, OR), \
+          "run the scenario tests in stories.d. Uses the files on disk; -c uses those in DIR, without the daemon", \
+          .view = TEST, .example = "-c /etc/closedloop") \
+        X(RELOAD, "reload", SETUP, CLI, ADMINISTER, TASK, command_reload, ReloadArgs, \
+          ARG(FLAG, plan, .about = "show the changes and their effects, without applying them") \
+          ARG(FLAG, yes, NULL, OR, .about = "confirm a change that removes many people, territories or rules"), \
           "check and activate the configuration files. --plan only shows the changes; --yes confirms changes that " \
-          "need confirmation", .view = RELOAD) \
-        X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, \
-          ARG(TEXT, file, "FILE", OPERAND), "make and verify an online backup of the database; without FILE, a rotated one", \
-          .view = BACKUP) \
+          "need confirmation", .view = RELOAD, .example = "--plan") \
+        X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, ARG(TEXT, file, "FILE", OPERAND), \
+          "make and verify an online backup of the database; without FILE, a rotated one", .view = BACKUP, \
+          .example = "/var/lib/closedloop/before-upgrade.db") \
         X(ASSESS, "assess", SETUP, LOCAL, ADMINISTER, CLIENT, command_assess, AssessArgs, \
-          ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN") ARG(TEXT, scale, "MIN-MAX") \
-          ARG(TEXT, threshold, "N") ARG(TEXT, id, "COLUMN") ARG(TEXT, time, "COLUMN") ARG(TEXT, customer, "COLUMN") \
-          ARG(TEXT, comment, "COLUMN") ARG(TEXT, unit, "COLUMN") ARG(TEXT, value, "COLUMN") ARG(TEXT, currency, "NAME") \
-          ARG(CHOICE, date_order, .choices = "day-first|month-first") ARG(NUMBER, minutes, "N", .max = 24 * 60) \
-          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar"), \
+          ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
+          ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, from worst to best") \
+          ARG(TEXT, threshold, "N", .about = "the highest score that needs a call") \
+          ARG(TEXT, id, "COLUMN", .about = "the column with the response ID") \
+          ARG(TEXT, time, "COLUMN", .about = "the column with the time of the response") \
+          ARG(TEXT, customer, "COLUMN", .about = "the column with the customer ID") \
+          ARG(TEXT, comment, "COLUMN", .about = "the column with the comment") \
+          ARG(TEXT, unit, "COLUMN", .about = "the column with the shop, team or region") \
+          ARG(TEXT, value, "COLUMN", .about = "the column with the customer's value") \
+          ARG(TEXT, currency, "NAME", .about = "the currency of that value") \
+          ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
+          ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
+          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page"), \
           "summarise a survey export, and the calls it would take. Reads CSV or JSON, and needs no daemon or " \
-          "configuration. Columns are detected; \"none\" leaves one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML) \
+          "configuration. Columns are detected; \"none\" leaves one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
+          .example = "export.csv --html") \
         X(INIT, "init", SETUP, LOCAL, ADMINISTER, CLIENT, command_init, InitArgs, \
-          ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) ARG(TEXT, sample, "FILE") ARG(TEXT, preset, "NAME") \
-          ARG(TEXT, split, "PATH") ARG(FLAG, yes) ARG(TEXT, brokers, "LIST") ARG(TEXT, topic, "NAME") \
-          ARG(TEXT, registry, "URL") ARG(TEXT, registry_user, "NAME") ARG(TEXT, registry_password_file, "FILE") \
-          ARG(LIST, kafka_property, "NAME=VALUE") ARG(TEXT, kafka_password_file, "FILE") ARG(TEXT, score, "PATH") \
-          ARG(TEXT, scale, "MIN-MAX") ARG(TEXT, threshold, "N") ARG(TEXT, id, "PATH") ARG(TEXT, customer, "PATH") \
-          ARG(TEXT, comment, "PATH") ARG(TEXT, time, "PATH") ARG(TEXT, rep, "ADDRESS") ARG(TEXT, manager, "ADDRESS") \
-          ARG(TEXT, from, "ADDRESS") ARG(TEXT, smtp, "URL") ARG(TEXT, smtp_user, "NAME") ARG(TEXT, smtp_password_file, "FILE") \
-          ARG(TEXT, time_zone, "ZONE") ARG(TEXT, window, "TIME") ARG(TEXT, url, "URL"), \
+          ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) \
+          ARG(TEXT, sample, "FILE", .about = "take the sample from this JSON or CSV file instead of the topic") \
+          ARG(TEXT, preset, "NAME", .about = "use this survey platform's field mapping") \
+          ARG(TEXT, split, "PATH", .about = "the path of an array of responses in each record, or none") \
+          ARG(FLAG, yes, .about = "ask nothing; use defaults for missing values") \
+          ARG(TEXT, brokers, "LIST", .about = "Kafka brokers: HOST:PORT, separated by commas") \
+          ARG(TEXT, topic, "NAME", .about = "the topic with the survey responses") \
+          ARG(TEXT, registry, "URL", .about = "the Schema Registry, for Avro and Protobuf") \
+          ARG(TEXT, registry_user, "NAME", .about = "the user name for the registry") \
+          ARG(TEXT, registry_password_file, "FILE", .about = "a file with the registry's password") \
+          ARG(LIST, kafka_property, "NAME=VALUE", .about = "a librdkafka property; repeatable") \
+          ARG(TEXT, kafka_password_file, "FILE", .about = "a file with the SASL password") \
+          ARG(TEXT, score, "PATH", .about = "the path of the score") \
+          ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, such as 1-5 or \"bad|okay|good\"") \
+          ARG(TEXT, threshold, "N", .about = "the highest score that needs a call") \
+          ARG(TEXT, id, "PATH", .about = "the path of the response ID, or none") \
+          ARG(TEXT, customer, "PATH", .about = "the path of the customer ID, or none") \
+          ARG(TEXT, comment, "PATH", .about = "the path of the comment, or none") \
+          ARG(TEXT, time, "PATH", .about = "the path of the response's time, or none") \
+          ARG(TEXT, rep, "ADDRESS", .about = "who calls customers: \"Name <address>\"") \
+          ARG(TEXT, manager, "ADDRESS", .about = "who receives escalations and operational problems") \
+          ARG(TEXT, from, "ADDRESS", .about = "the sender of notifications") \
+          ARG(TEXT, smtp, "URL", .about = "the mail server: smtp://HOST:PORT or smtps://HOST:PORT") \
+          ARG(TEXT, smtp_user, "NAME", .about = "the user name for the mail server") \
+          ARG(TEXT, smtp_password_file, "FILE", .about = "a file with the mail server's password") \
+          ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
+          ARG(TEXT, window, "TIME", .about = "the response deadline; default: 24h") \
+          ARG(TEXT, url, "URL", .about = "the public URL of the web pages"), \
           "create a first configuration from sample responses. Reads the topic, or a JSON or CSV file, proposes the " \
           "field mapping and shows who would be alerted. Asks for missing values on a terminal; otherwise, or with " \
           "--yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, medallia, qualtrics, " \
-          "surveymonkey, typeform, zendesk", .view = "") \
-        X(REHEARSE, "rehearse", SETUP, LOCAL, ADMINISTER, CLIENT, command_rehearse, RehearseArgs, \
-          ARG_CONFIG("NEW", EXPECTED) ARG(DAY, from, "DAY", EXPECTED) ARG(DAY, until, "DAY") ARG(TEXT, against, "OLD") \
-          ARG_FORMATS ARG(TEXT, file, "FILE") ARG(TEXT, source, "NAME") ARG(TEXT, react, "PERCENT") \
-          ARG(TEXT, within, "TIME") ARG(NUMBER, minutes, "N", .max = 24 * 60), \
+          "surveymonkey, typeform, zendesk", .view = "", \
+          .example = "/etc/closedloop --brokers kafka:9092 --topic responses --rep ana@example.com --manager joe@example.com") \
+        X(REHEARSE, "rehearse", SETUP, LOCAL, ADMINISTER, CLIENT, command_rehearse, RehearseArgs, ARG_CONFIG("NEW", EXPECTED) \
+          ARG(DAY, from, "DAY", EXPECTED, .about = "first day") ARG(DAY, until, "DAY", .about = "last day; default: today") \
+          ARG(TEXT, against, "OLD", .about = "compare with the configuration in this directory") ARG_FORMATS \
+          ARG(TEXT, file, "FILE", .about = "read this JSON or CSV file instead of Kafka") \
+          ARG(TEXT, source, "NAME", .about = "only this source; with --file, the source that maps it") \
+          ARG(TEXT, react, "PERCENT", .about = "the share of notifications that lead to a call; default: 60") \
+          ARG(TEXT, within, "TIME", .about = "how soon they do; default: \"4 working hours\"") \
+          ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per case; default: 30"), \
           "simulate a configuration on past responses. Reads Kafka, or a JSON or CSV file; sends nothing and needs no " \
           "daemon. Assumes that 60 % (--react) of the notifications lead to a call within \"4 working hours\" (--within)", \
-          .view = REHEARSE, .html = PAGE_REHEARSAL_HTML, .csv = "people") \
+          .view = REHEARSE, .html = PAGE_REHEARSAL_HTML, .csv = "people", \
+          .example = "-c ./new --against /etc/closedloop --from 2027-01-01") \
         X(MODEL_TRAIN, "model train", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_train, ModelTrainArgs, \
-          ARG(TEXT, output, "MODEL", REQUIRED) ARG(TEXT, file, "FILE") ARG(TEXT, text, "COLUMN") ARG(TEXT, label, "COLUMN") \
-          ARG(CHOICE, from, NULL, OR, .choices = "scores|causes") ARG(TEXT, score, "COLUMN") ARG(TEXT, max_score, "N") \
-          ARG_CONFIG("DIR") ARG(TEXT, source, "NAME") ARG(SINCE, since, "TIME"), \
+          ARG(TEXT, output, "MODEL", REQUIRED, .about = "the model file to write") \
+          ARG(TEXT, file, "FILE", .about = "a CSV or JSON file with comments") \
+          ARG(TEXT, text, "COLUMN", .about = "the column with the comments") \
+          ARG(TEXT, label, "COLUMN", .about = "the column with the labels") \
+          ARG(CHOICE, from, NULL, OR, .choices = "scores|causes", .about = "take the labels from scores or from root causes") \
+          ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
+          ARG(TEXT, max_score, "N", .about = "the highest score of a dissatisfied customer") ARG_CONFIG("DIR") \
+          ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
+          ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or so long ago"), \
           "train a text model and cross-validate it. Labels come from a CSV column (several in a cell: a|b), from the " \
           "scores of responses in Kafka or in FILE, or from the causes of the daemon's closed cases. --max-score is the " \
-          "highest score of a dissatisfied customer", .view = MODEL_TRAIN) \
+          "highest score of a dissatisfied customer", .view = MODEL_TRAIN, \
+          .example = "--file comments.csv --text comment --label topic --output topics.model") \
         X(MODEL_PREDICT, "model predict", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_predict, ModelPredictArgs, \
-          ARG(TEXT, model, "MODEL", REQUIRED) ARG(TEXT, file, "FILE", REQUIRED) ARG(TEXT, text, "COLUMN", REQUIRED), \
-          "label the comments of a CSV file. Prints one line per row, in order", .view = "") \
+          ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \
+          ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV file with comments") \
+          ARG(TEXT, text, "COLUMN", REQUIRED, .about = "the column with the comments"), \
+          "label the comments of a CSV file. Prints one line per row, in order", .view = "", \
+          .example = "--model topics.model --file new.csv --text comment") \
         X(MIGRATE_STORE, "migrate-store", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_migrate_store, MigrateStoreArgs, \
-          ARG(TEXT, from, "FILE") ARG(TEXT, to, "FILE") ARG(FLAG, tables) ARG_CONFIG("DIR") ARG(TEXT, postgresql, "CONNECTION"), \
+          ARG(TEXT, from, "FILE", .about = "import this SQLite file into PostgreSQL") \
+          ARG(TEXT, to, "FILE", .about = "export PostgreSQL to this new SQLite file") \
+          ARG(FLAG, tables, .about = "only create or upgrade the schema") ARG_CONFIG("DIR") \
+          ARG(TEXT, postgresql, "CONNECTION", .about = "the connection string; default: store.postgresql"), \
           "copy the data between SQLite and PostgreSQL. --from imports a SQLite file into the configured PostgreSQL, " \
           "--to exports to a new file; both verify the copy and need all daemons stopped. --tables only creates or " \
-          "upgrades the schema, also while daemons run", .view = MIGRATE_STORE) \
+          "upgrades the schema, also while daemons run", .view = MIGRATE_STORE, \
+          .example = "--from /var/lib/closedloop/closedloop.db") \
         X(DOCTOR, "doctor", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_doctor, DoctorArgs, ARG_CONFIG("FILE"), \
           "check the installation, connections and logins. Works while the daemon is down; \"check\" is an alias", \
-          .view = DOCTOR, .reports_failures = true)
+          .view = DOCTOR, .reports_failures = true, .example = "-c /etc/closedloop")

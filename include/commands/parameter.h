@@ -44,7 +44,7 @@ typedef struct Parameter {
         const char *name, *api_name; /* NULL: the member's */
         const char *choices;         /* "a|b" */
         const char *missing;         /* follows the name in the error for a required one; NULL: "is required" */
-        const char *about;           /* for OpenAPI */
+        const char *about;           /* for help, the man page and OpenAPI */
         int64_t max;                 /* 0: none */
         unsigned excluded;           /* Interface bits that may not set it */
         bool is_operand, is_required, is_expected, is_alternative;
@@ -71,6 +71,7 @@ struct Command {
         bool is_filtered; /* the handler limits itself to q->principal; others need full access, or access to their CASE */
         /* Output: the text template; the page for --html and /report/; the list in the result that --csv prints. */
         const char *view, *html, *csv;
+        const char *example;   /* the words after its name */
         const char *progress;  /* label of the progress bar */
         bool reports_failures; /* its result goes to standard output whatever the exit code */
         struct {

@@ -150,6 +150,9 @@ void row_report(const RosterRow *row, bool is_warning, const char *format, ...) 
 
 bool roster_knows_person(const Loader *l, Text id); /* in force at any time */
 
+/* "; the mapped fields are id, customer, nps" */
+const char *loader_mapped_text(const Loader *l);
+
 /* Reports fields that no source gives; where is the setting, what is "when" or "owner". */
 bool loader_fields_are_mapped(Loader *l, const Setting *where, uint64_t reads);
 

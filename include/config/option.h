@@ -43,6 +43,7 @@ typedef struct Option {
         bool is_of_all;     /* in spite of that, instances that share a store have to agree on it */
         const char *only;   /* "then=call": for groups where that key has one of these words */
         const char *sentence;
+        const char *also; /* "deadline|sla": words that people write instead; the error names this option */
 } Option;
 
 #define ONLY_BY_DRIVER "type=" /* for the channel types whose driver lists the option */
@@ -69,6 +70,6 @@ extern const SectionNames SECTIONS[SECTION_MAX];
 
 const Option *option_find(const char *path); /* NULL: no such */
 
-/* Tables for people, in Markdown: every option; the columns of people.csv, territories.csv and groups.csv. */
-void option_write_table(const ChannelDriver *const *drivers, Buffer *b);
+/* For the manual: an option's type, range and default; a Markdown table of the columns of the CSV files. */
+void option_write_value(const Option *o, const ChannelDriver *const *drivers, Buffer *b);
 void roster_write_columns(Buffer *b);

@@ -4,14 +4,11 @@
 
 #include "config/option.h"
 #include "ctl/command_line.h"
+#include "ctl/help.h"
+#include "options.h"
 
-void options_write(Buffer *b)
-{
-        option_write_table(CHANNEL_DRIVERS, b);
-}
-
-/* One line of roff text, without Markdown's backquotes. Long lists of choices may break after a bar. */
-static void roff_print(char font, Text text)
+/* Long lists of choices may break after a bar. */
+void roff_print(char font, Text text)
 {
         printf("\\&\\f%c", font);
         for (size_t i = 0; i < text.len; i++) {
@@ -25,6 +22,23 @@ static void roff_print(char font, Text text)
         puts("\\fR");
 }
 
+static void parameters_print(const Command *c, Arena *arena)
+{
+        puts(".RS\n.PD 0");
+        for (const Parameter *p = c->parameters; p->member; p++) {
+                if (!p->about)
+                        continue;
+                puts(".TP");
+                roff_print('B', parameter_usage(p, arena));
+                roff_print('R', text_from(p->about));
+        }
+        if (c->example) {
+                puts(".TP\nExample:");
+                roff_print('R', arena_textf(arena, "closedloopctl %s %s", c->name, c->example));
+        }
+        puts(".PD\n.RE");
+}
+
 static void commands_print(Arena *arena)
 {
         for (CommandGroup group = 0; group < GROUP_MAX; group++) {
@@ -35,6 +49,7 @@ static void commands_print(Arena *arena)
                         puts(".TP");
                         roff_print('B', command_usage(c, false, arena));
                         roff_print('R', text_from(c->description));
+                        parameters_print(c, arena);
                 }
         }
 }
@@ -56,11 +71,11 @@ static void completions_print(Arena *arena)
         }
 }
 
-/* Prints each row of a three-column Markdown table as a paragraph, headed by its first one or two cells. */
-static void table_print(void (*write)(Buffer *b), bool has_two_keys, Arena *arena)
+/* Prints each row of the Markdown table as a paragraph. */
+static void columns_print(Arena *arena)
 {
         Buffer b = buffer_in(arena);
-        write(&b);
+        roster_write_columns(&b);
         Text rest = buffer_text(&b), row;
         for (size_t line = 0; text_split(&rest, '\n', &row); line++) {
                 Text cells[4];
@@ -70,13 +85,7 @@ static void table_print(void (*write)(Buffer *b), bool has_two_keys, Arena *aren
                 if (line < 2 || count < COUNT_OF(cells))
                         continue;
                 puts(".TP");
-                if (has_two_keys) {
-                        roff_print('B', arena_textf(arena, TEXT_F ": " TEXT_F, TEXT_ARG(cells[1]), TEXT_ARG(cells[2])));
-                } else {
-                        roff_print('B', cells[1]);
-                        roff_print('R', cells[2]);
-                        puts(".br\nValue:");
-                }
+                roff_print('B', arena_textf(arena, TEXT_F ": " TEXT_F, TEXT_ARG(cells[1]), TEXT_ARG(cells[2])));
                 roff_print('R', cells[3]);
         }
 }
@@ -95,9 +104,9 @@ void template_expand(void)
                 else if (strcmp(line, "@COMPLETIONS@\n") == 0)
                         completions_print(arena);
                 else if (strcmp(line, "@OPTIONS@\n") == 0)
-                        table_print(options_write, false, arena);
+                        options_print_roff();
                 else if (strcmp(line, "@COLUMNS@\n") == 0)
-                        table_print(roster_write_columns, true, arena);
+                        columns_print(arena);
                 else
                         printf("%s", line);
         }

@@ -7,5 +7,5 @@
 /* Copies standard input to standard output, replacing @VERSION@, @COMMANDS@, @COMPLETIONS@, @OPTIONS@ and @COLUMNS@. */
 void template_expand(void);
 
-/* The table of options, with all channel types. */
-void options_write(Buffer *b);
+/* One line of roff text in the font B or R, without Markdown's backquotes. */
+void roff_print(char font, Text text);

@@ -8,7 +8,9 @@
 #include "case/case.h"
 #include "channels/receiver.h"
 #include "ctl/command_line.h"
+#include "ctl/help.h"
 #include "expand.h"
+#include "options.h"
 #include "store/views.h"
 #include "web/metrics.h"
 
@@ -179,7 +181,7 @@ int main(int argc, char **argv)
                 { "views", views_print, NULL },
                 { "states", states_print, NULL },
                 { "metrics", NULL, metrics_write_table },
-                { "options", NULL, options_write },
+                { "options", options_print_markdown, NULL },
                 { "fields", fields_print, NULL },
                 { "columns", NULL, roster_write_columns },
                 { "receivers", receivers_print, NULL },

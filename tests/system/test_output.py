@@ -25,7 +25,7 @@ def test_what_is_printed_onto_a_full_disk_is_an_error_however_long_it_is(env: En
 
 
 def test_help_stands_behind_every_verb_also_while_the_daemon_is_down(env: Env):
-    listed = subprocess.run([str(CTL), "--help"], capture_output=True, text=True, check=True).stdout
+    listed = subprocess.run([str(CTL), "help", "all"], capture_output=True, text=True, check=True).stdout
     verbs = [line.split()[0] for line in listed.splitlines() if line.startswith("  ") and line[2] != " "]
     assert {"cases", "close", "map", "doctor"} <= set(verbs)
     for verb in verbs:
@@ -61,3 +61,20 @@ def test_cases_show_the_customers_name_and_the_readers_time(env: Env):
         assert "+05:30" in said(verb, TZ="Asia/Kolkata"), verb
         assert re.search(r" \d\d:\d\d\+00:00", said(verb, TZ="UTC")), verb
     assert daemon.stop() == 0
+
+
+def test_help_is_short_explains_one_command_and_corrects_typos(env: Env):
+    def run(*words: str) -> subprocess.CompletedProcess:
+        return subprocess.run([str(CTL), "-s", str(env.folder / "none"), *words], capture_output=True, text=True, check=False)
+
+    first = run("--help").stdout.splitlines()
+    assert len(first) <= 24 and next(line for line in first if line.startswith("  ")).split()[0] == "status", first
+    assert run("help").stdout == run("help", "--help").stdout == run("--help").stdout
+    why = run("help", "why").stdout
+    assert why == run("why", "--help").stdout and why.count("usage:") == 1 and "\nExample:\n  closedloopctl why " in why, why
+    assert run("help", "silence", "end").stdout.count("usage:") == 1 and run("help", "silence").stdout.count("usage:") == 3
+    assert "idempotency key" in run("help", "contact").stdout and run("help", "check").stdout == run("help", "doctor").stdout
+    for words, meant in ((["stauts"], "status"), (["help", "stauts"], "status"), (["relaod", "--help"], "reload"),
+                         (["erase"], "forget"), (["simulate"], "rehearse"), (["reload", "--pln"], "--plan")):
+        wrong = run(*words)
+        assert wrong.returncode == 64 and f'did you mean "{meant}"?' in wrong.stderr, wrong

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "ctl/command_line.h"
+#include "ctl/help.h"
 #include "report/period.h"
 
 static Arena *arena;
@@ -27,12 +28,15 @@ static int teardown(void **state)
 static Request asked(const char *line)
 {
         Request q;
-        Text words[16], rest = text_from(line);
+        Text words[32], rest = text_from(line);
         size_t count = 0;
         request_init(&q, NULL, arena, NULL, NULL);
-        q.interface = INTERFACE_CLI;
-        while (text_split(&rest, ' ', &words[count]))
-                count++;
+        q.interface = (Interface)COMMAND_LINE_INTERFACES;
+        while (rest.len > 0) {
+                const bool is_quoted = text_scan(&rest, "\"");
+                assert_true(text_split(&rest, is_quoted ? '"' : ' ', &words[count++]));
+                rest = text_trim(rest);
+        }
         assert_true((command_line_read(&q, words, count) && arguments_check(&q)) == (q.error == 0));
         return q;
 }
@@ -54,8 +58,8 @@ static void a_command_has_the_options_of_its_row_and_no_other(void **state)
         assert_true(text_is(a->by, "ana") && text_is(a->channel, "visit"));
         assert_null(a->note.data);
         assert_asked("cases --open --limit 3", 0, "");
-        assert_asked("cases --open=1", ERROR_USAGE, "unknown option \"--open\"");
-        assert_asked("cases --ope", ERROR_USAGE, "unknown option \"--ope\"");
+        assert_asked("cases --open=1", ERROR_USAGE, "option \"--open\" takes no value");
+        assert_asked("cases --ope", ERROR_USAGE, "unknown option \"--ope\"; did you mean \"--open\"?");
         assert_asked("cases --limit", ERROR_USAGE, "option \"--limit\" needs a value");
         assert_asked("case", ERROR_USAGE, "");
         assert_asked("case 1 2", ERROR_USAGE, "");
@@ -67,8 +71,9 @@ static void a_command_is_known_by_all_its_words(void **state)
         assert_int_equal(asked("cluster accept").command->id, COMMAND_CLUSTER_ACCEPT);
         assert_int_equal(asked("digest send ana").command->id, COMMAND_DIGEST_SEND);
         assert_int_equal(asked("digest ana").command->id, COMMAND_DIGEST);
-        assert_asked("cluster", ERROR_USAGE, "missing or unknown subcommand of \"cluster\"; see closedloopctl --help");
-        assert_asked("clusters", ERROR_USAGE, "unknown command \"clusters\"; see closedloopctl --help");
+        assert_asked("cluster", ERROR_USAGE, "missing or unknown subcommand of \"cluster\"; see closedloopctl help cluster");
+        assert_asked("clusters", ERROR_USAGE, "unknown command \"clusters\"; did you mean \"cluster\"?");
+        assert_asked("xyzzy", ERROR_USAGE, "unknown command \"xyzzy\"; see closedloopctl help all");
 }
 
 static void values_are_checked_by_their_type(void **state)
@@ -113,6 +118,27 @@ static void every_usage_fits_a_terminal(void **state)
                             "retry DELIVERY | --failed [--channel NAME]");
 }
 
+static void help_explains_every_option_and_gives_a_valid_example(void **state)
+{
+        (void)state;
+        EACH_COMMAND (c) {
+                Buffer b = buffer_in(arena);
+                if (!(c->interfaces & COMMAND_LINE_INTERFACES))
+                        continue;
+                for (const Parameter *p = c->parameters; p->member; p++)
+                        if (!p->about && !p->is_operand)
+                                fail_msg("%s: %s needs an .about", c->name, p->member);
+                if (c->parameters->member && !c->example)
+                        fail_msg("%s needs an .example", c->name);
+                const Request q = asked(arena_textf(arena, "%s %s", c->name, c->example ? c->example : "").data);
+                if (q.error != 0 || q.command != c)
+                        fail_msg("the example of %s is rejected: %s", c->name, q.reason.data);
+                assert_true(help_put(&b, text_from(c->name)));
+                for (Text line, rest = buffer_text(&b); text_split(&rest, '\n', &line);)
+                        assert_in_range(line.len, 0, TEXT_COLUMNS);
+        }
+}
+
 int main(void)
 {
         const struct CMUnitTest tests[] = {
@@ -121,6 +147,7 @@ int main(void)
                 cmocka_unit_test_setup_teardown(values_are_checked_by_their_type, setup, teardown),
                 cmocka_unit_test(every_choice_is_known_to_its_handler),
                 cmocka_unit_test_setup_teardown(every_usage_fits_a_terminal, setup, teardown),
+                cmocka_unit_test_setup_teardown(help_explains_every_option_and_gives_a_valid_example, setup, teardown),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

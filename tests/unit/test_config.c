@@ -606,11 +606,8 @@ TEST(large_rosters, are_read_in_reasonable_time)
 TEST(table_of_options, is_complete)
 {
         Buffer b = buffer_in(arena);
-        option_write_table(CHANNEL_DRIVERS, &b);
-        const char *manual = buffer_text(&b).data;
-        assert_non_null(strstr(
-                manual, "\n| `channel.patience` | how long a delivery may fail before the recipient's next channel is "
-                        "tried | duration, 1 second..7 days; default \"10 minutes\" |\n"));
+        option_write_value(option_find("channel.patience"), CHANNEL_DRIVERS, &b);
+        assert_string_equal(buffer_text(&b).data, "duration, 1 second..7 days; default \"10 minutes\"");
         for (size_t i = 0; i < OPTION_COUNT; i++) {
                 const char *parent = strrchr(OPTIONS[i].path, '.');
                 assert_non_null(OPTIONS[i].sentence);
