@@ -16,6 +16,7 @@ Principal principal_of_person(const Config *config, Text id, WallTime now)
         p.is_operator = text_is_among(id, config->operators, config->operator_count);
         p.is_report_reader = text_is_among(id, reports->readers, reports->reader_count);
         p.is_feedback_reader = text_is_among(id, reports->feedback_readers, reports->feedback_reader_count);
+        p.is_case_reader = text_is_among(id, reports->case_readers, reports->case_reader_count);
         p.is_catch_all = principal_owns(&p, config->routes.routes[config->routes.count - 1].owner);
         for (size_t i = 0; i < roster->person_count && !p.is_manager; i++)
                 p.is_manager = leads((Party){ .person = &roster->persons[i] }, id);
@@ -81,6 +82,12 @@ static AccessLevel case_level(const Principal *p, const Case *c)
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
 }
 
+static AccessLevel reading_level(const Principal *p, const Case *c)
+{
+        return p->is_case_reader && c && !c->is_drill && !case_mode_tells_nobody(c->mode) ? ACCESS_FULL
+                                                                                          : case_level(p, c);
+}
+
 static AccessLevel commitment_level(const Principal *p, const Case *c)
 {
         const AccessLevel level = case_level(p, c);
@@ -93,13 +100,16 @@ static AccessLevel commitment_level(const Principal *p, const Case *c)
 
 static AccessLevel comment_level(const Principal *p, const Case *c)
 {
-        if (!p->is_manager && !p->is_feedback_reader && !(p->is_operator && p->is_catch_all))
+        if (!p->is_manager && !p->is_feedback_reader && !p->is_case_reader && !p->has_counted_cases &&
+            !(p->is_operator && p->is_catch_all))
                 return ACCESS_NONE;
         if (!c)
                 return ACCESS_PARTIAL;
-        if (case_level(p, c) == ACCESS_FULL)
+        if (reading_level(p, c) == ACCESS_FULL)
                 return ACCESS_FULL;
-        return p->is_feedback_reader && !c->is_drill ? ACCESS_PARTIAL : ACCESS_NONE;
+        const bool is_theirs = !case_mode_tells_nobody(c->mode) &&
+                               (p->has_counted_cases || roster_is_under(&p->config->roster, c->owner, p->person, p->now));
+        return (p->is_feedback_reader || is_theirs) && !c->is_drill ? ACCESS_PARTIAL : ACCESS_NONE;
 }
 
 static AccessLevel report_level(const Principal *p, const Case *c)
@@ -132,7 +142,7 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
                 return ACCESS_FULL;
         switch (operation) {
         case OPERATION_READ_CASES:
-                return case_level(p, c);
+                return reading_level(p, c);
         case OPERATION_ACT:
                 return p->scope == API_READ ? ACCESS_NONE : case_level(p, c);
         case OPERATION_SETTLE:

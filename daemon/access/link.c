@@ -92,7 +92,8 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
         const Principal *p = link->holder;
         EventRow *events = NULL;
         const bool is_responsible = link->role == RECIPIENT_OWNER || link->role == RECIPIENT_MANAGER ||
-                                    link->role == RECIPIENT_DIRECTOR || principal_supervises(p, link->c->owner);
+                                    link->role == RECIPIENT_DIRECTOR || p->is_case_reader ||
+                                    principal_supervises(p, link->c->owner);
         const int count = is_responsible ? 0 : store_events(store, link->c->number, PAGE_ALL, arena, &events);
         bool is_owner = false;
         *ret = INT32_MAX;

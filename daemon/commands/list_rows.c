@@ -15,7 +15,7 @@ PageView page_view(Request *q, Session *session, WallTime now)
         const Person *reader =
                 q->principal.kind == PRINCIPAL_PERSON ? roster_person(&config->roster, q->principal.person, now) : NULL;
         const Reader eyes =
-                reader ? (Reader){ reader->zone, language_find(reader->language) } : (Reader){ config->zone };
+                reader ? (Reader){ reader->zone, language_find(reader->language), true } : (Reader){ config->zone };
         return (PageView){ q, session, config, reader, eyes, q->principal, now };
 }
 

@@ -163,6 +163,8 @@ static void collect_reports(CrossCheck *c)
                                         "they get links to reports", &plan->reader_count);
         plan->feedback_readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "feedback_readers",
                                                  "they get links to the feedback page", &plan->feedback_reader_count);
+        plan->case_readers = readers_collect(c, setting_get(c->l->tree->main, "reports"), "case_readers",
+                                             "they get links to cases", &plan->case_reader_count);
 }
 
 /* ---- digests ---------------------------------------------------------------------------------------------------- */

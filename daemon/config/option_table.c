@@ -325,6 +325,8 @@ const Option OPTIONS[] = {
           .sentence = "people or groups who see all statistics, as operators do; managers see those of their teams" },
         { "reports.feedback_readers", OPTION_TEXTS,
           .sentence = "people or groups who may read all stored comments, masked unless the customer consented" },
+        { "reports.case_readers", OPTION_TEXTS,
+          .sentence = "people or groups who may read every case and its history, but not act on it" },
         { "reports.wins", OPTION_TEXTS, .sentence = "shared channels that are notified of each recovered customer" },
         { "reports.unnamed", OPTION_TEXTS, .sentence = "people who are not named in wins, case summaries and digests" },
         { "reports.at_least", OPTION_INTEGER, .min = 2, .max = 1000, .fallback = "5",

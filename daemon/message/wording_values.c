@@ -117,7 +117,7 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
                 return phrase_with(arena, reader->language, NEAR[ahead + 1], { "time", time });
         if (distance == 0)
                 return time;
-        if (distance <= NAME_IS_ENOUGH)
+        if (distance <= NAME_IS_ENOUGH && (ahead > 0 || !reader->dates_past))
                 return phrase_with(arena, reader->language, PHRASE("%day% %time%"), { "day", name }, { "time", time });
         Text date = wording_date(arena, reader->language, at);
         if (distance > YEAR_IS_CLEAR)
@@ -128,7 +128,9 @@ Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, 
 
 static Text time_text(const Values *v, WallTime t, bool says_tomorrow)
 {
-        const Reader reader = { v->facts->reader_zone, v->language };
+        /* These two messages have no tense that tells last Tuesday from the next. */
+        const bool is_tenseless = v->facts->message == MESSAGE_COMMITMENT || v->facts->message == MESSAGE_APPOINTMENT;
+        const Reader reader = { v->facts->reader_zone, v->language, v->facts->dates_past || is_tenseless };
         return wording_time(v->arena, &reader, v->facts->now, t, says_tomorrow ? DAY_TOMORROW : DAY_NAMED);
 }
 
@@ -397,7 +399,7 @@ static Text attempt_text(const Values *v)
 
 Text wording_attempt(Arena *arena, const Reader *reader, WallTime now, const Case *c)
 {
-        const Facts facts = { .now = now, .reader_zone = reader->zone };
+        const Facts facts = { .now = now, .reader_zone = reader->zone, .dates_past = reader->dates_past };
         return attempt_text(&(Values){ &facts, reader->language, c, arena });
 }
 

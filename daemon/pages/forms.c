@@ -277,7 +277,9 @@ static void on_looked(Request *q)
                                json_is_true(json_get(page, TEXT("is_theirs")));
         const Text result = web_field(v->request, "result");
         const bool hands_over = text_is(result, "not-mine");
-        if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
+        if (json_is_true(json_get(page, TEXT("is_read_only"))))
+                v->refused = text_from(PHRASE("You can read this case, but not change it."));
+        else if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
                 v->refused = text_from(PHRASE("somebody else has it now"));
         else if (is_theirs && hands_over && !json_is_true(json_get(page, TEXT("can_reroute"))))
                 (void)form_field(v, "to", PHRASE("Choose a colleague"));

@@ -185,6 +185,11 @@ static int filters_write(const Listing *l)
 
 /* ---- rows -------------------------------------------------------------------------------------------------------- */
 
+static bool is_reassignable(const PageView *p, const Case *c)
+{
+        return c->state != CASE_CLOSED && access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE;
+}
+
 void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
@@ -199,7 +204,8 @@ void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scr
                      J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote));
         if (!row->is_masked)
                 json_members(
-                        w, J_INTEGER("number", c->number), J_TEXT("token", page_token(p, c, c->sequence)),
+                        w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
+                        J_BOOL("can_select", is_reassignable(p, c)),
                         J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
                         J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
                         J_TEXT("owner", page_name(p, c->owner)),
@@ -246,7 +252,7 @@ static bool listing_write(Listing *l)
                 json_open(&q->json, '{');
                 list_row_write(&l->view, &row, l->query.lists_comments, scratch);
                 json_close(&q->json, '}');
-                l->shows_open_case |= row.c.state != CASE_CLOSED;
+                l->shows_open_case |= is_reassignable(&l->view, &row.c);
         }
         json_close(&q->json, ']');
         return true;
@@ -280,6 +286,7 @@ static int all_open_write(const Listing *l)
         CaseQuery query = l->query;
         CaseResults open = { 0 };
         query.is_counted = false;
+        query.principal.is_case_reader = false; /* only cases that they may act on */
         query.filter.state = query.filter.state == STATE_FILTER_ANY ? STATE_FILTER_OPEN : query.filter.state;
         query.filter.skip = 0;
         query.filter.limit = REASSIGN_CASES_MAX;

@@ -45,6 +45,12 @@ Text page_token(const PageView *p, const Case *c, int32_t sequence)
         return link_token(p->config->web.key.value, &link, p->q->arena);
 }
 
+/* A link with a sequence lets its holder act, like that of a notification. */
+Text page_listed_token(const PageView *p, const Case *c)
+{
+        return page_token(p, c, access_decide(&p->principal, OPERATION_SETTLE, c) != ACCESS_NONE ? c->sequence : 0);
+}
+
 /* Absent: the reader may not open the case. */
 static Text token_if_theirs(const void *userdata, int64_t number)
 {
@@ -53,7 +59,7 @@ static Text token_if_theirs(const void *userdata, int64_t number)
         if (store_case_load(session_store(p->session), number, p->q->arena, &c) < 0 || case_is_forgotten(&c) ||
             access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_NONE)
                 return TEXT_NONE;
-        return page_token(p, &c, c.sequence);
+        return page_listed_token(p, &c);
 }
 
 /* ---- the customer ------------------------------------------------------------------------------------------------ */
@@ -364,6 +370,10 @@ static int case_page_write(const PageView *p, bool with_next)
         int r = query_case(p->session, p->link.case_number, p->reader->id, p->now, q->arena, &s);
         if (r >= 0)
                 r = theirs_find(p, &s, p->link.sequence, &has_it);
+        const bool reads_all = r >= 0 && p->principal.is_case_reader &&
+                               access_decide(&p->principal, OPERATION_READ_CASES, &s.outlook.c) == ACCESS_FULL;
+        if (reads_all)
+                r = query_case_widen(p->session, p->now, q->arena, &s);
         int32_t history_end = INT32_MAX;
         if (r >= 0 && has_it)
                 r = access_history_end(store, &(CaseLink){ &p->principal, &s.outlook.c, s.role }, q->arena,
@@ -378,9 +388,10 @@ static int case_page_write(const PageView *p, bool with_next)
         json_members(&q->json, J_TEXT("reader", p->reader->name), J_INTEGER("number", c->number),
                      J_INTEGER("sequence", c->sequence), J_WORD("state", case_state_text(c->state)),
                      J_BOOL("is_drill", c->is_drill), J_BOOL("is_theirs", has_it),
+                     J_BOOL("is_read_only", reads_all && !has_it),
                      J_TEXT("has_it", page_name(p, c->owner)));
         confirmation_write(p, events, count);
-        r = has_it ? body_write(p, &s, events, count, history_end) : 0;
+        r = has_it || reads_all ? body_write(p, &s, events, count, history_end) : 0;
         if (r >= 0 && with_next)
                 r = page_next_write(p, c->number);
         json_close(&q->json, '}');

@@ -24,6 +24,7 @@ void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scr
 /* page.c */
 Text page_time(const PageView *p, WallTime t);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* of the reader's link to a case */
+Text page_listed_token(const PageView *p, const Case *c);             /* the same, with no more than access_decide() allows */
 
 /* page_actions.c */
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;

@@ -44,6 +44,7 @@ typedef struct SearchRun {
         CaseResults results;
         Case last; /* what was last decided about, and the result */
         AccessLevel last_level;
+        bool has_masked; /* a candidate without full access */
         size_t rows;
         int64_t dated_cases; /* candidates from the period or the previous one */
 } SearchRun;
@@ -92,6 +93,7 @@ static AccessLevel level_of(SearchRun *run, const CaseKey *key)
                 run->last_level = access_decide(&query->principal,
                                                 query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
                                                 &run->last);
+                run->has_masked |= run->last_level != ACCESS_FULL;
         }
         return run->last_level;
 }
@@ -312,7 +314,7 @@ static int responses_scan(Store *store, SearchRun *run)
         if (corrections < 0)
                 return corrections;
         run->correction_count = (size_t)corrections;
-        if (query->lists_comments && query->search.data && query->principal.is_feedback_reader) {
+        if (query->lists_comments && query->search.data && run->has_masked) {
                 run->names = arena_array(run->lists, CaseNames, candidates->count);
                 int r = candidates_scan(store, run, WALL_NONE, response_tally);
                 if (r >= 0)

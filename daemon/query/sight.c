@@ -26,6 +26,7 @@ static void values_take(const Txn *tx, const Subject *s, const Person *reader, A
                 .words = c && s->response ? rules_words(&tx->config->rules, s->response, arena) : (TextList){ 0 },
                 .reader_name = reader->name,
                 .reader_zone = reader->zone,
+                .dates_past = true,
                 .language = language_find(reader->language),
                 .owner_name = c ? party_name(s->scene.owner) : TEXT_NONE,
                 .manager_name = manager ? manager->name : TEXT_NONE,
@@ -40,7 +41,8 @@ static void values_take(const Txn *tx, const Subject *s, const Person *reader, A
                         arena, outside_words(arena, response_text(s->response, FIELD_COMMENT), COMMENT_CHARACTERS));
 }
 
-int query_case(Session *session, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret)
+static int sight_load(Session *session, int64_t case_number, Text reader, bool is_in_full, WallTime now, Arena *arena,
+                      CaseSight *ret)
 {
         Txn tx = txn_new(session, arena, now);
         CaseSight sight = { .reader = roster_person(&session_config(session)->roster, reader, now) };
@@ -50,12 +52,22 @@ int query_case(Session *session, int64_t case_number, Text reader, WallTime now,
                 return r;
         r = case_forecast(&tx, &s, WALL_NEVER, 8, arena, &sight.outlook);
         if (r >= 0) {
-                sight.role = access_role(&s, reader);
+                sight.role = is_in_full ? RECIPIENT_PERSON : access_role(&s, reader);
                 values_take(&tx, &s, sight.reader, arena, &sight);
                 *ret = sight;
         }
         subject_done(&s);
         return r;
+}
+
+int query_case(Session *session, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret)
+{
+        return sight_load(session, case_number, reader, false, now, arena, ret);
+}
+
+int query_case_widen(Session *session, WallTime now, Arena *arena, CaseSight *s)
+{
+        return s->role == RECIPIENT_INFORM ? sight_load(session, s->outlook.c.number, s->reader->id, true, now, arena, s) : 0;
 }
 
 int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)

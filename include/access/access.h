@@ -3,7 +3,8 @@
  *     the administrator; a token without a person                every case in full (a token: within its territory)
  *     the owner, members of the owning group, and their tokens   the case in full
  *     the owner's manager and director                           the case in full
- *     managers further up, operators                             the case and the customer's name
+ *     managers further up, operators                             the case and the customer's name; managers its comment, masked
+ *     reports.case_readers                                       every case in full, read-only
  *     reports.feedback_readers                                   all comments, masked
  *     reports.readers, operators; managers                       all reports; those of their teams
  *     the same; an improvement's owner                           all improvements, editable as far as reports go; that one
@@ -29,7 +30,9 @@ typedef struct Principal {
         Text person, territory; /* absent: not restricted by it */
         ApiScope scope;
         int64_t linked_case; /* a case that a signed link or reply address has opened to the person; 0: none */
-        bool is_operator, is_catch_all, is_manager, is_report_reader, is_feedback_reader; /* never of a token */
+        bool is_operator, is_catch_all, is_manager, is_report_reader, is_feedback_reader, is_case_reader; /* never of a token */
+        /* Set for one query whose cases are those behind a figure or improvement of the person: their comments are shown, masked. */
+        bool has_counted_cases;
 } Principal;
 
 #define PRINCIPAL_OF_ADMINISTRATOR ((Principal){ .kind = PRINCIPAL_ADMINISTRATOR, .scope = API_ADMIN })

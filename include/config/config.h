@@ -206,6 +206,8 @@ typedef struct ReportPlan {
         size_t reader_count;
         const Text *feedback_readers; /* ids of persons who read all comments, masked */
         size_t feedback_reader_count;
+        const Text *case_readers; /* ids of persons who read every case */
+        size_t case_reader_count;
         const Text *unnamed; /* ids of persons who want no praise by name: see txn/credit.h */
         size_t unnamed_count;
         const Text *rooms; /* shared channels that hear of every win */

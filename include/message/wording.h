@@ -27,6 +27,7 @@ typedef struct Facts {
         TextList words;     /* rules_words() of it */
         Text reader_name;
         const Zone *reader_zone;
+        bool dates_past; /* see Reader */
         const Language *language; /* the reader's */
         Text owner_name;
         Text manager_name;
@@ -101,6 +102,7 @@ typedef enum WordingDay {
 typedef struct Reader {
         const Zone *zone;
         const Language *language;
+        bool dates_past; /* past days carry their date, so a weekday alone is always the coming one */
 } Reader;
 Text wording_time(Arena *arena, const Reader *reader, WallTime now, WallTime t, WordingDay day);
 Text wording_score(Arena *arena, const Language *language, Response *response);        /* "2 of 10"; absent: none */

@@ -18,6 +18,8 @@ typedef struct CaseSight {
         Text comment;             /* all of it */
 } CaseSight;
 int query_case(Session *session, int64_t case_number, Text reader, WallTime now, Arena *arena, CaseSight *ret) MUST_CHECK;
+/* Adds the customer's words, for a reader who may see them without having a role in the case. */
+int query_case_widen(Session *session, WallTime now, Arena *arena, CaseSight *s) MUST_CHECK;
 /* Of its case there is only contacted_at: when they were thanked. -ENOENT: there is nobody to thank any more. */
 int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena,
                            CaseSight *ret) MUST_CHECK;

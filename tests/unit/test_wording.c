@@ -1252,6 +1252,21 @@ static void times_and_scores_are_in_the_readers_language(void **state)
         assert_true(says(wording_time(s->arena, &reader, s->facts.now, tomorrow, DAY_NEAR), "amanhã"));
 }
 
+static void a_past_weekday_has_its_date_where_no_tense_tells(void **state)
+{
+        Scene *s = *state;
+        const Reader page = { s->facts.reader_zone, NULL, true }, mail = { s->facts.reader_zone };
+        const WallTime now = s->facts.now, past = wall_sub(now, (Span){ 4 * SPAN_DAY.us }),
+                       coming = wall_add(past, (Span){ 7 * SPAN_DAY.us });
+        const Text weekday = wording_time(s->arena, &page, now, coming, DAY_NEAR);
+        assert_true(text_equal(wording_time(s->arena, &mail, now, past, DAY_NEAR), weekday));
+        assert_true(says(wording_time(s->arena, &page, now, past, DAY_NEAR), wording_day(s->arena, &page, past).data));
+        FollowUp f;
+        planned(s, &f, MESSAGE_COMMITMENT);
+        f.due_at = past;
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, wording_day(s->arena, &page, past).data));
+}
+
 int main(void)
 {
 #define CLAIM(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
@@ -1259,6 +1274,7 @@ int main(void)
                 CLAIM(the_alert_says_who_by_when_what_and_how),
                 CLAIM(every_message_is_there_in_every_language_with_all_that_it_says),
                 CLAIM(times_and_scores_are_in_the_readers_language),
+                CLAIM(a_past_weekday_has_its_date_where_no_tense_tells),
                 CLAIM(an_alert_to_somebody_else_informs_and_does_not_ask),
                 CLAIM(a_group_is_asked_who_takes_it),
                 CLAIM(a_reminder_to_a_group_says_that_nobody_has_taken_it),
