@@ -244,6 +244,8 @@ static int shared_take(Store *shared)
         if (r >= 0)
                 r = sql_run(shared, "SET LOCAL idle_in_transaction_session_timeout = '10 min'");
         if (r >= 0)
+                r = sql_run(shared, PGSQL_NO_TIMEOUTS);
+        if (r >= 0)
                 r = sql_run(shared, "SELECT 1 FROM instance WHERE expires_at > extract(epoch FROM now()) * 1000000");
         return r <= 0 ? r
                       : db_refuse(shared->db, -EBUSY,

@@ -63,7 +63,10 @@ typedef struct Pgsql {
         bool has_written;
         int64_t seen, seen_on; /* the turn of the last commit, and its connection */
         int64_t writer;        /* random */
-        int64_t tickets, ticket_committed;
+        int64_t tickets;
+        _Atomic int64_t ticket_committed; /* readers compare it with what their server has */
+        const struct Pgsql *origin;       /* a reader's writer */
+        bool awaits_standby;              /* the holder of the lock does, as pgsql_make_way() found */
 } Pgsql;
 
 static inline void pgsql_result_freep(PGresult **result)
@@ -100,6 +103,7 @@ Text pgsql_text(const PGresult *result, int row, int column, Arena *arena);
 void pgsql_new(Db *db, const char *conninfo, const char *password);
 void pgsql_free(Db *db);
 void pgsql_disconnect(Pgsql *pg);
+void pgsql_leave_server(Pgsql *pg); /* disconnects; the next attempt starts with the next host */
 void pgsql_send(Db *db, PgsqlRequest request, const BoundValue *marks);
 void pgsql_queue(Pgsql *pg, PgsqlRequest request, const Parameters *p); /* likewise, within a transaction */
 void pgsql_say(Db *db, const char *sql, const BoundValue *marks, PGresult **ret_result); /* one statement */
@@ -124,6 +128,10 @@ Query *pgsql_set_query(Pgsql *pg, const Statement *statement, int marks, bool is
 /* ---- transaction.c ---- */
 
 #define PGSQL_LOCK "SELECT 1 FROM turn FOR UPDATE"
+/* For a transaction whose duration depends on the size of the database. The second setting is new in PostgreSQL 17. */
+#define PGSQL_NO_TIMEOUTS                                                                          \
+        "SELECT set_config(name, '0', true) FROM pg_settings WHERE name IN ('statement_timeout', " \
+        "'transaction_timeout')"
 extern const char pgsql_turn_tables[];
 void pgsql_turn_init(Pgsql *pg);
 int pgsql_begin(Db *db) MUST_CHECK;

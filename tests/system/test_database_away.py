@@ -5,7 +5,10 @@ from __future__ import annotations
 import os
 import subprocess
 
-from harness import CTL, Env, answers, eventually
+import pytest
+from harness import CTL, Env, answers, eventually, unhappy
+from postgres import Postgres, conninfo
+from upgrade import FIXTURES
 
 # The commit of an event waits for a standby that never comes: it is on the disk, and its answer does not leave.
 UNANSWERED = """CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN SET LOCAL synchronous_commit = on; RETURN NEW; END $$;
@@ -50,3 +53,54 @@ def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_n
     assert server.sql("ANALYZE", "SELECT tablename FROM pg_stats WHERE tablename LIKE '%customer'") == "", "no samples of their ids"
     assert "rang twice" not in log()
     assert daemon.stop() == 0, daemon.log_tail()
+
+
+@pytest.mark.parametrize("is_pooled", [False, True])
+def test_reads_follow_the_writer_after_a_switchover(env: Env, is_pooled: bool):
+    """The old primary keeps running, and keeps answering queries."""
+    old, kafka = env.postgres(), env.kafka()
+    new = env.cleanup.enter_context(old.standby(is_synchronous=False))
+    door = env.cleanup.enter_context(old.bouncer()) if is_pooled else old
+    topic, receivers = env.topic(kafka), env.receivers()
+    daemon = env.instance("a", conninfo(door.port, new.port), kafka, topic, receivers).start()
+    first, *later = [answer for answer in answers() if unhappy(answer)][:3]
+    kafka.produce(topic, [first])
+    eventually(lambda: [row["state"] for row in daemon.ctl("deliveries")] == ["accepted"], "the first alert is sent")
+    assert daemon.ctl("report")
+
+    old.set("default_transaction_read_only", "on")
+    written = old.sql("SELECT pg_current_wal_flush_lsn()")
+    eventually(lambda: new.sql(f"SELECT pg_last_wal_replay_lsn() >= '{written}'") == "t", "the standby has caught up")
+    new.promote()
+    kafka.produce(topic, later)
+    receivers.await_records(3)
+    daemon.ctl("contact", 1, "--by", "joe")
+    assert [case["state"] for case in daemon.ctl("cases")] == ["open", "open", "contacted"]
+    assert len(daemon.ctl("cases", "--search", "3")) == 1 and daemon.ctl("audit")["missing"] == []
+
+
+def test_status_names_what_is_wrong_with_postgresql(env: Env):
+    server, kafka = env.postgres(), env.kafka()
+    daemon = env.instance("a", server.conninfo(), kafka, env.topic(kafka)).start()
+    server.set("default_transaction_read_only", "on")
+    eventually(lambda: "read-only" in daemon.ctl("status")["store"], "status says that it is read-only")
+    problems = str(daemon.ctl("status")["troubles"])
+    assert "primary" in problems and "backup" not in problems
+    server.set("default_transaction_read_only", "off")
+    eventually(lambda: daemon.ctl("status")["store"] == "ok", "it is writable again")
+
+    server.set("synchronous_standby_names", "nobody")
+    eventually(lambda: "synchronous standby" in daemon.ctl("status")["store"], "status names the standby")
+    server.set("synchronous_standby_names", "")
+    eventually(lambda: daemon.ctl("status")["store"] == "ok", "commits end again")
+    assert "locked" not in env.logs()
+
+
+def test_a_statement_timeout_does_not_stop_an_upgrade(env: Env):
+    server: Postgres = env.postgres()
+    (server.folder / "dump.sql").write_text((FIXTURES / "445de42b" / "postgresql.sql").read_text())
+    server.sql(r"\i dump.sql", user="closedloop")
+    server.sql("""CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(1); RETURN NEW; END $$;
+                  CREATE TRIGGER slow BEFORE UPDATE ON turn FOR EACH ROW EXECUTE FUNCTION slow()""",
+               "ALTER DATABASE closedloop SET statement_timeout = '500ms'")
+    subprocess.run([CTL, "migrate-store", "--tables", "--postgresql", server.conninfo()], check=True)

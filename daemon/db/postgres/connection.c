@@ -49,6 +49,12 @@ void pgsql_disconnect(Pgsql *pg)
         pg->request_count = 0;
 }
 
+void pgsql_leave_server(Pgsql *pg)
+{
+        pgsql_disconnect(pg);
+        pg->failed_attempts++;
+}
+
 /* Not in libpq's words, which may repeat all that the server has said of a row. */
 static void connection_lost(Pgsql *pg)
 {
@@ -88,7 +94,9 @@ static void refusal_note(Pgsql *pg, const PGresult *result, const PgsqlRequest *
         fail(pg, error, "PostgreSQL says: %s (%s%s%s)", may_quote ? "a value is refused" : said, code,
              is_named ? " at " : "", is_named ? query->name : "");
         (void)snprintf(pg->code, sizeof(pg->code), "%s", code);
-        if (error == -ENOTCONN && strcmp(code, "55P03") != 0) /* another host may be the one to write to now */
+        if (strcmp(code, "25006") == 0) /* read-only; a pooler in front of it still tells libpq that it is not */
+                pgsql_leave_server(pg);
+        else if (error == -ENOTCONN && strcmp(code, "55P03") != 0) /* another host may be the one to write to now */
                 pgsql_disconnect(pg);
 }
 

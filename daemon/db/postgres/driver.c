@@ -295,6 +295,7 @@ static int open_reader(const Db *db, Db *reader)
 {
         pgsql_attach(reader, db->pgsql->conninfo, db->pgsql->password);
         reader->pgsql->password_file = db->pgsql->password_file;
+        reader->pgsql->origin = db->pgsql;
         return 0;
 }
 

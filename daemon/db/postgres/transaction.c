@@ -15,6 +15,7 @@ enum {
         LOCK_TRIES_MAX = 12, /* each waits a sixth of pgsql_stall */
         DOUBT_US = 1000000,  /* so long a commit tries to find out what has become of it */
         DOUBT_PAUSE_MS = 50,
+        READER_TRIES_MAX = 4, /* servers that a reader tries, before it pauses for DOUBT_US */
 };
 
 const char pgsql_turn_tables[] =
@@ -45,9 +46,13 @@ static const char WRITERS_TRIM[] = "DELETE FROM turn_writer WHERE at < now() - i
 
 /* The server's own timeout does not run in the middle of a pipeline, nor while it cannot get rid of its answers. */
 static const char CUT_OFF[] =
-        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
-        "WHERE backend_xid = (SELECT xmax FROM turn) AND usename = current_user "
-        "AND wait_event_type = 'Client' AND state_change < clock_timestamp() - $1 * interval '1 us'";
+        "SELECT wait_event = 'SyncRep', CASE WHEN wait_event_type = 'Client' THEN pg_terminate_backend(pid) END "
+        "FROM pg_stat_activity WHERE backend_xid = (SELECT xmax FROM turn) AND usename = current_user "
+        "AND state_change < clock_timestamp() - $1 * interval '1 us'";
+
+static const char AWAITS_STANDBY[] = "commits wait for PostgreSQL's synchronous standby (start it, or change "
+                                     "synchronous_standby_names)";
+static const char BEHIND[] = "the PostgreSQL server that answers queries lacks this instance's last commit";
 
 void pgsql_turn_init(Pgsql *pg)
 {
@@ -60,7 +65,7 @@ void pgsql_turn_init(Pgsql *pg)
 static int look_take(Db *db, PGresult **ret_look, DbSnapshot *ret)
 {
         Pgsql *pg = db->pgsql;
-        int r = pgsql_read(db, &pg->look, VALUES(V_INTEGER(pg->writer)), ret_look);
+        int r = pgsql_read(db, &pg->look, VALUES(V_INTEGER((pg->origin ?: pg)->writer)), ret_look);
         if (r < 0)
                 return r;
         if (PQntuples(*ret_look) != 1)
@@ -125,21 +130,49 @@ static int turn_take(Db *db)
         return r;
 }
 
-/* What a reader asks may take long; this does not, so a silent network shows soon. */
+/* What a reader asks may take long; this does not, so a silent network shows soon.
+ * -ESTALE: this server lacks the writer's last commit. A former primary keeps answering after a switchover. */
 static int moment_take(Db *reader)
 {
-        reader->pgsql->patience.us = 2 * pgsql_stall.us;
-        int r = pgsql_peek(reader, &reader->snapshot);
-        reader->pgsql->patience = pgsql_patience(reader);
-        return r;
+        Pgsql *pg = reader->pgsql;
+        CLEANUP(pgsql_result_freep) PGresult *look = NULL;
+        const int64_t committed = pg->origin->ticket_committed;
+        pg->patience.us = 2 * pgsql_stall.us;
+        const int r = look_take(reader, &look, &reader->snapshot);
+        pg->patience = pgsql_patience(reader);
+        return r >= 0 && pgsql_integer(look, 0, LOOK_TICKET) < committed ? -ESTALE : r;
+}
+
+static int reader_begin(Db *reader)
+{
+        Pgsql *pg = reader->pgsql;
+        for (int i = 0; i < READER_TRIES_MAX; i++) {
+                pgsql_start(reader, false);
+                const int r = moment_take(reader);
+                if (r < 0)
+                        pgsql_rollback(reader);
+                if (r != -ESTALE)
+                        return r;
+                pgsql_leave_server(pg);
+        }
+        /* Until then every query fails with these words, also outside a transaction. */
+        pg->again_at.us = clock_mono().us + DOUBT_US;
+        memcpy(pg->words, BEHIND, sizeof(BEHIND));
+        return db_refuse(reader, -ENOTCONN, "%s", BEHIND);
 }
 
 bool pgsql_make_way(Db *db)
 {
-        if (strcmp(db->pgsql->code, "55P03") != 0)
+        Pgsql *pg = db->pgsql;
+        CLEANUP(pgsql_result_freep) PGresult *holder = NULL;
+        if (strcmp(pg->code, "55P03") != 0)
                 return false;
-        db->pgsql->code[0] = '\0';
-        return pgsql_read(db, &(Query){ .sql = CUT_OFF }, VALUES(V_INTEGER(pgsql_stall.us)), NULL) != -ENOTCONN;
+        pg->code[0] = '\0';
+        const int r = pgsql_read(db, &(Query){ .sql = CUT_OFF }, VALUES(V_INTEGER(pgsql_stall.us)), &holder);
+        pg->awaits_standby = PQntuples(holder) > 0 && pgsql_integer(holder, 0, 0);
+        if (pg->awaits_standby)
+                (void)db_refuse(db, -ENOTCONN, "%s", AWAITS_STANDBY);
+        return r != -ENOTCONN && !pg->awaits_standby;
 }
 
 void pgsql_rollback(Db *db)
@@ -150,15 +183,18 @@ void pgsql_rollback(Db *db)
 
 int pgsql_begin(Db *db)
 {
+        if (db->is_reader)
+                return reader_begin(db);
         db->doubt = 0;
+        db->pgsql->awaits_standby = false;
         for (int i = 0; i < LOCK_TRIES_MAX; i++) {
-                pgsql_start(db, !db->is_reader);
-                int r = db->is_reader ? moment_take(db) : turn_take(db);
+                pgsql_start(db, true);
+                int r = turn_take(db);
                 if (r >= 0)
                         return 0;
                 pgsql_rollback(db);
                 ahead_end(db);
-                if (db->is_reader || !pgsql_make_way(db))
+                if (!pgsql_make_way(db))
                         return r;
         }
         return db_refuse(db, -ENOTCONN,
@@ -178,9 +214,9 @@ static int doubt_resolve(Db *db, int64_t ticket)
                 return db_was_committed(db, ticket) ? 0 : db_refuse(db, -ENOTCONN, "PostgreSQL has not committed it");
         db->doubt = ticket;
         return r == -EIO ? r
-                         : db_refuse(db, -ENOTCONN,
-                                     "PostgreSQL went away while it committed: it is not known yet whether this was "
-                                     "recorded");
+                         : db_refuse(db, -ENOTCONN, "%s: it is not known yet whether this was recorded",
+                                     db->pgsql->awaits_standby ? AWAITS_STANDBY
+                                                               : "PostgreSQL went away while it committed");
 }
 
 static int written_commit(Db *db)

@@ -50,6 +50,7 @@ static int migrate(const Opening *o)
         Store *store = o->store;
         int64_t version = 0;
         pgsql_start(store->db, true);
+        pgsql_say(store->db, PGSQL_NO_TIMEOUTS, NULL, NULL);
         pgsql_say(store->db, "SELECT pg_advisory_xact_lock(hashtext('closedloopd ' || current_schema()))", NULL, NULL);
         script_say(o, text_from(pgsql_turn_tables));
         pgsql_say(store->db, PGSQL_LOCK, NULL, NULL);
