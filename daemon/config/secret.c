@@ -127,6 +127,9 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 if (text_has_control(secret.value))
                         return fail(l, where, "%s: the secret holds control characters; it must be one line", key);
                 secret.value = arena_text(l->arena, secret.value);
+                Config *c = l->config;
+                c->secrets = arena_grow(l->arena, c->secrets, c->secret_count, &c->secret_capacity, sizeof(Secret));
+                c->secrets[c->secret_count++] = secret;
         }
         *ret = secret;
         return true;

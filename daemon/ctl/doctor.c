@@ -56,7 +56,7 @@ typedef struct Doctor {
         int counts[LEVEL_MAX];
         int exit;
         Config *config;
-        const struct passwd *user; /* the service's; NULL: there is none on this machine */
+        const struct passwd *user; /* the service's; NULL: there is none, or it is ours */
         gid_t groups[GROUPS_MAX];
         int group_count;
         sd_bus *bus; /* to systemd; NULL: it does not run here */
@@ -186,8 +186,6 @@ static bool user_can(const Doctor *d, const struct stat *st, mode_t bits)
 
 static void secret_look(Doctor *d, const Secret *secret, size_t *good)
 {
-        if (secret->kind == SECRET_NONE)
-                return;
         struct stat st;
         Text path =
                 secret->name.len > 0 && secret->name.data[0] == '/'
@@ -204,21 +202,8 @@ static void secrets_look(Doctor *d)
 {
         size_t good = 0;
         int faults = d->counts[LEVEL_FAULT];
-        secret_look(d, &d->config->kafka.password, &good);
-        if (d->config->proxy)
-                secret_look(d, &d->config->proxy->password, &good);
-        for (size_t i = 0; i < d->config->oauth_client_count; i++) {
-                secret_look(d, &d->config->oauth_clients[i].client_secret, &good);
-                secret_look(d, &d->config->oauth_clients[i].refresh_token, &good);
-        }
-        secret_look(d, &d->config->inbox.password, &good);
-        for (size_t i = 0; i < d->config->channel_count; i++) {
-                const Channel *channel = &d->config->channels[i];
-                secret_look(d, &channel->url_secret, &good);
-                secret_look(d, &channel->secret, &good);
-                secret_look(d, &channel->password, &good);
-                secret_look(d, &channel->app_token, &good);
-        }
+        for (size_t i = 0; i < d->config->secret_count; i++)
+                secret_look(d, &d->config->secrets[i], &good);
         if (faults == d->counts[LEVEL_FAULT])
                 find(d, LEVEL_OK, "secrets", NULL, "%zu found, the service can read them", good);
 }
@@ -226,10 +211,12 @@ static void secrets_look(Doctor *d)
 static void folder_look(Doctor *d)
 {
         struct stat st;
+        struct statvfs mount;
         Text path = arena_text(d->arena, d->config->folder);
         if (stat(path.data, &st) < 0)
                 return;
-        if (st.st_mode & 0002)
+        const bool is_read_only = statvfs(path.data, &mount) == 0 && (mount.f_flag & ST_RDONLY);
+        if ((st.st_mode & 0002) && !is_read_only) /* the mode of a ConfigMap's directory is 2777 */
                 find(d, LEVEL_FAULT, "permissions",
                      "Any local user could redirect customer data. Run chmod o-w on the directory and its contents.",
                      "everybody may write to \"%s\"", path.data);
@@ -239,7 +226,8 @@ static void folder_look(Doctor *d)
                      "closedloop-admin.",
                      "the user " SERVICE_USER " may not read \"%s\"", path.data);
         else
-                find(d, LEVEL_OK, "permissions", NULL, "\"%s\" is not world-writable", path.data);
+                find(d, LEVEL_OK, "permissions", NULL, "\"%s\" is %s", path.data,
+                     is_read_only ? "mounted read-only" : "not world-writable");
 }
 
 /* ---- store, clock, unit ----------------------------------------------------------------------------------------- */
@@ -421,6 +409,14 @@ static void registry_look(Doctor *d, const RegistryConfig *registry)
                      TEXT_ARG(registry->url));
 }
 
+/* Only a write would show it, and doctor changes nothing. */
+static void write_permission_note(Doctor *d, Text topic)
+{
+        find(d, LEVEL_NOTE, "kafka",
+             "If the brokers have ACLs, check with kafka-acls.sh --list --topic NAME that this user has Write.",
+             "not checked: the permission to write to topic \"" TEXT_F "\"", TEXT_ARG(topic));
+}
+
 static void kafka_look(Doctor *d)
 {
         const Text written[] = { d->config->kafka.dead_letters, d->config->kafka.events };
@@ -442,6 +438,12 @@ static void kafka_look(Doctor *d)
                           findings[0].health == KAFKA_ACL;
         for (size_t i = 0; i < (is_reached ? all : 1); i++)
                 topic_say(d, topics[i], &findings[i]);
+        for (size_t i = 0; i < all; i++) {
+                const Source *source = i < d->config->source_count ? &d->config->sources[i] : NULL;
+                const bool is_written = source ? source->webhook || source == d->config->drill.source : i >= count;
+                if (is_written && findings[i].health == KAFKA_OK)
+                        write_permission_note(d, topics[i]);
+        }
         if (d->config->kafka.registry && !spares_refresh_token(d, "registry", d->config->kafka.registry->oauth))
                 registry_look(d, d->config->kafka.registry);
 }
@@ -548,14 +550,24 @@ static void daemon_look(Doctor *d)
 
 /* ---- all of it -------------------------------------------------------------------------------------------------- */
 
-static void all_look(Doctor *d, const char *path)
+/* A pod's configuration has a "..data" link, and all its processes have the user ID that the cluster chose. */
+static void user_find(Doctor *d, const char *path)
 {
+        const char *slash = strrchr(path, '/');
+        const Text link = arena_textf(d->arena, "%.*s..data", slash ? (int)(slash - path) + 1 : 0, path);
+        if (geteuid() != 0 && access(link.data, F_OK) == 0)
+                return;
         d->user = getpwnam(SERVICE_USER);
         if (!d->user)
                 find(d, LEVEL_NOTE, "user", "Run systemd-sysusers to create the user.",
                      "there is no user " SERVICE_USER ": its file permissions are not checked");
         else
                 groups_find(d);
+}
+
+static void all_look(Doctor *d, const char *path)
+{
+        user_find(d, path);
         bool is_good = configuration_look(d, path);
         if (is_good) {
                 stories_look(d);

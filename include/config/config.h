@@ -251,6 +251,8 @@ typedef struct Config {
         const Proxy *proxy; /* default for outbound connections; NULL: none */
         const OAuthClient *oauth_clients;
         size_t oauth_client_count;
+        Secret *secrets; /* all that were read, for doctor */
+        size_t secret_count, secret_capacity;
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;

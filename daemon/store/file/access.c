@@ -113,15 +113,30 @@ static int folder_check(const Opening *o)
         return store_file_refuse(o, -errno, why);
 }
 
+/* In a pod there is no root, but fsGroup lets its user read the files and replace them with copies. */
+static Text owner_advice(const Opening *o, uid_t user)
+{
+        if (user == geteuid() && user != 0 && access(o->path, R_OK) == 0 &&
+            access(folder_of(o->path, o->arena), W_OK) == 0)
+                return arena_textf(
+                        o->arena,
+                        "If this user is meant, as in a pod whose user ID has changed, run as this user while "
+                        "the daemon is stopped: find \"%s\"* -type f ! -uid %u -exec sh -c 'install -m 600 "
+                        "\"$0\" \"$0.new\" && mv \"$0.new\" \"$0\"' {} \\;",
+                        o->path, user);
+        return arena_textf(o->arena,
+                           "Start it as its own user (systemctl start closedloopd), or give it the file: "
+                           "chown closedloop \"%s\"",
+                           o->path);
+}
+
 static int owner_check(const Opening *o, const struct stat *info, uid_t user)
 {
         if (info->st_uid != user) {
                 *o->message = arena_textf(
                         o->arena,
-                        "cannot use the database \"%s\": it belongs to user %u, and closedloopd runs as user "
-                        "%u. Start it as its own user (systemctl start closedloopd), or give it the file: "
-                        "chown closedloop \"%s\"",
-                        o->path, info->st_uid, user, o->path);
+                        "cannot use the database \"%s\": it belongs to user %u, and closedloopd runs as user %u. %s",
+                        o->path, info->st_uid, user, owner_advice(o, user).data);
                 return -EPERM;
         }
         if ((info->st_mode & S_IRWXO) == 0) /* for the group, see group_write_revoke() */
