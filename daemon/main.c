@@ -279,27 +279,47 @@ static int engine_open(Config *config, Arena *arena, Engine **ret, Text *message
         return 0;
 }
 
-/* A database that is away is waited for, however long. No signal is caught yet: each ends the process. */
-static int engine_make(Config *config, Arena *arena, Engine **ret)
+typedef struct EngineAttempt {
+        Config *config;
+        Arena *arena;
+        Engine *engine;
+        int error;
+        Text message;
+} EngineAttempt;
+
+static void engine_attempt(void *userdata)
 {
         enum {
                 AGAIN_US = 500 * 1000
         };
-        Text message;
-        uint64_t said = 0;
-        int r;
-        while ((r = engine_open(config, arena, ret, &message)) == -ENOTCONN) {
-                if (said != text_hash(message))
-                        notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(message));
-                said = text_hash(message);
-                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(message),
-                                 (long long)SPAN_HOUR.us);
-                arena_reset(arena);
+        EngineAttempt *a = userdata;
+        if (a->error < 0)
                 (void)usleep(AGAIN_US);
+        arena_reset(a->arena);
+        a->error = engine_open(a->config, a->arena, &a->engine, &a->message);
+}
+
+/* A database that is away is waited for, however long. No signal is caught yet: each ends the process. */
+static int engine_make(Service *service, Config *config, Arena *arena, Engine **ret)
+{
+        EngineAttempt a = { config, arena };
+        uint64_t said = 0;
+        for (;;) {
+                service_await(service, engine_attempt, &a);
+                if (a.error != -ENOTCONN)
+                        break;
+                if (said != text_hash(a.message))
+                        notice_log(NOTICE_STORE_WAITING, ABOUT_NOTHING, TEXT_F, TEXT_ARG(a.message));
+                said = text_hash(a.message);
+                (void)sd_notifyf(0, "STATUS=waiting: " TEXT_F "\nEXTEND_TIMEOUT_USEC=%lld", TEXT_ARG(a.message),
+                                 (long long)SPAN_HOUR.us);
         }
-        if (r >= 0 && said != 0)
+        if (a.error < 0)
+                return fail(a.error, a.message);
+        if (said != 0)
                 notice_log_plain(NOTICE_STORE_AGAIN, ABOUT_NOTHING);
-        return r < 0 ? fail(r, message) : 0;
+        *ret = a.engine;
+        return 0;
 }
 
 /* librdkafka's fetch buffers are used again instead of being mapped, zeroed and given back each time; where there is
@@ -338,10 +358,13 @@ static int run(const char *path, Config *config, uint64_t loaded_version)
                 (void)signal(SIGTERM, on_early_stop);
                 (void)signal(SIGINT, on_early_stop);
         }
-        int code = engine_make(config, arena, &engine);
+        int r = service_new(path, config, &service);
+        if (r < 0)
+                return fail(r, TEXT("could not start"));
+        int code = engine_make(service, config, arena, &engine);
         if (code != 0)
                 return code;
-        int r = service_new(path, config, engine_session(engine), arena, &service, &message);
+        r = service_start(service, engine_session(engine), arena, &message);
         if (r < 0)
                 return fail(r, message);
         return service_run(service, loaded_version);

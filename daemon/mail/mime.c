@@ -4,6 +4,7 @@
 #include "base/buffer.h"
 #include "decode.h"
 #include "html.h"
+#include "mail/form_data.h"
 
 typedef struct PartReader {
         Arena *arena;
@@ -135,4 +136,24 @@ void body_read(const MailHeaders *headers, Text body, Arena *arena, MailBody *re
         *ret = (MailBody){ 0 };
         PartReader reader = { .arena = arena, .body = ret };
         ret->text = part_read(&reader, headers, body, 0);
+}
+
+bool form_data_read(Text content_type, Text body, Arena *arena, FormDataVisitor visit, void *userdata)
+{
+        const Text boundary = arena_join(arena, TEXT("--"), header_parameter(content_type, "boundary", arena));
+        Text part;
+        bool is_whole = boundary.len > 2 && part_cut(&body, boundary, &part) && body.data;
+        while (is_whole && body.data) {
+                is_whole = part_cut(&body, boundary, &part);
+                const MailHeaders headers = headers_read(&part, arena);
+                const Text disposition = header_find(&headers, "Content-Disposition");
+                const Text name = header_parameter(disposition, "name", arena);
+                part.len -= text_ends(part, TEXT("\n")); /* the line end before a boundary belongs to it */
+                part.len -= text_ends(part, TEXT("\r"));
+                is_whole &= name.data != NULL;
+                if (is_whole && !header_parameter(disposition, "filename", arena).data &&
+                    !header_parameter(disposition, "filename*", arena).data)
+                        visit(userdata, name, part.data ? transfer_read(&headers, part, arena) : TEXT(""));
+        }
+        return is_whole;
 }

@@ -132,6 +132,7 @@ static void reload_done(void *userdata)
 static void reload_warn(Service *s, Reload *reload, Buffer *words)
 {
         Text keys = config_restart_keys(s->started_with, reload->config, reload->arena);
+        webhooks_warn_of_addresses(s->config, reload->config, words);
         if (!keys.data)
                 return;
         buffer_putf(words, "warning: " TEXT_F ": a restart is needed before this change takes effect\n",
@@ -311,12 +312,14 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
         (void)sd_event_source_set_time_relative(source, pause);
         (void)sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         notice_flush(false);
+        webhooks_tick(s->webhooks);
+        if (!s->committer)
+                return 0;
         committer_watch(s->committer);
         descriptors_look(s);
         company_tick(s);
         telegram_door_tick(s->telegram);
         auditor_tick(s->audit.auditor);
-        webhooks_tick(s->webhooks);
         if (s->is_stopping) {
                 stop_check(s);
                 return 0;
@@ -498,7 +501,6 @@ static int signals_add(Service *s)
         (void)sigaddset(&set, SIGINT);
         (void)sigaddset(&set, SIGHUP);
         (void)sigaddset(&set, SIGCONT);
-        (void)sigaddset(&set, SIGPIPE);
         (void)pthread_sigmask(SIG_BLOCK, &set, NULL);
         int r = sd_event_add_signal(s->event, NULL, SIGTERM, on_stop, s);
         if (r >= 0)
@@ -520,15 +522,60 @@ static void service_mail(Service *s, Text bytes, MailDone done, void *userdata)
         mail_door_take(s->mail, bytes, done, userdata);
 }
 
-static int web_listen(Service *s, Text listen, const char *option, const WebRoute *routes, void *userdata, Web **ret,
-                      Arena *arena, Text *reterr_message)
+static void on_starting(void *userdata UNUSED, WebRequest *r)
 {
-        int r = web_new(s->event, listen, routes == PAGE_ROUTES ? &s->own->web.certificate : NULL, routes, userdata,
-                        ret);
-        if (r < 0)
-                *reterr_message = arena_textf(arena, "could not listen on \"" TEXT_F "\" (%s): %s", TEXT_ARG(listen),
-                                              option, strerror(-r));
+        web_answer(r, 503, WEB_PLAIN, TEXT("The service is starting. Please try again in a minute.\n"), NULL);
+}
+
+static int pages_listen(Service *s)
+{
+        static const WebRoute STARTING[] = { { "/", .takes_posts = true, .answer = on_starting }, { NULL } };
+        if (s->pages || !s->own->web.listen.data)
+                return 0;
+        const int r = web_new(s->event, s->own->web.listen, &s->own->web.certificate, STARTING, NULL, &s->pages);
+        if (r >= 0 && s->own->web.proxy.family != AF_UNSPEC)
+                web_set_proxy(s->pages, &s->own->web.proxy);
+        if (r >= 0 && !s->own->intake_listen.data)
+                web_mount(s->pages, WEBHOOK_ROUTES, s->webhooks);
         return r;
+}
+
+static int intake_listen(Service *s)
+{
+        if (s->intake_web || !s->own->intake_listen.data)
+                return 0;
+        const int r = web_new(s->event, s->own->intake_listen, NULL, WEBHOOK_ROUTES, s->webhooks, &s->intake_web);
+        if (r >= 0 && s->own->intake_proxy.family != AF_UNSPEC)
+                web_set_proxy(s->intake_web, &s->own->intake_proxy);
+        return r;
+}
+
+static int metrics_listen(Service *s)
+{
+        return s->own->metrics_listen.data ? web_new(s->event, s->own->metrics_listen, NULL, SERVICE_PAGES, s, &s->web)
+                                           : 0;
+}
+
+static int ports_open(Service *s, Arena *arena, Text *reterr_message)
+{
+        const struct {
+                Text address;
+                const char *option;
+                int (*listen)(Service *s);
+        } ports[] = { { s->own->metrics_listen, "metrics.listen", metrics_listen },
+                      { s->own->web.listen, "web.listen", pages_listen },
+                      { s->own->intake_listen, "intake.listen", intake_listen } };
+        for (size_t i = 0; i < COUNT_OF(ports); i++) {
+                const int r = ports[i].listen(s);
+                if (r >= 0)
+                        continue;
+                *reterr_message = arena_textf(arena, "could not listen on \"" TEXT_F "\" (%s): %s",
+                                              TEXT_ARG(ports[i].address), ports[i].option, strerror(-r));
+                return r;
+        }
+        if (s->pages)
+                web_set_routes(s->pages, PAGE_ROUTES, &s->backend);
+        return 0;
 }
 
 static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
@@ -554,25 +601,7 @@ static int listeners_add(Service *s, Arena *arena, Text *reterr_message)
                                               TEXT_ARG(s->config->control_socket), strerror(-r));
                 return r;
         }
-        const struct {
-                Text listen;
-                const char *option;
-                const WebRoute *routes;
-                void *userdata;
-                Web **web;
-        } webs[] = { { s->own->metrics_listen, "metrics.listen", SERVICE_PAGES, s, &s->web },
-                     { s->own->web.listen, "web.listen", PAGE_ROUTES, &s->backend, &s->pages },
-                     { s->own->intake_listen, "intake.listen", WEBHOOK_ROUTES, s->webhooks, &s->intake_web } };
-        for (size_t i = 0; i < COUNT_OF(webs) && r >= 0; i++)
-                if (webs[i].listen.data)
-                        r = web_listen(s, webs[i].listen, webs[i].option, webs[i].routes, webs[i].userdata, webs[i].web,
-                                       arena, reterr_message);
-        if (s->pages && s->own->web.proxy.family != AF_UNSPEC)
-                web_set_proxy(s->pages, &s->own->web.proxy);
-        if (s->intake_web && s->own->intake_proxy.family != AF_UNSPEC)
-                web_set_proxy(s->intake_web, &s->own->intake_proxy);
-        if (s->pages && !s->intake_web)
-                web_mount(s->pages, WEBHOOK_ROUTES, s->webhooks);
+        r = ports_open(s, arena, reterr_message);
         if (r >= 0)
                 r = mail_door_new(s->event, &s->backend, &s->mail);
         if (r >= 0)
@@ -591,7 +620,7 @@ static int edges_add(Service *s, Arena *arena, Text *reterr_message)
         s->audit =
                 (AuditWatch){ .config = &s->config, .feed = s->feed, .committer = s->committer, .viewer = s->viewer };
         audit_watch_start(&s->audit);
-        s->webhooks = webhooks_new(&s->config, s->feed, s->committer, s->metrics);
+        webhooks_attach(s->webhooks, s->feed, s->committer);
         s->subscriber = subscriber_new(s->event, s->committer);
         int r = sender_new(s->event, s->channels, s->committer, s->viewer, s->metrics, &s->sender);
         if (r < 0)
@@ -622,30 +651,80 @@ static void addresses_enable(void *userdata UNUSED, Session *session, WallTime n
         (void)!outbox_enable_channel(session, TEXT_NONE, TEXT_NONE);
 }
 
-int service_new(const char *config_path, const Config *config, Session *session, Arena *arena, Service **ret,
-                Text *reterr_message)
+static bool has_webhooks(const Config *config)
+{
+        for (size_t i = 0; i < config->source_count; i++)
+                if (config->sources[i].webhook)
+                        return true;
+        return false;
+}
+
+int service_new(const char *config_path, const Config *config, Service **ret)
 {
         CLEANUP(service_freep) Service *s = calloc(1, sizeof(*s));
+        sigset_t pipe;
         must(s != NULL);
-        *reterr_message = TEXT("could not start");
+        (void)sigemptyset(&pipe);
+        (void)sigaddset(&pipe, SIGPIPE);
+        (void)pthread_sigmask(SIG_BLOCK, &pipe, NULL);
         s->config_path = config_path;
-        s->config = config_ref(session_config(session));
+        s->config = config_ref(config);
         s->own = config_ref(config);
-        notice_set_level(s->own->log_level);
         s->started_with = config_ref(config);
         s->metrics = metrics_new();
-        s->started_at = s->reloaded_at = clock_wall();
-        s->channels = channels_ref(session_channels(session));
-        others_join(session, config, arena);
         int r = sd_event_new(&s->event);
         if (r >= 0)
-                r = signals_add(s);
+                r = job_thread_new(s->event, "worker", 0, &s->worker);
+        if (r >= 0)
+                r = sd_event_add_time_relative(s->event, &s->tick, CLOCK_MONOTONIC, 0, 1000, on_tick, s);
+        if (r < 0)
+                return r;
+        s->webhooks = webhooks_new(s->event, &s->started_with->kafka, &s->config, s->metrics);
+        /* If the port is taken, service_start() says so, unless the database shows that another daemon runs. */
+        (void)(config->intake_listen.data ? intake_listen(s) : has_webhooks(config) ? pages_listen(s) : 0);
+        *ret = steal(s);
+        return 0;
+}
+
+typedef struct DatabaseWait {
+        void (*open_database)(void *userdata);
+        void *userdata;
+        bool is_over;
+} DatabaseWait;
+
+static void database_open(void *userdata)
+{
+        const DatabaseWait *wait = userdata;
+        wait->open_database(wait->userdata);
+}
+
+static void database_opened(void *userdata)
+{
+        ((DatabaseWait *)userdata)->is_over = true;
+}
+
+void service_await(Service *s, void (*open_database)(void *userdata), void *userdata)
+{
+        DatabaseWait wait = { open_database, userdata };
+        job_thread_add(s->worker, (Job){ database_open, database_opened, &wait });
+        while (!wait.is_over)
+                must(sd_event_run(s->event, UINT64_MAX) >= 0);
+}
+
+int service_start(Service *s, Session *session, Arena *arena, Text *reterr_message)
+{
+        *reterr_message = TEXT("could not start");
+        (void)config_unref(s->config);
+        s->config = config_ref(session_config(session));
+        notice_set_level(s->own->log_level);
+        s->started_at = s->reloaded_at = clock_wall();
+        s->channels = channels_ref(session_channels(session));
+        others_join(session, s->own, arena);
+        int r = signals_add(s);
         if (r >= 0)
                 r = feed_new(s->config, session, &FEED_OPS, s, &s->feed);
         if (r >= 0)
                 maintenance_load(&s->maintenance, session_store(session));
-        if (r >= 0)
-                r = job_thread_new(s->event, "worker", 0, &s->worker);
         if (r >= 0)
                 r = viewer_new(s->event, session, &s->viewer);
         if (r >= 0)
@@ -655,11 +734,10 @@ int service_new(const char *config_path, const Config *config, Session *session,
         if (r >= 0)
                 r = clock_watch(&s->clock, s->event, s->committer);
         if (r >= 0)
-                r = sd_event_add_time_relative(s->event, &s->tick, CLOCK_MONOTONIC, 0, 1000, on_tick, s);
+                r = sd_event_source_set_time_relative(s->tick, 0);
         if (r < 0)
                 return r;
         committer_call(s->committer, (Call){ .run = addresses_enable });
-        *ret = steal(s);
         return 0;
 }
 

@@ -4,10 +4,13 @@
 #include <stdio.h>
 
 #include "base/clock.h"
+#include "intake/producer.h"
 #include "web/survey_webhook.h"
+#include "webhook_record.h"
 
 enum {
-        PENDING_MAX = 128 /* half of a listener's connections: the pages stay available while Kafka is down */
+        PENDING_MAX = 128, /* half of a listener's connections: the pages stay available while Kafka is down */
+        STRAYS_MAX = 4,    /* in a day, among accepted webhooks; more suggest a second form with another secret */
 };
 
 /* Tally gives up after 10 seconds. A record may still be written after the 503; its retry is then a duplicate. */
@@ -20,8 +23,12 @@ typedef struct SourceCounts {
         int64_t accepted, refused;
         WallTime accepted_at, refused_at;
         WallTime failing_since; /* unset: the last one was accepted */
+        bool is_failing;        /* more than a stray request was refused since then */
+        int refused_lately;     /* within a day from lately_since */
+        WallTime lately_since;
         WallTime notified_at;
-        char reason[160]; /* of the last refusal */
+        char reason[256]; /* of the last refusal */
+        char news[256];   /* a reason of which operators are yet to be notified */
 } SourceCounts;
 
 typedef struct Pending {
@@ -34,7 +41,8 @@ typedef struct Pending {
 struct Webhooks {
         Arena *arena;
         Config *const *config;
-        Feed *feed;
+        Producer *producer;
+        Feed *feed; /* both NULL until the database is open */
         Committer *committer;
         Metrics *metrics;
         SourceCounts *counts;
@@ -68,32 +76,62 @@ static SourceCounts *counts_of(Webhooks *w, const Source *source)
         return w->counts = c;
 }
 
-/* Anybody can cause a refusal, so operators are notified at most once a day. */
-static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text reason)
+static bool is_within_a_day(WallTime then, WallTime now)
 {
+        return wall_is_set(then) && wall_since(now, then).us < SPAN_DAY.us;
+}
+
+static void operators_notify(const Webhooks *w, SourceCounts *c)
+{
+        if (!c->news[0] || !w->committer || w->is_stopping)
+                return;
+        committer_tell(w->committer, "a survey webhook for source \"%s\" was refused: %s", c->name.data, c->news);
+        c->news[0] = '\0';
+}
+
+/* The address is public. So one stray request is only counted, and operators are notified at most once a day. */
+static void refusal_count(Webhooks *w, SourceCounts *c, unsigned status, Text reason, bool may_be_stray)
+{
+        const WallTime now = clock_wall();
+        const bool is_repeated = wall_is_set(c->failing_since) && is_within_a_day(c->refused_at, now);
         char label[16];
         (void)snprintf(label, sizeof(label), "%u", status);
         metrics_add(w->metrics, METRIC_WEBHOOKS, c->name, text_from(label), 1);
         (void)snprintf(c->reason, sizeof(c->reason), "%u, " TEXT_F, status, TEXT_ARG(text_trim(reason)));
-        c->refused++;
-        c->refused_at = clock_wall();
-        if (!wall_is_set(c->failing_since))
-                c->failing_since = c->refused_at;
         notice_log(NOTICE_WEBHOOK_REFUSED, ABOUT_NOTHING, "source \"%s\": %s", c->name.data, c->reason);
-        if (w->is_stopping ||
-            (wall_is_set(c->notified_at) && wall_since(c->refused_at, c->notified_at).us < SPAN_DAY.us))
+        c->refused++;
+        c->refused_at = now;
+        c->failing_since = is_repeated ? c->failing_since : now;
+        c->is_failing = is_repeated || !may_be_stray;
+        if (!is_within_a_day(c->lately_since, now)) {
+                c->lately_since = now;
+                c->refused_lately = 0;
+        }
+        c->refused_lately++;
+        if ((!c->is_failing && c->refused_lately <= STRAYS_MAX) || is_within_a_day(c->notified_at, now))
                 return;
-        c->notified_at = c->refused_at;
-        committer_tell(w->committer, "a survey webhook for source \"%s\" was refused: %s", c->name.data, c->reason);
+        c->notified_at = now;
+        memcpy(c->news, c->reason, sizeof(c->news));
+        operators_notify(w, c);
 }
 
 /* ---- answering -------------------------------------------------------------------------------------------------- */
 
+/* Of a sender that knows the secret. */
 static void refuse(Webhooks *w, SourceCounts *c, WebRequest *r, unsigned status, const char *reason)
 {
+        refusal_count(w, c, status, text_from(reason), false);
+        web_answer(r, status, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), NULL);
+}
+
+/* Until a webhook has been accepted, a wrong signature most likely means a wrong secret. */
+static void refuse_stranger(Webhooks *w, const Source *source, WebRequest *r, const char *reason)
+{
         static const char *const CHALLENGE[] = { "WWW-Authenticate", "Bearer", NULL };
-        refusal_count(w, c, status, text_from(reason));
-        web_answer(r, status, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), status == 401 ? CHALLENGE : NULL);
+        SourceCounts *c = counts_of(w, source);
+        const bool may_be_stray = c->accepted > 0 || !survey_webhook_has_credential(source->webhook, r);
+        refusal_count(w, c, 401, text_from(reason), may_be_stray);
+        web_answer(r, 401, WEB_PLAIN, arena_textf(r->arena, "%s\n", reason), CHALLENGE);
 }
 
 static void pending_end(Webhooks *w, Pending *p, int error)
@@ -105,6 +143,7 @@ static void pending_end(Webhooks *w, Pending *p, int error)
                 p->counts->accepted++;
                 p->counts->accepted_at = clock_wall();
                 p->counts->failing_since = WALL_NONE;
+                p->counts->is_failing = false;
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
         } else if (error == -EMSGSIZE) {
                 refuse(w, p->counts, r, 413, "the body is larger than the topic's max.message.bytes");
@@ -137,9 +176,10 @@ static void produce(Webhooks *w, const Source *source, WebRequest *r, Text value
         *p = (Pending){ r, counts_of(w, source), ++w->produced, mono_add(clock_mono(), ACK_TIMEOUT) };
         w->idle_ticks = 0;
         const WallTime now = clock_wall();
-        const Text key = survey_webhook_key(*w->config, source, value, now, r->arena);
-        const ResponseRecord record = { source->topic, key, value, now, p->number };
-        const int error = intake_write_response(feed_intake(w->feed), &record, on_written, w);
+        const Text key = webhook_record_key(*w->config, source, value, now, r->arena);
+        const ProducerRecord record = { p->number, source->topic, key, value, now };
+        const int error =
+                w->feed && intake_is_foreign(feed_intake(w->feed)) ? -EIO : producer_write(w->producer, &record);
         if (error < 0)
                 pending_end(w, p, error);
 }
@@ -155,72 +195,152 @@ static const Source *source_find(const Webhooks *w, const WebRequest *r)
 
 static void on_authentic(Webhooks *w, const Source *source, WebRequest *r)
 {
-        const Text value = survey_webhook_value(r);
         web_refund(r); /* a platform sends its bursts from one address */
         if (r->body.len == 0)
                 refuse(w, counts_of(w, source), r, 400, "the body is empty");
-        else if (!value.data)
-                refuse(w, counts_of(w, source), r, 415,
-                       "multipart bodies are not supported; send JSON or a plain form");
         else if (w->is_stopping)
                 refuse(w, counts_of(w, source), r, 503, "the service is stopping");
         else
-                produce(w, source, r, value);
+                produce(w, source, r, webhook_record_value(r));
+}
+
+/* A sender that knows a source's secret has its former or a misspelt address. After 503 it retries, whereas 404 makes
+ * Typeform disable the webhook. */
+static void on_unknown_address(Webhooks *w, WebRequest *r)
+{
+        const Config *config = *w->config;
+        for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
+                if (!source->webhook || !r->is_post || survey_webhook_check(source->webhook, r, clock_wall()))
+                        continue;
+                const Text name = r->path.len <= 64 && text_is_word(r->path, "-_./%") ? r->path : TEXT("...");
+                const Text reason = arena_textf(
+                        r->arena, "sent to /intake/" TEXT_F ", which no source has; the address is /intake/" TEXT_F,
+                        TEXT_ARG(name), TEXT_ARG(source->name));
+                web_refund(r);
+                refuse(w, counts_of(w, source), r, 503, reason.data);
+                return;
+        }
+        web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
+}
+
+/* Formbricks signs the test of a new webhook with a secret that it shows only afterwards. */
+static void on_post(Webhooks *w, const Source *source, WebRequest *r)
+{
+        const char *reason = survey_webhook_check(source->webhook, r, clock_wall());
+        if (survey_webhook_is_ping(r) && (!reason || source->webhook->scheme == WEBHOOK_STANDARD))
+                web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
+        else if (reason)
+                refuse_stranger(w, source, r, reason);
+        else
+                on_authentic(w, source, r);
 }
 
 static void on_request(void *userdata, WebRequest *r)
 {
-        static const char *const ALLOW[] = { "Allow", "POST", NULL };
+        static const char *const ALLOW[] = { "Allow", "HEAD, POST", NULL };
         Webhooks *w = userdata;
         const Source *source = source_find(w, r);
-        if (!source) {
-                web_answer(r, 404, WEB_PLAIN, TEXT("no source of this name has a webhook\n"), NULL);
-        } else if (!r->is_post) {
-                web_answer(r, 405, WEB_PLAIN, TEXT("only POST\n"), ALLOW);
-        } else if (survey_webhook_is_ping(source->webhook, r)) {
+        if (!source)
+                on_unknown_address(w, r);
+        else if (r->is_post)
+                on_post(w, source, r);
+        else if (r->is_head) /* Intercom validates a new address with it */
                 web_answer(r, 200, WEB_PLAIN, TEXT("ok\n"), NULL);
-        } else {
-                const char *reason = survey_webhook_check(source->webhook, r, clock_wall());
-                if (reason)
-                        refuse(w, counts_of(w, source), r, 401, reason);
-                else
-                        on_authentic(w, source, r);
-        }
+        else
+                web_answer(r, 405, WEB_PLAIN, TEXT("only HEAD and POST\n"), ALLOW);
 }
 
+/* A request to an unknown address may be any source's. */
 static size_t body_limit(void *userdata, const WebRequest *r)
 {
-        const Source *source = source_find(userdata, r);
-        return source ? source->limits.bytes_max : WEB_BODY_BYTES_MAX;
+        const Config *config = *((const Webhooks *)userdata)->config;
+        const Source *named = source_find(userdata, r);
+        size_t bytes = WEB_BODY_BYTES_MAX;
+        for (const Source *source = config->sources; source < config->sources + config->source_count; source++)
+                bytes = MAX_OF(bytes, source->webhook ? source->limits.bytes_max : 0);
+        return named ? named->limits.bytes_max : bytes;
 }
 
+/* The signature of a body that was not read cannot be checked, so any will do. */
 static void on_refused(void *userdata, const WebRequest *r, unsigned status, Text reason)
 {
         const Source *source = source_find(userdata, r);
         if (source && r->is_post)
-                refusal_count(userdata, counts_of(userdata, source), status, reason);
+                refusal_count(userdata, counts_of(userdata, source), status, reason,
+                              !survey_webhook_has_credential(source->webhook, r));
+}
+
+/* Webhooks need no database, and if Kafka is down the platform should get our 503. */
+static void on_ready(void *userdata, WebRequest *r)
+{
+        const Webhooks *w = userdata;
+        web_answer(r, w->is_stopping ? 503 : 200, WEB_PLAIN, w->is_stopping ? TEXT("not now\n") : TEXT("ok\n"), NULL);
 }
 
 const WebRoute WEBHOOK_ROUTES[] = {
         { "/intake/", .takes_posts = true, .answer = on_request, .body_limit = body_limit, .refused = on_refused },
+        { "/readyz", .answer = on_ready },
         { NULL },
 };
 
+/* ---- reloads ---------------------------------------------------------------------------------------------------- */
+
+static bool has_webhook(const Config *config, Text name)
+{
+        const Source *source = config_source(config, name);
+        return source && source->webhook;
+}
+
+/* The new webhook source with the same topic or secret; NULL: there is none. */
+static const Source *successor_find(const Source *old, const Config *before, const Config *next)
+{
+        for (const Source *source = next->sources; source < next->sources + next->source_count; source++)
+                if (source->webhook && !has_webhook(before, source->name) &&
+                    (text_equal(source->topic, old->topic) ||
+                     text_equal(source->webhook->keys[0], old->webhook->keys[0])))
+                        return source;
+        return NULL;
+}
+
+void webhooks_warn_of_addresses(const Config *before, const Config *next, Buffer *words)
+{
+        for (const Source *old = before->sources; old < before->sources + before->source_count; old++) {
+                if (!old->webhook || has_webhook(next, old->name))
+                        continue;
+                const Source *successor = successor_find(old, before, next);
+                buffer_putf(words, "warning: the webhook address /intake/" TEXT_F, TEXT_ARG(old->name));
+                if (successor)
+                        buffer_putf(words, " becomes /intake/" TEXT_F ": change it on the survey platform\n",
+                                    TEXT_ARG(successor->name));
+                else
+                        buffer_put_literal(words, " is removed: responses sent to it are refused\n");
+        }
+}
+
 /* ---- lifetime and status ---------------------------------------------------------------------------------------- */
 
-Webhooks *webhooks_new(Config *const *config, Feed *feed, Committer *committer, Metrics *metrics)
+Webhooks *webhooks_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, Metrics *metrics)
 {
         Arena *arena = arena_new(sizeof(Webhooks) + 1024);
         Webhooks *w = arena_new_of(arena, Webhooks);
-        *w = (Webhooks){ .arena = arena, .config = config, .feed = feed, .committer = committer, .metrics = metrics };
+        *w = (Webhooks){ .arena = arena, .config = config, .metrics = metrics };
+        w->producer = producer_new(event, kafka, config, on_written, w);
         return w;
 }
 
 Webhooks *webhooks_free(Webhooks *w)
 {
-        if (w)
-                (void)arena_free(w->arena);
+        if (!w)
+                return NULL;
+        (void)producer_free(w->producer);
+        (void)arena_free(w->arena);
         return NULL;
+}
+
+void webhooks_attach(Webhooks *w, Feed *feed, Committer *committer)
+{
+        w->feed = feed;
+        w->committer = committer;
 }
 
 void webhooks_tick(Webhooks *w)
@@ -229,7 +349,8 @@ void webhooks_tick(Webhooks *w)
         const MonoTime now = clock_mono();
         for (size_t i = 0; i < config->source_count; i++)
                 if (config->sources[i].webhook)
-                        (void)counts_of(w, &config->sources[i]);
+                        operators_notify(w, counts_of(w, &config->sources[i]));
+        producer_tick(w->producer);
         w->idle_ticks = MIN_OF(w->idle_ticks + 1, 2);
         for (Pending *p = w->pending; p < w->pending + PENDING_MAX; p++) {
                 if (p->request)
@@ -254,7 +375,7 @@ bool webhooks_is_idle(const Webhooks *w)
 Text webhooks_trouble(const Webhooks *w, const Source *source, Arena *arena, WallTime *ret_since)
 {
         const SourceCounts *c = source->webhook ? counts_find(w, source->name) : NULL;
-        if (!c || !wall_is_set(c->failing_since) || wall_since(clock_wall(), c->refused_at).us > SPAN_DAY.us)
+        if (!c || !c->is_failing || !is_within_a_day(c->refused_at, clock_wall()))
                 return TEXT_NONE;
         *ret_since = c->failing_since;
         return arena_text(arena, text_from(c->reason));

@@ -11,15 +11,21 @@
 
 typedef struct Webhooks Webhooks;
 
-Webhooks *webhooks_new(Config *const *config, Feed *feed, Committer *committer, Metrics *metrics);
+/* Needs no database. kafka and config must outlive it. */
+Webhooks *webhooks_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, Metrics *metrics);
 Webhooks *webhooks_free(Webhooks *w); /* waiting requests are the web's to free */
+void webhooks_attach(Webhooks *w, Feed *feed, Committer *committer); /* once the database is open */
 
-extern const WebRoute WEBHOOK_ROUTES[]; /* their userdata is the Webhooks */
+/* Of intake.listen; the first can be mounted beside the pages. Their userdata is the Webhooks. */
+extern const WebRoute WEBHOOK_ROUTES[];
+
+/* A warning for each webhook address that a reload would take away. */
+void webhooks_warn_of_addresses(const Config *before, const Config *next, Buffer *words);
 
 void webhooks_tick(Webhooks *w);
 void webhooks_stop(Webhooks *w);          /* new requests get 503, and waiting ones soon */
 bool webhooks_is_idle(const Webhooks *w); /* none waits, and the last answer has had a tick to go out */
 
-/* Absent unless the source's last webhook was refused, within a day. */
+/* Absent unless the source's webhooks are being refused, the last within a day. */
 Text webhooks_trouble(const Webhooks *w, const Source *source, Arena *arena, WallTime *ret_since);
 void webhooks_status(Webhooks *w, JsonWriter *json); /* a member of an open object */

@@ -1,13 +1,9 @@
 #include "web/survey_webhook.h"
 
-#include <inttypes.h>
 #include <openssl/crypto.h>
 #include <openssl/hmac.h>
-#include <stdlib.h>
 
 #include "base/base64.h"
-#include "files/encoding.h"
-#include "rules/response.h"
 
 enum {
         TIMESTAMP_TOLERANCE_SECONDS = 300
@@ -60,11 +56,18 @@ static const char *hmac_check(const SourceWebhook *webhook, Text key, const WebR
                        : WRONG_SIGNATURE;
 }
 
+/* Svix, on which the standard is based, has its own names for the same headers. */
+static Text standard_header(const WebRequest *r, const char *name)
+{
+        const char *prefix = web_header(r, "webhook-signature").data ? "webhook" : "svix";
+        return web_header(r, arena_textf(r->arena, "%s-%s", prefix, name).data);
+}
+
 /* The header has several signatures while the sender rotates its secret. */
 static const char *standard_check(const SourceWebhook *webhook, Text key, const WebRequest *r, WallTime now)
 {
-        const Text id = web_header(r, "webhook-id"), timestamp = web_header(r, "webhook-timestamp");
-        Text signatures = web_header(r, "webhook-signature");
+        const Text id = standard_header(r, "id"), timestamp = standard_header(r, "timestamp");
+        Text signatures = standard_header(r, "signature");
         int64_t seconds = 0;
         if (id.len == 0 || signatures.len == 0 || !text_integer(timestamp, &seconds))
                 return "webhook-id, webhook-timestamp or webhook-signature is missing";
@@ -109,88 +112,15 @@ const char *survey_webhook_check(const SourceWebhook *webhook, const WebRequest 
         return reason;
 }
 
-bool survey_webhook_is_ping(const SourceWebhook *webhook, const WebRequest *r)
+bool survey_webhook_has_credential(const SourceWebhook *webhook, const WebRequest *r)
 {
-        return webhook->scheme == WEBHOOK_STANDARD && !web_header(r, "webhook-signature").data &&
-               text_is(r->body, "{\"event\":\"testEndpoint\"}");
+        if (webhook->scheme == WEBHOOK_STANDARD)
+                return standard_header(r, "signature").len > 0;
+        return web_header(r, webhook->header.data ?: "Authorization").len > 0 ||
+               (webhook->scheme == WEBHOOK_TOKEN && web_parameter(r->arena, r->query, "token").len > 0);
 }
 
-static bool is_json_container(Text text, Arena *arena)
+bool survey_webhook_is_ping(const WebRequest *r)
 {
-        const JsonValue *root;
-        return json_read_in(arena, text, &root) == JSON_FAULT_NONE &&
-               (json_type(root) == JSON_OBJECT || json_type(root) == JSON_ARRAY);
-}
-
-typedef struct FormField {
-        Text name, value;
-        size_t position;
-} FormField;
-
-static int field_order(const void *left, const void *right)
-{
-        const FormField *a = left, *b = right;
-        return strcmp(a->name.data, b->name.data) ?: (a->position > b->position) - (a->position < b->position);
-}
-
-static Text form_text(Text encoded, Arena *arena)
-{
-        return arena_text(arena, text_decode(arena, web_decode(arena, encoded.data ? encoded : TEXT(""))));
-}
-
-/* A repeated field, as of checkboxes, becomes an array. One that holds JSON, as in payload={...}, is embedded. */
-static Text form_to_json(Text form, Arena *arena)
-{
-        FormField *fields = NULL;
-        size_t count = 0, capacity = 0;
-        for (Text value, name; text_split(&form, '&', &value);) {
-                if (value.len == 0 || !text_split(&value, '=', &name))
-                        continue;
-                fields = arena_grow(arena, fields, count, &capacity, sizeof(*fields));
-                fields[count] = (FormField){ form_text(name, arena), form_text(value, arena), count };
-                count++;
-        }
-        if (count > 0)
-                qsort(fields, count, sizeof(*fields), field_order);
-        Buffer b = buffer_in(arena);
-        JsonWriter w = json_writer(&b);
-        json_open(&w, '{');
-        for (size_t i = 0; i < count; i++) {
-                const Text name = fields[i].name, value = fields[i].value;
-                const bool is_first = i == 0 || !text_equal(name, fields[i - 1].name);
-                const bool is_last = i + 1 == count || !text_equal(name, fields[i + 1].name);
-                if (is_first)
-                        json_key_text(&w, name);
-                if (is_first && !is_last)
-                        json_open(&w, '[');
-                (text_starts(value, TEXT("{")) && is_json_container(value, arena) ? json_put_raw
-                                                                                  : json_put_text)(&w, value);
-                if (is_last && !is_first)
-                        json_close(&w, ']');
-        }
-        json_close(&w, '}');
-        return buffer_text(&b);
-}
-
-/* curl and some platforms label JSON as a form. Broken JSON stays as it is, for the dead letter. */
-Text survey_webhook_value(const WebRequest *r)
-{
-        if (web_has_type(r, "multipart/form-data"))
-                return TEXT_NONE;
-        const Text start = text_trim(text_without_bom(r->body));
-        const bool is_json = text_starts(start, TEXT("{")) || text_starts(start, TEXT("["));
-        if (web_has_type(r, "application/x-www-form-urlencoded") && !is_json)
-                return form_to_json(r->body, r->arena);
-        return r->body;
-}
-
-Text survey_webhook_key(const Config *config, const Source *source, Text value, WallTime now, Arena *arena)
-{
-        const Place place = { .topic = source->topic, .record_time = now };
-        const JsonValue *root;
-        Response response;
-        const bool has_id = source->place_of[FIELD_ID] &&
-                            json_read(arena, value, source->limits, &root) == JSON_FAULT_NONE &&
-                            !response_read(source, &config->fields, root, &place, arena, &response);
-        return arena_textf(arena, "%016" PRIx64, text_hash(has_id ? response.id : value));
+        return text_is(r->body, "{\"event\":\"testEndpoint\"}");
 }

@@ -22,7 +22,10 @@ enum {
         WAITING_MAX = 512,                /* requests whose answers come later; of some the clients have gone */
         CONNECTION_BYTES_MAX = 16 * 1024, /* request line and headers; more is refused with 431 */
         BACKLOG = 512,
-        IDLE_SECONDS = 60, /* the library's own limit, should ours fail to end a connection */
+        /* Between requests, in units of the patience. A load balancer reuses a connection for up to 10 minutes, and
+         * answers 502 if we close it just then. */
+        IDLE_PATIENCES = 62,
+        IDLE_SECONDS = 660, /* the library's own limit, should ours fail to end a connection */
 };
 
 static const uint64_t PAUSE_US = 100 * 1000; /* when nobody can be accepted */
@@ -39,6 +42,8 @@ typedef struct Client {
         bool is_ended; /* the library has yet to see it */
         Network guest; /* whose request it is; of no family: nobody knows */
         sd_event_source *late;
+        MonoTime waits_since;
+        bool is_idle;         /* between two requests */
         WebExchange *request; /* NULL: none yet */
 } Client;
 
@@ -125,14 +130,16 @@ static Client *client_of(struct MHD_Connection *connection)
 }
 
 /* The time for what comes next begins. */
-static void client_wait(const Client *client)
+static void client_wait(Client *client)
 {
-        (void)sd_event_source_set_time_relative(client->late, (uint64_t)client->web->patience.us);
+        const Span patience = span_times(client->web->patience, client->is_idle ? IDLE_PATIENCES : 1);
+        client->waits_since = clock_mono();
+        (void)sd_event_source_set_time_relative(client->late, (uint64_t)patience.us);
         (void)sd_event_source_set_enabled(client->late, SD_EVENT_ONESHOT);
 }
 
 /* The library does not say that it wants to be run for this. */
-static void client_resume(const Client *client)
+static void client_resume(Client *client)
 {
         Web *web = client->web;
         client_wait(client);
@@ -260,7 +267,6 @@ static void client_end(Client *client)
 static void place_clear(Web *web, const Client *newest)
 {
         bool is_full = web->client_count == CONNECTIONS_MAX;
-        uint64_t until, first = UINT64_MAX;
         Client *longest = NULL;
         if (!is_full && (newest->guest.family == AF_UNSPEC || guest_count(web, &newest->guest, false) <= PLACES_EACH))
                 return;
@@ -268,10 +274,8 @@ static void place_clear(Web *web, const Client *newest)
                 bool asks = c->request && c->request->state > REQUEST_ACCEPTED;
                 if (c->web && !c->is_ended && !asks && c != newest &&
                     (is_full || network_equal(&c->guest, &newest->guest)) &&
-                    sd_event_source_get_time(c->late, &until) >= 0 && until < first) {
-                        first = until;
+                    (!longest || mono_before(c->waits_since, longest->waits_since)))
                         longest = c;
-                }
         }
         if (longest)
                 client_end(longest);
@@ -310,6 +314,7 @@ static void request_begin(Web *web, WebExchange *r, const char *method)
         r->route = route_find(web, r->seen.path);
         r->seen.path = text_from_offset(r->seen.path, r->route ? strlen(r->route->path) : 0);
         r->seen.is_post = strcmp(method, MHD_HTTP_METHOD_POST) == 0;
+        r->seen.is_head = strcmp(method, MHD_HTTP_METHOD_HEAD) == 0;
         r->userdata = web->mounted && r->route == web->mounted ? web->mounted_userdata : web->userdata;
         if (r->route && r->route->body_limit)
                 r->body_bytes_max = r->route->body_limit(r->userdata, &r->seen);
@@ -363,7 +368,12 @@ static enum MHD_Result on_request(void *userdata, struct MHD_Connection *connect
 /* The first line is there. Afterwards the library takes the query apart. */
 static void *on_uri(void *userdata UNUSED, const char *uri, struct MHD_Connection *connection)
 {
-        return client_of(connection)->request = request_new(connection, uri);
+        Client *client = client_of(connection);
+        if (client->is_idle) {
+                client->is_idle = false;
+                client_wait(client);
+        }
+        return client->request = request_new(connection, uri);
 }
 
 /* Paths are compared as they came: "/metrics%00" is not "/metrics". */
@@ -403,7 +413,7 @@ static Client *client_new(Web *web, int fd, const struct sockaddr *address)
         must(web->client_count < CONNECTIONS_MAX);
         while (client->web)
                 client++;
-        *client = (Client){ .web = web, .fd = fd };
+        *client = (Client){ .web = web, .fd = fd, .waits_since = clock_mono() };
         for (size_t i = 0; i < COUNT_OF(web->proxies); i++)
                 client->is_proxy = client->is_proxy || network_has(&web->proxies[i], &from);
         if (!client->is_proxy)
@@ -451,7 +461,8 @@ static void on_completed(void *userdata UNUSED, struct MHD_Connection *connectio
 {
         Client *client = client_of(connection);
         client->request = request_free(client->request);
-        if (why == MHD_REQUEST_TERMINATED_COMPLETED_OK)
+        client->is_idle = why == MHD_REQUEST_TERMINATED_COMPLETED_OK;
+        if (client->is_idle)
                 client_wait(client);
 }
 
@@ -652,6 +663,12 @@ Web *web_free(Web *web)
 uint16_t web_port(const Web *web)
 {
         return web->port;
+}
+
+void web_set_routes(Web *web, const WebRoute *routes, void *userdata)
+{
+        web->routes = routes;
+        web->userdata = userdata;
 }
 
 void web_mount(Web *web, const WebRoute *route, void *userdata)

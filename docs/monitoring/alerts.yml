@@ -123,7 +123,7 @@ groups:
           description: "closedloopctl drills shows where it stopped. After the fix, run closedloopctl drill."
 
       - alert: ClosedloopWebhooksRefused
-        expr: increase(closedloop_webhooks_total{status!="200"}[1h]) > 0
+        expr: increase(closedloop_webhooks_total{status!~"200|401"}[1h]) > 0 or increase(closedloop_webhooks_total{status="401"}[1h]) > 1.5
         labels: { severity: ticket }
         annotations:
           summary: "Survey webhooks of source {{ $labels.source }} are refused with {{ $labels.status }}"

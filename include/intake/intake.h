@@ -204,14 +204,7 @@ int intake_write_dead_letter(Intake *intake, const DeadLetterRow *letter) MUST_C
 int intake_write_event(Intake *intake, Text key, Text event, int64_t number) MUST_CHECK;
 int intake_write_drill(Intake *intake, Text key) MUST_CHECK; /* the answer of config->drill, to its source's topic */
 
-typedef struct ResponseRecord {
-        Text topic, key, value;
-        WallTime time;
-        int64_t number; /* comes back with the result */
-} ResponseRecord;
-typedef void (*ResponseWritten)(void *userdata, int64_t number, int error);
-/* Likewise a survey response. All calls pass the same written and userdata. */
-int intake_write_response(Intake *intake, const ResponseRecord *record, ResponseWritten written, void *userdata) MUST_CHECK;
+bool intake_is_foreign(const Intake *intake); /* the brokers are of another cluster, of which nothing is read */
 
 /* For status and metrics. */
 typedef struct PartitionView {

@@ -9,9 +9,12 @@
 
 typedef struct Service Service;
 
-/* Takes the turn and a reference of the config. On failure the words are in *reterr_message, in arena. */
-int service_new(const char *config_path, const Config *config, Session *session, Arena *arena, Service **ret,
-                Text *reterr_message) MUST_CHECK;
+/* Takes a reference of the config, and opens the port for survey webhooks: they need no database. */
+int service_new(const char *config_path, const Config *config, Service **ret) MUST_CHECK;
+/* Calls open_database() on another thread, and serves webhooks until it returns. */
+void service_await(Service *service, void (*open_database)(void *userdata), void *userdata);
+/* Takes the session's engine over and starts the rest. On failure the words are in *reterr_message, in arena. */
+int service_start(Service *service, Session *session, Arena *arena, Text *reterr_message) MUST_CHECK;
 int service_run(Service *service, uint64_t loaded_version); /* the volume_version() before the configuration was read */
 Service *service_free(Service *service);
 DEFINE_CLEANUP(Service, service_free)

@@ -23,7 +23,7 @@ typedef struct WebRequest {
         Arena *arena;
         Text path;  /* behind the route's path, as it came: nothing is unescaped */
         Text query; /* "a=b&c", as it came; absent: there is no "?" */
-        bool is_post;
+        bool is_post, is_head;
         Text body; /* of a POST; absent otherwise */
         const void *route_data;
 } WebRequest;
@@ -87,11 +87,13 @@ Web *web_free(Web *web);
 DEFINE_CLEANUP(Web, web_free)
 uint16_t web_port(const Web *web);
 
+void web_set_routes(Web *web, const WebRoute *routes, void *userdata); /* for requests to come */
+
 /* One more route, with its own userdata; it is tried first. */
 void web_mount(Web *web, const WebRoute *route, void *userdata);
 
 /* How long a client may take for one request, and for taking its answer, and how long it waits for one that comes later: then
- * it is told to try again. 10 seconds unless set; for connections to come. */
+ * it is told to try again. 10 seconds unless set; for connections to come. Between requests it may idle 62 times as long. */
 void web_set_patience(Web *web, Span patience);
 
 /* Whose X-Forwarded-For says where a request comes from; this machine's, unless set. An address has a part of the places,

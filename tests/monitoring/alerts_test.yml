@@ -303,7 +303,8 @@ tests:
     input_series:
       - { series: 'up{instance="a",job="closedloopd"}', values: '1x180' }
       - { series: 'closedloop_webhooks_total{instance="a",job="closedloopd",source="s",status="200"}', values: '0+100x180' }
-      - { series: 'closedloop_webhooks_total{instance="a",job="closedloopd",source="s",status="401"}', values: '0x120 1x60' }
+      - { series: 'closedloop_webhooks_total{instance="a",job="closedloopd",source="s",status="401"}', values: '0x120 2x60' }
+      - { series: 'closedloop_webhooks_total{instance="a",job="closedloopd",source="stray",status="401"}', values: '0x120 1x60' }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 150m

@@ -2,14 +2,18 @@
 
 import http.client
 import json
+import os
+import re
 import shutil
 import stat
+import subprocess
+import tempfile
 import time
 from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
-from harness import ROOT, Daemon, Env, answers, eventually, instant_text
+from harness import CTL, ROOT, Daemon, Env, Skipped, answers, eventually, instant_text
 from patience import free_port
 from receivers import Receivers
 from test_survey_webhooks import typeform
@@ -32,6 +36,42 @@ def test_a_database_that_a_volume_made_group_writable_is_restricted_again(env: E
         path.chmod(0o660)
     daemon.start()
     assert [stat.S_IMODE(path.stat().st_mode) for path in files] == [0o600] * 2
+
+
+def test_a_volume_of_another_user_id_is_refused_with_a_step_that_works_in_a_pod(env: Env):
+    if os.geteuid() != 0:
+        raise Skipped("it needs root")
+    folder = Path(env.cleanup.enter_context(tempfile.TemporaryDirectory()))
+    pod = Env(env.name, folder, env.shared_kafka)
+    env.cleanup.callback(pod.close)
+    daemon = pod.daemon(pod.config(env.kafka(), env.topic(env.kafka())))
+    daemon.program = Path(shutil.copy(daemon.program, folder))
+
+    def mount_for(user: int) -> None:
+        """As the kubelet applies fsGroup."""
+        subprocess.run(["chmod", "-R", "g+rwX,o-rwx", folder], check=True)
+        daemon.wrapper = ["setpriv", f"--reuid={user}", "--regid=0", "--clear-groups"]
+
+    mount_for(1000670000)
+    daemon.start().kill()
+    mount_for(1000680000)
+    assert daemon.start(is_ready=False).process.wait() == os.EX_NOPERM
+    subprocess.run([*daemon.wrapper, "sh", "-c", re.search(r"find .*\\;", daemon.log_tail())[0]], cwd=folder, check=True)
+    assert daemon.start().ctl("status")["store"] == "ok"
+
+
+def test_doctor_accepts_a_world_writable_directory_only_if_it_is_mounted_read_only(env: Env):
+    config = env.daemon(env.config(env.kafka(), env.topic(env.kafka()))).config
+    config.parent.chmod(0o2777)
+    for mode, level in ("rw", "fault"), ("ro", "ok"):
+        script = f'mount --bind "$0" "$0" && mount -o remount,bind,{mode} "$0" && exec "$1" --json doctor -c "$0"'
+        done = subprocess.run(["unshare", "-rm", "sh", "-c", script, config.parent, CTL], capture_output=True, check=False)
+        assert [found["level"] for found in json.loads(done.stdout)["findings"] if found["check"] == "permissions"] == [level]
+
+
+def test_the_probes_keep_a_pod_in_the_service_while_it_accepts_webhooks():
+    manifest = (ROOT / "conf/kubernetes/base/statefulset.yaml").read_text()
+    assert re.findall(r"httpGet: (.*)", manifest) == ["{path: /readyz, port: intake}"] * 3
 
 
 def test_every_log_line_is_json(env: Env):

@@ -8,13 +8,14 @@ import http.client
 import json
 import shutil
 import signal
+import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from urllib.parse import urlencode
 
 import pytest
-from harness import Daemon, Env, Kafka, answers, eventually
+from harness import CTL, Daemon, Env, Kafka, answers, eventually
 from patience import free_port
 
 SECRET = "c2VjcmV0IG9mIHRoZSBzdXJ2ZXk+cGxhdGZvcm0h"
@@ -112,7 +113,7 @@ def test_each_scheme_accepts_its_sender_and_nobody_else(env: Env):
     assert [alert["type"] for alert in platform.alerts(len(sent))] == ["case.opened"] * len(sent)
 
 
-def test_url_tokens_old_secrets_timestamps_and_pings(env: Env):
+def test_url_tokens_old_secrets_timestamps_and_svix_headers(env: Env):
     platform = Platform(env)
     platform.main["log.level"] = "debug"
     platform.start("token", old_secret=platform.secret(OTHER))
@@ -125,9 +126,19 @@ def test_url_tokens_old_secrets_timestamps_and_pings(env: Env):
     platform.reload("standard", old_secret=platform.secret(OTHER))
     assert [platform.post(body, standard(body, OTHER, age)) for age in (200, -400, 400)] == [200, 401, 401]
     assert "5 minutes" in platform.trouble()
+    assert platform.post(body, {name.replace("webhook", "svix"): value for name, value in standard(body).items()}) == 200
+    assert len(platform.records()) == 5 and len(platform.alerts(5)) == 1
+
+
+def test_address_checks_succeed_and_change_nothing(env: Env):
+    platform = Platform(env).start("standard")
     ping = b'{"event":"testEndpoint"}'
-    assert [platform.post(ping, headers) for headers in ({}, standard(ping, b64(b"wrong")))] == [200, 401]
-    assert len(platform.records()) == 4 and len(platform.alerts(4)) == 1
+    assert [platform.post(ping, headers) for headers in ({}, standard(ping, OTHER), standard(ping))] == [200] * 3
+    assert [platform.post(None, {}, f"/intake/{name}", "HEAD") for name in ("survey", "other")] == [200, 404]
+    platform.reload("token")
+    assert platform.post(ping, {}, f"/intake/survey?token={SECRET}") == 200
+    status = platform.daemon.ctl("status")
+    assert status["well"] and status["webhooks"][0]["refused"] == 0 and platform.records() == []
 
 
 @pytest.mark.parametrize("has_id", [True, False])
@@ -155,9 +166,85 @@ def test_forms_become_json(env: Env):
     form = {"Content-Type": "application/x-www-form-urlencoded; charset=UTF-8"}
     for body in b"b=2&a%5B%5D=x+y&&b=1&empty&latin=caf%E9&payload=%7B%22n%22%3A+3%7D", b'{"as": "a=b&c"}':
         assert platform.post(body, typeform(body) | form) == 200
-    assert platform.post(b"--x--", typeform(b"--x--") | {"Content-Type": "multipart/form-data; boundary=x"}) == 415
     assert sorted((json.loads(record["payload"]) for record in platform.records()), key=len) == [
         {"as": "a=b&c"}, {"a[]": "x y", "b": ["2", "1"], "empty": "", "latin": "café", "payload": {"n": 3}}]
+
+
+def multipart(*parts: tuple[str, bytes]) -> bytes:
+    return b"".join(b"--x-1\r\nContent-Disposition: form-data; " + head.encode() + b"\r\n\r\n" + value + b"\r\n"
+                    for head, value in parts) + b"--x-1--\r\n"
+
+
+def test_the_text_parts_of_a_multipart_form_become_json(env: Env):
+    platform = Platform(env)
+    platform.source = {"source.fields": {"id": "submissionID", "submitted": None, "customer": "rawRequest.email", "nps.at": "rawRequest.nps"}}
+    platform.start()
+    body = multipart(('name="submissionID"', b"61"), ('name="rawRequest"', b'{"email": "marta@example.com", "nps": "2"}'),
+                     ('name="photo"; filename="a.png"', b"PNG\0"), ("name=tag", b""), ("name=tag", "a\r\n--x-12 é".encode()))
+    for sent, parameters in (body, "boundary=x-1"), (body, 'boundary="x-1"; charset=UTF-8'), (body[:-20], "boundary=x-1"):
+        assert platform.post(sent, typeform(sent) | {"Content-Type": f"multipart/form-data; {parameters}"}) == 200
+    alert, = platform.alerts(3)
+    assert alert["data"]["response"]["id"] == "61"
+    assert [json.loads(record["payload"]) for record in platform.records() if record["payload"][0] == "{"] == [
+        {"submissionID": "61", "rawRequest": {"email": "marta@example.com", "nps": "2"}, "tag": ["", "a\r\n--x-12 é"]}] * 2
+    assert len(platform.daemon.ctl("dead-letters")) == 1, "a body that was cut off is kept"
+
+
+def test_a_stray_request_is_only_counted(env: Env):
+    platform = Platform(env)
+    platform.main["operators"] = ["ines"]
+    platform.start()
+    body = complaint(1, answers={"nps": 10})
+    for headers in {}, {}, typeform(body, OTHER):
+        assert platform.post(body, headers) == 401 and platform.daemon.ctl("status")["well"]
+        assert platform.post(body) == 200
+    assert platform.daemon.ctl("status")["webhooks"][0]["refused"] == 3 and platform.alerts(3) == []
+    assert [platform.post(body, {}), platform.post(body, {})] == [401, 401] and "missing" in platform.trouble()
+    eventually(lambda: "was refused" in str(platform.alerts(3)), "operators are notified")
+
+
+def test_a_renamed_source_keeps_its_platform_retrying(env: Env):
+    platform = Platform(env).start()
+    platform.source = {"source.name": "nps"}
+    platform.configure("typeform")
+    for flag in "--plan", "--yes":
+        assert "/intake/survey becomes /intake/nps" in str(platform.daemon.ask("reload", flag))
+    body = complaint(1, padding="x" * 100_000)
+    assert platform.post(body, typeform(body, OTHER)) == 404 and platform.daemon.ctl("status")["well"]
+    assert platform.post(body) == 503
+    assert "sent to /intake/survey" in platform.trouble() and "/intake/nps" in platform.trouble()
+    assert platform.post(body, path="/intake/nps") == 200 and not platform.trouble()
+
+
+@pytest.mark.parametrize("listener", ["intake", "web"])
+def test_webhooks_reach_kafka_without_the_database(env: Env, listener: str):
+    platform, server = Platform(env), env.postgres()
+    if listener == "web":
+        platform.main = {"web": {"listen": f"127.0.0.1:{platform.port}", "url": "https://loop.example.com", "key": platform.secret(OTHER)}}
+    platform.main |= {"store": {"sqlite": None, "postgresql": server.conninfo(), "folder": str(env.folder)}, "kafka.group": platform.topic}
+    ready = 200 if listener == "intake" else 503
+    server.stop()
+    platform.daemon = env.daemon(platform.configure("typeform")).start(is_ready=False)
+    eventually(lambda: "no connection to PostgreSQL" in env.logs(), "it waits for the database")
+    assert [platform.post(complaint(1)), platform.post(None, {}, "/readyz", "GET")] == [200, ready]
+    server.start()
+    platform.daemon.await_ready()
+    assert len(platform.alerts(1)) == 1 and platform.post(None, {}, "/readyz", "GET") == 200
+
+    server.stop()
+    assert platform.post(complaint(2)) == 200
+    eventually(lambda: platform.daemon.get("/readyz")[0] == 503, "the outage is noticed")
+    assert [platform.post(complaint(3)), platform.post(None, {}, "/readyz", "GET")] == [200, ready]
+    server.start()
+    platform.receivers.await_records(3)
+
+
+def test_doctor_counts_the_secret_and_says_that_writing_is_not_checked(env: Env):
+    platform = Platform(env).start()
+    done = subprocess.run([CTL, "--json", "doctor", "-c", platform.daemon.config], capture_output=True, check=False)
+    findings = [finding["words"] for finding in json.loads(done.stdout)["findings"]]
+    assert f'not checked: the permission to write to topic "{platform.topic}"' in findings
+    assert "5 found, the service can read them" in findings
 
 
 def test_refusals_show_in_status_and_metrics_until_a_webhook_is_accepted(env: Env):
@@ -166,7 +253,7 @@ def test_refusals_show_in_status_and_metrics_until_a_webhook_is_accepted(env: En
                      "web": {"listen": f"127.0.0.1:{platform.port}", "url": "https://loop.example.com", "key": platform.secret(OTHER)}}
     platform.start()
     body, large = complaint(1), complaint(2, padding="x" * 300_000)
-    assert [platform.post(body, path="/intake/other"), platform.post(None, {}, method="GET")] == [404, 405]
+    assert [platform.post(body, {}, "/intake/other"), platform.post(None, {}, method="GET")] == [404, 405]
     assert platform.post(None, {}, "/readyz", "GET") == 200 and not platform.trouble()
 
     assert platform.post(body, typeform(body, OTHER)) == 401

@@ -434,6 +434,21 @@ static void a_client_that_drips_is_ended(void **state)
         drip(bench, TEXT("POST /c/ HTTP/1.1\r\nHost: x\r\n" FORM "Transfer-Encoding: chunked\r\n\r\nfff\r\na="));
 }
 
+static void a_connection_may_idle_between_requests(void **state)
+{
+        Bench *bench = *state;
+        Client proxy, silent;
+        web_set_patience(bench->web, SHORT);
+        client_connect(bench, &proxy);
+        client_say(&proxy, TEXT("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n"));
+        for (int i = 0; i < 2; i++) { /* each lasts as long as the patience */
+                client_connect(bench, &silent);
+                (void)client_finish(bench, &silent);
+        }
+        client_say(&proxy, TEXT("GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"));
+        assert_int_equal(count_in(client_finish(bench, &proxy), "HTTP/1.1 200 OK\r\n"), 2);
+}
+
 static void silent_clients_cannot_keep_others_out(void **state)
 {
         Bench *bench = *state;
@@ -989,6 +1004,7 @@ int main(void)
                 WITH_BENCH(a_request_in_single_bytes_is_understood),
                 WITH_BENCH(a_hundred_clients_at_once_are_all_served),
                 WITH_BENCH(a_client_that_drips_is_ended),
+                WITH_BENCH(a_connection_may_idle_between_requests),
                 WITH_BENCH(silent_clients_cannot_keep_others_out),
                 WITH_BENCH(one_address_leaves_places_for_others),
                 WITH_BENCH(an_address_behind_the_proxy_asks_only_so_often),

@@ -11,6 +11,7 @@ spec:
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
+        # On OpenShift, remove the next three lines.
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
@@ -26,18 +27,18 @@ spec:
             - {name: web, containerPort: 8080}
             - {name: intake, containerPort: 8081}
             - {name: metrics, containerPort: 9464}
-          # The ports open after a schema migration, which can take minutes.
+          # The intake port opens at once, and accepts survey webhooks during a migration or a database outage. Some
+          # platforms never retry, so the pod must stay in the Service then. Monitor /readyz on the metrics port.
           startupProbe:
-            httpGet: {path: /healthz, port: metrics}
+            httpGet: {path: /readyz, port: intake}
             periodSeconds: 2
-            failureThreshold: 900
+            failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /healthz, port: metrics}
+            httpGet: {path: /readyz, port: intake}
             timeoutSeconds: 5
             failureThreshold: 6
-          # Unlike /readyz on the metrics port, this one keeps the pages available while Kafka is down.
           readinessProbe:
-            httpGet: {path: /readyz, port: web}
+            httpGet: {path: /readyz, port: intake}
             periodSeconds: 5
             timeoutSeconds: 3
           lifecycle:

@@ -91,8 +91,7 @@ int intake_write_dead_letter(Intake *intake, const DeadLetterRow *letter)
         const KafkaConfig *kafka = &intake->config->kafka;
         if (text_is_empty(kafka->dead_letters))
                 return -EINVAL;
-        const Outgoing out = {
-                .kind = OUTGOING_DEAD_LETTER,
+        const ProducerRecord out = {
                 .number = letter->row,
                 .topic = kafka->dead_letters,
                 .key = letter->key,
@@ -100,5 +99,5 @@ int intake_write_dead_letter(Intake *intake, const DeadLetterRow *letter)
                 .time = letter->place.record_time,
                 .headers = all_headers(letter, kafka->group),
         };
-        return out.headers ? record_write(intake, &out) : -EBADMSG;
+        return out.headers ? record_write(intake, OUTGOING_DEAD_LETTER, out) : -EBADMSG;
 }

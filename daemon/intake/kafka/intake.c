@@ -260,14 +260,12 @@ static int again_ready(sd_event_source *source UNUSED, uint64_t due_us UNUSED, v
         progress_watch(intake);
         continuity_watch(intake);
         records_drain(intake);
-        results_drain(intake);
         return 0;
 }
 
 static void logins_update(Intake *intake, Text new_password)
 {
-        rd_kafka_t *const clients[] = { intake->consumer, intake->producer, intake->member.client,
-                                        intake->group_offsets.client };
+        rd_kafka_t *const clients[] = { intake->consumer, intake->member.client, intake->group_offsets.client };
         for (size_t i = 0; i < COUNT_OF(clients); i++) {
                 login_refresh(clients[i]);
                 login_set_password(clients[i], new_password);
@@ -279,7 +277,7 @@ static int tick_ready(sd_event_source *source, uint64_t due_us, void *userdata)
         Intake *intake = userdata;
         (void)again_ready(source, due_us, intake);
         logins_update(intake, TEXT_NONE);
-        producer_renew(intake);
+        producer_tick(intake->producer);
         tick_within(intake, has_hurry(intake) ? HURRY_US : intake->health != KAFKA_OK ? TROUBLED_TICK_US : TICK_US);
         return 0;
 }
@@ -388,6 +386,7 @@ int intake_new(sd_event *event, JobThread *worker, const Config *config, const I
                 .health_text = "no broker has answered yet",
         };
         must(pthread_mutex_init(&intake->in_use, NULL) == 0);
+        intake->producer = producer_new(event, &config->kafka, &intake->config, record_written, intake);
         int r = client_open(intake);
         if (r >= 0)
                 r = timers_join(intake);
@@ -407,7 +406,7 @@ Intake *intake_free(Intake *intake)
         if (intake->group_offsets.client)
                 committing = client_end(intake->group_offsets.client, false);
         member_close(intake);
-        producer_close(intake);
+        (void)producer_free(intake->producer);
         sd_event_source_disable_unref(intake->again_source);
         sd_event_source_disable_unref(intake->tick_source);
         while (intake->topics) {

@@ -1,11 +1,25 @@
-/* producer.c - the way out: an idempotent producer, made for the first record that has to be written. */
+#include "intake/producer.h"
+
 #include <errno.h>
+#include <stdlib.h>
+#include <sys/eventfd.h>
 
 #include "deliver/cloud_event.h"
 #include "reading.h"
 
 enum {
         REPORTS_PER_TURN = 500
+};
+
+struct Producer {
+        sd_event *event;
+        const KafkaConfig *kafka;
+        Config *const *config;
+        ProducerDone done;
+        void *userdata;
+        rd_kafka_t *client; /* NULL until the first record has to be written */
+        Inbox results;
+        uint64_t password_hash; /* of the one that the client has */
 };
 
 /* ---- results ---------------------------------------------------------------------------------------------------- */
@@ -38,79 +52,95 @@ static int errno_of(rd_kafka_resp_err_t error)
 
 /* What a producer that has given up died of: its records, and its later ones, only say that it has. Without permission
  * to write it gives up at once, because it cannot even get the number that makes it idempotent. */
-static rd_kafka_resp_err_t fatal_error(const Intake *intake)
+static rd_kafka_resp_err_t fatal_error(const Producer *p)
 {
         char ignored[ERROR_TEXT_BYTES];
-        return rd_kafka_fatal_error(intake->producer, ignored, sizeof ignored);
+        return rd_kafka_fatal_error(p->client, ignored, sizeof ignored);
 }
 
-/* A record comes back with what it is and its number among these. */
-static void *tag_of(const Outgoing *out)
+static void results_take(const Producer *p, rd_kafka_event_t *event)
 {
-        return (void *)(intptr_t)(out->number * OUTGOING_MAX + out->kind);
-}
-
-static void results_take(const Intake *intake, rd_kafka_event_t *event)
-{
-        void (*const written[OUTGOING_MAX])(void *, int64_t, int) = { intake->ops->dead_letter, intake->ops->event,
-                                                                      intake->ops->drill, intake->response_written };
         const rd_kafka_message_t *message;
         while (rd_kafka_event_type(event) == RD_KAFKA_EVENT_DR && (message = rd_kafka_event_message_next(event))) {
-                rd_kafka_resp_err_t fatal = message->err ? fatal_error(intake) : RD_KAFKA_RESP_ERR_NO_ERROR;
-                int64_t tag = (intptr_t)message->_private;
-                void *userdata = tag % OUTGOING_MAX == OUTGOING_RESPONSE ? intake->response_userdata : intake->userdata;
-                written[tag % OUTGOING_MAX](userdata, tag / OUTGOING_MAX, errno_of(fatal ? fatal : message->err));
+                rd_kafka_resp_err_t fatal = message->err ? fatal_error(p) : RD_KAFKA_RESP_ERR_NO_ERROR;
+                p->done(p->userdata, (intptr_t)message->_private, errno_of(fatal ? fatal : message->err));
         }
 }
 
-void results_drain(void *userdata)
+static void results_drain(void *userdata)
 {
-        Intake *intake = userdata;
-        for (int i = 0; intake->producer && i < REPORTS_PER_TURN; i++) {
-                rd_kafka_event_t *event = rd_kafka_queue_poll(intake->results.queue, 0);
+        const Producer *p = userdata;
+        for (int i = 0; i < REPORTS_PER_TURN; i++) {
+                rd_kafka_event_t *event = rd_kafka_queue_poll(p->results.queue, 0);
                 if (!event)
                         return;
-                results_take(intake, event);
+                results_take(p, event);
                 rd_kafka_event_destroy(event);
         }
-        if (intake->producer)
-                intake_again(intake);
+        (void)eventfd_write(p->results.fd, 1); /* the rest after the loop's other events */
 }
 
 /* ---- made and ended --------------------------------------------------------------------------------------------- */
 
-static int producer_open(Intake *intake)
+static void client_close(Producer *p)
+{
+        if (!p->client)
+                return;
+        /* What is in flight stands in the store as not yet written, and is written again. */
+        (void)rd_kafka_purge(p->client, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
+        inbox_close(&p->results);
+        (void)client_destroy(steal(p->client), INTAKE_CLOSE_SECONDS);
+}
+
+static int client_open(Producer *p)
 {
         char why[ERROR_TEXT_BYTES];
-        intake->producer = client_new(RD_KAFKA_PRODUCER, &intake->config->kafka, why);
-        if (!intake->producer)
+        KafkaConfig kafka = *p->kafka;
+        if ((*p->config)->kafka.password.value.data)
+                kafka.password = (*p->config)->kafka.password;
+        p->password_hash = text_hash(kafka.password.value);
+        p->client = client_new(RD_KAFKA_PRODUCER, &kafka, why);
+        if (!p->client)
                 return -EINVAL;
-        int r = inbox_open(&intake->results, intake->event, rd_kafka_queue_get_main(intake->producer), results_drain,
-                           intake);
-        rd_kafka_set_log_queue(intake->producer, intake->results.queue);
+        int r = inbox_open(&p->results, p->event, rd_kafka_queue_get_main(p->client), results_drain, p);
+        rd_kafka_set_log_queue(p->client, p->results.queue);
         if (r < 0)
-                producer_close(intake);
+                client_close(p);
         return r;
 }
 
-void producer_close(Intake *intake)
+Producer *producer_new(sd_event *event, const KafkaConfig *kafka, Config *const *config, ProducerDone done,
+                       void *userdata)
 {
-        if (!intake->producer)
-                return;
-        /* What is in flight stands in the store as not yet written, and is written again. */
-        (void)rd_kafka_purge(intake->producer, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
-        inbox_close(&intake->results);
-        (void)client_destroy(intake->producer, INTAKE_CLOSE_SECONDS);
-        intake->producer = NULL;
+        Producer *p = malloc(sizeof(*p));
+        must(p != NULL);
+        *p = (Producer){ event, kafka, config, done, userdata };
+        return p;
 }
 
-void producer_renew(Intake *intake)
+Producer *producer_free(Producer *p)
 {
-        if (!intake->producer || !fatal_error(intake))
+        if (p)
+                client_close(p);
+        free(p);
+        return NULL;
+}
+
+void producer_tick(Producer *p)
+{
+        const Text password = (*p->config)->kafka.password.value;
+        if (!p->client)
                 return;
-        (void)rd_kafka_purge(intake->producer, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
-        if (rd_kafka_outq_len(intake->producer) == 0)
-                producer_close(intake);
+        login_refresh(p->client);
+        if (text_hash(password) != p->password_hash)
+                login_set_password(p->client, password);
+        p->password_hash = text_hash(password);
+        results_drain(p);
+        if (!fatal_error(p))
+                return;
+        (void)rd_kafka_purge(p->client, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
+        if (rd_kafka_outq_len(p->client) == 0)
+                client_close(p);
 }
 
 /* ---- writing ---------------------------------------------------------------------------------------------------- */
@@ -121,7 +151,7 @@ static void *lent(Text text)
 }
 
 /* The partition is librdkafka's choice, by the key. */
-static rd_kafka_error_t *record_produce(const Intake *intake, const Outgoing *out, const char *topic)
+static rd_kafka_error_t *record_produce(const Producer *p, const ProducerRecord *out, const char *topic)
 {
         const rd_kafka_vu_t parts[] = {
                 { .vtype = RD_KAFKA_VTYPE_TOPIC, .u.cstr = topic },
@@ -129,32 +159,48 @@ static rd_kafka_error_t *record_produce(const Intake *intake, const Outgoing *ou
                 { .vtype = RD_KAFKA_VTYPE_KEY, .u.mem = { lent(out->key), out->key.len } },
                 { .vtype = RD_KAFKA_VTYPE_VALUE, .u.mem = { lent(out->value), out->value.len } },
                 { .vtype = RD_KAFKA_VTYPE_TIMESTAMP, .u.i64 = out->time.us / 1000 },
-                { .vtype = RD_KAFKA_VTYPE_OPAQUE, .u.ptr = tag_of(out) },
+                { .vtype = RD_KAFKA_VTYPE_OPAQUE, .u.ptr = (void *)(intptr_t)out->number },
                 { .vtype = RD_KAFKA_VTYPE_HEADERS, .u.headers = out->headers },
         };
-        return rd_kafka_produceva(intake->producer, parts, COUNT_OF(parts));
+        return rd_kafka_produceva(p->client, parts, COUNT_OF(parts) - !out->headers);
 }
 
-int record_write(Intake *intake, const Outgoing *out)
+int producer_write(Producer *p, const ProducerRecord *record)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(512);
         int r = -ENOBUFS;
-        if ((intake->producer || producer_open(intake) >= 0) && !fatal_error(intake)) {
-                rd_kafka_error_t *error = record_produce(intake, out, arena_text(arena, out->topic).data);
+        if ((p->client || client_open(p) >= 0) && !fatal_error(p)) {
+                rd_kafka_error_t *error = record_produce(p, record, arena_text(arena, record->topic).data);
                 if (!error)
                         return 0;
                 r = errno_of(rd_kafka_error_code(error));
                 rd_kafka_error_destroy(error);
         }
-        rd_kafka_headers_destroy(out->headers);
+        if (record->headers)
+                rd_kafka_headers_destroy(record->headers);
         return r;
+}
+
+/* ---- the intake's records --------------------------------------------------------------------------------------- */
+
+/* A record comes back with what it is and its number among these. */
+int record_write(Intake *intake, OutgoingKind kind, ProducerRecord record)
+{
+        record.number = record.number * OUTGOING_MAX + kind;
+        return producer_write(intake->producer, &record);
+}
+
+void record_written(void *userdata, int64_t tag, int error)
+{
+        const Intake *intake = userdata;
+        const ProducerDone written[OUTGOING_MAX] = { intake->ops->dead_letter, intake->ops->event, intake->ops->drill };
+        written[tag % OUTGOING_MAX](intake->userdata, tag / OUTGOING_MAX, error);
 }
 
 /* Structured mode: sinks and warehouses read the value, and seldom the headers. */
 int intake_write_event(Intake *intake, Text key, Text event, int64_t number)
 {
-        const Outgoing out = {
-                .kind = OUTGOING_EVENT,
+        const ProducerRecord out = {
                 .number = number,
                 .topic = intake->config->kafka.events,
                 .key = key,
@@ -162,36 +208,22 @@ int intake_write_event(Intake *intake, Text key, Text event, int64_t number)
                 .headers = rd_kafka_headers_new(1),
         };
         must(rd_kafka_header_add(out.headers, "content-type", -1, CLOUD_EVENT_CONTENT, -1) == 0);
-        return record_write(intake, &out);
+        return record_write(intake, OUTGOING_EVENT, out);
 }
 
 int intake_write_drill(Intake *intake, Text key)
 {
-        const Outgoing out = {
-                .kind = OUTGOING_DRILL,
+        const ProducerRecord out = {
                 .topic = intake->config->drill.source->topic,
                 .key = key,
                 .value = intake->config->drill.answer,
                 .headers = rd_kafka_headers_new(1),
         };
         must(rd_kafka_header_add(out.headers, "closedloop-drill", -1, "true", -1) == 0);
-        return record_write(intake, &out);
+        return record_write(intake, OUTGOING_DRILL, out);
 }
 
-int intake_write_response(Intake *intake, const ResponseRecord *record, ResponseWritten written, void *userdata)
+bool intake_is_foreign(const Intake *intake)
 {
-        if (intake->is_foreign) /* nothing is read from that cluster */
-                return -EIO;
-        intake->response_written = written;
-        intake->response_userdata = userdata;
-        const Outgoing out = {
-                .kind = OUTGOING_RESPONSE,
-                .number = record->number,
-                .topic = record->topic,
-                .key = record->key,
-                .value = record->value,
-                .time = record->time,
-                .headers = rd_kafka_headers_new(1),
-        };
-        return record_write(intake, &out);
+        return intake->is_foreign;
 }

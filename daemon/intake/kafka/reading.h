@@ -6,6 +6,7 @@
 #include <stdatomic.h>
 
 #include "client.h"
+#include "intake/producer.h"
 #include "topic.h"
 
 typedef enum MemberState {
@@ -93,10 +94,7 @@ struct Intake {
         KafkaHealth health;
         char health_text[HEALTH_TEXT_BYTES];
 
-        rd_kafka_t *producer; /* NULL until the first record has to be written */
-        Inbox results;        /* what became of them */
-        ResponseWritten response_written;
-        void *response_userdata;
+        Producer *producer;
 };
 
 static inline MonoTime intake_now(const Intake *intake)
@@ -192,21 +190,11 @@ const char *health_hint(KafkaHealth cause, const char *text); /* to append to li
 void health_update(Intake *intake);
 
 /* producer.c */
-typedef struct Outgoing {
-        enum {
-                OUTGOING_DEAD_LETTER,
-                OUTGOING_EVENT,
-                OUTGOING_DRILL,
-                OUTGOING_RESPONSE,
-                OUTGOING_MAX,
-        } kind;
-        int64_t number; /* of these; comes back with the result */
-        Text topic, key, value;
-        WallTime time; /* unset: now */
-        rd_kafka_headers_t *headers;
-} Outgoing;
-/* Takes the headers over. The errors are those of intake_write_dead_letter(). */
-int record_write(Intake *intake, const Outgoing *out) MUST_CHECK;
-void results_drain(void *intake);    /* what became of them is told */
-void producer_renew(Intake *intake); /* one that has given up makes room for another */
-void producer_close(Intake *intake);
+typedef enum OutgoingKind {
+        OUTGOING_DEAD_LETTER,
+        OUTGOING_EVENT,
+        OUTGOING_DRILL,
+        OUTGOING_MAX,
+} OutgoingKind;
+int record_write(Intake *intake, OutgoingKind kind, ProducerRecord record) MUST_CHECK;
+void record_written(void *intake, int64_t tag, int error); /* the ProducerDone of these */

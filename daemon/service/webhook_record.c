@@ -1,0 +1,99 @@
+#include "webhook_record.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "files/encoding.h"
+#include "mail/form_data.h"
+#include "rules/response.h"
+
+static bool is_json_container(Text text, Arena *arena)
+{
+        const JsonValue *root;
+        return json_read_in(arena, text, &root) == JSON_FAULT_NONE &&
+               (json_type(root) == JSON_OBJECT || json_type(root) == JSON_ARRAY);
+}
+
+typedef struct FormField {
+        Text name, value;
+        size_t position;
+} FormField;
+
+typedef struct WebhookForm {
+        Arena *arena;
+        FormField *fields;
+        size_t count, capacity;
+} WebhookForm;
+
+static int field_order(const void *left, const void *right)
+{
+        const FormField *a = left, *b = right;
+        return strcmp(a->name.data, b->name.data) ?: (a->position > b->position) - (a->position < b->position);
+}
+
+static void field_add(void *userdata, Text name, Text value)
+{
+        WebhookForm *form = userdata;
+        Arena *arena = form->arena;
+        form->fields = arena_grow(arena, form->fields, form->count, &form->capacity, sizeof(FormField));
+        form->fields[form->count] = (FormField){ arena_text(arena, text_decode(arena, name)),
+                                                 arena_text(arena, text_decode(arena, value)), form->count };
+        form->count++;
+}
+
+static void plain_form_read(WebhookForm *form, Text body)
+{
+        for (Text value, name; text_split(&body, '&', &value);)
+                if (value.len > 0 && text_split(&value, '=', &name))
+                        field_add(form, web_decode(form->arena, name), web_decode(form->arena, value));
+}
+
+/* A repeated field, as of checkboxes, becomes an array. One that holds JSON, as in payload={...}, is embedded. */
+static Text form_to_json(FormField *fields, size_t count, Arena *arena)
+{
+        if (count > 0)
+                qsort(fields, count, sizeof(*fields), field_order);
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        json_open(&w, '{');
+        for (size_t i = 0; i < count; i++) {
+                const Text name = fields[i].name, value = fields[i].value;
+                const bool is_first = i == 0 || !text_equal(name, fields[i - 1].name);
+                const bool is_last = i + 1 == count || !text_equal(name, fields[i + 1].name);
+                if (is_first)
+                        json_key_text(&w, name);
+                if (is_first && !is_last)
+                        json_open(&w, '[');
+                (text_starts(value, TEXT("{")) && is_json_container(value, arena) ? json_put_raw
+                                                                                  : json_put_text)(&w, value);
+                if (is_last && !is_first)
+                        json_close(&w, ']');
+        }
+        json_close(&w, '}');
+        return buffer_text(&b);
+}
+
+/* curl and some platforms label JSON as a form. A broken body stays as it is, for the dead letter. */
+Text webhook_record_value(const WebRequest *r)
+{
+        WebhookForm form = { .arena = r->arena };
+        const Text start = text_trim(text_without_bom(r->body));
+        const bool is_json = text_starts(start, TEXT("{")) || text_starts(start, TEXT("["));
+        if (web_has_type(r, "application/x-www-form-urlencoded") && !is_json)
+                plain_form_read(&form, r->body);
+        else if (!web_has_type(r, "multipart/form-data") ||
+                 !form_data_read(web_header(r, "Content-Type"), r->body, r->arena, field_add, &form))
+                return r->body;
+        return form_to_json(form.fields, form.count, r->arena);
+}
+
+Text webhook_record_key(const Config *config, const Source *source, Text value, WallTime now, Arena *arena)
+{
+        const Place place = { .topic = source->topic, .record_time = now };
+        const JsonValue *root;
+        Response response;
+        const bool has_id = source->place_of[FIELD_ID] &&
+                            json_read(arena, value, source->limits, &root) == JSON_FAULT_NONE &&
+                            !response_read(source, &config->fields, root, &place, arena, &response);
+        return arena_textf(arena, "%016" PRIx64, text_hash(has_id ? response.id : value));
+}
