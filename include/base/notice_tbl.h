@@ -6,475 +6,584 @@
  * keeps its id; a new one gets a fresh one: systemd-id128 new */
 #pragma once
 
-#define NOTICES(X)                                                                                                     \
-        /* ---- how the service comes and goes */                                                                      \
-        X(READY, NOTICE, "fe70269521d44e91bdd7d68586f042c0", "the service is ready",                                   \
-          "The daemon has opened its database and is listening. Kafka may not be connected yet.",                      \
-          "No action is needed.")                                                                                      \
-        X(STOPPING, NOTICE, "1927bf4d075e49c5ad79e5cef34ec4d9", "the service is stopping",                             \
-          "A stop was requested by systemctl or a signal.",                                                            \
-          "No action is needed. Pending transactions and deliveries in progress are completed first.")                 \
-        X(STOP_LATE, WARNING, "4dc5230863504e119b155b74c2992746", "shutdown timed out waiting for a transaction",      \
-          "The database was still busy at shutdown, usually because of a slow disk.",                                  \
-          "Nothing is lost: the transaction is rolled back and its records are consumed again. If this recurs, "       \
-          "check disk latency with iostat -x 5.")                                                                      \
-        X(START_FAILED, ERR, "56043c0425534da4877a6549fa9be16d", "the service cannot start",                           \
-          "A required resource is unavailable; the log line names it.",                                                \
-          "Fix the problem, then run systemctl restart closedloopd.")                                                  \
-        X(LOOP_FAILED, ERR, "f8c7f6e48c12457f8c820455383853cc", "the event loop failed",                               \
-          "A system call failed, usually for lack of memory or file descriptors.",                                     \
-          "systemd restarts the daemon. If this recurs, check memory and tasks in systemctl status closedloopd, and"   \
-          " report it with the preceding log lines.")                                                                  \
-        /* ---- configuration */                                                                                       \
-        X(CONFIG_REFUSED, ERR, "4d832014d0e64420ab56e4ede77126a0", "the configuration was refused",                    \
-          "The configuration has errors, each listed with file and line. The daemon does not start.",                  \
-          "Fix the errors, check with closedloopd -t, then run systemctl start closedloopd.")                          \
-        X(RELOADED, NOTICE, "cda0c26801dc4b2f9d9d3753b57e0319", "configuration reloaded",                              \
-          "A reload was requested and the new configuration is active.", "No action is needed.")                       \
-        X(RELOAD_REFUSED, ERR, "6243f23e9d4f4086948c2ac01e505288",                                                     \
-          "reload failed; keeping the previous configuration",                                                         \
-          "The new configuration has errors, each listed with file and line.",                                         \
-          "Fix the errors, check with closedloopd -t, then run closedloopctl reload.")                                 \
-        X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", "started with failing scenario tests",            \
-          "The active configuration fails a scenario test in stories.d. Every reload, including one of people.csv, "   \
-          "is rejected until the tests pass.",                                                                         \
-          "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.")        \
-        X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab",                                                          \
-          "configuration partly rejected; keeping the previous values",                                                \
-          "At startup the people files were unreadable or lacked many known people, as in a truncated export, or a "   \
-          "policy changed without a new version. No case was reassigned.",                                             \
-          "Fix the listed problems, then run closedloopctl reload. To confirm that many people have left, add "        \
-          "--yes.")                                                                                                    \
-        X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62",                                                 \
-          "local configuration differs from the cluster's",                                                            \
-          "A change becomes active only when every running instance has it. Files are not copied between machines. "   \
-          "Alerts continue meanwhile.",                                                                                \
-          "Deploy the same files to all machines and run closedloopctl reload on each. closedloopctl status shows "    \
-          "the version of each instance.")                                                                             \
-        X(CONFIG_FOLLOWED, INFO, "ef6f48caea6842c9aaec7b48e2270596", "new cluster configuration activated",            \
-          "All running instances have the same new files and switched to them together.", "No action is needed.")      \
-        X(CONFIG_APART, ERR, "88d6890465f24cf08ad33f1f28894486",                                                       \
-          "cannot load the cluster's configuration on this machine",                                                   \
-          "The active configuration uses a secret that is missing here, or an option unknown to this version. This "   \
-          "instance exits and the others take over its work.",                                                         \
-          "Install the missing secret or version. The daemon restarts every few seconds, and uses its local files "    \
-          "if no other instance is running.")                                                                          \
-        X(INSTANCE_UNWELL, WARNING, "8b37ceaf6fab4810adf76105edb598aa", "another instance is unhealthy",               \
-          "That instance has recorded a problem in the database.", "Run closedloopctl status on that machine.")        \
-        X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", "a restart is needed to apply a change",        \
-          "A reload changed options that are read only at startup.",                                                   \
-          "Run systemctl restart closedloopd when convenient; a restart loses nothing.")                               \
-        X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8",                                          \
-          "the group of the control socket does not exist",                                                            \
-          "control.group names an unknown system group. Only root and the daemon's user can use closedloopctl.",       \
-          "Create the group (systemd-sysusers creates the default one) or change control.group, then restart.")        \
-        X(CONTROL_GROUP_DENIED, WARNING, "b986385db181451ab3724afd86f7da82",                                           \
-          "cannot set the group of the control socket",                                                                \
-          "The daemon's user is not a member of control.group. Only root and that user can use closedloopctl.",        \
-          "Add the user to the group or set Group= in the unit, then restart.")                                        \
-        X(LISTEN_FAILED, ERR, "779c785fc24f4dd2b2141fc1be45b123", "the service cannot listen",                         \
-          "Another process is using the port or control socket named in the log line.",                                \
-          "Find it with ss -ltnp (ports) or ss -lxp (sockets). Stop it or configure another address, then restart.")   \
-        /* ---- clock */                                                                                               \
-        X(CLOCK_APART, WARNING, "e5df9a1496774594bad659a605629583",                                                    \
-          "this machine's clock differs from the database's",                                                          \
-          "All instances use the database's clock. If that clock is correct, only this machine's log timestamps are"   \
-          " wrong.",                                                                                                   \
-          "Check timedatectl here and on the database server.")                                                        \
-        X(DATABASE_CLOCK, WARNING, "e5c7d1d3fd484fb8adaa3ff8ababa092", "the database's clock is in doubt",             \
-          "The database clock jumped by more than clock.step, or a standby with a different time took over. "          \
-          "Reminders and escalations are held for at most clock.hold; alerts are still sent.",                         \
-          "Check timedatectl on the database server. Correct the clock, or confirm it with closedloopctl clock "       \
-          "trust on any instance.")                                                                                    \
-        X(DATABASE_CHANGED, ERR, "95c9b1aecb944b8fa380104f2eccbe9b", "the database has lost committed transactions",   \
-          "The database was restored, or failed over to a standby that was behind. The daemon has stopped to avoid "   \
-          "sending notifications based on lost data.",                                                                 \
-          "systemd restarts the daemon. docs/high-availability.md describes what is missing after such a loss.")       \
-        X(CLOCK_DOUBT, WARNING, "e77a4252afb94a728a194c563c53cb11", "the machine's clock is in doubt",                 \
-          "The unsynchronised clock jumped by more than clock.step, or after a boot it is before or far beyond the "   \
-          "last time in the database. Reminders and escalations are held for at most clock.hold; alerts are still "    \
-          "sent.",                                                                                                     \
-          "Check timedatectl. Correct the clock, preferably with systemd-timesyncd or chrony, or confirm it with "     \
-          "closedloopctl clock trust.")                                                                                \
-        X(CLOCK_AGAIN, NOTICE, "490499f1878242ad8d6a415882e812ec", "the machine's clock is trusted again",             \
-          "The clock was synchronised, set back or confirmed by an operator, or clock.hold has passed.",               \
-          "Held notifications are now sent once, marked as late. If nobody corrected the clock, check timedatectl.")   \
-        X(CLOCK_SET, NOTICE, "6765f8b6c83641eca0f434f6b0127dfa", "the machine's clock was set",                        \
-          "Time synchronisation stepped the clock by more than clock.step.",                                           \
-          "If this recurs, look for the cause of the drift with journalctl -u systemd-timesyncd or journalctl -u "     \
-          "chrony.")                                                                                                   \
-        /* ---- store */                                                                                               \
-        X(STORE_TAKEN, ERR, "efbf8a2060744de1bb594d56b12e42c9", "database is locked by another process",               \
-          "A second closedloopd or another tool has the database file open.",                                          \
-          "Find the process with fuser -v FILE and stop it. While the daemon runs, use closedloopctl or query a "      \
-          "backup.")                                                                                                   \
-        X(STORE_DAMAGED, ERR, "613e9db930bf4261a4f767db7a0515e3", "the database is corrupt",                           \
-          "The database file is corrupt because of a disk or memory fault, or a write by another program. The "        \
-          "daemon has stopped without changing the file.",                                                             \
-          "Check journalctl -k for disk errors. Run closedloopd --restore BACKUP, which keeps the corrupt file, and"   \
-          " start the daemon. Responses still in Kafka are consumed again and open the same cases.")                   \
-        X(STORE_FAILED, ERR, "1dcd5b856fed4edaac4b885a904bbf62", "database I/O error",                                 \
-          "Reading or writing the database file failed. The daemon has stopped to avoid sending notifications for "    \
-          "uncommitted data.",                                                                                         \
-          "Committed data is safe and systemd restarts the daemon. Check journalctl -k for disk errors; if this "      \
-          "recurs, move the database to another disk.")                                                                \
-        X(STORE_REFUSED, ERR, "c37b13061fbf47228e2344868bc340e5", "the database cannot be used",                       \
-          "The database is from a newer version, has the wrong owner or permissions, is on a network file system, "    \
-          "or conflicts with the configuration. The log line says which.",                                             \
-          "Reinstall the newer version, restore a backup from before the upgrade, fix the owner and mode, or give "    \
-          "the changed policy a new version.")                                                                         \
-        X(STORE_WAITING, ERR, "6a5137d6be964af19871e97bbdcc5aa1", "the database cannot be written to",                 \
-          "The disk is full or read-only, the database file was removed or replaced, or PostgreSQL is unavailable, "   \
-          "read-only or full. Consuming is paused; responses wait in Kafka.",                                          \
-          "Fix the cause in the log line; the write is retried every 5 seconds. PostgreSQL needs a writable "          \
-          "primary among its hosts, free disk space, and its synchronous standby if it has one.")                      \
-        X(STORE_HANGS, ERR, "dba703881dcf4e74a0a73f1f63f7038d", "the database is not responding",                      \
-          "Disk I/O is hanging, or PostgreSQL is not responding or is waiting for its standby. Processing is paused"   \
-          " and nothing is lost.",                                                                                     \
-          "Check journalctl -k and iostat -x 5, or PostgreSQL's pg_stat_activity and pg_stat_replication. "            \
-          "Processing resumes when the database responds; otherwise the "                                              \
-          "watchdog restarts the daemon after a minute.")                                                              \
-        X(STORE_LOW, ERR, "b435a9e715b84fe4b44c0772f3e0dac3", "the database's disk is full",                           \
-          "The reserve (store.ballast) is in use, so actions, notifications and escalations continue while it "        \
-          "lasts. Consuming is paused; responses wait in Kafka.",                                                      \
-          "Free at least twice store.ballast on the database's file system. Consuming then resumes automatically.")    \
-        X(STORE_AGAIN, NOTICE, "84dc9f238f9f4284a5c58362c0910d73", "the database can be written to again",             \
-          "The database has recovered and processing has resumed.", "No action is needed.")                            \
-        X(RESTORED, WARNING, "9f48037fefaa4c6caeb156792a2b2add", "database restore detected",                          \
+#define NOTICES(X) \
+        /* ---- how the service comes and goes */ \
+        X(READY, NOTICE, "fe70269521d44e91bdd7d68586f042c0", \
+          "the service is ready", \
+          "The daemon has opened its database and is listening. Kafka may not be connected yet.", \
+          "No action is needed.") \
+        X(STOPPING, NOTICE, "1927bf4d075e49c5ad79e5cef34ec4d9", \
+          "the service is stopping", \
+          "A stop was requested by systemctl or a signal.", \
+          "No action is needed. Pending transactions and deliveries in progress are completed first.") \
+        X(STOP_LATE, WARNING, "4dc5230863504e119b155b74c2992746", \
+          "shutdown timed out waiting for a transaction", \
+          "The database was still busy at shutdown, usually because of a slow disk.", \
+          "Nothing is lost: the transaction is rolled back and its records are consumed again. If this recurs, " \
+          "check disk latency with iostat -x 5.") \
+        X(START_FAILED, ERR, "56043c0425534da4877a6549fa9be16d", \
+          "the service cannot start", \
+          "A required resource is unavailable; the log line names it.", \
+          "Fix the problem, then run systemctl restart closedloopd.") \
+        X(LOOP_FAILED, ERR, "f8c7f6e48c12457f8c820455383853cc", \
+          "the event loop failed", \
+          "A system call failed, usually for lack of memory or file descriptors.", \
+          "systemd restarts the daemon. If this recurs, check memory and tasks in systemctl status closedloopd, and" \
+          " report it with the preceding log lines.") \
+        /* ---- configuration */ \
+        X(CONFIG_REFUSED, ERR, "4d832014d0e64420ab56e4ede77126a0", \
+          "the configuration was refused", \
+          "The configuration has errors, each listed with file and line. The daemon does not start.", \
+          "Fix the errors, check with closedloopd -t, then run systemctl start closedloopd.") \
+        X(RELOADED, NOTICE, "cda0c26801dc4b2f9d9d3753b57e0319", \
+          "configuration reloaded", \
+          "A reload was requested and the new configuration is active.", \
+          "No action is needed.") \
+        X(RELOAD_REFUSED, ERR, "6243f23e9d4f4086948c2ac01e505288", \
+          "reload failed; keeping the previous configuration", \
+          "The new configuration has errors, each listed with file and line.", \
+          "Fix the errors, check with closedloopd -t, then run closedloopctl reload.") \
+        X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
+          "started with failing scenario tests", \
+          "The active configuration fails a scenario test in stories.d. Every reload, including one of people.csv, " \
+          "is rejected until the tests pass.", \
+          "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
+        X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
+          "configuration partly rejected; keeping the previous values", \
+          "At startup the people files were unreadable or lacked many known people, as in a truncated export, or a " \
+          "policy changed without a new version. No case was reassigned.", \
+          "Fix the listed problems, then run closedloopctl reload. To confirm that many people have left, add " \
+          "--yes.") \
+        X(CONFIG_DIFFERS, WARNING, "988a52799beb439d98aeeeebd6beab62", \
+          "local configuration differs from the cluster's", \
+          "A change becomes active only when every running instance has it. Files are not copied between machines. " \
+          "Alerts continue meanwhile.", \
+          "Deploy the same files to all machines and run closedloopctl reload on each. closedloopctl status shows " \
+          "the version of each instance.") \
+        X(CONFIG_FOLLOWED, INFO, "ef6f48caea6842c9aaec7b48e2270596", \
+          "new cluster configuration activated", \
+          "All running instances have the same new files and switched to them together.", \
+          "No action is needed.") \
+        X(CONFIG_APART, ERR, "88d6890465f24cf08ad33f1f28894486", \
+          "cannot load the cluster's configuration on this machine", \
+          "The active configuration uses a secret that is missing here, or an option unknown to this version. This " \
+          "instance exits and the others take over its work.", \
+          "Install the missing secret or version. The daemon restarts every few seconds, and uses its local files " \
+          "if no other instance is running.") \
+        X(INSTANCE_UNWELL, WARNING, "8b37ceaf6fab4810adf76105edb598aa", \
+          "another instance is unhealthy", \
+          "That instance has recorded a problem in the database.", \
+          "Run closedloopctl status on that machine.") \
+        X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", \
+          "a restart is needed to apply a change", \
+          "A reload changed options that are read only at startup.", \
+          "Run systemctl restart closedloopd when convenient; a restart loses nothing.") \
+        X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8", \
+          "the group of the control socket does not exist", \
+          "control.group names an unknown system group. Only root and the daemon's user can use closedloopctl.", \
+          "Create the group (systemd-sysusers creates the default one) or change control.group, then restart.") \
+        X(CONTROL_GROUP_DENIED, WARNING, "b986385db181451ab3724afd86f7da82", \
+          "cannot set the group of the control socket", \
+          "The daemon's user is not a member of control.group. Only root and that user can use closedloopctl.", \
+          "Add the user to the group or set Group= in the unit, then restart.") \
+        X(LISTEN_FAILED, ERR, "779c785fc24f4dd2b2141fc1be45b123", \
+          "the service cannot listen", \
+          "Another process is using the port or control socket named in the log line.", \
+          "Find it with ss -ltnp (ports) or ss -lxp (sockets). Stop it or configure another address, then restart.") \
+        /* ---- clock */ \
+        X(CLOCK_APART, WARNING, "e5df9a1496774594bad659a605629583", \
+          "this machine's clock differs from the database's", \
+          "All instances use the database's clock. If that clock is correct, only this machine's log timestamps are" \
+          " wrong.", \
+          "Check timedatectl here and on the database server.") \
+        X(DATABASE_CLOCK, WARNING, "e5c7d1d3fd484fb8adaa3ff8ababa092", \
+          "the database's clock is in doubt", \
+          "The database clock jumped by more than clock.step, or a standby with a different time took over. " \
+          "Reminders and escalations are held for at most clock.hold; alerts are still sent.", \
+          "Check timedatectl on the database server. Correct the clock, or confirm it with closedloopctl clock " \
+          "trust on any instance.") \
+        X(DATABASE_CHANGED, ERR, "95c9b1aecb944b8fa380104f2eccbe9b", \
+          "the database has lost committed transactions", \
+          "The database was restored, or failed over to a standby that was behind. The daemon has stopped to avoid " \
+          "sending notifications based on lost data.", \
+          "systemd restarts the daemon. docs/high-availability.md describes what is missing after such a loss.") \
+        X(CLOCK_DOUBT, WARNING, "e77a4252afb94a728a194c563c53cb11", \
+          "the machine's clock is in doubt", \
+          "The unsynchronised clock jumped by more than clock.step, or after a boot it is before or far beyond the " \
+          "last time in the database. Reminders and escalations are held for at most clock.hold; alerts are still " \
+          "sent.", \
+          "Check timedatectl. Correct the clock, preferably with systemd-timesyncd or chrony, or confirm it with " \
+          "closedloopctl clock trust.") \
+        X(CLOCK_AGAIN, NOTICE, "490499f1878242ad8d6a415882e812ec", \
+          "the machine's clock is trusted again", \
+          "The clock was synchronised, set back or confirmed by an operator, or clock.hold has passed.", \
+          "Held notifications are now sent once, marked as late. If nobody corrected the clock, check timedatectl.") \
+        X(CLOCK_SET, NOTICE, "6765f8b6c83641eca0f434f6b0127dfa", \
+          "the machine's clock was set", \
+          "Time synchronisation stepped the clock by more than clock.step.", \
+          "If this recurs, look for the cause of the drift with journalctl -u systemd-timesyncd or journalctl -u " \
+          "chrony.") \
+        /* ---- store */ \
+        X(STORE_TAKEN, ERR, "efbf8a2060744de1bb594d56b12e42c9", \
+          "database is locked by another process", \
+          "A second closedloopd or another tool has the database file open.", \
+          "Find the process with fuser -v FILE and stop it. While the daemon runs, use closedloopctl or query a " \
+          "backup.") \
+        X(STORE_DAMAGED, ERR, "613e9db930bf4261a4f767db7a0515e3", \
+          "the database is corrupt", \
+          "The database file is corrupt because of a disk or memory fault, or a write by another program. The " \
+          "daemon has stopped without changing the file.", \
+          "Check journalctl -k for disk errors. Run closedloopd --restore BACKUP, which keeps the corrupt file, and" \
+          " start the daemon. Responses still in Kafka are consumed again and open the same cases.") \
+        X(STORE_FAILED, ERR, "1dcd5b856fed4edaac4b885a904bbf62", \
+          "database I/O error", \
+          "Reading or writing the database file failed. The daemon has stopped to avoid sending notifications for " \
+          "uncommitted data.", \
+          "Committed data is safe and systemd restarts the daemon. Check journalctl -k for disk errors; if this " \
+          "recurs, move the database to another disk.") \
+        X(STORE_REFUSED, ERR, "c37b13061fbf47228e2344868bc340e5", \
+          "the database cannot be used", \
+          "The database is from a newer version, has the wrong owner or permissions, is on a network file system, " \
+          "or conflicts with the configuration. The log line says which.", \
+          "Reinstall the newer version, restore a backup from before the upgrade, fix the owner and mode, or give " \
+          "the changed policy a new version.") \
+        X(STORE_WAITING, ERR, "6a5137d6be964af19871e97bbdcc5aa1", \
+          "the database cannot be written to", \
+          "The disk is full or read-only, the database file was removed or replaced, or PostgreSQL is unavailable, " \
+          "read-only or full. Consuming is paused; responses wait in Kafka.", \
+          "Fix the cause in the log line; the write is retried every 5 seconds. PostgreSQL needs a writable " \
+          "primary among its hosts, free disk space, and its synchronous standby if it has one.") \
+        X(STORE_HANGS, ERR, "dba703881dcf4e74a0a73f1f63f7038d", \
+          "the database is not responding", \
+          "Disk I/O is hanging, or PostgreSQL is not responding or is waiting for its standby. Processing is paused" \
+          " and nothing is lost.", \
+          "Check journalctl -k and iostat -x 5, or PostgreSQL's pg_stat_activity and pg_stat_replication. " \
+          "Processing resumes when the database responds; otherwise the " \
+          "watchdog restarts the daemon after a minute.") \
+        X(STORE_LOW, ERR, "b435a9e715b84fe4b44c0772f3e0dac3", \
+          "the database's disk is full", \
+          "The reserve (store.ballast) is in use, so actions, notifications and escalations continue while it " \
+          "lasts. Consuming is paused; responses wait in Kafka.", \
+          "Free at least twice store.ballast on the database's file system. Consuming then resumes automatically.") \
+        X(STORE_AGAIN, NOTICE, "84dc9f238f9f4284a5c58362c0910d73", \
+          "the database can be written to again", \
+          "The database has recovered and processing has resumed.", \
+          "No action is needed.") \
+        X(RESTORED, WARNING, "9f48037fefaa4c6caeb156792a2b2add", \
+          "database restore detected", \
           "The database is a backup or a lagging standby, or was replaced by an empty one. Responses are read again, " \
-          "so alerts may repeat under other case numbers.",                                                            \
-          "Repeat the lost actions and erasures, and check systems that store case numbers.")                          \
-        X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", "database backed up before a schema upgrade",   \
-          "The previous release cannot open the upgraded SQLite file, but it can restore this copy. "                  \
-          "Erasure and retention do not reach the copy.",                                                              \
-          "Delete the copy once the upgrade has proved itself.")                                                       \
-        X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", "the database was checked after the start",         \
-          "The background integrity check found no corruption.", "No action is needed.")                               \
-        X(CUSTOMER_FORGOTTEN, NOTICE, "fd3c2d1e5511458fa4d448dd999257e7", "customer data erased",                      \
-          "The user in the log line ran closedloopctl forget. The customer is not logged.",                            \
-          "Remove the external copies that the command listed. Repeat the command after restoring an older backup.")   \
-        X(BACKUP_MADE, NOTICE, "7522a31c1a7a4086896400826ebc5a8a", "a backup of the database was made",                \
-          "The requested backup was written and verified.", "Copy the backup to another disk.")                        \
-        X(BACKUP_FAILED, ERR, "1ba4f619e4d240e6a02a158099ed5bec", "a backup of the database failed",                   \
-          "The target exists, is not writable (the unit allows only /var/lib/closedloop) or is full, or the copy is"   \
-          " corrupt. The daemon keeps running.",                                                                       \
-          "Fix the cause and run closedloopctl backup. A corrupt copy means a corrupt database: check "                \
-          "journalctl -k and restore the last good backup.")                                                           \
-        /* ---- Kafka */                                                                                               \
-        X(KAFKA_AGAIN, NOTICE, "a852057fcb5640269e72643a15b54f22", "Kafka is healthy",                                 \
-          "The brokers respond and every partition is being consumed.", "No action is needed.")                        \
-        X(KAFKA_UNREACHABLE, WARNING, "ffb685423dcc440d95d05515780651c0", "Kafka cannot be reached",                   \
-          "No broker in kafka.brokers responds. The brokers are down or blocked by the network or a firewall.",        \
-          "Test the connection with nc -vz HOST PORT. The daemon keeps retrying, and loses nothing within the "        \
-          "topic's retention.")                                                                                        \
-        X(KAFKA_DNS, WARNING, "0ff61c33153547b0b6c09cb8412d523c", "cannot resolve a Kafka broker's host name",         \
-          "DNS has no address for a host in kafka.brokers or for a host that a broker advertises.",                    \
-          "Check with getent hosts NAME. Fix kafka.brokers, DNS or the broker's advertised.listeners.")                \
-        X(KAFKA_TLS, WARNING, "d090a7b6d0754179acb728f2128a81ca", "TLS with Kafka fails",                              \
-          "The certificate is untrusted, expired or issued for another name, or only one side uses TLS.",              \
-          "Check security.protocol and ssl.ca.location in kafka.properties. openssl s_client -connect HOST:PORT "      \
-          "shows the broker's certificate.")                                                                           \
-        X(KAFKA_AUTH, WARNING, "7ef923711f654d5999f1180d9ed9bbe4", "Kafka authentication failed",                      \
-          "The broker rejected the credentials or mechanism. Kafka 3.8.0 and 4.x also reject SCRAM from librdkafka "   \
-          "before 2.6.1, such as Debian 12's, even with the right password.",                                          \
-          "Check kafka.oauth or the password file, then reload; a change of sasl.username or sasl.mechanism needs a"   \
-          " restart. PLAIN over TLS avoids the SCRAM incompatibility.")                                                \
-        X(KAFKA_ACL, WARNING, "75a2860e5546426caaf4f54128e61d64", "Kafka authorization failed",                        \
-          "The user is authenticated but may not read a topic.",                                                       \
-          "Grant READ and DESCRIBE on the topic in the log line. The daemon keeps retrying.")                          \
-        X(KAFKA_NO_TOPIC, WARNING, "1a50bc5280b14e91ac367bf2d887e576", "a Kafka topic does not exist",                 \
-          "A source or kafka.acts names a topic that the cluster does not have.",                                      \
-          "Correct the name in sources.d or create the topic. "                                                        \
-          "A new topic is consumed according to source.start, and kafka.acts "                                         \
-          "from the beginning.")                                                                                       \
-        X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", "Kafka offset out of range",                     \
-          "The next record expired before it was consumed, or the topic was recreated.",                               \
-          "closedloopctl status names the partition. Ask the Kafka administrators what happened to the topic; "        \
-          "longer retention prevents expiry.")                                                                         \
-        X(KAFKA_TOPIC_REPLACED, ERR, "65df521fbfea4b5eb41891e81b28339b", "a Kafka topic was recreated or truncated",   \
-          "The last consumed offset now holds a different record or none, so the stored offsets are invalid and the"   \
-          " partition is paused.",                                                                                     \
-          "Find out what happened to the topic, then run closedloopctl partition TOPIC PARTITION --from beginning "    \
-          "for each partition. Known responses are deduplicated by id.")                                               \
-        X(KAFKA_OTHER_CLUSTER, ERR, "14bfec6d1d4444b5b203ff3963e059ca", "Kafka cluster id has changed",                \
-          "The stored offsets belong to a different cluster than kafka.brokers. Nothing is consumed.",                 \
-          "Correct kafka.brokers. If the cluster was replaced on purpose, run closedloopctl cluster accept; "          \
-          "closedloopctl status then lists the partitions that need an offset.")                                       \
-        X(KAFKA_STUCK, WARNING, "e439e3be1b6b4e43af3c124a9ef12957", "a Kafka partition is stalled",                    \
-          "The partition has unread records, but the client returns neither records nor errors.",                      \
-          "The daemon reassigns the partition and then recreates the client. If the stall lasts minutes, restart "     \
-          "the daemon and report the output of closedloopctl status.")                                                 \
-        X(KAFKA_UNREADABLE, ERR, "6cbf7234330744ec8b5a83ae856aa89f", "a Kafka partition cannot be read",               \
-          "The broker returns a batch that has a wrong checksum or exceeds the client's size limit.",                  \
-          "Ask the Kafka administrators to check the partition. The daemon keeps retrying and consumes the other "     \
-          "partitions.")                                                                                               \
-        X(KAFKA_RESTART_FAILED, ERR, "b95c31e050084f86be1b546af4306581", "could not restart the Kafka consumer",       \
-          "Creating the client failed, usually for lack of memory or file descriptors.",                               \
-          "Run systemctl restart closedloopd. If this recurs, report it with the preceding log lines.")                \
-        X(PARTITION_REFUSED, ERR, "a48cc120bcf54420b84ead6271f72721", "a partition could not be assigned",             \
-          "The Kafka client rejected the assignment of one partition.",                                                \
-          "The daemon retries. If closedloopctl status still shows the partition as stalled, restart the daemon.")     \
-        X(GAP, ERR, "3a65839e46424bdc9d81006c7da14241", "records expired before they were read",                       \
-          "The daemon was down or behind for longer than the topic's retention. Those responses are lost. Operators"   \
-          " were notified and consuming continues.",                                                                   \
-          "Increase the topic's retention. The SQL view v_gap lists every gap.")                                       \
-        X(PARTITION_PLACED, NOTICE, "4dca1ba360934c03bf3e977297379a2e", "partition offset set by an operator",         \
-          "An operator ran closedloopctl partition.", "No action is needed.")                                          \
-        X(ANCHOR_UNVERIFIED, INFO, "c129f04aa1144155a06acd96cf803381", "cannot verify that a topic is unchanged",      \
-          "The last consumed record has expired or was compacted away. Consuming continues.", "No action is needed.")  \
-        X(PARTITION_NEW, INFO, "866fb74774cb458db0ca580a7d77ffc5", "a partition is read for the first time",           \
-          "A topic was added to the configuration or has gained partitions. The log line gives the start offset.",     \
-          "No action is needed.")                                                                                      \
-        X(OFFSET_CONFLICT, WARNING, "99d8f4aeb66b478a870b014b1adebe8c", "stored offset changed by another process",    \
-          "Another instance or a manual edit changed the offset. Uncommitted records are discarded and consumed "      \
-          "again from the stored offset.",                                                                             \
-          "A single occurrence is harmless. If this recurs, make sure that all instances use the same kafka.group.")   \
-        X(PARTITIONS_GIVEN, INFO, "e8f83de7040e48fe8069f11bb4f24609", "consumer group rebalanced",                     \
-          "An instance joined or left, or the topics changed. The log line gives this instance's partition count.",    \
-          "No action is needed. An instance without partitions still does all other work.")                            \
-        X(PARTITIONS_LOST, WARNING, "0ace23a15d244d93a6efd72cea9561c2", "this instance has given up its partitions",   \
-          "The log line gives the reason. The next owner of the partitions consumes any uncommitted records again.",   \
-          "The instance rejoins automatically. If this recurs, check the machine's load and network.")                 \
-        X(PARTITIONS_UNREAD, ERR, "715119229bf34ab59d4f9817d9588699", "some partitions are read by no instance",       \
-          "An unrelated consumer, such as a test installation, uses the same kafka.group and holds these "             \
-          "partitions. Their responses wait in Kafka.",                                                                \
-          "Move that consumer to another group. kafka-consumer-groups --describe --members shows its host.")           \
-        X(KAFKA_NOT_STARTED, ERR, "74d0c79b5bbd48a693667ddc75f95e23", "a partition is not being read",                 \
-          "The broker has not answered the offset lookup that comes before the first fetch.",                          \
-          "Check the connection to the partition leader at its advertised address. The daemon keeps trying and "       \
-          "skips nothing.")                                                                                            \
-        X(KAFKA_TRANSACTION, WARNING, "bc17824abf564a3cb4238bd9f6de90c9",                                              \
-          "an open Kafka transaction holds responses back",                                                            \
-          "A producer has neither committed nor aborted a transaction. All later records of the partition wait, "      \
-          "also those of other producers.",                                                                            \
-          "Find the producer with kafka-transactions.sh describe-producers or find-hanging. If long transactions "     \
-          "are normal here, raise kafka.blocked_after.")                                                               \
-        X(SCHEMA_REGISTRY, ERR, "45f3573411ff493c9d87417495a4922c", "the Schema Registry is unavailable",              \
-          "A record needs a schema that is not cached. Its partition waits, and nothing is lost.",                     \
-          "Check the URL, login and CA in kafka.schema_registry, and proxy.no_proxy. The daemon keeps trying.")        \
-        X(SCHEMA_ID_AMBIGUOUS, WARNING, "7519079865a8456aa54810e6f64c44b4", "a schema ID names two different schemas", \
-          "An 8-byte prefix is read as Apicurio's global ID. If it is a content ID, values may be misread.",           \
-          "Set kafka.schema_registry.apicurio_ids to the kind that the producers write.")                              \
-        X(MOSTLY_UNREADABLE, WARNING, "144ad887924b483189178552435861eb", "most records become dead letters",          \
-          "They cannot be decoded or have no id, so dissatisfied customers among them cause no alert.",                \
-          "List the reasons with closedloopctl dead-letters. Fix the source or the producer, then run closedloopctl"   \
-          " replay.")                                                                                                  \
-        X(WEBHOOK_REFUSED, WARNING, "ef2a8767487c4ab3b05903fdb4e502bb", "a survey webhook was refused",                \
-          "The response did not reach Kafka. With 401 the secrets differ, or the sender is not your platform.",        \
-          "Correct the secret, source.limits.bytes or Kafka, then redeliver from the platform what it no longer "      \
-          "retries. The next accepted webhook clears this.")                                                           \
-        X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", "a response id recurs with another customer",      \
-          "The later response was treated as a duplicate and opened no case. Several surveys may share the topic "     \
-          "and number their responses separately.",                                                                    \
-          "Make the id composite: list the paths of the survey and the response in fields.id.at, and set "             \
-          "fields.id.join. Reload, then run closedloopctl replay --source NAME --since TIME.")                         \
-        X(CUSTOMER_SHARED, WARNING, "16808741595e43d9ba4d0d0e4e22e20b", "many people share one customer ID",           \
-          "Their responses joined one case, so one call ends the follow-up for all of them. The ID may be a "          \
-          "placeholder or belong to a company.",                                                                       \
-          "Contact each person and close the case. List a placeholder in fields.customer.placeholders, or map "        \
-          "customer to an ID of the person and account to the company.")                                               \
-        X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", "the consumer group cannot be joined",              \
-          "The group rejects this instance or has no coordinator. The instance consumes nothing meanwhile.",           \
-          "Grant READ on the group in kafka.group, and check that __consumer_offsets has leaders. The daemon keeps "   \
-          "retrying.")                                                                                                 \
-        X(ACT_REFUSED, WARNING, "893eaf9e1c73484286f453a4118a6222", "action record rejected and dead-lettered",        \
-          "A record in kafka.acts is unreadable, names an unknown case or person, or is not valid in the case's "      \
-          "state.",                                                                                                    \
-          "closedloopctl dead-letters shows the reason. After fixing it, run closedloopctl replay NUMBER.")            \
-        X(DIED_OF_RECORD, ERR, "023b4f5711584ccea8a14b188329919a", "the process died while classifying a record",      \
-          "The daemon crashed or was killed while processing this record. The record may be harmless; it is tested "   \
-          "in a separate process before it is processed again.",                                                       \
-          "Check systemctl status closedloopd. After oom-kill, allow more memory. Report an unexpected signal with "   \
-          "the preceding log lines.")                                                                                  \
-        X(POISON, ERR, "ecb488926eb14749b71bf99dc25cab16", "poison record dead-lettered",                              \
-          "The record crashed an isolated process twice. It may be the response of a dissatisfied customer.",          \
-          "Read the record in Kafka and contact the customer. After an upgrade, retry with closedloopctl replay "      \
-          "--all. closedloopctl dead-letters --leave NUMBER dismisses this error.")                                    \
-        X(MEMORY_LITTLE, WARNING, "07a38a3409654576a2ad6059a9122cbf", "memory limit is low",                           \
-          "The unit, its slice or its container allows less than 64 MiB. Queues are at their minimum, and large "      \
-          "responses or lists may still exceed the limit.",                                                            \
-          "Run systemctl edit closedloopd, set MemoryMax=64M or more under [Service], and restart.")                   \
-        X(DESCRIPTORS_OUT, ERR, "249e4e59b86c4cb5bdd0fc18e3ab3edf", "no file descriptor is left",                      \
-          "The process or system limit on open files is reached. New connections for notifications and Kafka have "    \
-          "to wait.",                                                                                                  \
-          "Inspect /proc/PID/fd; the unit sets LimitNOFILE=65536. The daemon recovers when descriptors are free.")     \
-        X(DESCRIPTORS_AGAIN, NOTICE, "72cfb141f940423e8909cf2f0cd96877", "there are file descriptors again",           \
-          "Descriptors were closed or the limit was raised.", "No action is needed.")                                  \
-        X(DIES_OFTEN, ERR, "8432341b192040a9ac53bf42afbee128", "the service is in a crash loop",                       \
-          "The daemon was restarted several times in quick succession. Nothing is lost, but alerts are delayed.",      \
-          "Check systemctl status closedloopd. After oom-kill, raise MemoryMax= to the value that closedloopctl "      \
-          "doctor recommends. Otherwise report the output of journalctl -u closedloopd -x.")                           \
-        X(DEAD_LETTERS_DROPPED, WARNING, "9237a29fdad840a4b03467a45b3d6943",                                           \
-          "dead-letter payloads dropped from the database",                                                            \
-          "Dead letters exceed store.dead_letters and are in no dead-letter topic. Their offsets and reasons are "     \
-          "kept, and the records stay in the source topic until they expire.",                                         \
-          "Fix the cause shown by closedloopctl dead-letters, set kafka.dead_letters, or raise store.dead_letters.")   \
-        X(DEAD_LETTERS_FULL, ERR, "8eff21ef96af4e84a0ebdade5320bacd",                                                  \
-          "dead-letter storage is full; consuming is paused",                                                          \
-          "No dead-letter topic accepts the records, store.dead_letters is full, and store.dead_letters_full is "      \
-          "\"pause\".",                                                                                                \
-          "Fix the dead-letter topic, or raise store.dead_letters and reload. closedloopctl replay processes "         \
-          "records that have become readable.")                                                                        \
-        X(DEAD_LETTERS_ROOM, NOTICE, "17223f72fe4645e4b9b26d187351800b", "dead-letter storage is available again",     \
-          "The dead-letter topic accepted records, or store.dead_letters was raised. Consuming has resumed.",          \
-          "No action is needed.")                                                                                      \
-        X(RECORD_SET_ASIDE, WARNING, "7fd629972a6b4c3ba91ea28b74400dbd", "unreadable record dead-lettered",            \
-          "The record cannot be decoded, is too large or empty, or lacks the configured id.",                          \
-          "closedloopctl dead-letters shows the reason. If there are many, check the field mapping with "              \
-          "closedloopctl map test SOURCE FILE.")                                                                       \
-        X(FIELD_MISSING, WARNING, "21b9512c5f684fb2bc1bc789eccd881f", "a mapped field is missing from all responses",  \
-          "The field's path is wrong or the survey has changed.",                                                      \
-          "Check with closedloopctl map test SOURCE FILE. Correct or remove the field and reload. closedloopctl "      \
-          "replay --source SOURCE --since TIME then processes the skipped responses.")                                 \
-        X(NOTHING_JUDGED, WARNING, "669aa379f2a2456784905fef082f0c96", "most responses cannot be classified",          \
-          "The id or the scores that the rules need are missing or out of range. These responses cause no alert, "     \
-          "even from dissatisfied customers.",                                                                         \
-          "Check with closedloopctl map test SOURCE FILE. Correct the mapping, reload, and run closedloopctl replay"   \
-          " --source SOURCE --since TIME.")                                                                            \
-        X(PASSED_OVER, WARNING, "b815e43d22124857b4d00e8e57659960", "skipped responses have not been replayed",        \
-          "The responses arrived while the field mapping was wrong. The mapping is fixed, but they have caused no "    \
-          "alerts.",                                                                                                   \
-          "Run the command in the log line. Known responses do not alert twice.")                                      \
-        X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", "some responses have an unreadable score",    \
-          "These responses cannot be classified and open no case.",                                                    \
-          "Correct the labels, the path or the producer, reload, then run closedloopctl replay.")                      \
-        X(TERRITORY_UNKNOWN, WARNING, "13bc7ad08028478385ed4d4f42978be4",                                              \
-          "responses name territories that are not in territories.csv", "Their cases go to the default owner.",        \
-          "Add the territories, or a * row, to territories.csv and reload.")                                           \
-        X(SHARE_CHANGED, WARNING, "34f84e1bd44046f3a28a506046965af6",                                                  \
-          "the share of dissatisfied responses changed suddenly",                                                      \
-          "Customer sentiment has changed, or the survey's scale, labels or questions have.",                          \
-          "Check some responses with closedloopctl map test SOURCE FILE. A restart, or a reload with changed rules "   \
-          "or paths, resets the baseline.")                                                                            \
-        X(FITS_AGAIN, NOTICE, "3449cd292f364975aa7e5541c992b124", "the field mapping matches the responses again",     \
-          "The missing fields are present again.",                                                                     \
-          "Run closedloopctl replay --source SOURCE --since TIME to process the skipped responses.")                   \
-        /* ---- messages to people */                                                                                  \
-        X(DELIVERY_FAILED, WARNING, "4ae85d6633484a9d894903b9beb0319a", "a message could not be delivered",            \
-          "The receiver is unreachable or reports an error that may pass. The delivery is retried, and falls back to"  \
-          " the recipient's next channel after channel.patience at the latest.",                                       \
-          "If this persists, closedloopctl deliveries shows the receiver's error text. After a fix, closedloopctl "    \
-          "notify test CHANNEL PERSON checks the channel.")                                                            \
-        X(DELIVERY_REFUSED, WARNING, "28ce9304556943d18b2c6e6a3ef2fd2e", "a message was permanently rejected",         \
-          "The receiver rejects the address or the content. The recipient's next channel is used at once.",            \
-          "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and "         \
-          "reload, then run closedloopctl retry --failed.")                                                            \
-        X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f",                                                    \
-          "a channel's login is refused or its quota is used up",                                                      \
-          "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages "   \
-          "stay queued and also use the recipient's next channel.",                                                    \
-          "Correct the password, token or permission, then reload; a systemd credential needs a restart.")             \
-        X(DELIVERIES_LATE, WARNING, "ebbc2e91dfff4f3da7fd44cbb00f2440", "notifications are late",                      \
-          "More notifications are due than a receiver or its rate limit accepts. They stay queued.",                   \
-          "closedloopctl deliveries shows them. Check the receiver, raise in_flight or rate_limit, or set "            \
-          "quiet.together.")                                                                                           \
-        X(DELIVERIES_GIVEN_UP, ERR, "27186e45101443d8a54388148ac00732", "notifications were given up",                 \
-          "They failed on all of their recipients' channels within the last day, and are still needed.",               \
-          "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed.")        \
-        X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", "a channel works again",                          \
-          "The receiver accepted a notification after several failures.",                                              \
-          "No action is needed. Queued notifications are being sent.")                                                 \
-        X(CHANNEL_GONE, ERR, "7c186d84cb274bd48e275e4c38c84db0", "a receiver is gone",                                 \
-          "The webhook was deleted or revoked (HTTP 410), or the mailbox does not exist (SMTP 5.1.1). The "            \
-          "channel is disabled for this person and their next channel is used.",                                       \
-          "Configure a new webhook URL or correct the address in people.csv. closedloopctl reload enables the "        \
-          "channel again.")                                                                                            \
-        X(OAUTH_FAILED, ERR, "4b54fbb59fd7467d8a6cfd50dd8ce575", "an OAuth token could not be obtained",               \
-          "The identity provider is unavailable or refuses the client. The previous token is used until it expires; "  \
-          "then everything that needs it waits.",                                                                      \
-          "The provider's error names the setting to check. After changing a secret, reload; a systemd credential "    \
-          "needs a restart.")                                                                                          \
-        X(DEAD_LETTER_KEPT, WARNING, "bcebc0e6035d4ddebedfb3cf8ab8efda", "a dead letter stays in the database",        \
-          "The dead-letter topic permanently rejects the record because of its size or headers.",                      \
-          "closedloopctl dead-letters still shows the record. Raise the topic's max.message.bytes to accept such "     \
-          "records.")                                                                                                  \
-        X(DEAD_LETTERS_WAIT, WARNING, "e56455e72f7441e88b5941650dfd17a5",                                              \
-          "dead letters cannot be written to their topic",                                                             \
-          "The topic in kafka.dead_letters is missing or not writable, or Kafka is unreachable.",                      \
-          "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.")     \
-        X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811",                                                      \
-          "the audit found customers whom nobody was alerted to",                                                      \
-          "Kafka has flagged responses about which no person was notified, and none is scheduled to be.",              \
-          "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts, or --dismiss to "     \
-          "accept the loss, also if Kafka no longer holds the records.")                                               \
-        X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", "the audit found an implausible funnel",    \
-          "Most responses end in a way that suggests a wrong field mapping or rule.",                                  \
-          "Check a record with closedloopctl map test, fix the source, reload and run closedloopctl audit. If "        \
-          "this is intended, run closedloopctl audit --dismiss.")                                                      \
-        X(AUDIT_INCOMPLETE, WARNING, "5cbaaa61fd834b33baf2c29fcf2576e5", "an audit could not be completed",            \
-          "Part of the period was not checked, so a lost response could go unnoticed.",                                \
-          "Fix the cause and run closedloopctl audit. Automatic audits are retried.")                                  \
-        X(AUDIT_DONE, INFO, "6e3c93a9de1349a187aefdbc9176c067", "an automatic audit has run",                          \
-          "Audits run nightly, after a restore or a changed topic or cluster, and while a finding is open.",           \
-          "No action is needed.")                                                                                      \
-        X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", "the consistency check found stranded work",      \
-          "These cases are not being escalated, or these notifications are not being sent.",                           \
-          "Overdue steps clear by themselves after an outage. Otherwise find the cases with closedloopctl cases "      \
-          "--open and reassign them, which alerts the new owner and restarts their schedule.")                         \
-        X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", "a drill has failed",                             \
-          "The synthetic response did not reach its owner, so real alerts may fail too.",                              \
-          "closedloopctl drills shows the last stage reached. Check WRITE permission on the topic and test the "       \
-          "response with closedloopctl map test, then repeat closedloopctl drill.")                                    \
-        X(EVENTS_WAIT, WARNING, "f68798bec22d45cfad0af14aee5e7b2b",                                                    \
-          "events of cases cannot be written to their topic",                                                          \
-          "The topic in kafka.events is missing, not writable or rejects the record size, or Kafka is unreachable.",   \
-          "Create the topic or grant WRITE on it. Events are queued in the database until it accepts them.")           \
-        X(EVENTS_AGAIN, NOTICE, "b23704f7d11843fcade0a13acc5a08df",                                                    \
-          "events of cases are written to their topic again",                                                          \
-          "The topic accepts events again. All queued events are published in order.", "No action is needed.")         \
-        /* ---- replies by mail */                                                                                     \
-        X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", "a calendar of absences cannot be read",       \
-          "The server is unreachable, rejects the request or returns an incomplete calendar. The last good copy "      \
-          "stays in use, so new leave is not known.",                                                                  \
-          "Test the URL with curl, correct absences and reload. The daemon keeps retrying; meanwhile record leave "    \
-          "with closedloopctl away.")                                                                                  \
-        X(CALENDAR_READ, NOTICE, "075bc3cc605f412ca962f1960e6b1c8c", "a calendar of absences was read",                \
-          "The calendar is available again, or the number of events that match no person has changed.",                \
-          "If closedloopctl away lacks a person, put their name or e-mail address from people.csv into the event's "   \
-          "title.")                                                                                                    \
-        X(CALENDAR_EVENT_SKIPPED, WARNING, "d7fdcc23567148efb478985698d81ee9",                                         \
-          "a calendar of absences has an unreadable event",                                                            \
-          "The event has an invalid date, rule or time zone and does not count as leave. All other events do.",        \
-          "Correct the event, which is identified by its position in the feed, or use closedloopctl away.")            \
-        X(INBOX_UNREACHABLE, WARNING, "c30cd391c8bb4ffe9f30d6a4a047c79c", "the mailbox for replies cannot be reached", \
-          "Connecting to the mail server failed; the log line gives the DNS, TLS or network error. Replies wait in "   \
-          "the mailbox.",                                                                                              \
-          "Test with closedloopctl doctor or openssl s_client -connect HOST:993. The daemon keeps retrying.")          \
-        X(INBOX_LOGIN, WARNING, "49e570e82136438bafe63f1786ba342c",                                                    \
-          "the mail server refuses the login to the mailbox",                                                          \
-          "The inbox credentials are wrong, or the provider requires OAuth or an app password. Replies wait in the "   \
-          "mailbox.",                                                                                                  \
-          "Correct the credentials, then run closedloopctl reload.")                                                   \
-        X(INBOX_REFUSED, WARNING, "b72805905e06402bbdc28a0e2bf31588",                                                  \
-          "the mail server refuses to work with the mailbox",                                                          \
-          "The login succeeded, but the folder is missing, read-only or unavailable. The log line has the server's "   \
-          "reply. Replies wait in the mailbox.",                                                                       \
-          "Correct the folder and reload, or allow the inbox user to mark messages as read.")                          \
-        X(INSTANCE_GONE, WARNING, "6a07fa20a5fa4d16aed800e6f3db4f81",                                                  \
-          "another instance is gone, and its work is taken over",                                                      \
-          "The instance did not renew its lease within store.lease because it crashed, stalled or lost its network."   \
-          " Deliveries that it had in progress are repeated with the same id.",                                        \
-          "Failover is automatic. Check that machine's journal and start closedloopd there again.")                    \
-        X(INSTANCE_BACK, WARNING, "0ba93b9ac8db480fb56e380238331479",                                                  \
-          "this instance lost its lease and has rejoined the cluster",                                                 \
-          "The lease was not renewed within store.lease. Other instances took over meanwhile.",                        \
-          "If this recurs, find out what stalls the machine or its network, or raise store.lease.")                    \
-        X(INBOX_AGAIN, NOTICE, "7a90db7e0ae447298642a0a12366484c", "the mailbox for replies is read again",            \
-          "The mailbox is available again and waiting replies are being processed.", "No action is needed.")           \
-        X(ANSWERS_UNREACHABLE, WARNING, "49a7539844474f429a6cfe770547fee9", "could not fetch chat replies",            \
-          "The chat service is unreachable, or another program or webhook receives this bot's updates. Telegram "      \
-          "keeps button presses for a day.",                                                                           \
-          "The daemon keeps retrying. For Slack Socket Mode, check app_token and the proxy. "                          \
-          "If another program uses the bot, give closedloopd its own bot or set buttons "                              \
-          "= false in the channel.")                                                                                   \
-        X(ANSWERS_AGAIN, NOTICE, "f40f4b50b42947269494ec2f207e9684", "chat replies are being fetched again",           \
-          "The chat service is available again and waiting replies are being processed.", "No action is needed.")      \
-        X(MAIL_IGNORED, WARNING, "14b62538702941ae8e2563fddbf3b5f1", "incoming mail was not applied to a case",        \
-          "The message has no valid reply address, or its sender is not the person that the notification was sent "    \
-          "to.",                                                                                                       \
-          "Find the message in the inbox. If a rep sends from another address, correct people.csv; check that the "    \
-          "mail server keeps the +tag of the reply address.")                                                          \
-        X(MAIL_BROKEN, ERR, "052041e6c7f8446f99827674c6150086", "a mail could not be fetched and was skipped",         \
-          "The mail server lists the message but cannot return it, usually because it is corrupt. It may be a rep's"   \
-          " reply. It is now flagged and marked as read.",                                                             \
+          "so alerts may repeat under other case numbers.", \
+          "Repeat the lost actions and erasures, and check systems that store case numbers.") \
+        X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", \
+          "database backed up before a schema upgrade", \
+          "The previous release cannot open the upgraded SQLite file, but it can restore this copy. " \
+          "Erasure and retention do not reach the copy.", \
+          "Delete the copy once the upgrade has proved itself.") \
+        X(STORE_CHECKED, INFO, "b675c3990f444016ba1b7ad0a75449d8", \
+          "the database was checked after the start", \
+          "The background integrity check found no corruption.", \
+          "No action is needed.") \
+        X(CUSTOMER_FORGOTTEN, NOTICE, "fd3c2d1e5511458fa4d448dd999257e7", \
+          "customer data erased", \
+          "The user in the log line ran closedloopctl forget. The customer is not logged.", \
+          "Remove the external copies that the command listed. Repeat the command after restoring an older backup.") \
+        X(BACKUP_MADE, NOTICE, "7522a31c1a7a4086896400826ebc5a8a", \
+          "a backup of the database was made", \
+          "The requested backup was written and verified.", \
+          "Copy the backup to another disk.") \
+        X(BACKUP_FAILED, ERR, "1ba4f619e4d240e6a02a158099ed5bec", \
+          "a backup of the database failed", \
+          "The target exists, is not writable (the unit allows only /var/lib/closedloop) or is full, or the copy is" \
+          " corrupt. The daemon keeps running.", \
+          "Fix the cause and run closedloopctl backup. A corrupt copy means a corrupt database: check " \
+          "journalctl -k and restore the last good backup.") \
+        /* ---- Kafka */ \
+        X(KAFKA_AGAIN, NOTICE, "a852057fcb5640269e72643a15b54f22", \
+          "Kafka is healthy", \
+          "The brokers respond and every partition is being consumed.", \
+          "No action is needed.") \
+        X(KAFKA_UNREACHABLE, WARNING, "ffb685423dcc440d95d05515780651c0", \
+          "Kafka cannot be reached", \
+          "No broker in kafka.brokers responds. The brokers are down or blocked by the network or a firewall.", \
+          "Test the connection with nc -vz HOST PORT. The daemon keeps retrying, and loses nothing within the " \
+          "topic's retention.") \
+        X(KAFKA_DNS, WARNING, "0ff61c33153547b0b6c09cb8412d523c", \
+          "cannot resolve a Kafka broker's host name", \
+          "DNS has no address for a host in kafka.brokers or for a host that a broker advertises.", \
+          "Check with getent hosts NAME. Fix kafka.brokers, DNS or the broker's advertised.listeners.") \
+        X(KAFKA_TLS, WARNING, "d090a7b6d0754179acb728f2128a81ca", \
+          "TLS with Kafka fails", \
+          "The certificate is untrusted, expired or issued for another name, or only one side uses TLS.", \
+          "Check security.protocol and ssl.ca.location in kafka.properties. openssl s_client -connect HOST:PORT " \
+          "shows the broker's certificate.") \
+        X(KAFKA_AUTH, WARNING, "7ef923711f654d5999f1180d9ed9bbe4", \
+          "Kafka authentication failed", \
+          "The broker rejected the credentials or mechanism. Kafka 3.8.0 and 4.x also reject SCRAM from librdkafka " \
+          "before 2.6.1, such as Debian 12's, even with the right password.", \
+          "Check kafka.oauth or the password file, then reload; a change of sasl.username or sasl.mechanism needs a" \
+          " restart. PLAIN over TLS avoids the SCRAM incompatibility.") \
+        X(KAFKA_ACL, WARNING, "75a2860e5546426caaf4f54128e61d64", \
+          "Kafka authorization failed", \
+          "The user is authenticated but may not read a topic.", \
+          "Grant READ and DESCRIBE on the topic in the log line. The daemon keeps retrying.") \
+        X(KAFKA_NO_TOPIC, WARNING, "1a50bc5280b14e91ac367bf2d887e576", \
+          "a Kafka topic does not exist", \
+          "A source or kafka.acts names a topic that the cluster does not have.", \
+          "Correct the name in sources.d or create the topic. " \
+          "A new topic is consumed according to source.start, and kafka.acts " \
+          "from the beginning.") \
+        X(KAFKA_OFFSET_GONE, ERR, "fb4bd9f531d84418aec647e344603a7d", \
+          "Kafka offset out of range", \
+          "The next record expired before it was consumed, or the topic was recreated.", \
+          "closedloopctl status names the partition. Ask the Kafka administrators what happened to the topic; " \
+          "longer retention prevents expiry.") \
+        X(KAFKA_TOPIC_REPLACED, ERR, "65df521fbfea4b5eb41891e81b28339b", \
+          "a Kafka topic was recreated or truncated", \
+          "The last consumed offset now holds a different record or none, so the stored offsets are invalid and the" \
+          " partition is paused.", \
+          "Find out what happened to the topic, then run closedloopctl partition TOPIC PARTITION --from beginning " \
+          "for each partition. Known responses are deduplicated by id.") \
+        X(KAFKA_OTHER_CLUSTER, ERR, "14bfec6d1d4444b5b203ff3963e059ca", \
+          "Kafka cluster id has changed", \
+          "The stored offsets belong to a different cluster than kafka.brokers. Nothing is consumed.", \
+          "Correct kafka.brokers. If the cluster was replaced on purpose, run closedloopctl cluster accept; " \
+          "closedloopctl status then lists the partitions that need an offset.") \
+        X(KAFKA_STUCK, WARNING, "e439e3be1b6b4e43af3c124a9ef12957", \
+          "a Kafka partition is stalled", \
+          "The partition has unread records, but the client returns neither records nor errors.", \
+          "The daemon reassigns the partition and then recreates the client. If the stall lasts minutes, restart " \
+          "the daemon and report the output of closedloopctl status.") \
+        X(KAFKA_UNREADABLE, ERR, "6cbf7234330744ec8b5a83ae856aa89f", \
+          "a Kafka partition cannot be read", \
+          "The broker returns a batch that has a wrong checksum or exceeds the client's size limit.", \
+          "Ask the Kafka administrators to check the partition. The daemon keeps retrying and consumes the other " \
+          "partitions.") \
+        X(KAFKA_RESTART_FAILED, ERR, "b95c31e050084f86be1b546af4306581", \
+          "could not restart the Kafka consumer", \
+          "Creating the client failed, usually for lack of memory or file descriptors.", \
+          "Run systemctl restart closedloopd. If this recurs, report it with the preceding log lines.") \
+        X(PARTITION_REFUSED, ERR, "a48cc120bcf54420b84ead6271f72721", \
+          "a partition could not be assigned", \
+          "The Kafka client rejected the assignment of one partition.", \
+          "The daemon retries. If closedloopctl status still shows the partition as stalled, restart the daemon.") \
+        X(GAP, ERR, "3a65839e46424bdc9d81006c7da14241", \
+          "records expired before they were read", \
+          "The daemon was down or behind for longer than the topic's retention. Those responses are lost. Operators" \
+          " were notified and consuming continues.", \
+          "Increase the topic's retention. The SQL view v_gap lists every gap.") \
+        X(PARTITION_PLACED, NOTICE, "4dca1ba360934c03bf3e977297379a2e", \
+          "partition offset set by an operator", \
+          "An operator ran closedloopctl partition.", \
+          "No action is needed.") \
+        X(ANCHOR_UNVERIFIED, INFO, "c129f04aa1144155a06acd96cf803381", \
+          "cannot verify that a topic is unchanged", \
+          "The last consumed record has expired or was compacted away. Consuming continues.", \
+          "No action is needed.") \
+        X(PARTITION_NEW, INFO, "866fb74774cb458db0ca580a7d77ffc5", \
+          "a partition is read for the first time", \
+          "A topic was added to the configuration or has gained partitions. The log line gives the start offset.", \
+          "No action is needed.") \
+        X(OFFSET_CONFLICT, WARNING, "99d8f4aeb66b478a870b014b1adebe8c", \
+          "stored offset changed by another process", \
+          "Another instance or a manual edit changed the offset. Uncommitted records are discarded and consumed " \
+          "again from the stored offset.", \
+          "A single occurrence is harmless. If this recurs, make sure that all instances use the same kafka.group.") \
+        X(PARTITIONS_GIVEN, INFO, "e8f83de7040e48fe8069f11bb4f24609", \
+          "consumer group rebalanced", \
+          "An instance joined or left, or the topics changed. The log line gives this instance's partition count.", \
+          "No action is needed. An instance without partitions still does all other work.") \
+        X(PARTITIONS_LOST, WARNING, "0ace23a15d244d93a6efd72cea9561c2", \
+          "this instance has given up its partitions", \
+          "The log line gives the reason. The next owner of the partitions consumes any uncommitted records again.", \
+          "The instance rejoins automatically. If this recurs, check the machine's load and network.") \
+        X(PARTITIONS_UNREAD, ERR, "715119229bf34ab59d4f9817d9588699", \
+          "some partitions are read by no instance", \
+          "An unrelated consumer, such as a test installation, uses the same kafka.group and holds these " \
+          "partitions. Their responses wait in Kafka.", \
+          "Move that consumer to another group. kafka-consumer-groups --describe --members shows its host.") \
+        X(KAFKA_NOT_STARTED, ERR, "74d0c79b5bbd48a693667ddc75f95e23", \
+          "a partition is not being read", \
+          "The broker has not answered the offset lookup that comes before the first fetch.", \
+          "Check the connection to the partition leader at its advertised address. The daemon keeps trying and " \
+          "skips nothing.") \
+        X(KAFKA_TRANSACTION, WARNING, "bc17824abf564a3cb4238bd9f6de90c9", \
+          "an open Kafka transaction holds responses back", \
+          "A producer has neither committed nor aborted a transaction. All later records of the partition wait, " \
+          "also those of other producers.", \
+          "Find the producer with kafka-transactions.sh describe-producers or find-hanging. If long transactions " \
+          "are normal here, raise kafka.blocked_after.") \
+        X(SCHEMA_REGISTRY, ERR, "45f3573411ff493c9d87417495a4922c", \
+          "the Schema Registry is unavailable", \
+          "A record needs a schema that is not cached. Its partition waits, and nothing is lost.", \
+          "Check the URL, login and CA in kafka.schema_registry, and proxy.no_proxy. The daemon keeps trying.") \
+        X(SCHEMA_ID_AMBIGUOUS, WARNING, "7519079865a8456aa54810e6f64c44b4", \
+          "a schema ID names two different schemas", \
+          "An 8-byte prefix is read as Apicurio's global ID. If it is a content ID, values may be misread.", \
+          "Set kafka.schema_registry.apicurio_ids to the kind that the producers write.") \
+        X(MOSTLY_UNREADABLE, WARNING, "144ad887924b483189178552435861eb", \
+          "most records become dead letters", \
+          "They cannot be decoded or have no id, so dissatisfied customers among them cause no alert.", \
+          "List the reasons with closedloopctl dead-letters. Fix the source or the producer, then run closedloopctl" \
+          " replay.") \
+        X(WEBHOOK_REFUSED, WARNING, "ef2a8767487c4ab3b05903fdb4e502bb", \
+          "a survey webhook was refused", \
+          "The response did not reach Kafka. With 401 the secrets differ, or the sender is not your platform.", \
+          "Correct the secret, source.limits.bytes or Kafka, then redeliver from the platform what it no longer " \
+          "retries. The next accepted webhook clears this.") \
+        X(ID_CONFLICT, WARNING, "1db8fce1a07e42099b399969b1766e9d", \
+          "a response id recurs with another customer", \
+          "The later response was treated as a duplicate and opened no case. Several surveys may share the topic " \
+          "and number their responses separately.", \
+          "Make the id composite: list the paths of the survey and the response in fields.id.at, and set " \
+          "fields.id.join. Reload, then run closedloopctl replay --source NAME --since TIME.") \
+        X(CUSTOMER_SHARED, WARNING, "16808741595e43d9ba4d0d0e4e22e20b", \
+          "many people share one customer ID", \
+          "Their responses joined one case, so one call ends the follow-up for all of them. The ID may be a " \
+          "placeholder or belong to a company.", \
+          "Contact each person and close the case. List a placeholder in fields.customer.placeholders, or map " \
+          "customer to an ID of the person and account to the company.") \
+        X(KAFKA_NO_GROUP, ERR, "aed8f7b7a3c4455dac1cac940529214b", \
+          "the consumer group cannot be joined", \
+          "The group rejects this instance or has no coordinator. The instance consumes nothing meanwhile.", \
+          "Grant READ on the group in kafka.group, and check that __consumer_offsets has leaders. The daemon keeps " \
+          "retrying.") \
+        X(ACT_REFUSED, WARNING, "893eaf9e1c73484286f453a4118a6222", \
+          "action record rejected and dead-lettered", \
+          "A record in kafka.acts is unreadable, names an unknown case or person, or is not valid in the case's " \
+          "state.", \
+          "closedloopctl dead-letters shows the reason. After fixing it, run closedloopctl replay NUMBER.") \
+        X(DIED_OF_RECORD, ERR, "023b4f5711584ccea8a14b188329919a", \
+          "the process died while classifying a record", \
+          "The daemon crashed or was killed while processing this record. The record may be harmless; it is tested " \
+          "in a separate process before it is processed again.", \
+          "Check systemctl status closedloopd. After oom-kill, allow more memory. Report an unexpected signal with " \
+          "the preceding log lines.") \
+        X(POISON, ERR, "ecb488926eb14749b71bf99dc25cab16", \
+          "poison record dead-lettered", \
+          "The record crashed an isolated process twice. It may be the response of a dissatisfied customer.", \
+          "Read the record in Kafka and contact the customer. After an upgrade, retry with closedloopctl replay " \
+          "--all. closedloopctl dead-letters --leave NUMBER dismisses this error.") \
+        X(MEMORY_LITTLE, WARNING, "07a38a3409654576a2ad6059a9122cbf", \
+          "memory limit is low", \
+          "The unit, its slice or its container allows less than 64 MiB. Queues are at their minimum, and large " \
+          "responses or lists may still exceed the limit.", \
+          "Run systemctl edit closedloopd, set MemoryMax=64M or more under [Service], and restart.") \
+        X(DESCRIPTORS_OUT, ERR, "249e4e59b86c4cb5bdd0fc18e3ab3edf", \
+          "no file descriptor is left", \
+          "The process or system limit on open files is reached. New connections for notifications and Kafka have " \
+          "to wait.", \
+          "Inspect /proc/PID/fd; the unit sets LimitNOFILE=65536. The daemon recovers when descriptors are free.") \
+        X(DESCRIPTORS_AGAIN, NOTICE, "72cfb141f940423e8909cf2f0cd96877", \
+          "there are file descriptors again", \
+          "Descriptors were closed or the limit was raised.", \
+          "No action is needed.") \
+        X(DIES_OFTEN, ERR, "8432341b192040a9ac53bf42afbee128", \
+          "the service is in a crash loop", \
+          "The daemon was restarted several times in quick succession. Nothing is lost, but alerts are delayed.", \
+          "Check systemctl status closedloopd. After oom-kill, raise MemoryMax= to the value that closedloopctl " \
+          "doctor recommends. Otherwise report the output of journalctl -u closedloopd -x.") \
+        X(DEAD_LETTERS_DROPPED, WARNING, "9237a29fdad840a4b03467a45b3d6943", \
+          "dead-letter payloads dropped from the database", \
+          "Dead letters exceed store.dead_letters and are in no dead-letter topic. Their offsets and reasons are " \
+          "kept, and the records stay in the source topic until they expire.", \
+          "Fix the cause shown by closedloopctl dead-letters, set kafka.dead_letters, or raise store.dead_letters.") \
+        X(DEAD_LETTERS_FULL, ERR, "8eff21ef96af4e84a0ebdade5320bacd", \
+          "dead-letter storage is full; consuming is paused", \
+          "No dead-letter topic accepts the records, store.dead_letters is full, and store.dead_letters_full is " \
+          "\"pause\".", \
+          "Fix the dead-letter topic, or raise store.dead_letters and reload. closedloopctl replay processes " \
+          "records that have become readable.") \
+        X(DEAD_LETTERS_ROOM, NOTICE, "17223f72fe4645e4b9b26d187351800b", \
+          "dead-letter storage is available again", \
+          "The dead-letter topic accepted records, or store.dead_letters was raised. Consuming has resumed.", \
+          "No action is needed.") \
+        X(RECORD_SET_ASIDE, WARNING, "7fd629972a6b4c3ba91ea28b74400dbd", \
+          "unreadable record dead-lettered", \
+          "The record cannot be decoded, is too large or empty, or lacks the configured id.", \
+          "closedloopctl dead-letters shows the reason. If there are many, check the field mapping with " \
+          "closedloopctl map test SOURCE FILE.") \
+        X(FIELD_MISSING, WARNING, "21b9512c5f684fb2bc1bc789eccd881f", \
+          "a mapped field is missing from all responses", \
+          "The field's path is wrong or the survey has changed.", \
+          "Check with closedloopctl map test SOURCE FILE. Correct or remove the field and reload. closedloopctl " \
+          "replay --source SOURCE --since TIME then processes the skipped responses.") \
+        X(NOTHING_JUDGED, WARNING, "669aa379f2a2456784905fef082f0c96", \
+          "most responses cannot be classified", \
+          "The id or the scores that the rules need are missing or out of range. These responses cause no alert, " \
+          "even from dissatisfied customers.", \
+          "Check with closedloopctl map test SOURCE FILE. Correct the mapping, reload, and run closedloopctl replay" \
+          " --source SOURCE --since TIME.") \
+        X(PASSED_OVER, WARNING, "b815e43d22124857b4d00e8e57659960", \
+          "skipped responses have not been replayed", \
+          "The responses arrived while the field mapping was wrong. The mapping is fixed, but they have caused no " \
+          "alerts.", \
+          "Run the command in the log line. Known responses do not alert twice.") \
+        X(SCORE_UNREADABLE, WARNING, "e6adbdbf84ec4d07a197cb899437019b", \
+          "some responses have an unreadable score", \
+          "These responses cannot be classified and open no case.", \
+          "Correct the labels, the path or the producer, reload, then run closedloopctl replay.") \
+        X(TERRITORY_UNKNOWN, WARNING, "13bc7ad08028478385ed4d4f42978be4", \
+          "responses name territories that are not in territories.csv", \
+          "Their cases go to the default owner.", \
+          "Add the territories, or a * row, to territories.csv and reload.") \
+        X(SHARE_CHANGED, WARNING, "34f84e1bd44046f3a28a506046965af6", \
+          "the share of dissatisfied responses changed suddenly", \
+          "Customer sentiment has changed, or the survey's scale, labels or questions have.", \
+          "Check some responses with closedloopctl map test SOURCE FILE. A restart, or a reload with changed rules " \
+          "or paths, resets the baseline.") \
+        X(FITS_AGAIN, NOTICE, "3449cd292f364975aa7e5541c992b124", \
+          "the field mapping matches the responses again", \
+          "The missing fields are present again.", \
+          "Run closedloopctl replay --source SOURCE --since TIME to process the skipped responses.") \
+        /* ---- messages to people */ \
+        X(DELIVERY_FAILED, WARNING, "4ae85d6633484a9d894903b9beb0319a", \
+          "a message could not be delivered", \
+          "The receiver is unreachable or reports an error that may pass. The delivery is retried, and falls back to" \
+          " the recipient's next channel after channel.patience at the latest.", \
+          "If this persists, closedloopctl deliveries shows the receiver's error text. After a fix, closedloopctl " \
+          "notify test CHANNEL PERSON checks the channel.") \
+        X(DELIVERY_REFUSED, WARNING, "28ce9304556943d18b2c6e6a3ef2fd2e", \
+          "a message was permanently rejected", \
+          "The receiver rejects the address or the content. The recipient's next channel is used at once.", \
+          "closedloopctl deliveries --failed shows the receiver's error text. Fix the channel or address and " \
+          "reload, then run closedloopctl retry --failed.") \
+        X(CHANNEL_BLOCKED, ERR, "bf4028806f7a4a1483b231e1bf10cb1f", \
+          "a channel's login is refused or its quota is used up", \
+          "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
+          "stay queued and also use the recipient's next channel.", \
+          "Correct the password, token or permission, then reload; a systemd credential needs a restart.") \
+        X(DELIVERIES_LATE, WARNING, "ebbc2e91dfff4f3da7fd44cbb00f2440", \
+          "notifications are late", \
+          "More notifications are due than a receiver or its rate limit accepts. They stay queued.", \
+          "closedloopctl deliveries shows them. Check the receiver, raise in_flight or rate_limit, or set " \
+          "quiet.together.") \
+        X(DELIVERIES_GIVEN_UP, ERR, "27186e45101443d8a54388148ac00732", \
+          "notifications were given up", \
+          "They failed on all of their recipients' channels within the last day, and are still needed.", \
+          "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed.") \
+        X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", \
+          "a channel works again", \
+          "The receiver accepted a notification after several failures.", \
+          "No action is needed. Queued notifications are being sent.") \
+        X(CHANNEL_GONE, ERR, "7c186d84cb274bd48e275e4c38c84db0", \
+          "a receiver is gone", \
+          "The webhook was deleted or revoked (HTTP 410), or the mailbox does not exist (SMTP 5.1.1). The " \
+          "channel is disabled for this person and their next channel is used.", \
+          "Configure a new webhook URL or correct the address in people.csv. closedloopctl reload enables the " \
+          "channel again.") \
+        X(OAUTH_FAILED, ERR, "4b54fbb59fd7467d8a6cfd50dd8ce575", \
+          "an OAuth token could not be obtained", \
+          "The identity provider is unavailable or refuses the client. The previous token is used until it expires; " \
+          "then everything that needs it waits.", \
+          "The provider's error names the setting to check. After changing a secret, reload; a systemd credential needs a restart.") \
+        X(DEAD_LETTER_KEPT, WARNING, "bcebc0e6035d4ddebedfb3cf8ab8efda", \
+          "a dead letter stays in the database", \
+          "The dead-letter topic permanently rejects the record because of its size or headers.", \
+          "closedloopctl dead-letters still shows the record. Raise the topic's max.message.bytes to accept such " \
+          "records.") \
+        X(DEAD_LETTERS_WAIT, WARNING, "e56455e72f7441e88b5941650dfd17a5", \
+          "dead letters cannot be written to their topic", \
+          "The topic in kafka.dead_letters is missing or not writable, or Kafka is unreachable.", \
+          "Create the topic or grant WRITE on it. The records stay in the database and are retried every minute.") \
+        X(AUDIT_MISSING, ERR, "db899a67a3ef42d48d662f15cb510811", \
+          "the audit found customers whom nobody was alerted to", \
+          "Kafka has flagged responses about which no person was notified, and none is scheduled to be.", \
+          "Run closedloopctl audit to list them with the cause. Add --repair to send the alerts, or --dismiss to " \
+          "accept the loss, also if Kafka no longer holds the records.") \
+        X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
+          "the audit found an implausible funnel", \
+          "Most responses end in a way that suggests a wrong field mapping or rule.", \
+          "Check a record with closedloopctl map test, fix the source, reload and run closedloopctl audit. If " \
+          "this is intended, run closedloopctl audit --dismiss.") \
+        X(AUDIT_INCOMPLETE, WARNING, "5cbaaa61fd834b33baf2c29fcf2576e5", \
+          "an audit could not be completed", \
+          "Part of the period was not checked, so a lost response could go unnoticed.", \
+          "Fix the cause and run closedloopctl audit. Automatic audits are retried.") \
+        X(AUDIT_DONE, INFO, "6e3c93a9de1349a187aefdbc9176c067", \
+          "an automatic audit has run", \
+          "Audits run nightly, after a restore or a changed topic or cluster, and while a finding is open.", \
+          "No action is needed.") \
+        X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
+          "the consistency check found stranded work", \
+          "These cases are not being escalated, or these notifications are not being sent.", \
+          "Overdue steps clear by themselves after an outage. Otherwise find the cases with closedloopctl cases " \
+          "--open and reassign them, which alerts the new owner and restarts their schedule.") \
+        X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
+          "a drill has failed", \
+          "The synthetic response did not reach its owner, so real alerts may fail too.", \
+          "closedloopctl drills shows the last stage reached. Check WRITE permission on the topic and test the " \
+          "response with closedloopctl map test, then repeat closedloopctl drill.") \
+        X(EVENTS_WAIT, WARNING, "f68798bec22d45cfad0af14aee5e7b2b", \
+          "events of cases cannot be written to their topic", \
+          "The topic in kafka.events is missing, not writable or rejects the record size, or Kafka is unreachable.", \
+          "Create the topic or grant WRITE on it. Events are queued in the database until it accepts them.") \
+        X(EVENTS_AGAIN, NOTICE, "b23704f7d11843fcade0a13acc5a08df", \
+          "events of cases are written to their topic again", \
+          "The topic accepts events again. All queued events are published in order.", \
+          "No action is needed.") \
+        /* ---- replies by mail */ \
+        X(CALENDAR_FAILED, WARNING, "fef050cb838a4912bd0053f2449940f6", \
+          "a calendar of absences cannot be read", \
+          "The server is unreachable, rejects the request or returns an incomplete calendar. The last good copy " \
+          "stays in use, so new leave is not known.", \
+          "Test the URL with curl, correct absences and reload. The daemon keeps retrying; meanwhile record leave " \
+          "with closedloopctl away.") \
+        X(CALENDAR_READ, NOTICE, "075bc3cc605f412ca962f1960e6b1c8c", \
+          "a calendar of absences was read", \
+          "The calendar is available again, or the number of events that match no person has changed.", \
+          "If closedloopctl away lacks a person, put their name or e-mail address from people.csv into the event's " \
+          "title.") \
+        X(CALENDAR_EVENT_SKIPPED, WARNING, "d7fdcc23567148efb478985698d81ee9", \
+          "a calendar of absences has an unreadable event", \
+          "The event has an invalid date, rule or time zone and does not count as leave. All other events do.", \
+          "Correct the event, which is identified by its position in the feed, or use closedloopctl away.") \
+        X(INBOX_UNREACHABLE, WARNING, "c30cd391c8bb4ffe9f30d6a4a047c79c", \
+          "the mailbox for replies cannot be reached", \
+          "Connecting to the mail server failed; the log line gives the DNS, TLS or network error. Replies wait in " \
+          "the mailbox.", \
+          "Test with closedloopctl doctor or openssl s_client -connect HOST:993. The daemon keeps retrying.") \
+        X(INBOX_LOGIN, WARNING, "49e570e82136438bafe63f1786ba342c", \
+          "the mail server refuses the login to the mailbox", \
+          "The inbox credentials are wrong, or the provider requires OAuth or an app password. Replies wait in the " \
+          "mailbox.", \
+          "Correct the credentials, then run closedloopctl reload.") \
+        X(INBOX_REFUSED, WARNING, "b72805905e06402bbdc28a0e2bf31588", \
+          "the mail server refuses to work with the mailbox", \
+          "The login succeeded, but the folder is missing, read-only or unavailable. The log line has the server's " \
+          "reply. Replies wait in the mailbox.", \
+          "Correct the folder and reload, or allow the inbox user to mark messages as read.") \
+        X(INSTANCE_GONE, WARNING, "6a07fa20a5fa4d16aed800e6f3db4f81", \
+          "another instance is gone, and its work is taken over", \
+          "The instance did not renew its lease within store.lease because it crashed, stalled or lost its network." \
+          " Deliveries that it had in progress are repeated with the same id.", \
+          "Failover is automatic. Check that machine's journal and start closedloopd there again.") \
+        X(INSTANCE_BACK, WARNING, "0ba93b9ac8db480fb56e380238331479", \
+          "this instance lost its lease and has rejoined the cluster", \
+          "The lease was not renewed within store.lease. Other instances took over meanwhile.", \
+          "If this recurs, find out what stalls the machine or its network, or raise store.lease.") \
+        X(INBOX_AGAIN, NOTICE, "7a90db7e0ae447298642a0a12366484c", \
+          "the mailbox for replies is read again", \
+          "The mailbox is available again and waiting replies are being processed.", \
+          "No action is needed.") \
+        X(ANSWERS_UNREACHABLE, WARNING, "49a7539844474f429a6cfe770547fee9", \
+          "could not fetch chat replies", \
+          "The chat service is unreachable, or another program or webhook receives this bot's updates. Telegram " \
+          "keeps button presses for a day.", \
+          "The daemon keeps retrying. For Slack Socket Mode, check app_token and the proxy. " \
+          "If another program uses the bot, give closedloopd its own bot or set buttons " \
+          "= false in the channel.") \
+        X(ANSWERS_AGAIN, NOTICE, "f40f4b50b42947269494ec2f207e9684", \
+          "chat replies are being fetched again", \
+          "The chat service is available again and waiting replies are being processed.", \
+          "No action is needed.") \
+        X(MAIL_IGNORED, WARNING, "14b62538702941ae8e2563fddbf3b5f1", \
+          "incoming mail was not applied to a case", \
+          "The message has no valid reply address, or its sender is not the person that the notification was sent " \
+          "to.", \
+          "Find the message in the inbox. If a rep sends from another address, correct people.csv; check that the " \
+          "mail server keeps the +tag of the reply address.") \
+        X(MAIL_BROKEN, ERR, "052041e6c7f8446f99827674c6150086", \
+          "a mail could not be fetched and was skipped", \
+          "The mail server lists the message but cannot return it, usually because it is corrupt. It may be a rep's" \
+          " reply. It is now flagged and marked as read.", \
           "Find the flagged message with a mail client. Mark it as unread to retry.")
