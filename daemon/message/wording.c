@@ -8,6 +8,7 @@
 enum {
         TITLE_CHARACTERS = 60,
         BODY_CHARACTERS = 400,
+        OPERATOR_BODY_CHARACTERS = 1600, /* a problem with its cause and remedy */
         RENDERED_BYTES_MAX = 16 * 1024,
 };
 
@@ -132,7 +133,8 @@ static Wording page_make(WordingPage page, const Facts *facts)
         Text title =
                 page_fit(&shortened, true, TITLE_CHARACTERS - marks.title.len, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
         page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
-        Text body = page_fit(&page, false, BODY_CHARACTERS - marks.body.len, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
+        const size_t body_characters = facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS : BODY_CHARACTERS;
+        Text body = page_fit(&page, false, body_characters - marks.body.len, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
         if (marks.title.data) {
                 title = arena_join(page.arena, marks.title, title);
                 body = arena_join(page.arena, marks.body, body);

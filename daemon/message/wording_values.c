@@ -14,6 +14,7 @@ enum {
         SHORT_CHARACTERS = 30, /* touchpoint, territory */
         EMAIL_CHARACTERS = 64, /* a longer one is none that anybody types */
         NOTE_CHARACTERS = 300,
+        OPERATOR_NOTE_CHARACTERS = 1500,
         ID_BYTES_MAX = 40,      /* of an id in a command line */
 };
 
@@ -579,7 +580,8 @@ static void message_put(Values *v)
             is_ours && text_split(&note, '\n', &headline))
                 v->texts[WORDING_HEADLINE] = inside_text(v, headline, NOTE_CHARACTERS);
         if (is_ours)
-                v->texts[WORDING_NOTE] = inside_text(v, note, NOTE_CHARACTERS);
+                v->texts[WORDING_NOTE] = inside_text(
+                        v, note, facts->message == MESSAGE_OPERATOR ? OPERATOR_NOTE_CHARACTERS : NOTE_CHARACTERS);
         _Static_assert(WORDING_OF_COMMITMENTS - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
         if (facts->message == MESSAGE_LIST)
                 v->texts[WORDING_OF_ALERTS + (int)facts->list_kind] = TEXT("yes");

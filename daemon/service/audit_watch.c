@@ -13,8 +13,6 @@
 /* The newest discontinuity that a complete audit has covered. */
 #define AUDITED_KEY "audited_discontinuity"
 
-const NoticeId AUDIT_NOTICES[] = { NOTICE_AUDIT_MISSING, NOTICE_FUNNEL_IMPLAUSIBLE, NOTICE_AUDIT_INCOMPLETE };
-
 struct AuditSummary {
         AuditSummary *next;
         AuditWatch *watch;
@@ -111,7 +109,7 @@ void audit_watch_configure(AuditWatch *w)
 
 /* ---- findings --------------------------------------------------------------------------------------------------- */
 
-size_t audit_watch_sources(const AuditWatch *w, const SourceFindings **ret)
+static size_t audit_watch_sources(const AuditWatch *w, const SourceFindings **ret)
 {
         *ret = w->summary ? w->summary->sources : NULL;
         return w->summary ? w->summary->source_count : 0;
@@ -128,15 +126,23 @@ static WallTime audited_until(const SourceFindings *s)
 }
 
 /* A removed source keeps its missing responses. */
-Text audit_watch_trouble(const AuditWatch *w, const SourceFindings *s, NoticeId id, Arena *arena)
+static void source_problems(const AuditWatch *w, const SourceFindings *s, Problems *list)
 {
-        if (id == NOTICE_AUDIT_MISSING)
-                return s->open.count > 0 ? audit_missing_text(&s->open, arena) : TEXT_NONE;
+        static const char FAULT[] = "see closedloopctl audit";
+        if (s->open.count > 0)
+                problems_add_of_source(list, NOTICE_AUDIT_MISSING, FAULT, s->row.source,
+                                       audit_missing_text(&s->open, list->arena), WALL_NONE);
         if (!is_configured(w, s))
-                return TEXT_NONE;
-        if (id == NOTICE_FUNNEL_IMPLAUSIBLE)
-                return s->row.warning;
-        return wall_since(clock_wall(), audited_until(s)).us > OVERDUE_AFTER.us ? s->row.error : TEXT_NONE;
+                return;
+        problems_add_of_source(list, NOTICE_FUNNEL_IMPLAUSIBLE, FAULT, s->row.source, s->row.warning, WALL_NONE);
+        if (wall_since(clock_wall(), audited_until(s)).us > OVERDUE_AFTER.us)
+                problems_add_of_source(list, NOTICE_AUDIT_INCOMPLETE, FAULT, s->row.source, s->row.error, WALL_NONE);
+}
+
+void audit_watch_problems(const AuditWatch *w, Problems *list)
+{
+        for (size_t i = 0; w->summary && i < w->summary->source_count; i++)
+                source_problems(w, &w->summary->sources[i], list);
 }
 
 void audit_watch_status(const AuditWatch *w, JsonWriter *json)

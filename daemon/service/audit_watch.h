@@ -5,7 +5,7 @@
 #include <stdatomic.h>
 
 #include "intake/auditor.h"
-#include "web/metrics.h"
+#include "service/problem.h"
 
 typedef struct SourceFindings {
         AuditRow row;
@@ -35,9 +35,6 @@ void audit_watch_configure(AuditWatch *w); /* another configuration has taken ef
 void audit_watch_poll(AuditWatch *w);      /* reads the findings again */
 void audit_watch_tick(AuditWatch *w);      /* each second */
 
-size_t audit_watch_sources(const AuditWatch *w, const SourceFindings **ret);
-/* What is wrong with a source, of the kind that this notice is for; absent: nothing. */
-Text audit_watch_trouble(const AuditWatch *w, const SourceFindings *source, NoticeId id, Arena *arena);
-extern const NoticeId AUDIT_NOTICES[3];
+void audit_watch_problems(const AuditWatch *w, Problems *list);
 void audit_watch_status(const AuditWatch *w, JsonWriter *json); /* a member of an open object */
 void audit_watch_metrics(const AuditWatch *w, Metrics *metrics);

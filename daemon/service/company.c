@@ -70,7 +70,9 @@ void company_tick(Service *s)
         JsonWriter w = json_writer(&b);
         json_open(&w, '{');
         partitions_write(s, &w, arena);
-        json_members(&w, J_TEXT("clock", skew), J_WORD("trouble", service_trouble(s, arena)));
+        json_field_text(&w, "clock", skew);
+        const Problems problems = service_problems(s, arena);
+        problems_write_shared(&problems, &w);
         json_close(&w, '}');
         committer_describe(s->committer, s->own->edition.mark, buffer_text(&b));
 }
@@ -99,13 +101,6 @@ bool company_differs(const Service *s, const InstanceRow *row)
 {
         return company_is_self(s, row) ? service_files_differ(s)
                                        : row->config.data && !text_equal(row->config, s->config->edition.mark);
-}
-
-Text company_trouble(const InstanceRow *row, Arena *arena)
-{
-        const JsonValue *state = NULL;
-        return json_read_in(arena, row->state, &state) == JSON_FAULT_NONE ? json_text(json_get(state, TEXT("trouble")))
-                                                                          : TEXT_NONE;
 }
 
 void company_status(const Service *s, JsonWriter *w)

@@ -56,6 +56,7 @@ static void overview_run(void *userdata, Session *session, WallTime now)
                 o->restore = s->overview.restore;
         if (funnel_load(session_store(session), now, o->arena, &o->funnel) < 0)
                 o->funnel = s->overview.funnel;
+        o->problem_count = store_problems(session_store(session), o->arena, &o->problems);
         o->drill = drill_find(session, o->arena);
         if (session_config(session)->reports.is_watched)
                 o->recent = recent_find(session, &s->overview.recent, &o->counts, now, o->arena);

@@ -15,6 +15,7 @@
 #include "runtime/subscriber.h"
 #include "runtime/viewer.h"
 #include "sender.h"
+#include "service/problem_watch.h"
 #include "service/service.h"
 #include "stats/figures.h"
 #include "store/counts.h"
@@ -63,6 +64,8 @@ typedef struct Overview {
         Consistency consistency;
         FunnelCounts funnel;
         Company company;
+        ProblemRow *problems; /* that the operators know of */
+        int problem_count;
 } Overview;
 
 /* Whom the stories are played for: none waits for another. */
@@ -107,6 +110,12 @@ struct Service {
         ClockWatch clock;
         AuditWatch audit;
         Funnel funnel;
+        ProblemWatch problem_watch;
+        struct {
+                Arena *arena; /* NULL: none is being stored */
+                const ProblemNews *list;
+        } problem_news;
+        bool is_follower; /* another instance was the first by name when the database last worked */
         Audition auditions[AUDITION_MAX];
 
         sd_event_source *tick;
@@ -133,13 +142,12 @@ void company_tick(Service *s);
 Company company_find(Store *store, WallTime now, Arena *arena);
 bool company_is_self(const Service *s, const InstanceRow *row);
 bool company_differs(const Service *s, const InstanceRow *row);
-Text company_trouble(const InstanceRow *row, Arena *arena); /* its service_trouble() */
 void company_status(const Service *s, JsonWriter *w);
 /* overview.c */
 void service_overview_ask(Service *s);
-/* story.c */
-bool service_story(Service *s, JsonWriter *w, Arena *arena); /* true: all is well */
-const char *service_trouble(const Service *s, Arena *arena); /* the worst of this instance; NULL: none */
+/* problems.c */
+Problems service_problems(const Service *s, Arena *arena);
+void service_problems_notify(Service *s); /* each second */
 /* status.c */
 bool service_status(Service *s, JsonWriter *w, Arena *arena); /* see commands/tasks.h */
 extern const WebRoute SERVICE_PAGES[];

@@ -24,5 +24,7 @@ size_t sender_awaited(const Sender *sender); /* messages for whose places others
 bool sender_is_idle(const Sender *sender); /* nothing is with a receiver */
 /* NULL, or why not. */
 const char *sender_test(Sender *sender, const Config *config, Text channel, Text person, TestDone done, void *userdata);
+/* For when the database cannot store it: each channel of an operator is tried once. */
+void sender_notify_operators(Sender *sender, const Config *config, Text text);
 void sender_tick(Sender *sender); /* each second */
 void sender_stop(Sender *sender); /* nothing more goes out */

@@ -324,6 +324,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
                 stop_check(s);
                 return 0;
         }
+        service_problems_notify(s);
         if (committer_is_failing(s->committer)) { /* the store cannot be written to now: it can still be asked */
                 committer_probe(s->committer, probe_done, s);
                 service_notify(s, "");
@@ -788,6 +789,8 @@ Service *service_free(Service *s)
         }
         maintenance_end(&s->maintenance);
         audit_watch_end(&s->audit);
+        problem_watch_end(&s->problem_watch);
+        (void)arena_free(s->problem_news.arena);
         s->control = control_free(s->control);
         s->web = web_free(s->web);
         s->pages = web_free(s->pages);

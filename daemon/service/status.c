@@ -16,6 +16,11 @@ static KafkaHealth kafka_health(const Service *s)
         return intake_health(feed_intake(s->feed), &words);
 }
 
+static bool is_healthy(const Service *s, const Problems *problems)
+{
+        return problems->count == 0 && kafka_health(s) != KAFKA_CONNECTING;
+}
+
 /* ---- figures ---------------------------------------------------------------------------------------------------- */
 
 static void answer_count(Service *s, const Answer *answer)
@@ -212,8 +217,11 @@ static void on_metrics(void *userdata, WebRequest *r)
 {
         Service *s = userdata;
         Buffer b = buffer_in(r->arena);
+        const Problems problems = service_problems(s, r->arena);
         service_outcomes_flush(s);
         gauges_set(s);
+        gauge_set(s, METRIC_HEALTHY, is_healthy(s, &problems));
+        problems_set_metrics(&problems, s->metrics);
         metrics_write(s->metrics, &b);
         web_answer(r, 200, "text/plain; version=0.0.4; charset=utf-8", buffer_text(&b), NULL);
 }
@@ -445,10 +453,22 @@ static void restore_status(const Service *s, JsonWriter *w, Arena *arena)
                 json_put_null(w);
 }
 
+/* As it was installed, or for a rehearsal: easily forgotten. */
+static bool all_is_shadow(const RouteTable *routes)
+{
+        for (size_t i = 0; i < routes->count; i++)
+                if (!routes->routes[i].is_shadow)
+                        return false;
+        return true;
+}
+
 bool service_status(Service *s, JsonWriter *w, Arena *arena)
 {
         const char *store = committer_trouble(s->committer, NULL);
-        const bool is_well = service_story(s, w, arena);
+        const Problems problems = service_problems(s, arena);
+        problems_write_status(&problems, w);
+        json_members(w, J_BOOL("starting", kafka_health(s) == KAFKA_CONNECTING),
+                     J_BOOL("all_shadow", all_is_shadow(&s->config->routes)));
         times_status(s, w);
         company_status(s, w);
         kafka_status(s, w);
@@ -468,5 +488,5 @@ bool service_status(Service *s, JsonWriter *w, Arena *arena)
         json_field_time(w, "drill_passed_at", s->overview.drill.told_at);
         outbox_status(s, w, arena);
         channels_write(s, w, arena, channel_health_write);
-        return is_well && kafka_health(s) != KAFKA_CONNECTING;
+        return is_healthy(s, &problems);
 }

@@ -19,6 +19,14 @@ groups:
           summary: "closedloopd on {{ $labels.instance }} is down; other instances have taken over"
           description: "closedloopctl status lists the remaining instances. On the failed host, run journalctl -u closedloopd -x -n 50."
 
+      - alert: ClosedloopProblem
+        expr: max by (job, problem) (closedloop_problems) > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "closedloopd is unhealthy: {{ $labels.problem }}"
+          description: "closedloopctl status gives the cause and the remedy."
+
       - alert: ClosedloopConfigDiffers
         expr: closedloop_config_differs == 1
         for: 15m

@@ -1,7 +1,7 @@
 /* tables.c - prints the parts of the documentation that are tables in the code: what they show cannot be wrong
  * for long; and the journal's catalog.
  *
- *   tables views|states|metrics|options|fields|columns|receivers|names|verbs|commands|acts|catalog|expand */
+ *   tables views|states|metrics|problems|options|fields|columns|receivers|names|verbs|commands|acts|catalog|expand */
 #include <stdio.h>
 
 #include "base/notice.h"
@@ -12,6 +12,7 @@
 #include "expand.h"
 #include "options.h"
 #include "store/views.h"
+#include "service/problem.h"
 #include "web/metrics.h"
 
 /* Neighbouring columns with the same description share a row. */
@@ -181,6 +182,7 @@ int main(int argc, char **argv)
                 { "views", views_print, NULL },
                 { "states", states_print, NULL },
                 { "metrics", NULL, metrics_write_table },
+                { "problems", NULL, problems_write_table },
                 { "options", options_print_markdown, NULL },
                 { "fields", fields_print, NULL },
                 { "columns", NULL, roster_write_columns },

@@ -31,6 +31,7 @@ tests:
       - { series: 'closedloop_audit_missing{instance="a",job="closedloopd",source="s"}', values: '0x180' }
       - { series: 'closedloop_audit_warnings{instance="a",job="closedloopd",source="s"}', values: '0x180' }
       - { series: 'closedloop_audit_age_seconds{instance="a",job="closedloopd",source="s"}', values: '90000x180' }
+      - { series: 'closedloop_problems{instance="a",job="closedloopd",problem="inbox_login_refused"}', values: '0x180' }
       - { series: 'closedloop_rungs_held{instance="a",job="closedloopd"}', values: '0x180' }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -813,3 +814,12 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 150m
         exp_samples: [ { labels: '{alertname="ClosedloopAuditOverdue"}', value: 1 } ]
+  - name: "ClosedloopProblem"
+    interval: 1m
+    input_series:
+      - { series: 'closedloop_problems{instance="a",job="closedloopd",problem="work_stranded"}', values: '1x180' }
+      - { series: 'closedloop_problems{instance="b",job="closedloopd",problem="work_stranded"}', values: '1x180' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples: [ { labels: '{alertname="ClosedloopProblem"}', value: 1 } ]

@@ -818,7 +818,8 @@ static void the_limits_hold_for_every_message_however_long_the_texts(void **stat
                         s->facts.is_shared = n / MESSAGE_MAX / COUNT_OF(whys) > 0;
                         Wording w = wording_make(&s->facts, NULL, s->arena);
                         assert_true(grapheme_count(s->arena, w.title) <= TITLE_MAX);
-                        assert_true(grapheme_count(s->arena, w.body) <= BODY_MAX);
+                        assert_true(grapheme_count(s->arena, w.body) <=
+                                    (s->facts.message == MESSAGE_OPERATOR ? 1600 : BODY_MAX));
                         assert_true(text_is_utf8(w.title) && text_is_utf8(w.body));
                         (void)arena_free(s->arena);
                 }

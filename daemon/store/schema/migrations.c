@@ -707,6 +707,13 @@ const char *const schema_migrations[] = {
         EITHER(", unit, rep_unit, territory, cause", "") ") WHERE " IN_CASE_LIST ";"
         IN_PGSQL("CREATE INDEX case_territory ON cases USING btree (" INDEXED("territory") ");"
                  "CREATE INDEX case_unit ON cases USING btree (" INDEXED("coalesce(unit, rep_unit)") ");"),
+
+        /* version 27 */
+        "CREATE TABLE problem ("
+        " name TEXT NOT NULL,"
+        " subject TEXT NOT NULL,"
+        " title TEXT NOT NULL,"
+        " PRIMARY KEY (name, subject)) WITHOUT ROWID, STRICT;",
 };
 /* clang-format on */
 

@@ -19,6 +19,7 @@
 #include "store/instances.h"
 #include "store/offsets.h"
 #include "store/pilots.h"
+#include "store/problems.h"
 #include "store/promoters.h"
 #include "store/reporting.h"
 #include "store/responses.h"
@@ -684,6 +685,12 @@ static const Column AUDIT_FINDING[] = {
         { OF(FindingRow, state) },
 };
 
+static const Column PROBLEM[] = {
+        { OF(ProblemRow, name), OURS },
+        { OF(ProblemRow, subject), OURS },
+        { OF(ProblemRow, title), OURS },
+};
+
 static const Column RULE_HISTORY[] = { { OF(RuleHistoryRow, since) }, { OF(RuleHistoryRow, settings), OURS } };
 
 /* No struct has their rows. */
@@ -771,6 +778,7 @@ const Table store_tables[] = {
         { TABLE(FORGETTING, "forgetting", ForgettingRow, "state of retention") },
         { TABLE(AUDIT, "audit", AuditRow, "audit") },
         { TABLE(AUDIT_FINDING, "audit_finding", FindingRow, "finding") },
+        { TABLE(PROBLEM, "problem", ProblemRow, "problem") },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },
         { TABLE(FUNNEL, "funnel", Text, "count") },

@@ -1,0 +1,293 @@
+/* problems.c - finds the current problems of this instance, and passes them to the operators. */
+#include "base/clock.h"
+#include "base/memory.h"
+#include "deliver/oauth.h"
+#include "engine/clock_guard.h"
+#include "parts.h"
+#include "store/counts.h"
+#include "store/instances.h"
+
+/* That of its host, if all of that does not work. */
+static const Waiting *waiting_of(const Service *s, const ChannelView *view)
+{
+        for (size_t i = 0; i < s->overview.wait_count; i++) {
+                const Waiting *o = &s->overview.waits[i];
+                if (o->host.data ? text_equal(o->host, view->host) : text_equal(o->channel, view->name))
+                        return o;
+        }
+        return NULL;
+}
+
+/* Their host does not work: one problem, however many channels lead there. */
+static bool is_known_host(Problems *list, const Waiting *waiting)
+{
+        for (size_t i = 0; waiting && waiting->host.data && i < list->count; i++) {
+                HealthProblem *other = &list->items[i];
+                if (other->waiting != waiting)
+                        continue;
+                other->others++;
+                return true;
+        }
+        return false;
+}
+
+static void channel_look(const Service *s, const ChannelView *view, Problems *list)
+{
+        const Waiting *waiting = waiting_of(s, view);
+        /* A success for one recipient does not end the failures of another. */
+        const bool is_failing = view->failures > 0 || (view->detail.data && waiting && waiting->has_retries);
+        if (!is_failing || is_known_host(list, waiting))
+                return;
+        NoticeId notice = view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE : NOTICE_DELIVERY_FAILED;
+        const char *fault = "the receiver, or the network";
+        if (view->fate == FATE_GONE) {
+                notice = NOTICE_CHANNEL_GONE;
+                fault = "the receiver, or an address";
+        } else if (view->fate == FATE_PERMANENT) {
+                notice = NOTICE_DELIVERY_REFUSED;
+                fault = "the channel, or an address";
+        } else if (view->was_blocking) {
+                notice = NOTICE_CHANNEL_BLOCKED;
+                fault = "the channel's login, or its account's quota";
+        }
+        HealthProblem *p = problems_add(list, notice, fault, view->detail, view->failing_since);
+        p->kind = "channel";
+        p->subject = view->name;
+        p->waiting = waiting;
+}
+
+/* The database knows of late and lost notifications also after a restart, or a success for somebody else. */
+static void outbox_look(const Service *s, Problems *list)
+{
+        const size_t others = list->count;
+        const WallTime oldest = s->overview.counts.oldest_pending;
+        const GivenUp *lost = &s->overview.given_up;
+        ChannelView view;
+        for (size_t place = 0; channels_view(s->channels, &place, list->arena, &view);)
+                channel_look(s, &view, list);
+        if (list->count == others && wall_is_set(oldest) && wall_before(oldest, wall_sub(clock_wall(), SPAN_MINUTE)))
+                problems_add(list, NOTICE_DELIVERIES_LATE, "a slow receiver, or a channel's rate_limit", TEXT_NONE,
+                             oldest);
+        if (lost->count == 0)
+                return;
+        Buffer b = buffer_in(list->arena);
+        buffer_put_count(&b, lost->count, "notification");
+        buffer_putf(&b, "; the oldest is delivery %lld", (long long)lost->row);
+        if (lost->case_number > 0)
+                buffer_putf(&b, " of case %lld", (long long)lost->case_number);
+        problems_add(list, NOTICE_DELIVERIES_GIVEN_UP, "a channel, or an address", buffer_text(&b), lost->since);
+}
+
+static void source_look(const Service *s, size_t index, Problems *list)
+{
+        static const NoticeId misfits[] = { NOTICE_PASSED_OVER,      NOTICE_NOTHING_JUDGED, NOTICE_FIELD_MISSING,
+                                            NOTICE_SCORE_UNREADABLE, NOTICE_SHARE_CHANGED,  NOTICE_MOSTLY_UNREADABLE,
+                                            NOTICE_ID_CONFLICT };
+        const Source *source = &s->config->sources[index];
+        WallTime since = WALL_NONE;
+        for (size_t i = 0; i < COUNT_OF(misfits); i++)
+                problems_add_of_source(list, misfits[i], "sources.d, or the survey", source->name,
+                                       feed_misfits(s->feed, index, misfits[i], list->arena), WALL_NONE);
+        const Text refusal = webhooks_trouble(s->webhooks, source, list->arena, &since);
+        problems_add_of_source(list, NOTICE_WEBHOOK_REFUSED, "the sender, the source's webhook, or Kafka", source->name,
+                               refusal, since);
+}
+
+static void oauth_look(const Config *config, Problems *list)
+{
+        for (size_t i = 0; i < config->oauth_client_count; i++) {
+                Text error = oauth_error(&config->oauth_clients[i], list->arena);
+                if (error.data)
+                        problems_add(list, NOTICE_OAUTH_FAILED, "the identity provider, or the oauth settings", error,
+                                     WALL_NONE);
+        }
+}
+
+static void replies_look(const Service *s, Problems *list)
+{
+        const char *inbox = mail_door_state(s->mail);
+        const char *const chats[] = { telegram_door_state(s->telegram), slack_socket_state(s->slack) };
+        if (inbox)
+                problems_add(list, mail_door_notice(s->mail), "the inbox settings, or the mail server",
+                             text_from(inbox), WALL_NONE);
+        for (size_t i = 0; i < COUNT_OF(chats); i++)
+                if (chats[i])
+                        problems_add(list, NOTICE_ANSWERS_UNREACHABLE, "the channel, or the network",
+                                     text_from(chats[i]), WALL_NONE);
+}
+
+static void machine_look(const Service *s, Problems *list)
+{
+        const FeedFigures feed = feed_figures(s->feed);
+        if (memory_limit() < MEMORY_ENOUGH)
+                problems_add(
+                        list, NOTICE_MEMORY_LITTLE, "the unit's or the container's limits",
+                        arena_textf(list->arena, "the service may use %lld MiB", (long long)(memory_limit() >> 20)),
+                        WALL_NONE);
+        if (wall_is_set(feed.dying_since))
+                problems_add(list, NOTICE_DIES_OFTEN, "this machine's memory, or this program",
+                             arena_textf(list->arena, "the service has died %lld times in a row and was restarted",
+                                         (long long)feed.deaths),
+                             feed.dying_since);
+}
+
+static void kafka_look(const Service *s, Problems *list)
+{
+        const FeedFigures feed = feed_figures(s->feed);
+        Text words = TEXT_NONE;
+        const KafkaHealth health = intake_health(feed_intake(s->feed), &words);
+        if (health != KAFKA_OK && KAFKA_HEALTHS[health].notice != NOTICE_MAX)
+                problems_add(list, KAFKA_HEALTHS[health].notice, KAFKA_HEALTHS[health].fault, words, feed.out_since);
+        if (feed.unread > 0)
+                problems_add(list, NOTICE_PARTITIONS_UNREAD, "another consumer in kafka.group",
+                             arena_textf(list->arena, "%lld of them", (long long)feed.unread), WALL_NONE);
+        if (feed.is_full)
+                problems_add(list, NOTICE_DEAD_LETTERS_FULL, "the producer, or store.dead_letters", TEXT_NONE,
+                             WALL_NONE);
+}
+
+static void topics_look(const Service *s, Problems *list)
+{
+        const FeedFigures feed = feed_figures(s->feed);
+        const StoreCounts *counts = &s->overview.counts;
+        if (feed.letters_error < 0)
+                problems_add(list, NOTICE_DEAD_LETTERS_WAIT, "Kafka's dead-letter topic", TEXT_NONE, WALL_NONE);
+        if (feed.events_error < 0)
+                problems_add(list, NOTICE_EVENTS_WAIT, "Kafka's events topic",
+                             arena_textf(list->arena, "%lld queued", (long long)counts->events_out),
+                             counts->events_since);
+}
+
+static void data_look(const Overview *o, Problems *list)
+{
+        const Text stranded = consistency_text(&o->consistency.found, list->arena);
+        if (stranded.len > 0)
+                problems_add(list, NOTICE_INCONSISTENT, "this program, or a manual database edit", stranded, WALL_NONE);
+        if (o->consistency.shared_ids.cases > 0)
+                problems_add(list, NOTICE_CUSTOMER_SHARED, "sources.d, or the survey",
+                             shared_ids_text(&o->consistency.shared_ids, list->arena), WALL_NONE);
+        if (o->counts.poison > 0)
+                problems_add(list, NOTICE_POISON, "this program",
+                             arena_textf(list->arena, "%lld record%s waits for a decision", (long long)o->counts.poison,
+                                         o->counts.poison > 1 ? "s" : ""),
+                             o->counts.poison_since);
+}
+
+static void upkeep_look(const Service *s, Problems *list)
+{
+        const Text backup = backup_trouble(&s->maintenance);
+        if (s->overview.drill.fault.data)
+                problems_add(list, NOTICE_DRILL_FAILED, "the stage named in the detail", s->overview.drill.fault,
+                             s->overview.drill.began_at);
+        if (backup.data)
+                problems_add(list, NOTICE_BACKUP_FAILED, "the backup directory, or its timer", backup, WALL_NONE);
+        if (s->own->rescued.data)
+                problems_add(list, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
+        else if (s->reload_failed)
+                problems_add(list, NOTICE_RELOAD_REFUSED, "the configuration", TEXT_NONE, WALL_NONE);
+}
+
+/* The first problem that only that instance has. */
+static void instance_look(const InstanceRow *row, Problems *list)
+{
+        Problems theirs = { .arena = list->arena };
+        problems_read_shared(&theirs, row->state);
+        for (size_t i = 0; i < theirs.count; i++) {
+                const ProblemType *type = theirs.items[i].type;
+                if (type->scope == PROBLEM_OF_SHARED || problems_have(list, type))
+                        continue;
+                problems_add(list, NOTICE_INSTANCE_UNWELL, arena_text(list->arena, row->name).data,
+                             text_from(notice_row(type->notice)->subject), WALL_NONE);
+                return;
+        }
+}
+
+static void company_look(const Service *s, Problems *list)
+{
+        Buffer differing = buffer_in(list->arena);
+        for (size_t i = 0; i < s->overview.company.count; i++) {
+                const InstanceRow *row = &s->overview.company.instances[i];
+                if (!company_is_self(s, row))
+                        instance_look(row, list);
+                if (company_differs(s, row))
+                        buffer_putf(&differing, "%s" TEXT_F, differing.len > 0 ? ", " : "the files differ on ",
+                                    TEXT_ARG(row->name));
+        }
+        if (differing.len > 0)
+                problems_add(list, NOTICE_CONFIG_DIFFERS, "the configuration", buffer_text(&differing), WALL_NONE);
+}
+
+/* The worst first: without the database nothing goes on, without Kafka nothing comes in. */
+Problems service_problems(const Service *s, Arena *arena)
+{
+        Problems list = { .arena = arena };
+        NoticeId id;
+        const Text words = text_from(committer_trouble(s->committer, &id));
+        if (words.len > 0)
+                problems_add(&list, id, service_is_shared(s) ? "PostgreSQL, or the network" : "this machine's disk",
+                             words, WALL_NONE);
+        if (s->descriptor_ticks > 0)
+                problems_add(&list, NOTICE_DESCRIPTORS_OUT, "this process, or its limit", TEXT_NONE, WALL_NONE);
+        oauth_look(s->config, &list);
+        kafka_look(s, &list);
+        if (s->clock.doubt.is_open)
+                problems_add(&list, service_is_shared(s) ? NOTICE_DATABASE_CLOCK : NOTICE_CLOCK_DOUBT,
+                             service_is_shared(s) ? "the database's machine" : "this machine's clock",
+                             clock_words(&s->clock.doubt, arena), WALL_NONE);
+        for (size_t i = 0; i < s->config->source_count; i++)
+                source_look(s, i, &list);
+        outbox_look(s, &list);
+        replies_look(s, &list);
+        data_look(&s->overview, &list);
+        machine_look(s, &list);
+        topics_look(s, &list);
+        upkeep_look(s, &list);
+        audit_watch_problems(&s->audit, &list);
+        company_look(s, &list);
+        return list;
+}
+
+/* ---- the operators ---------------------------------------------------------------------------------------------- */
+
+static void news_store(void *userdata, Session *session, WallTime now)
+{
+        const Service *s = userdata;
+        (void)!problem_news_store(s->problem_news.list, session, now); /* else it is news again */
+}
+
+static void news_stored(void *userdata)
+{
+        Service *s = userdata;
+        s->problem_news.arena = arena_free(s->problem_news.arena);
+}
+
+void service_problems_notify(Service *s)
+{
+        const Company *company = &s->overview.company;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        NoticeId id;
+        ProblemState state = {
+                .own = service_problems(s, arena),
+                .others = { .arena = arena },
+                .stored = s->overview.problems,
+                .stored_count = (size_t)MAX_OF(s->overview.problem_count, 0),
+                .can_store = !committer_trouble(s->committer, &id)[0] || id == NOTICE_STORE_LOW,
+        };
+        if (s->config->operator_count == 0 || (state.can_store && s->problem_news.arena))
+                return;
+        if (state.can_store && company->count > 0)
+                s->is_follower = !company_is_self(s, &company->instances[0]);
+        for (size_t i = 0; i < company->count; i++)
+                if (!company_is_self(s, &company->instances[i]))
+                        problems_read_shared(&state.others, company->instances[i].state);
+        if (!state.can_store && s->is_follower)
+                return;
+        const ProblemNews *news = problem_watch_update(&s->problem_watch, &state, clock_wall(), arena);
+        if (news && !state.can_store) {
+                sender_notify_operators(s->sender, s->config, news->text);
+        } else if (news) {
+                s->problem_news.list = news;
+                s->problem_news.arena = steal(arena);
+                committer_call(s->committer, (Call){ .run = news_store, .done = news_stored, .userdata = s });
+        }
+}

@@ -1,0 +1,196 @@
+/* Every row of problem_tbl.h shows in status, changes a metric, is in the manual and reaches the operators once. */
+#include "deliver/about.h"
+#include "files/file.h"
+#include "outbox/outbox.h"
+#include "rehearsal/stage.h"
+#include "service/problem_watch.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+
+#include <cmocka.h>
+
+static const WallTime START = { INT64_C(1794913200000000) };
+
+typedef struct Instance {
+        ProblemWatch watch;
+        const ProblemType *problem; /* NULL: it is healthy */
+} Instance;
+
+static Stage stage;
+static Instance instances[2];
+static int sent;
+static Text last_body;
+
+static void on_answer(void *userdata UNUSED, Delivery *d)
+{
+        assert_int_equal(d->message, MESSAGE_OPERATOR);
+        last_body = delivery_wording(d, stage.now, stage.arena).body;
+        sent++;
+}
+
+static int stage_begin(void **state UNUSED)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        stage = (Stage){ .arena = arena_new(1 << 16), .now = START, .outbox_room = 16, .hooks.answer = on_answer };
+        assert_int_equal(config_load("tests/scenario/config/example/closedloopd.conf", START, report, &stage.config),
+                         0);
+        return stage_start(&stage, NULL);
+}
+
+static void instances_restart(void)
+{
+        for (size_t i = 0; i < COUNT_OF(instances); i++)
+                problem_watch_end(&instances[i].watch);
+}
+
+static int stage_finish(void **state UNUSED)
+{
+        instances_restart();
+        stage_end(&stage);
+        (void)arena_free(stage.arena);
+        return 0;
+}
+
+static Problems problems_of(const ProblemType *type, Arena *arena)
+{
+        Problems list = { .arena = arena };
+        if (type)
+                problems_add_of_source(&list, type->notice, "somebody", TEXT("survey"), TEXT("the detail"), WALL_NONE);
+        return list;
+}
+
+static Text shared_state(const ProblemType *type, Arena *arena)
+{
+        const Problems list = problems_of(type, arena);
+        Buffer b = buffer_in(arena);
+        JsonWriter w = json_writer(&b);
+        json_open(&w, '{');
+        problems_write_shared(&list, &w);
+        json_close(&w, '}');
+        return buffer_text(&b);
+}
+
+/* Both instances decide on the same stored rows, as in a race. Returns the number of notifications. */
+static int seconds_pass(int seconds)
+{
+        enum {
+                STEP = 5
+        };
+        sent = 0;
+        for (; seconds > 0; seconds -= STEP) {
+                CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+                ProblemRow *rows = NULL;
+                const int count = store_problems(session_store(stage.session), arena, &rows);
+                assert_true(count >= 0);
+                for (size_t i = 0; i < COUNT_OF(instances); i++) {
+                        ProblemState state = {
+                                problems_of(instances[i].problem, arena), { .arena = arena }, rows, (size_t)count, true
+                        };
+                        problems_read_shared(&state.others, shared_state(instances[1 - i].problem, arena));
+                        const ProblemNews *news = problem_watch_update(&instances[i].watch, &state, stage.now, arena);
+                        assert_true(!news || problem_news_store(news, stage.session, stage.now) >= 0);
+                }
+                assert_int_equal(stage_turn(&stage), 0);
+                assert_int_equal(stage_advance(&stage, wall_add(stage.now, span_times(SPAN_SECOND, STEP)), true), 0);
+        }
+        return sent;
+}
+
+static void hours_pass(void)
+{
+        assert_int_equal(stage_advance(&stage, wall_add(stage.now, span_times(SPAN_HOUR, 2)), true), 0);
+}
+
+static void expect_in(Text text, const char *part)
+{
+        if (!strstr(text.data, part))
+                fail_msg("no \"%s\" in " TEXT_F, part, TEXT_ARG(text));
+}
+
+static void every_problem_is_in_status_the_metrics_and_the_manual(void **state UNUSED)
+{
+        Arena *arena = stage.arena;
+        Text manual;
+        assert_int_equal(file_read(arena, "docs/monitoring.md", 1 << 20, &manual), 0);
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                CLEANUP(metrics_freep) Metrics *metrics = metrics_new();
+                const Problems list = problems_of(type, arena);
+                Buffer status = buffer_in(arena), page = buffer_in(arena);
+                JsonWriter w = json_writer(&status);
+                assert_ptr_equal(problem_type_named(text_from(type->name)), type);
+                problems_write_status(&list, &w);
+                expect_in(buffer_text(&status), "\"well\":false");
+                expect_in(buffer_text(&status), notice_row(type->notice)->subject);
+                problems_set_metrics(&list, metrics);
+                metrics_write(metrics, &page);
+                expect_in(buffer_text(&page),
+                          arena_textf(arena, "closedloop_problems{problem=\"%s\"} 1", type->name).data);
+                expect_in(manual, arena_textf(arena, "`%s`", type->name).data);
+        }
+}
+
+/* Also one whose own notification is missing. */
+static void every_problem_reaches_the_operators_once_from_two_instances(void **state UNUSED)
+{
+        for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
+                hours_pass();
+                instances[0].problem = instances[1].problem = type;
+                assert_int_equal(seconds_pass(295), 0);
+                assert_int_equal(seconds_pass(30), 1);
+                expect_in(last_body, "source \"survey\": the detail");
+                expect_in(last_body, notice_row(type->notice)->cure);
+                instances[0].problem = NULL;
+                assert_int_equal(seconds_pass(60), 0);
+                instances[1].problem = NULL;
+                assert_int_equal(seconds_pass(60), type->notification != PROBLEM_OWN);
+        }
+}
+
+static void an_own_notification_is_not_repeated(void **state UNUSED)
+{
+        Txn tx = txn_new(stage.session, stage.arena, stage.now);
+        assert_int_equal(store_begin(tx.store), 0);
+        assert_true(store_end(tx.store, outbox_notify_operators(&tx, TEXT("the backup failed"))) >= 0);
+        instances[0].problem = problem_type_named(TEXT("backup_failed"));
+        assert_int_equal(seconds_pass(600), 1);
+        instances[0].problem = NULL;
+        assert_int_equal(seconds_pass(60), 1);
+        expect_in(last_body, "resolved: a backup of the database failed");
+}
+
+static void short_problems_pauses_and_restarts_are_no_news(void **state UNUSED)
+{
+        const ProblemType *login = problem_type_named(TEXT("inbox_login_refused"));
+        int notifications = 0;
+        for (int i = 0; i < 3; i++) {
+                instances[0].problem = login;
+                assert_int_equal(seconds_pass(200), 0);
+                instances[0].problem = NULL;
+                assert_int_equal(seconds_pass(60), 0);
+        }
+        for (int i = 0; i < 30; i++) {
+                instances[0].problem = NULL;
+                notifications += seconds_pass(10);
+                instances[0].problem = login;
+                notifications += seconds_pass(20);
+        }
+        assert_int_equal(notifications, 1);
+        instances_restart();
+        assert_int_equal(seconds_pass(600), 0);
+        instances_restart();
+        instances[0].problem = NULL;
+        assert_int_equal(seconds_pass(60), 1);
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, stage_begin, stage_finish)
+        const struct CMUnitTest tests[] = {
+                TEST(every_problem_is_in_status_the_metrics_and_the_manual),
+                TEST(every_problem_reaches_the_operators_once_from_two_instances),
+                TEST(an_own_notification_is_not_repeated),
+                TEST(short_problems_pauses_and_restarts_are_no_news),
+        };
+        return cmocka_run_group_tests(tests, NULL, NULL);
+}
