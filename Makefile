@@ -29,7 +29,7 @@ SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' -Iin
 COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
         $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
 LINK = @mkdir -p $(@D); echo '  LINK $@'; \
-        $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(LIB_LDLIBS)
+        $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(filter-out $(UNLINKED),$(LIB_LDLIBS))
 
 MAINS := daemon/main.c daemon/ctl/closedloopctl.c
 SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*.c))
@@ -48,6 +48,8 @@ $(B)/daemon/training/regression.o: SOURCE_FLAGS += \
 $(B)/libclosedloop.a: $(SOURCES:%.c=$(B)/%.o)
 	@rm -f $@; echo '  AR   $@'; ar rcs $@ $^
 
+# Only closedloopctl reads workbooks.
+$(B)/closedloopd: UNLINKED := -lzip -lexpat
 $(B)/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 

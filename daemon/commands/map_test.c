@@ -4,8 +4,7 @@
 #include "answers.h"
 #include "base/clock.h"
 #include "commands/map_test.h"
-#include "config/survey_csv.h"
-#include "files/encoding.h"
+#include "config/response_file.h"
 #include "intake/registry.h"
 
 typedef struct VerdictCount {
@@ -20,18 +19,6 @@ static void verdict_count(VerdictCount counts[VERDICT_MAX], const char *verdict)
                 must(++i < VERDICT_MAX); /* as many as there are kinds of them */
         counts[i].verdict = verdict;
         counts[i].count++;
-}
-
-static void counts_write(const VerdictCount counts[VERDICT_MAX], int64_t unreadable, JsonWriter *w)
-{
-        json_open(w, '{');
-        json_field_integer(w, "unreadable", unreadable);
-        json_field_open(w, "verdicts", '[');
-        for (size_t i = 0; i < VERDICT_MAX && counts[i].count > 0; i++) {
-                json_object(w, J_WORD("verdict", counts[i].verdict), J_INTEGER("count", counts[i].count));
-        }
-        json_close(w, ']');
-        json_close(w, '}');
 }
 
 const Source *request_source(Request *q, const Config *config, Text name)
@@ -52,12 +39,26 @@ typedef struct MapTest {
         const Config *config;
         const Source *source;
         SchemaHeader header;
-        RecordFile file, unchecked; /* all records; those whose schemas may still be missing */
-        bool is_csv;                /* converted to finished responses */
+        ResponseFile file;
+        Text *records;
+        size_t record_count, record_capacity;
+        size_t checked; /* records whose schemas were looked up */
         SchemaRecheck recheck;
         VerdictCount counts[VERDICT_MAX];
         int64_t count, unreadable;
 } MapTest;
+
+static void counts_write(const MapTest *t, JsonWriter *w)
+{
+        json_open(w, '{');
+        json_field_integer(w, "unreadable", t->unreadable);
+        json_field_open(w, "verdicts", '[');
+        for (size_t i = 0; i < VERDICT_MAX && t->counts[i].count > 0; i++)
+                json_object(w, J_WORD("verdict", t->counts[i].verdict), J_INTEGER("count", t->counts[i].count));
+        json_close(w, ']');
+        json_field_text(w, "warning", t->file.warnings.count > 0 ? t->file.warnings.texts[0] : TEXT_NONE);
+        json_close(w, '}');
+}
 
 static bool header_read(Request *q, Text hex, SchemaHeader *header)
 {
@@ -77,32 +78,39 @@ static bool header_read(Request *q, Text hex, SchemaHeader *header)
                request_fail(q, ERROR_USAGE, "--header takes __value_schema_id=HEX or apicurio.value.globalId=HEX");
 }
 
+static void record_keep(void *userdata, Text record)
+{
+        MapTest *t = userdata;
+        t->records = arena_grow(t->q->arena, t->records, t->record_count, &t->record_capacity, sizeof(Text));
+        t->records[t->record_count++] = arena_text(t->q->arena, record);
+}
+
 static bool test_begin(MapTest *t, const Config *config)
 {
         t->config = config;
+        t->record_count = 0;
         t->source = request_source(t->q, config, t->args->source);
         if (!t->source || !header_read(t->q, t->args->header, &t->header))
                 return false;
-        Text input = t->q->input.data ? t->q->input : TEXT("");
-        if (!t->args->header.data && !record_file_is_binary(input)) {
-                input = text_decode(t->q->arena, input);
-                t->is_csv = survey_is_csv(input);
+        if (t->args->header.data) {
+                record_keep(t, t->q->input.data ? t->q->input : TEXT(""));
+                return true;
         }
-        const char *fault = t->is_csv ? survey_csv_convert(config, t->source, input, t->q->arena, &input) : NULL;
-        if (fault)
-                return request_fail(t->q, ERROR_REFUSED, "cannot read the CSV file: %s", fault);
-        t->file = t->unchecked =
-                t->args->header.data ? (RecordFile){ RECORD_FILE_SINGLE, input } : record_file_open(t->source, input);
-        return true;
+        t->file = response_file_from_bytes(t->q->input, t->q->arena);
+        t->file.options = (SurveyOptions){ config, t->source };
+        const char *fault = response_file_read(&t->file, record_keep, t);
+        response_file_close(&t->file);
+        return !fault || request_fail(t->q, ERROR_REFUSED, "cannot read \"%s\": %s",
+                                      t->args->file.data ? t->args->file.data : "-", fault);
 }
 
 static DecodedRecord sample_decode(const MapTest *t, Text value, Arena *arena)
 {
-        if (t->is_csv)
+        if (t->file.is_table)
                 return record_decode(&(Source){ .limits = t->source->limits }, value, t->header, arena);
         const DecodedRecord d = t->q->backend ? record_decode(t->source, value, t->header, arena)
                                               : registry_decode(t->config, t->source, value, t->header, arena);
-        if (!d.error || t->file.layout != RECORD_FILE_SINGLE || !text_ends(value, TEXT("\n")))
+        if (!d.error || t->record_count > 1 || !text_ends(value, TEXT("\n")))
                 return d;
         value.len--; /* kcat ends a record with a line feed */
         const DecodedRecord shorter = record_decode(t->source, value, t->header, arena);
@@ -131,18 +139,15 @@ static void test_run(MapTest *t, WallTime now)
         Request *q = t->q;
         CLEANUP(judge_freep) Judge *judge = judge_new();
         CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
-        Text value = q->input;
-        (void)record_file_next(&t->file, &value);
         bool is_list = false;
-        for (bool has_more = true; has_more; arena_reset(scratch)) {
-                DecodedRecord d = sample_decode(t, value, scratch);
+        for (size_t i = 0; i < t->record_count; i++, arena_reset(scratch)) {
+                DecodedRecord d = sample_decode(t, t->records[i], scratch);
                 if (decoded_needs_lookup(&d, SCHEMA_EVER)) {
                         q->data.len = 0;
                         request_fail(q, ERROR_UNAVAILABLE, "%s", d.error);
                         return;
                 }
-                has_more = record_file_next(&t->file, &value);
-                if (!is_list && (has_more || d.count != 1)) {
+                if (!is_list && (t->record_count > 1 || d.count != 1)) {
                         json_open(&q->json, '[');
                         is_list = true;
                 }
@@ -151,7 +156,7 @@ static void test_run(MapTest *t, WallTime now)
         if (is_list)
                 json_close(&q->json, ']');
         JsonWriter about = json_writer(&q->about);
-        counts_write(t->counts, t->unreadable, &about);
+        counts_write(t, &about);
         q->error = t->unreadable == t->count ? ERROR_REFUSED : 0;
 }
 
@@ -170,17 +175,12 @@ static void schema_found(void *userdata, const char *error);
 static bool test_continue(MapTest *t)
 {
         const Config *config = *t->q->backend->config;
-        const RecordFile unchecked = t->unchecked;
         if (!test_begin(t, config)) /* again, because a reload may have come between */
                 return false;
-        if (unchecked.rest.data)
-                t->unchecked = unchecked;
         CLEANUP(arena_freep) Arena *scratch = arena_new(16 * 1024);
-        Text value;
-        for (RecordFile rest = t->unchecked; config->kafka.registry && record_file_next(&rest, &value);
-             t->unchecked = rest) {
+        for (; config->kafka.registry && t->checked < t->record_count; t->checked++) {
                 arena_reset(scratch);
-                const DecodedRecord d = sample_decode(t, value, scratch);
+                const DecodedRecord d = sample_decode(t, t->records[t->checked], scratch);
                 if (recheck_is_due(&t->recheck, &d)) {
                         feed_schema_lookup(t->q->backend->feed, d.schema_url, schema_found, t);
                         return true;

@@ -38,6 +38,7 @@ struct SurveyReader {
         Arena *arena;
         const Config *config;
         const Source *source;
+        const TextList *wanted;
         CsvScanner scan;
         SurveyColumn *columns;
         size_t width;
@@ -46,8 +47,9 @@ struct SurveyReader {
         DateOrder date_order;
         const char *fault;
         bool has_row; /* one that is scanned but not yet written */
-        bool is_footer;
-        size_t row_count;
+        bool is_footer, follows_gap, has_ambiguous_dates;
+        size_t row_count, empty_rows, faulty_rows;
+        Text first_fault;
 };
 
 bool survey_is_csv(Text text)
@@ -108,6 +110,15 @@ static bool is_heading(const void *userdata, Text cell)
         for (FieldId field = 0; field < (FieldId)FIELD_KNOWN_MAX; field++)
                 if (field_guess(field, cell) > 1)
                         return true;
+        return false;
+}
+
+static bool is_wanted(const void *userdata, Text cell)
+{
+        const TextList *wanted = ((const SurveyReader *)userdata)->wanted;
+        for (size_t i = 0; wanted && i < wanted->count; i++)
+                if (wanted->texts[i].data && csv_heading_equal(wanted->texts[i], cell))
+                        return !text_integer(cell, &(int64_t){ 0 }); /* the number of a column */
         return false;
 }
 
@@ -321,6 +332,18 @@ static void header_find(SurveyReader *r, Text text)
         }
 }
 
+/* False if no row has a heading that the user has named. */
+static bool wanted_header_find(SurveyReader *r, Text text)
+{
+        r->scan = csv_scan_begin(r->arena, text, is_wanted, r);
+        CsvScanner ahead = r->scan;
+        (void)csv_scan_row(&ahead);
+        for (size_t i = 0; i < ahead.used; i++)
+                if (is_wanted(r, ahead.cells[i]))
+                        return true;
+        return false;
+}
+
 /* Stops at the first response; false if there is none. */
 static bool header_read(SurveyReader *r)
 {
@@ -332,8 +355,11 @@ static bool header_read(SurveyReader *r)
         r->columns = arena_array(r->arena, SurveyColumn, r->width);
         for (size_t i = 0; i < r->width; i++)
                 r->columns[i].headings[0] = one_line(r->arena, r->scan.cells[i]);
+        r->scan.keeps_empty_rows = r->wanted != NULL;
+        if (r->wanted && r->width == 1) /* a comma is then part of the comment */
+                r->scan.separator = '\n';
         bool has_row = csv_scan_row(&r->scan);
-        if (has_row && is_second_header(&header, &r->scan)) {
+        if (has_row && r->scan.used > 0 && is_second_header(&header, &r->scan)) {
                 subheadings_take(r);
                 has_row = csv_scan_row(&r->scan);
         }
@@ -372,10 +398,15 @@ static void date_order_infer(SurveyReader *r, size_t column)
         r->date_order = csv_configured_date_order(r->config->tree->main);
         if (r->date_order != DATE_ORDER_UNKNOWN)
                 return;
-        r->date_order = datetime_order(column < r->scan.count ? r->scan.cells[column] : TEXT_NONE);
-        while (csv_scan_row(&ahead))
-                if (column < ahead.count)
-                        r->date_order |= datetime_order(ahead.cells[column]);
+        bool is_ambiguous = false;
+        for (const CsvScanner *s = &r->scan; s; s = csv_scan_row(&ahead) ? &ahead : NULL) {
+                const Text cell = column < s->count ? s->cells[column] : TEXT("");
+                DateTime t;
+                r->date_order |= datetime_order(cell);
+                is_ambiguous = is_ambiguous || (!datetime_parse(cell, DATE_ORDER_UNKNOWN, &t) &&
+                                                datetime_parse(cell, DATE_ORDER_DAY_FIRST, &t));
+        }
+        r->has_ambiguous_dates = is_ambiguous && r->date_order == DATE_ORDER_UNKNOWN;
 }
 
 static void shape_add(SurveyReader *r, const FieldPlace *place, const Path *path, SurveyColumn *column)
@@ -504,34 +535,63 @@ static void shape_write(SurveyReader *r, const ShapeNode *node, JsonWriter *w)
         json_close(w, is_object ? '}' : ']');
 }
 
+static void row_fault(SurveyReader *r, const char *fault)
+{
+        if (!r->wanted)
+                r->fault = fault;
+        else if (r->faulty_rows++ == 0)
+                r->first_fault = arena_textf(r->arena, "line %u: %s", r->scan.row_line, fault);
+}
+
 static void row_write(SurveyReader *r, Buffer *b)
 {
         const CsvScanner *s = &r->scan;
         JsonWriter w = json_writer(b);
-        if (s->used > r->width) {
-                r->fault = arena_textf(r->arena,
-                                       "the row has more cells than the header in line %u; put cells that contain "
-                                       "the separator in quotes",
-                                       r->header_line)
-                                   .data;
-        } else if (s->count < r->width && !s->has_line_end) {
-                r->fault = "the last row is incomplete; the file seems to be truncated";
-        } else {
-                shape_write(r, &r->root, &w);
-                buffer_put_char(b, '\n');
-                r->row_count++;
+        if (s->used > r->width)
+                row_fault(r, arena_textf(s->arena,
+                                         "the row has more cells than the header in line %u; put cells that contain "
+                                         "the separator in quotes",
+                                         r->header_line)
+                                     .data);
+        else if (s->count < r->width && !s->has_line_end)
+                row_fault(r, "the last row is incomplete; the file seems to be truncated");
+        for (; r->empty_rows > 0; r->empty_rows--)
+                buffer_put_literal(b, "{}\n");
+        shape_write(r, &r->root, &w);
+        if (s->used > r->width && r->root.first) {
+                b->len--;
+                buffer_put_literal(b, ",\"" SURVEY_SHIFTED_KEY "\":true}");
         }
+        buffer_put_char(b, '\n');
+        r->row_count++;
 }
 
-SurveyReader *survey_csv_open(const Config *config, const Source *source, Text *text, Arena *arena)
+/* Empty rows are written only when a response follows. In a single column, a blank line is an empty comment. */
+static void row_take(SurveyReader *r, Buffer *b)
+{
+        const CsvScanner *s = &r->scan;
+        const bool is_comment =
+                s->used <= 1 && is_wanted(r, r->columns->headings[0]) && (s->used == 1 || r->width == 1);
+        if (s->used > 0)
+                r->is_footer = s->used == 1 && r->width > 1 && (r->is_footer || r->follows_gap || s->follows_gap);
+        r->follows_gap = s->used == 0;
+        if (is_comment || (s->used > 0 && !r->is_footer && !csv_row_is_total(s)))
+                row_write(r, b);
+        else if (r->wanted)
+                r->empty_rows += s->used > 0 || s->count > 1;
+}
+
+SurveyReader *survey_csv_open(const SurveyOptions *options, Text *text, Arena *arena)
 {
         SurveyReader *r = arena_new_of(arena, SurveyReader);
-        *r = (SurveyReader){ arena, config, source };
-        r->scan = csv_scan_begin(arena, *text, is_heading, r);
-        titles_skip(r);
-        header_find(r, *text);
+        *r = (SurveyReader){ arena, options->config, options->source, options->wanted };
+        if (!r->wanted || !wanted_header_find(r, *text)) {
+                r->scan = csv_scan_begin(arena, *text, is_heading, r);
+                titles_skip(r);
+                header_find(r, *text);
+        }
         r->has_row = header_read(r);
-        if (r->has_row && source)
+        if (r->has_row && r->source)
                 fields_place(r);
         if (r->has_row)
                 other_columns_place(r);
@@ -556,18 +616,26 @@ const char *survey_csv_rows(SurveyReader *r, Text *text, bool is_last, Buffer *j
         CsvScanner *s = &r->scan;
         s->arena = scratch;
         s->rest = (Text){ text->data, text->len - (is_last && text_ends(*text, TEXT("\x1a"))) };
-        for (; !r->fault && (r->has_row || row_scan(r, is_last)); r->has_row = false) {
-                r->is_footer = s->used == 1 && r->width > 1 && (r->is_footer || s->follows_gap);
-                if (!r->is_footer && !csv_row_is_total(s))
-                        row_write(r, json);
-        }
+        for (; !r->fault && (r->has_row || row_scan(r, is_last)); r->has_row = false)
+                row_take(r, json);
+        if (!r->fault && !s->fault && r->row_count == 0 && is_last)
+                row_fault(r, "no responses after the header");
         *text = s->rest;
         s->cells = NULL; /* they may be in the scratch arena */
         s->capacity = 0;
-        if (!r->fault && !s->fault && (r->row_count > 0 || !is_last))
-                return NULL;
-        const char *why = r->fault ? r->fault : s->fault ? s->fault : "no responses after the header";
-        return arena_textf(json->arena, "line %u: %s", s->row_line, why).data;
+        const char *why = r->fault ? r->fault : s->fault;
+        return why ? arena_textf(json->arena, "line %u: %s", s->row_line, why).data : NULL;
+}
+
+bool survey_csv_has_ambiguous_dates(const SurveyReader *r)
+{
+        return r->has_ambiguous_dates;
+}
+
+Text survey_csv_warning(const SurveyReader *r)
+{
+        return r->faulty_rows > 1 ? arena_textf(r->arena, "%s (%zu faulty rows)", r->first_fault.data, r->faulty_rows)
+                                  : r->first_fault;
 }
 
 const JsonValue *survey_csv_questions(const SurveyReader *r, Arena *arena)
@@ -580,20 +648,12 @@ const JsonValue *survey_csv_questions(const SurveyReader *r, Arena *arena)
                 if (column->headings[1].len == 0)
                         continue;
                 json_key_text(&w, column->headings[0]);
-                json_put_text(&w, arena_join(arena, column->headings[1], TEXT(" "), column->headings[2]));
+                json_open(&w, '[');
+                json_put_text(&w, column->headings[1]);
+                json_put_text(&w, column->headings[2]);
+                json_close(&w, ']');
         }
         json_close(&w, '}');
         must(json_read_in(arena, buffer_text(&b), &root) == JSON_FAULT_NONE);
         return root;
-}
-
-const char *survey_csv_convert(const Config *config, const Source *source, Text text, Arena *arena, Text *ret_json)
-{
-        CLEANUP(arena_freep) Arena *scratch = arena_new(64 * 1024);
-        Buffer b = buffer_in(arena);
-        SurveyReader *r = survey_csv_open(config, source, &text, scratch);
-        const char *fault = survey_csv_rows(r, &text, true, &b);
-        if (!fault)
-                *ret_json = buffer_text(&b);
-        return fault;
 }

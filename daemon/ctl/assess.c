@@ -2,8 +2,10 @@
 #include "base/clock.h"
 #include "commands/command.h"
 #include "init_files.h"
+#include "input_file.h"
 #include "progress.h"
 #include "setup/assessment.h"
+#include "setup/reservoir.h"
 
 enum {
         CASE_MINUTES = 30
@@ -27,21 +29,19 @@ static Config *config_make(Request *q, Text source, Text rule)
         return init_files_try(q, &answers);
 }
 
-static bool columns_find(Request *q, const AssessArgs *a, ExportFile *file, AssessColumns *ret)
+static bool columns_find(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
 {
         const ColumnOptions options = { a->score,   a->scale, a->threshold, a->id,       a->time,      a->customer,
                                         a->comment, a->unit,  a->value,     a->currency, a->date_order };
-        progress_begin("Finding the columns", "");
-        const char *fault = columns_sample(file, ret);
-        if (fault)
-                return request_fail(q, ERROR_REFUSED, "cannot read \"%s\": %s", a->file.data, fault);
-        fault = columns_choose(file, &options, ret);
+        if (!input_file_check(q, a->file, sample_read_file(file, &ret->sample)))
+                return false;
+        const char *fault = columns_choose(file, &options, ret);
         return !fault || request_fail(q, ERROR_USAGE, "%s", fault);
 }
 
-static bool file_assess(Request *q, const AssessArgs *a, ExportFile *file)
+static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
 {
-        AssessColumns columns;
+        AssessColumns columns = { 0 };
         Assessment assessment;
         if (!columns_find(q, a, file, &columns))
                 return false;
@@ -63,14 +63,10 @@ static bool file_assess(Request *q, const AssessArgs *a, ExportFile *file)
 
 void command_assess(Request *q, const AssessArgs *a, const ClientOptions *options UNUSED)
 {
-        ExportFile file;
-        const char *fault = export_open(a->file.data, q->arena, &file);
-        if (fault) {
-                (void)request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", a->file.data, fault);
-                return;
-        }
-        file.progress = progress_set;
-        (void)file_assess(q, a, &file);
+        ResponseFile file = { 0 };
+        progress_begin("Finding the columns", "");
+        if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file))
+                (void)file_assess(q, a, &file);
         progress_end();
-        export_close(&file);
+        input_file_close(&file);
 }

@@ -1,6 +1,5 @@
 /* closedloopctl.c - asks the daemon over its control socket and prints the answer. */
 #include <errno.h>
-#include <fcntl.h>
 #include <openssl/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +13,7 @@
 #include "ctl/command_line.h"
 #include "ctl/help.h"
 #include "files/file.h"
+#include "input_file.h"
 #include "peer.h"
 #include "progress.h"
 #include "render/table_export.h"
@@ -42,33 +42,28 @@ static ClientOptions options_take(int *argc, char **argv)
         return o;
 }
 
-static int input_load(const char *path, size_t bytes_max, Arena *arena, Text *ret)
-{
-        int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
-        if (fd < 0)
-                return -errno;
-        Buffer b = buffer_in(arena);
-        ssize_t n;
-        while ((n = read(fd, buffer_room(&b, 65536), 65536)) > 0 && b.len <= bytes_max)
-                b.len += (size_t)n;
-        int r = n < 0 ? -errno : b.len > bytes_max ? -EFBIG : 0;
-        if (fd != STDIN_FILENO)
-                (void)close(fd);
-        *ret = buffer_text(&b);
-        return r;
-}
-
-/* The FILE of `map test SOURCE [FILE]`. Prints why it cannot be read. */
-static int input_read(const Request *q, size_t bytes_max, Arena *arena, Text *ret)
+/* The FILE of `map test SOURCE [FILE]`, a workbook as CSV. Returns an exit code, and prints why it cannot be read. */
+static int input_read(Request *q, size_t bytes_max, Arena *arena, Text *ret)
 {
         const MapTestArgs *a = q->arguments;
-        const char *path = a->file.data ? a->file.data : "-";
-        const int r = input_load(path, bytes_max, arena, ret);
-        if (r < 0)
-                fprintf(stderr, "closedloopctl: could not read \"%s\": %s%s\n", path,
-                        file_error_text(arena, r, bytes_max),
-                        r == -EFBIG && bytes_max == FILE_BYTES_MAX ? "; with -c DIR it may have up to 64 MiB" : "");
-        return r;
+        const Text path = a->file.data ? a->file : TEXT("-");
+        ResponseFile file = { 0 };
+        Buffer b = buffer_in(arena);
+        if (input_file_open(q, path, a->sheet, INPUT_READ_ONCE, &file) && file.bytes > 0)
+                rewind(file.file);
+        while (file.file && !feof(file.file) && !ferror(file.file) && b.len <= bytes_max)
+                b.len += fread(buffer_room(&b, BUFSIZ), 1, BUFSIZ, file.file);
+        if (file.file && (ferror(file.file) || b.len > bytes_max))
+                (void)request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s%s", path.data,
+                                   file_error_text(arena, b.len > bytes_max ? -EFBIG : -errno, bytes_max),
+                                   b.len > bytes_max && bytes_max == FILE_BYTES_MAX
+                                           ? "; with -c DIR it may have up to 64 MiB"
+                                           : "");
+        input_file_close(&file);
+        if (q->error)
+                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, q->reason)));
+        *ret = buffer_text(&b);
+        return (int)q->error;
 }
 
 /* The text of a reply comes before its attachments, so the start is enough. The mail server expects all of it to be read. */
@@ -111,8 +106,8 @@ static int request_make(const Words *words, Arena *arena, Text *ret)
                 Text input;
                 int r = id == COMMAND_MAIL ? mail_read(arena, &input)
                                            : input_read(words->q, FILE_BYTES_MAX, arena, &input);
-                if (r < 0)
-                        return EX_NOINPUT;
+                if (r != 0)
+                        return r < 0 ? EX_NOINPUT : r;
                 char *hex = arena_alloc(arena, input.len * 2 + 1);
                 if (input.len > 0)
                         must(OPENSSL_buf2hexstr_ex(hex, input.len * 2 + 1, NULL, (const unsigned char *)input.data,
@@ -215,7 +210,7 @@ static int answer_print(Text answer, const Request *q, bool wants_json, Arena *a
         }
         Text data = data_text(answer, root), reason = json_text(json_get(root, TEXT("reason"))),
              usage = json_text(json_get(root, TEXT("usage")));
-        Text warning = json_text(json_get(json_get(root, TEXT("data")), TEXT("warning")));
+        Text warning = json_text(view_value(root, TEXT("data.warning|about.warning")));
         if (warning.len > 0)
                 fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, warning)));
         const bool is_local = !q->command || q->command->interfaces == INTERFACE_LOCAL; /* it may have printed itself */
@@ -254,8 +249,8 @@ static int test_here(const char *where, Request *q, bool wants_json, Arena *aren
                 const StoryResults stories = stories_play(path.data, arena);
                 stories_answer(q, &stories);
         } else {
-                if (input_read(q, TRIAL_BYTES_MAX, arena, &q->input) < 0)
-                        return EX_NOINPUT;
+                if (input_read(q, TRIAL_BYTES_MAX, arena, &q->input) != 0)
+                        return (int)q->error;
                 map_test(q, config, clock_wall());
         }
         return answer_print(command_line_reply(q, config), q, wants_json, arena);

@@ -1,13 +1,10 @@
 #include "init_input.h"
 
-#include <errno.h>
-
-#include "config/survey_csv.h"
-#include "format/record_file.h"
+#include "input_file.h"
 #include "intake/history.h"
 #include "intake/registry.h"
 #include "progress.h"
-#include "sample_file.h"
+#include "setup/reservoir.h"
 
 typedef struct SampleReader {
         Request *q;
@@ -16,6 +13,7 @@ typedef struct SampleReader {
         SourcePlan *source;
         Text records[SAMPLE_RESPONSES_MAX]; /* as JSON, before any split */
         size_t record_count, undecoded;
+        const JsonValue *questions;
         InitInput input;
 } SampleReader;
 
@@ -54,7 +52,7 @@ static void sample_build(SampleReader *x, const Path *split)
         Source source = *x->config->sources;
         source.format = split ? &format : NULL;
         x->input.left_out = x->undecoded;
-        x->input.sample = (ResponseSample){ x->q->arena };
+        x->input.sample = (ResponseSample){ x->q->arena, .questions = x->questions };
         for (size_t i = 0; i < x->record_count && x->input.sample.count < SAMPLE_RESPONSES_MAX; i++) {
                 DecodedRecord d = record_decode(&source, x->records[i], (SchemaHeader){ 0 }, x->q->arena);
                 fault_count(x, d.error);
@@ -62,6 +60,7 @@ static void sample_build(SampleReader *x, const Path *split)
                         fault_count(x, sample_add(&x->input.sample, json));
         }
         sample_analyse(&x->input.sample);
+        score_number_first(&x->input.sample);
 }
 
 static bool is_array(Text json)
@@ -89,38 +88,44 @@ static bool split_ask(SampleReader *x)
                             x->input.left_out > 0 ? x->input.unreadable.data : "the array is empty");
 }
 
-/* One array is a list of records, but each of several arrays is a record. */
-static bool has_several_arrays(Text content)
+/* Pages, and arrays if there are several, may be what the topic holds, unless they are too large for Kafka. */
+static bool has_batches(const ResponseFile *f)
 {
-        Text first;
-        return is_array(content) && messages_next(&content, &first) && is_array(content);
+        enum {
+                KAFKA_RECORD_BYTES = 1 << 20
+        };
+        return (f->pages > 0 || f->arrays > 1) && f->bytes / f->arrays <= KAFKA_RECORD_BYTES;
 }
 
-static bool file_sample(SampleReader *x, const char *path)
+static bool records_sample(SampleReader *x, ResponseFile *f)
 {
-        Request *q = x->q;
-        Text content;
-        FILE *file = strcmp(path, "-") == 0 ? stdin : fopen(path, "re");
-        if (!file)
-                return request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path, strerror(errno));
-        bool is_read = sample_file_read(q, file, TEXT_NONE, q->arena, &content);
-        if (file != stdin)
-                (void)fclose(file);
-        if (is_read && !record_file_is_binary(content) && survey_is_csv(content)) {
-                /* With a preset, the export stands for the platform's JSON records. */
-                const Source *source = x->source->preset != &PRESET_GENERIC ? x->config->sources : NULL;
-                x->input.has_csv_keys = !source;
-                is_read = sample_csv_convert(q, x->config, source, path, content, q->arena, &content);
+        static const Path ROOT, MEMBER = { .count = 1 };
+        const InitArgs *a = x->prompt->args;
+        Reservoir r = { x->q->arena };
+        /* With a preset, a table stands for the platform's JSON records. */
+        if (x->source->preset != &PRESET_GENERIC)
+                f->options = (SurveyOptions){ x->config, x->config->sources };
+        const char *fault = response_file_read(f, reservoir_add, &r);
+        if (!fault && f->arrays > 0 && (has_batches(f) || (a->split.data && !text_is(a->split, "none")))) {
+                f->split = text_is(a->split, ".") || (f->pages == 0 && f->arrays > 1) ? &ROOT : &MEMBER;
+                r = (Reservoir){ x->q->arena };
+                fault = response_file_read(f, reservoir_add, &r);
         }
-        if (!is_read)
-                return false;
-        Record record = { 0 };
-        RecordFile records = record_file_open(x->config->sources, content);
-        if (has_several_arrays(content) || text_is(x->prompt->args->split, "."))
-                records.rest = content;
-        while (record_file_next(&records, &record.value))
-                record_take(x, &record);
-        return q->error == 0;
+        x->input.has_csv_keys = f->is_table && !f->options.source;
+        x->questions = x->input.has_csv_keys ? f->questions : NULL;
+        for (size_t i = 0; i < r.count && !fault; i++)
+                record_take(x, &(Record){ .value = r.records[i] });
+        return input_file_check(x->q, a->sample, fault) && x->q->error == 0;
+}
+
+static bool file_sample(SampleReader *x)
+{
+        const InitArgs *a = x->prompt->args;
+        ResponseFile file = { 0 };
+        const bool is_read =
+                input_file_open(x->q, a->sample, a->sheet, INPUT_READ_AGAIN, &file) && records_sample(x, &file);
+        input_file_close(&file);
+        return is_read;
 }
 
 static bool topic_sample(SampleReader *x)
@@ -144,7 +149,7 @@ static bool sample_read(SampleReader *x)
         const bool has_preset = x->source->preset != &PRESET_GENERIC;
         if (has_preset && !file.data)
                 return split_ask(x);
-        if (!(file.data ? file_sample(x, file.data) : topic_sample(x)))
+        if (!(file.data ? file_sample(x) : topic_sample(x)))
                 return false;
         sample_build(x, NULL);
         if (!split_ask(x))

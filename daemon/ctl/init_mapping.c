@@ -31,15 +31,13 @@ static bool path_option_read(MappingDialog *x, const char *option, Text given, c
 }
 
 /* none: the answer that chooses nothing and leaves *ret alone; empty if a choice is required. */
-static bool leaf_ask(MappingDialog *x, const char *prompt, Text none, LeafList choices, const SampleLeaf **ret)
+static bool leaf_ask(MappingDialog *x, const char *prompt, Text none, const SampleLeaf **ret)
 {
         for (Text answer; prompt_line(x->prompt, prompt, none, &answer);) {
-                int64_t number;
+                const SampleLeaf *leaf = NULL;
                 if (none.len > 0 && text_equal(answer, none))
                         return true;
-                bool is_listed = text_integer(answer, &number) && number >= 1 && (size_t)number <= choices.count;
-                const SampleLeaf *leaf = is_listed ? choices.items[number - 1] : sample_leaf(x->sample, answer);
-                if (leaf->filled > 0) {
+                if (!sample_choose(x->sample, answer, &leaf) && leaf->filled > 0) {
                         *ret = leaf;
                         return true;
                 }
@@ -63,7 +61,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
         fprintf(stderr, "In the sample, %s:%s\n", problem, list);
-        return leaf_ask(x, "Which is the score? Enter its number or path", TEXT(""), choices, ret);
+        return leaf_ask(x, "Which is the score? Enter its number or path", TEXT(""), ret);
 }
 
 static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
@@ -74,7 +72,7 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
         const LeafList choices = sample_leaves(s);
         fprintf(stderr, "In the sample, no field looks like the %s:%s\n", name, leaves_text(s->arena, choices));
         Text prompt = arena_textf(s->arena, "Which is the %s? Enter its number or path", name);
-        return leaf_ask(x, prompt.data, TEXT("none"), choices, &x->source->chosen[field]);
+        return leaf_ask(x, prompt.data, TEXT("none"), &x->source->chosen[field]);
 }
 
 /* A wrong scale alerts for everybody or nobody, so one that the sample speaks against needs --yes. */

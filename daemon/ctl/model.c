@@ -8,89 +8,73 @@
 #include "base/clock.h"
 #include "commands/command.h"
 #include "commands/map_test.h"
-#include "config/survey_csv.h"
-#include "files/encoding.h"
 #include "files/file.h"
-#include "format/record_file.h"
+#include "input_file.h"
 #include "intake/history.h"
 #include "model/model_file.h"
 #include "peer.h"
 #include "progress.h"
-#include "sample_file.h"
 #include "text/sink.h"
 #include "training/comment_file.h"
 #include "training/evaluation.h"
 #include "training/past_responses.h"
 
 enum {
-        FEW_COMMENTS = 300,
-        START_BYTES = 64 << 10
+        FEW_COMMENTS = 300
 };
 
-/* Shift JIS, say. Read as Windows-1252 it would validate well, and the model would recognise no real comment. */
-static bool has_unknown_encoding(Text bytes)
+/* Text in an unknown encoding would validate well, and the model would recognise no real comment. */
+static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault)
 {
-        size_t lines = 0, undecodable = 0;
-        if (record_file_is_binary(bytes) || text_undecodable_line(bytes) == 0)
-                return false;
-        for (Text line; text_split(&bytes, '\n', &line); lines++)
-                undecodable += text_undecodable_line(line) > 0;
-        return undecodable * 10 > lines;
-}
-
-static bool content_read(Request *q, Text path, Text *ret)
-{
-        FILE *file = text_is(path, "-") ? stdin : fopen(path.data, "re");
-        if (!file)
-                return request_fail(q, ERROR_NOT_FOUND, "could not read \"%s\": %s", path.data, strerror(errno));
-        char *bytes = arena_alloc(q->arena, START_BYTES);
-        const Text start = { bytes, fread(bytes, 1, START_BYTES, file) };
-        const bool is_read = has_unknown_encoding(start)
-                                     ? request_fail(q, ERROR_REFUSED,
-                                                    "cannot tell the encoding of \"%s\"; save it as UTF-8", path.data)
-                                     : sample_file_read(q, file, start, q->arena, ret);
-        if (file != stdin)
-                (void)fclose(file);
-        return is_read;
-}
-
-static bool columns_read(Request *q, Text path, const Text *headings, CommentFile *ret)
-{
-        Text content = TEXT_NONE;
-        if (!content_read(q, path, &content))
-                return false;
-        const char *error = comment_file_read(content, headings, q->arena, ret);
-        return !error || request_fail(q, ERROR_REFUSED, "cannot use \"%s\": %s", path.data, error);
+        if (!fault && f->has_unknown_encoding)
+                fault = f->warnings.texts[0].data;
+        f->warnings.count = fault ? 0 : f->warnings.count;
+        return input_file_check(q, path, fault);
 }
 
 /* ---- where the labels come from ---- */
 
-static bool file_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+static void training_file_close(ResponseFile *f, Examples *examples)
 {
-        CommentFile file = { 0 };
-        if (!columns_read(q, a->file, (Text[]){ a->text, a->label, a->score }, &file))
-                return false;
-        if (!a->label.data && !file.headings[COMMENT_SCORE].data)
-                return request_misused(q, TEXT("name the column of the scores with --score"));
-        comment_file_examples(&file, max_score, examples);
-        return true;
+        for (size_t i = 0; i < f->warnings.count; i++)
+                examples_warn(examples, "%s", f->warnings.texts[i].data);
+        response_file_close(f);
 }
 
-static bool export_collect(Request *q, Text path, PastResponses *past)
+static bool columns_collect(Request *q, const ModelTrainArgs *a, ResponseFile *file, double max_score,
+                            Examples *examples)
 {
-        Text content = TEXT_NONE;
-        Record record = { 0 };
-        if (!content_read(q, path, &content))
+        CommentFile comments;
+        if (!file_check(q, a->file, file, comment_file_open(file, (Text[]){ a->text, a->label, a->score }, &comments)))
                 return false;
-        past->is_converted = !record_file_is_binary(content) && survey_is_csv(content);
-        if (past->is_converted &&
-            !sample_csv_convert(q, past->config, past->source, path.data, content, q->arena, &content))
+        if (!a->label.data && !comments.leaves[COMMENT_SCORE])
+                return request_misused(q, TEXT("name the column of the scores with --score"));
+        return input_file_check(q, a->file, comment_file_examples(&comments, max_score, examples));
+}
+
+static bool file_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
+{
+        ResponseFile file = { 0 };
+        const bool is_read = input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
+                             columns_collect(q, a, &file, max_score, examples);
+        training_file_close(&file, examples);
+        return is_read;
+}
+
+static void export_record_add(void *userdata, Text value)
+{
+        past_responses_add(userdata, &(Record){ .value = value });
+}
+
+static bool export_collect(Request *q, const ModelTrainArgs *a, PastResponses *past)
+{
+        ResponseFile *file = &past->file;
+        if (!input_file_open(q, a->file, a->sheet, INPUT_READ_ONCE, file))
                 return false;
-        RecordFile records = past->is_converted ? (RecordFile){ RECORD_FILE_JSON, content }
-                                                : record_file_open(past->source, content);
-        while (record_file_next(&records, &record.value))
-                past_responses_add(past, &record);
-        return true;
+        file->options = (SurveyOptions){ past->config, past->source };
+        const bool is_read = file_check(q, a->file, file, response_file_read(file, export_record_add, past));
+        training_file_close(file, past->examples);
+        return is_read;
 }
 
 static bool topic_collect(Request *q, WallTime since, PastResponses *past)
@@ -113,7 +97,7 @@ static bool sources_collect(Request *q, const ModelTrainArgs *a, PastResponses *
                 return request_fail(q, ERROR_USAGE, "use --source to name the source that the file belongs to");
         for (past->source = config->sources; past->source < config->sources + config->source_count; past->source++)
                 if ((!only || past->source == only) &&
-                    !(a->file.data ? export_collect(q, a->file, past)
+                    !(a->file.data ? export_collect(q, a, past)
                                    : topic_collect(q, wall_is_set(a->since) ? a->since : (WallTime){ 1 }, past)))
                         return false;
         return !past->error || request_fail(q, ERROR_UNAVAILABLE, "%s", past->error);
@@ -160,23 +144,28 @@ static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
         return NULL;
 }
 
+static void cause_add(void *examples, const CommentRow *row)
+{
+        examples_add(examples, row->cells[COMMENT_TEXT], row->cells[COMMENT_LABEL], true);
+}
+
 static bool causes_collect(Request *q, const char *socket, Examples *examples)
 {
         const Text headings[COMMENT_COLUMN_MAX] = { TEXT("Comment"), TEXT("Cause") };
         Text next = TEXT_NONE;
         do {
-                CommentFile file = { 0 };
                 const JsonValue *piece = cases_fetch(q, socket, next);
                 if (!piece)
                         return false;
                 const Text csv = arena_join(q->arena, text_without_bom(json_text(json_get(piece, TEXT("header")))),
                                             json_text(json_get(piece, TEXT("rows"))));
-                const char *error = comment_file_read(csv, headings, q->arena, &file);
+                ResponseFile file = response_file_from_bytes(csv, q->arena);
+                CommentFile comments;
+                const char *error = comment_file_open(&file, headings, &comments);
+                error = error ? error : comment_file_read(&comments, cause_add, examples);
+                response_file_close(&file);
                 if (error)
                         return request_fail(q, ERROR_MALFORMED, "cannot use the daemon's list of cases: %s", error);
-                for (size_t i = 0; i < file.count; i++)
-                        examples_add(examples, file.rows[i].cells[COMMENT_TEXT], file.rows[i].cells[COMMENT_LABEL],
-                                     true);
                 next = json_text(json_get(piece, TEXT("next")));
         } while (next.data);
         return true;
@@ -273,14 +262,29 @@ void command_model_train(Request *q, const ModelTrainArgs *a, const ClientOption
         if (output_check(q, a) && examples_collect(q, a, options, &examples))
                 model_train(q, a, &examples);
         progress_end();
+        for (size_t i = 0; q->error && i < examples.warnings.count; i++)
+                fprintf(stderr, "closedloopctl: warning: " TEXT_F "\n",
+                        TEXT_ARG(sink_terminal(q->arena, examples.warnings.texts[i])));
 }
 
 /* ---- prediction ---- */
 
-static void prediction_print(const Model *model, Text comment, bool wants_json, Arena *arena)
+typedef struct Predictor {
+        Model model;
+        bool wants_json;
+        Arena *scratch;
+} Predictor;
+
+static void prediction_print(void *userdata, const CommentRow *row)
 {
+        const Predictor *p = userdata;
+        const Model *model = &p->model;
+        Arena *arena = p->scratch;
         double probabilities[MODEL_LABELS_MAX];
-        const bool has_words = model_predict(model, comment, arena, probabilities);
+        if (ferror(stdout))
+                return;
+        arena_reset(arena);
+        const bool has_words = model_predict(model, row->cells[COMMENT_TEXT], arena, probabilities);
         const uint64_t labels = has_words ? model_labels_choose(model, probabilities) : 0;
         Buffer json = buffer_in(arena), words = buffer_in(arena);
         JsonWriter w = json_writer(&json);
@@ -300,32 +304,29 @@ static void prediction_print(const Model *model, Text comment, bool wants_json, 
         }
         json_close(&w, '}');
         json_close(&w, '}');
-        const Text line = wants_json  ? buffer_text(&json)
-                          : has_words ? sink_terminal(arena, buffer_text(&words))
-                                      : TEXT("(no text)");
+        const Text line = p->wants_json ? buffer_text(&json)
+                          : has_words   ? sink_terminal(arena, buffer_text(&words))
+                                        : TEXT("(no text)");
         printf(TEXT_F "\n", TEXT_ARG(line));
 }
 
 void command_model_predict(Request *q, const ModelPredictArgs *a, const ClientOptions *options)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
-        CommentFile file = { 0 };
-        Model model;
+        Predictor p = { .wants_json = options->wants_json, .scratch = scratch };
+        ResponseFile file = { 0 };
+        CommentFile comments;
         Text bytes = TEXT_NONE;
         const int r = file_read(q->arena, a->model.data, MODEL_FILE_BYTES_MAX, &bytes);
         const char *error =
-                r < 0 ? file_error_text(q->arena, r, MODEL_FILE_BYTES_MAX) : model_decode(bytes, q->arena, &model);
+                r < 0 ? file_error_text(q->arena, r, MODEL_FILE_BYTES_MAX) : model_decode(bytes, q->arena, &p.model);
         if (error) {
                 (void)request_fail(q, r < 0 && r != -EFBIG ? ERROR_NOT_FOUND : ERROR_REFUSED,
                                    "cannot use the model \"%s\": %s", a->model.data, error);
                 return;
         }
-        if (!columns_read(q, a->file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &file))
-                return;
-        if (file.warning)
-                fprintf(stderr, "closedloopctl: warning: %s\n", file.warning);
-        for (size_t i = 0; i < file.count && !ferror(stdout); i++) {
-                arena_reset(scratch);
-                prediction_print(&model, file.rows[i].cells[COMMENT_TEXT], options->wants_json, scratch);
-        }
+        if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file) &&
+            file_check(q, a->file, &file, comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ a->text }, &comments)))
+                (void)input_file_check(q, a->file, comment_file_read(&comments, prediction_print, &p));
+        input_file_close(&file);
 }

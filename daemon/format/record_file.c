@@ -50,7 +50,7 @@ bool messages_next(Text *rest, Text *ret)
         return true;
 }
 
-Text messages_begin(Text input)
+static Text messages_begin(Text input)
 {
         input = text_without_bom(input);
         Text inner = text_trim(input);

@@ -289,16 +289,14 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
         r->reaction = reaction;
         r->calls = heap_of(PlannedCall, arena);
         r->people = arena_array(arena, Burden, config->roster.person_count);
-        for (size_t i = 0; i < COUNT_OF(r->past); i++)
-                r->past[i].arena = arena_new(1 << 16);
+        r->past.arena = arena_new(1 << 16);
         return r;
 }
 
 Rehearsal *rehearsal_free(Rehearsal *r)
 {
         if (r) {
-                for (size_t i = 0; i < COUNT_OF(r->past); i++)
-                        (void)arena_free(r->past[i].arena);
+                (void)arena_free(r->past.arena);
                 stage_end(&r->stage);
                 (void)arena_free(r->stage.arena);
         }
@@ -324,19 +322,6 @@ static int record_order(const void *left, const void *right)
         if (a->offset != b->offset)
                 return a->offset < b->offset ? -1 : 1;
         return a->partition != b->partition ? a->partition - b->partition : text_compare(a->topic, b->topic);
-}
-
-/* The earliest of both that is left; NULL: none is. */
-static const PastRecord *record_next(PastAnswers past[static 2])
-{
-        PastAnswers *from =
-                past[1].count == 0 || (past[0].count > 0 && record_order(past[0].records, past[1].records) <= 0)
-                        ? &past[0]
-                        : &past[1];
-        if (from->count == 0)
-                return NULL;
-        from->count--;
-        return from->records++;
 }
 
 /* The loader has made sure of that only from today on. */
@@ -390,15 +375,12 @@ int rehearsal_play(Rehearsal *r)
 {
         Stage *s = &r->stage;
         int error = 0;
-        for (PastAnswers *past = r->past; past < r->past + COUNT_OF(r->past); past++) {
-                for (Judged j = 0; j < JUDGED_MAX; j++)
-                        r->judged[j] += past->judged[j];
-                if (past->count > 0)
-                        qsort(past->records, past->count, sizeof(PastRecord), record_order);
-        }
+        memcpy(r->judged, r->past.judged, sizeof(r->judged));
+        if (r->past.count > 0)
+                qsort(r->past.records, r->past.count, sizeof(PastRecord), record_order);
         NumberSet flagged = { 0 };
-        const PastRecord *record;
-        for (size_t i = 0; error >= 0 && (record = record_next(r->past));) {
+        for (size_t at = 0, i = 0; error >= 0 && at < r->past.count; at++) {
+                const PastRecord *record = &r->past.records[at];
                 if (record->sifted.judged == JUDGED_FLAGGED && record->sifted.mark != 0)
                         number_set_add(&flagged, record->sifted.mark);
                 if (!record->sifted.is_for_turn && !number_set_has(&flagged, record->sifted.mark))

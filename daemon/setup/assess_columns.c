@@ -6,40 +6,6 @@
 #include "rules/timestamp.h"
 #include "values/number.h"
 
-/* ---- The sample ---- */
-
-typedef struct Reservoir {
-        Arena *arena;
-        Text rows[SAMPLE_RESPONSES_MAX];
-        uint64_t seen;
-} Reservoir;
-
-/* Exports are sorted by date, unit or score, so their first rows are not typical. The choice is the same in every run. */
-static void reservoir_add(void *userdata, Text json)
-{
-        Reservoir *r = userdata;
-        const uint64_t luck = text_hash((Text){ (const char *)&r->seen, sizeof(r->seen) }) >> 16;
-        const uint64_t slot = r->seen < SAMPLE_RESPONSES_MAX ? r->seen : luck % (r->seen + 1);
-        if (slot < SAMPLE_RESPONSES_MAX)
-                r->rows[slot] = arena_text(r->arena, json);
-        r->seen++;
-}
-
-const char *columns_sample(ExportFile *file, AssessColumns *ret)
-{
-        Reservoir r = { file->arena };
-        const char *fault = export_read(file, reservoir_add, &r), *unreadable = "it is empty";
-        if (fault)
-                return fault;
-        *ret = (AssessColumns){ .sample = { file->arena, .questions = file->questions },
-                                .plan = { &PRESET_GENERIC, TEXT("export") } };
-        for (size_t i = 0; i < MIN_OF(r.seen, (uint64_t)SAMPLE_RESPONSES_MAX); i++)
-                if ((fault = sample_add(&ret->sample, r.rows[i])))
-                        unreadable = fault;
-        sample_analyse(&ret->sample);
-        return ret->sample.count == 0 ? unreadable : NULL;
-}
-
 /* ---- Scores ---- */
 
 static const char *option_read(AssessColumns *c, const char *option, Text given, const SampleLeaf **ret)
@@ -227,11 +193,11 @@ static void order_scan(void *userdata, Text json)
         OrderScan *scan = userdata;
         const JsonValue *root;
         arena_reset(scan->scratch);
-        if (json_read_in(scan->scratch, json, &root) == JSON_FAULT_NONE)
+        if (json_read_in(scan->scratch, json_unframed(json), &root) == JSON_FAULT_NONE)
                 scan->order |= datetime_order(sample_value_text(scan->scratch, path_find(&scan->path, root)));
 }
 
-static const char *date_order_choose(ExportFile *file, Text given, AssessColumns *c)
+static const char *date_order_choose(ResponseFile *file, Text given, AssessColumns *c)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(16384);
         const SampleLeaf *time = source_plan_leaf(&c->plan, FIELD_SUBMITTED);
@@ -250,7 +216,7 @@ static const char *date_order_choose(ExportFile *file, Text given, AssessColumns
         }
         if (ambiguous.data && scan.order == DATE_ORDER_UNKNOWN &&
             path_parse(c->sample.arena, time->path, &scan.path, &(TextFault){ 0 }) == 0) {
-                const char *fault = export_read(file, order_scan, &scan);
+                const char *fault = response_file_read(file, order_scan, &scan);
                 if (fault)
                         return fault;
         }
@@ -283,7 +249,7 @@ bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret
         return true;
 }
 
-const char *columns_choose(ExportFile *file, const ColumnOptions *o, AssessColumns *c)
+const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessColumns *c)
 {
         const SampleLeaf **chosen = c->plan.chosen;
         const struct {
@@ -298,6 +264,7 @@ const char *columns_choose(ExportFile *file, const ColumnOptions *o, AssessColum
                 { "unit", o->unit, &c->unit },
                 { "value", o->value, &c->value },
         };
+        c->plan = (SourcePlan){ &PRESET_GENERIC, TEXT("export") };
         const char *fault = scores_choose(c, o);
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)
                 fault = option_read(c, columns[i].option, columns[i].given, columns[i].leaf);

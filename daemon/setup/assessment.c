@@ -219,7 +219,9 @@ static void row_count(void *userdata, Text json)
         Verdict verdict;
         arena_reset(x->scratch);
         without_id.place_of[FIELD_ID] = NULL;
-        if (json_read_in(x->scratch, json, &root) != JSON_FAULT_NONE ||
+        if (!json.data)
+                return;
+        if (json_read_in(x->scratch, json_unframed(json), &root) != JSON_FAULT_NONE ||
             response_read(&without_id, &x->config->fields, root, &place, x->scratch, &r)) {
                 x->a.unreadable++;
                 return;
@@ -255,7 +257,7 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
                 const Complaint *c = &x->complaints[i];
                 const Text json = arena_textf(x->scratch, "{\"id\":\"r%zu\",\"customer\":\"c%llx\",\"nps\":0}", i,
                                               (unsigned long long)c->customer);
-                past_add(play->past, source, &(Place){ source->topic, 0, (int64_t)i, c->at }, json,
+                past_add(&play->past, source, &(Place){ source->topic, 0, (int64_t)i, c->at }, json,
                          (Sifted){ JUDGED_FLAGGED, .is_for_turn = true });
                 first = wall_earlier(first, c->at);
                 last = wall_later(last, c->at);
@@ -264,12 +266,6 @@ static const char *cases_simulate(Counter *x, Rehearsal *play)
                 return arena_join(x->arena, TEXT("the simulation failed: "), play->stage.fault).data;
         x->a.cases *= (double)(play->turns.opened + play->turns.reopened) / (double)x->complaint_count;
         return NULL;
-}
-
-static Path path_of(Arena *arena, const SampleLeaf *leaf)
-{
-        Path path = { 0 };
-        return leaf && path_parse(arena, leaf->path, &path, &(TextFault){ 0 }) == 0 ? path : (Path){ 0 };
 }
 
 /* Quotes lose the names of the customer and of anybody else whom the row names. */
@@ -286,11 +282,11 @@ static void names_find(Counter *x, const AssessColumns *c)
                 if (is_name || leaf->addresses > 0 || referent == REFERENT_STAFF || leaf == d->first_name ||
                     leaf == d->last_name || leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] ||
                     leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER))
-                        x->names[x->name_count++] = path_of(x->arena, leaf);
+                        x->names[x->name_count++] = leaf_path(x->arena, leaf);
         }
 }
 
-const char *assessment_make(ExportFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
+const char *assessment_make(ResponseFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
                             WallTime now, Assessment *ret)
 {
         const Reaction reaction = { ASSESS_REACT_PERCENT, span_times(SPAN_HOUR, ASSESS_REACT_HOURS) };
@@ -306,16 +302,16 @@ const char *assessment_make(ExportFile *file, const AssessColumns *columns, cons
                 .arena = arena,
                 .scratch = scratch,
                 .now = now,
-                .time = path_of(arena, source_plan_leaf(&columns->plan, FIELD_SUBMITTED)),
-                .unit = path_of(arena, columns->unit),
-                .value = path_of(arena, columns->value),
+                .time = leaf_path(arena, source_plan_leaf(&columns->plan, FIELD_SUBMITTED)),
+                .unit = leaf_path(arena, columns->unit),
+                .value = leaf_path(arena, columns->value),
                 .quotes = arena_alloc(arena, (taxonomy->topic_count + 1) * EXCERPT_BYTES_MAX),
                 .complaints = arena_array(arena, Complaint, SIMULATED_MAX),
         };
         for (size_t i = 0; i < taxonomy->topic_count; i++)
                 x.a.topics[i].topic = &taxonomy->topics[i];
         names_find(&x, columns);
-        const char *fault = export_read(file, row_count, &x);
+        const char *fault = response_file_read(file, row_count, &x);
         number_set_done(&x.ids);
         number_set_done(&x.customers);
         if (!fault && x.a.all.scored == 0)

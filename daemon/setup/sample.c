@@ -1,5 +1,7 @@
 #include "setup/sample.h"
 
+#include <stdlib.h>
+
 #include "files/csv_scan.h"
 #include "format/decode.h"
 #include "rules/connect.h"
@@ -166,6 +168,11 @@ static SampleLeaf leaf_named(Arena *arena, SampleLeaf at, Text path, Text name)
                              at.path, referent, TEXT(""), .is_label = at.is_label };
 }
 
+static Text question_text(Arena *arena, const JsonValue *headings)
+{
+        return arena_join(arena, json_text(json_at(headings, 0)), TEXT(" "), json_text(json_at(headings, 1)));
+}
+
 static SampleLeaf member_leaf(const ResponseSample *s, SampleLeaf at, const JsonValue *object, Text key)
 {
         Arena *arena = s->arena;
@@ -184,7 +191,7 @@ static SampleLeaf member_leaf(const ResponseSample *s, SampleLeaf at, const Json
         if (json_get(object, arena_join(arena, key, TEXT("_NPS_GROUP")))) /* Qualtrics */
                 leaf.about = TEXT(" nps ");
         else if (!at.name.data && json_get(s->questions, key))
-                leaf.about = words_from(arena, json_text(json_get(s->questions, key)));
+                leaf.about = words_from(arena, question_text(arena, json_get(s->questions, key)));
         else if (is_answer)
                 leaf.about = at.about;
         return leaf;
@@ -331,12 +338,31 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
         }
 }
 
+/* A number that is also a heading would choose that column, so it is left out. */
+static void leaf_number(ResponseSample *s, SampleLeaf *leaf, size_t *last)
+{
+        while (leaf->number == 0 && !leaf->is_label)
+                leaf->number = json_get(s->responses[0], arena_textf(s->arena, "%zu", ++*last)) ? 0 : *last;
+}
+
+void sample_number(ResponseSample *s, LeafList first)
+{
+        size_t last = 0;
+        for (size_t i = 0; i < s->leaf_count; i++)
+                s->leaves[i].number = 0;
+        for (size_t i = 0; i < first.count; i++)
+                leaf_number(s, &s->leaves[first.items[i] - s->leaves], &last);
+        for (size_t i = 0; i < s->leaf_count; i++)
+                leaf_number(s, &s->leaves[i], &last);
+}
+
 void sample_analyse(ResponseSample *s)
 {
         for (size_t i = 0; i < s->count; i++)
                 leaves_collect(&(LeafWalk){ s, i }, (SampleLeaf){ TEXT(""), .about = TEXT("") }, s->responses[i]);
         for (size_t i = 0; i < s->leaf_count; i++)
                 leaf_analyse(s, &s->leaves[i]);
+        sample_number(s, (LeafList){ 0 });
 }
 
 bool sample_has_path(const ResponseSample *s, Text path)
@@ -361,11 +387,30 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path)
         return leaf;
 }
 
+/* NULL if none fits, or several. */
+static const SampleLeaf *leaf_meant(const ResponseSample *s, Text given)
+{
+        const SampleLeaf *found = NULL;
+        int64_t number;
+        const bool is_number = text_integer(given, &number) && number > 0;
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                const Text question = json_text(json_at(json_get(s->questions, leaf->name), 0));
+                if (is_number ? leaf->number != (size_t)number
+                              : !csv_heading_equal(leaf->name, given) &&
+                                        !(question.data && csv_heading_equal(question, given)))
+                        continue;
+                if (found)
+                        return NULL;
+                found = leaf;
+        }
+        return found;
+}
+
 const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret)
 {
         static const SampleLeaf NONE;
         const SampleLeaf *leaf = text_is(given, "none") ? &NONE : sample_leaf(s, given);
-        if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path))
+        if (leaf != &NONE && s->count > 0 && !sample_has_path(s, leaf->path) && !(leaf = leaf_meant(s, given)))
                 return arena_textf(s->arena, "the sample has no \"" TEXT_F "\". Its paths are:%s", TEXT_ARG(given),
                                    leaves_text(s->arena, sample_leaves(s)))
                         .data;
@@ -383,12 +428,20 @@ const SampleLeaf *sample_named(const ResponseSample *s, const char *names)
         return NULL;
 }
 
+static int leaf_order(const void *left, const void *right)
+{
+        const SampleLeaf *a = *(const SampleLeaf *const *)left, *b = *(const SampleLeaf *const *)right;
+        return (a->number > b->number) - (a->number < b->number);
+}
+
 LeafList sample_leaves(const ResponseSample *s)
 {
         LeafList list = { 0 };
         for (size_t i = 0; i < s->leaf_count; i++)
                 if (!s->leaves[i].is_label)
                         leaves_add(s->arena, &list, &s->leaves[i]);
+        if (list.count > 0)
+                qsort((void *)list.items, list.count, sizeof(const SampleLeaf *), leaf_order);
         return list;
 }
 
@@ -400,6 +453,13 @@ const char *sample_example_text(Arena *arena, Text value)
         return arena_join(arena, sink_log(arena, text_cut(value, EXAMPLE_BYTES)),
                           value.len > EXAMPLE_BYTES ? TEXT("...") : TEXT(""))
                 .data;
+}
+
+Path leaf_path(Arena *arena, const SampleLeaf *leaf)
+{
+        Path path = { 0 };
+        return leaf && leaf->path.data && path_parse(arena, leaf->path, &path, &(TextFault){ 0 }) == 0 ? path
+                                                                                                       : (Path){ 0 };
 }
 
 bool leaf_is_in_envelope(const SampleLeaf *leaf)
@@ -433,7 +493,7 @@ const char *leaves_text(Arena *arena, LeafList list)
 {
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < MIN_OF(list.count, (size_t)LISTED_MAX); i++)
-                buffer_putf(&b, "\n  %2zu  %-30s  %s", i + 1, list.items[i]->path.data,
+                buffer_putf(&b, "\n  %2zu  %-30s  %s", list.items[i]->number, list.items[i]->path.data,
                             sample_example_text(arena, list.items[i]->example));
         if (list.count > LISTED_MAX)
                 buffer_putf(&b, "\n      and %zu more", list.count - LISTED_MAX);

@@ -256,6 +256,13 @@ ScoreCandidates score_candidates(const ResponseSample *s)
         return found;
 }
 
+void score_number_first(ResponseSample *s)
+{
+        const ScoreCandidates found = score_candidates(s);
+        if (!found.is_certain)
+                sample_number(s, found.leaves);
+}
+
 const char *score_problem(const ResponseSample *s, ScoreCandidates candidates)
 {
         if (candidates.leaves.count > 1)

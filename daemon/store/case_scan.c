@@ -250,13 +250,6 @@ int store_scan_responses(Store *store, int64_t case_number, WallTime since, Scan
                           visit_key, userdata);
 }
 
-STATEMENT(SQL_SCAN_FOLLOW_UPS, SCAN, "SELECT {cases} FROM cases WHERE due_at > 0 AND follow_ups IS NOT NULL");
-
-int store_scan_follow_ups(Store *store, ScanVisitor visit_case, void *userdata)
-{
-        return rows_visit(store->db, &SQL_SCAN_FOLLOW_UPS, NULL, visit_case, userdata);
-}
-
 ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, number) },
          { OF(Case, state), .end = CASE_STATE_MAX }, { OF(Case, mode), .end = MODE_MAX },
          { OF(Case, severity), .end = SEVERITY_MAX }, { OF(Case, owner) }, { OF(Case, territory) },

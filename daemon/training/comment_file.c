@@ -2,141 +2,110 @@
 
 #include <math.h>
 
-#include "base/buffer.h"
-#include "files/csv_scan.h"
 #include "files/report.h"
+#include "setup/reservoir.h"
 #include "values/number.h"
 
-enum {
-        HEADINGS_SHOWN_MAX = 12
-};
-
-static bool is_wanted(const void *headings, Text cell)
+/* The reader puts the number of the column behind a heading that repeats. */
+static bool is_repeated(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        for (const Text *heading = headings; heading < (const Text *)headings + COMMENT_COLUMN_MAX; heading++)
-                if (heading->data && csv_heading_equal(*heading, cell))
+        const Text start = arena_join(s->arena, leaf->name, TEXT(" ("));
+        for (const SampleLeaf *other = s->leaves; other < s->leaves + s->leaf_count; other++)
+                if (text_starts(other->name, start) && text_ends(other->name, TEXT(")")) &&
+                    text_integer((Text){ other->name.data + start.len, other->name.len - start.len - 1 },
+                                 &(int64_t){ 0 }))
                         return true;
         return false;
 }
 
-/* How many columns have the heading. The exact spelling takes precedence. */
-static size_t column_find(const CsvScanner *header, Text heading, size_t *ret)
+static const char *columns_find(CommentFile *f, const Text *headings)
 {
-        size_t count = 0;
-        for (int is_loose = 0; is_loose <= 1 && count == 0; is_loose++)
-                for (size_t i = 0; i < header->used; i++)
-                        if (is_loose ? csv_heading_equal(heading, header->cells[i])
-                                     : text_equal(heading, header->cells[i])) {
-                                *ret = i;
-                                count++;
-                        }
-        return count;
-}
-
-static const char *column_missing(const CsvScanner *header, Text heading, Arena *arena)
-{
-        Buffer b = buffer_in(arena);
-        buffer_putf(&b, "there is no column %s; the columns are ", report_quote(arena, heading));
-        for (size_t i = 0; i < MIN_OF(header->used, (size_t)HEADINGS_SHOWN_MAX); i++)
-                buffer_putf(&b, "%s%s", i > 0 ? ", " : "", report_quote(arena, header->cells[i]));
-        buffer_put(&b, header->used > HEADINGS_SHOWN_MAX ? TEXT(", ...") : TEXT_NONE);
-        return buffer_text(&b).data;
-}
-
-static const char *columns_find(const CsvScanner *header, CommentFile *file, Arena *arena, size_t *ret_columns)
-{
-        static const char *const scores[] = { "nps", "nps score", "csat", "score", "rating" };
+        const ResponseSample *s = &f->sample;
         for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++) {
-                const size_t count =
-                        file->headings[i].data ? column_find(header, file->headings[i], &ret_columns[i]) : 1;
-                if (count == 0)
-                        return column_missing(header, file->headings[i], arena);
-                if (count > 1)
-                        return arena_textf(arena, "several columns are called %s; rename the others",
-                                           report_quote(arena, file->headings[i]))
+                const char *fault = headings[i].data ? sample_choose(s, headings[i], &f->leaves[i]) : NULL;
+                if (fault)
+                        return fault;
+                if (f->leaves[i] && !text_integer(headings[i], &(int64_t){ 0 }) && is_repeated(s, f->leaves[i]))
+                        return arena_textf(s->arena, "several columns are called %s; choose one by its number:%s",
+                                           report_quote(s->arena, headings[i]), leaves_text(s->arena, sample_leaves(s)))
                                 .data;
         }
-        if (file->headings[COMMENT_LABEL].data && ret_columns[COMMENT_LABEL] == ret_columns[COMMENT_TEXT])
+        if (f->leaves[COMMENT_LABEL] == f->leaves[COMMENT_TEXT])
                 return "the text and the label are the same column";
-        for (size_t i = 0; i < COUNT_OF(scores) && !file->headings[COMMENT_SCORE].data; i++)
-                if (column_find(header, text_from(scores[i]), &ret_columns[COMMENT_SCORE]) == 1)
-                        file->headings[COMMENT_SCORE] = header->cells[ret_columns[COMMENT_SCORE]];
+        if (!f->leaves[COMMENT_SCORE])
+                f->leaves[COMMENT_SCORE] = sample_named(s, "nps|nps score|csat|score|rating");
         return NULL;
 }
 
-static const char *shift_warning(const CommentFile *file, Arena *arena)
+const char *comment_file_open(ResponseFile *file, const Text headings[static COMMENT_COLUMN_MAX], CommentFile *ret)
 {
-        size_t count = 0;
-        unsigned first = 0;
-        for (size_t i = 0; i < file->count; i++)
-                if (file->rows[i].is_shifted && count++ == 0)
-                        first = file->rows[i].line;
-        if (count == 0)
-                return NULL;
-        return arena_textf(arena,
-                           "rows with more cells than the header: %zu, the first in line %u; put quotes around a "
-                           "comment that contains the separator",
-                           count, first)
-                .data;
+        TextList *wanted = arena_new_of(file->arena, TextList);
+        *wanted = (TextList){ arena_array(file->arena, Text, COMMENT_COLUMN_MAX), COMMENT_COLUMN_MAX };
+        memcpy(wanted->texts, headings, COMMENT_COLUMN_MAX * sizeof(Text));
+        file->options.wanted = wanted;
+        *ret = (CommentFile){ file };
+        const char *fault = sample_read_file(file, &ret->sample);
+        return fault ? fault : columns_find(ret, headings);
 }
 
-const char *comment_file_read(Text content, const Text headings[static COMMENT_COLUMN_MAX], Arena *arena,
-                              CommentFile *ret)
+typedef struct RowReader {
+        CommentVisitor *visit;
+        void *userdata;
+        Arena *scratch;
+        Path paths[COMMENT_COLUMN_MAX];
+        size_t unreadable;
+} RowReader;
+
+static void row_read(void *userdata, Text json)
 {
-        CommentFile file = { 0 };
-        size_t columns[COMMENT_COLUMN_MAX] = { 0 }, capacity = 0;
-        memcpy(file.headings, headings, sizeof(file.headings));
-        if (memchr(content.data, '\0', content.len) || !text_is_utf8(content))
-                return "it is not a text file; save it as CSV";
-        CsvScanner s = csv_scan_begin(arena, content, is_wanted, headings);
-        if (!csv_scan_row(&s) && !s.fault)
-                return "it is empty";
-        const char *error = s.fault ? NULL : columns_find(&s, &file, arena, columns);
-        if (error)
-                return error;
-        const size_t width = s.count;
-        s.keeps_empty_rows = true;
-        if (width == 1) /* a comma is then part of the comment, and a blank line is an empty comment */
-                s.separator = '\n';
-        while (csv_scan_row(&s)) {
-                if (s.used == 0 && s.count == 1 && width > 1)
-                        continue;
-                file.rows = arena_grow(arena, file.rows, file.count, &capacity, sizeof(CommentRow));
-                CommentRow *row = &file.rows[file.count++];
-                *row = (CommentRow){ .line = s.row_line, .is_shifted = s.used > width };
-                for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++)
-                        row->cells[i] = file.headings[i].data && columns[i] < s.count ? s.cells[columns[i]] : TEXT("");
+        RowReader *r = userdata;
+        const JsonValue *root = NULL;
+        if (!json.data)
+                return;
+        arena_reset(r->scratch);
+        r->unreadable += json_read_in(r->scratch, json_unframed(json), &root) != JSON_FAULT_NONE;
+        CommentRow row = { .is_shifted = json_is_true(json_get(root, TEXT(SURVEY_SHIFTED_KEY))) };
+        for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++) {
+                const JsonValue *value = r->paths[i].count > 0 ? path_find(&r->paths[i], root) : NULL;
+                const bool is_label = i == COMMENT_LABEL && json_type(value) == JSON_TEXT;
+                row.cells[i] = is_label ? json_text(value) : sample_value_text(r->scratch, value);
         }
-        if (s.fault)
-                return arena_textf(arena, "line %u: %s", s.line, s.fault).data;
-        file.warning = shift_warning(&file, arena);
-        *ret = file;
-        return NULL;
+        r->visit(r->userdata, &row);
+}
+
+const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void *userdata)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(16384);
+        RowReader r = { visit, userdata, scratch };
+        for (size_t i = 0; i < COMMENT_COLUMN_MAX; i++)
+                r.paths[i] = leaf_path(f->file->arena, f->leaves[i]);
+        const char *fault = response_file_read(f->file, row_read, &r);
+        if (r.unreadable > 0)
+                response_file_warn(f->file, arena_textf(scratch, "unreadable records: %zu", r.unreadable));
+        return fault;
 }
 
 /* NAN: it has none. */
-static double row_score(const CommentRow *row)
+static double cell_score(Text cell)
 {
         Number number;
         double score = NAN;
-        if (text_number(row->cells[COMMENT_SCORE], &score))
+        if (text_number(cell, &score))
                 return score;
-        if (number_parse(row->cells[COMMENT_SCORE], &number))
+        if (number_parse(cell, &number))
                 return number.decimal;
-        return score_parse(row->cells[COMMENT_SCORE], 10, &score) || score_parse(row->cells[COMMENT_SCORE], 5, &score)
-                       ? score
-                       : NAN;
+        return score_parse(cell, 10, &score) || score_parse(cell, 5, &score) ? score : NAN;
 }
 
 /* The smallest scale that holds nearly all scores; the others may be codes for "no answer". NAN: there are no scores. */
-static double max_score_guess(const CommentFile *file)
+static double max_score_guess(const CommentFile *f)
 {
         static const struct {
                 double top, max_score;
         } scales[] = { { 1, 0 }, { 5, 3 }, { 7, 4 }, { 10, 6 }, { INFINITY, 60 } };
         size_t within[COUNT_OF(scales)] = { 0 }, chosen = 0;
-        for (size_t i = 0; i < file->count; i++) {
-                const double score = row_score(&file->rows[i]);
+        for (size_t i = 0; f->leaves[COMMENT_SCORE] && i < f->sample.count; i++) {
+                const double score = cell_score(f->leaves[COMMENT_SCORE]->values[i]);
                 for (size_t j = 0; j < COUNT_OF(scales); j++)
                         within[j] += score <= scales[j].top;
         }
@@ -146,23 +115,29 @@ static double max_score_guess(const CommentFile *file)
         return all > 0 ? scales[chosen].max_score : NAN;
 }
 
-void comment_file_examples(const CommentFile *file, double max_score, Examples *examples)
+typedef struct Labeller {
+        const CommentFile *file;
+        double max_score;
+        Examples *examples;
+} Labeller;
+
+static void example_add(void *userdata, const CommentRow *row)
 {
-        const double guessed = max_score_guess(file);
-        if (isnan(max_score))
-                max_score = guessed;
+        const Labeller *l = userdata;
+        const double score = cell_score(row->cells[COMMENT_SCORE]);
+        if (!row->is_shifted)
+                examples_add(l->examples, row->cells[COMMENT_TEXT],
+                             l->file->leaves[COMMENT_LABEL] ? row->cells[COMMENT_LABEL]
+                                                            : example_score_label(score, l->max_score),
+                             score <= l->max_score);
+}
+
+const char *comment_file_examples(const CommentFile *f, double max_score, Examples *examples)
+{
+        const double guessed = max_score_guess(f);
+        Labeller l = { f, isnan(max_score) ? guessed : max_score, examples };
         if (!isnan(guessed))
                 examples->flagged_by = arena_textf(examples->arena, TEXT_F " <= %g",
-                                                   TEXT_ARG(file->headings[COMMENT_SCORE]), max_score);
-        if (file->warning)
-                examples_warn(examples, "%s. They are left out", file->warning);
-        for (size_t i = 0; i < file->count; i++) {
-                const CommentRow *row = &file->rows[i];
-                const double score = row_score(row);
-                if (!row->is_shifted)
-                        examples_add(examples, row->cells[COMMENT_TEXT],
-                                     file->headings[COMMENT_LABEL].data ? row->cells[COMMENT_LABEL]
-                                                                        : example_score_label(score, max_score),
-                                     score <= max_score);
-        }
+                                                   TEXT_ARG(f->leaves[COMMENT_SCORE]->name), l.max_score);
+        return comment_file_read(f, example_add, &l);
 }

@@ -30,6 +30,7 @@
 #define ARG_FOR ARG(VIEWER, viewer, "PERSON", NO_PAGE, .name = "for", .about = "show what this person may see")
 #define ARG_CONFIG(...) ARG(CONFIG, config, __VA_ARGS__, .name = "c", .about = "the configuration's directory or main file")
 #define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
+#define ARG_SHEET ARG(TEXT, sheet, "NAME", .about = "the sheet of an .xlsx workbook, by name or number")
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 /* Pages take no days: two reports that are one day apart would reveal that day's few cases. */
 #define ARG_DAYS ARG(DAY, from, "DAY", NO_PAGE, .about = "first day") ARG(DAY, until, "DAY", NO_PAGE, .about = "last day")
@@ -334,7 +335,7 @@
           "accept a replaced Kafka cluster", .view = CLUSTER_ACCEPT) \
         X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, ARG_CONFIG("DIR") \
           ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
-          ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID"), \
+          ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID") ARG_SHEET, \
           "test the field mapping and rules on sample records. FILE may be - for standard input; a single record is " \
           "shown field by field; -c uses the configuration in DIR, without the daemon; --header gives the record " \
           "header that holds the schema id", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
@@ -373,13 +374,13 @@
           ARG(TEXT, currency, "NAME", .about = "the currency of that value") \
           ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
-          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page"), \
-          "summarise a survey export, and the calls it would take. Reads CSV or JSON, and needs no daemon or " \
+          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET, \
+          "summarise a survey export, and the calls it would take. Reads CSV, JSON or .xlsx, and needs no daemon or " \
           "configuration. Columns are detected; \"none\" leaves one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
           .example = "export.csv --html") \
         X(INIT, "init", SETUP, LOCAL, ADMINISTER, CLIENT, command_init, InitArgs, \
           ARG(TEXT, directory, "DIR", OPERAND, REQUIRED) \
-          ARG(TEXT, sample, "FILE", .about = "take the sample from this JSON or CSV file instead of the topic") \
+          ARG(TEXT, sample, "FILE", .about = "take the sample from this CSV, JSON or .xlsx file instead of the topic") ARG_SHEET \
           ARG(TEXT, preset, "NAME", .about = "use this survey platform's field mapping") \
           ARG(TEXT, split, "PATH", .about = "the path of an array of responses in each record, or none") \
           ARG(FLAG, yes, .about = "ask nothing; use defaults for missing values") \
@@ -406,7 +407,7 @@
           ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline; default: 24h") \
           ARG(TEXT, url, "URL", .about = "the public URL of the web pages"), \
-          "create a first configuration from sample responses. Reads the topic, or a JSON or CSV file, proposes the " \
+          "create a first configuration from sample responses. Reads the topic, or a file, proposes the " \
           "field mapping and shows who would be alerted. Asks for missing values on a terminal; otherwise, or with " \
           "--yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, medallia, qualtrics, " \
           "surveymonkey, typeform, zendesk", .view = "", \
@@ -414,18 +415,18 @@
         X(REHEARSE, "rehearse", SETUP, LOCAL, ADMINISTER, CLIENT, command_rehearse, RehearseArgs, ARG_CONFIG("NEW", EXPECTED) \
           ARG(DAY, from, "DAY", EXPECTED, .about = "first day") ARG(DAY, until, "DAY", .about = "last day; default: today") \
           ARG(TEXT, against, "OLD", .about = "compare with the configuration in this directory") ARG_FORMATS \
-          ARG(TEXT, file, "FILE", .about = "read this JSON or CSV file instead of Kafka") \
+          ARG(TEXT, file, "FILE", .about = "read this CSV, JSON or .xlsx file instead of Kafka") ARG_SHEET \
           ARG(TEXT, source, "NAME", .about = "only this source; with --file, the source that maps it") \
           ARG(TEXT, react, "PERCENT", .about = "the share of notifications that lead to a call; default: 60") \
           ARG(TEXT, within, "TIME", .about = "how soon they do; default: \"4 working hours\"") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per case; default: 30"), \
-          "simulate a configuration on past responses. Reads Kafka, or a JSON or CSV file; sends nothing and needs no " \
+          "simulate a configuration on past responses. Reads Kafka, or a file; sends nothing and needs no " \
           "daemon. Assumes that 60 % (--react) of the notifications lead to a call within \"4 working hours\" (--within)", \
           .view = REHEARSE, .html = PAGE_REHEARSAL_HTML, .csv = "people", \
           .example = "-c ./new --against /etc/closedloop --from 2027-01-01") \
         X(MODEL_TRAIN, "model train", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_train, ModelTrainArgs, \
           ARG(TEXT, output, "MODEL", REQUIRED, .about = "the model file to write") \
-          ARG(TEXT, file, "FILE", .about = "a CSV or JSON file with comments") \
+          ARG(TEXT, file, "FILE", .about = "a CSV, JSON or .xlsx file with comments") ARG_SHEET \
           ARG(TEXT, text, "COLUMN", .about = "the column with the comments") \
           ARG(TEXT, label, "COLUMN", .about = "the column with the labels") \
           ARG(CHOICE, from, NULL, OR, .choices = "scores|causes", .about = "take the labels from scores or from root causes") \
@@ -433,15 +434,15 @@
           ARG(TEXT, max_score, "N", .about = "the highest score of a dissatisfied customer") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
           ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or so long ago"), \
-          "train a text model and cross-validate it. Labels come from a CSV column (several in a cell: a|b), from the " \
+          "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from the " \
           "scores of responses in Kafka or in FILE, or from the causes of the daemon's closed cases. --max-score is the " \
           "highest score of a dissatisfied customer", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \
         X(MODEL_PREDICT, "model predict", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_predict, ModelPredictArgs, \
           ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \
-          ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV file with comments") \
+          ARG(TEXT, file, "FILE", REQUIRED, .about = "a CSV, JSON or .xlsx file with comments") ARG_SHEET \
           ARG(TEXT, text, "COLUMN", REQUIRED, .about = "the column with the comments"), \
-          "label the comments of a CSV file. Prints one line per row, in order", .view = "", \
+          "label the comments of a file. Prints one line per row, in order", .view = "", \
           .example = "--model topics.model --file new.csv --text comment") \
         X(MIGRATE_STORE, "migrate-store", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_migrate_store, MigrateStoreArgs, \
           ARG(TEXT, from, "FILE", .about = "import this SQLite file into PostgreSQL") \

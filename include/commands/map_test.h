@@ -3,7 +3,6 @@
 #pragma once
 
 #include "commands/request.h"
-#include "format/record_file.h"
 
 /* The input is a file of records. Blocks while it fetches schemas: not for the daemon's loop. */
 void map_test(Request *q, const Config *config, WallTime now);

@@ -23,6 +23,5 @@ bool record_file_is_binary(Text bytes);
 RecordFile record_file_open(const Source *source, Text bytes);
 bool record_file_next(RecordFile *file, Text *ret_value);
 
-/* For JSON that is read in pieces: skip a byte order mark and an array's bracket; cut off the next value. */
-Text messages_begin(Text input);
+/* Cuts the next value off JSON text. */
 bool messages_next(Text *rest, Text *ret);

@@ -33,13 +33,11 @@ typedef struct Hindrance {
         int64_t cases, missed;
 } Hindrance;
 
-/* The answers that one thread has read. */
 typedef struct PastAnswers {
         Arena *arena;
         int64_t judged[JUDGED_MAX];
         struct PastRecord *records; /* that need a turn */
         size_t count, capacity;
-        char apart[64]; /* from the other one, in the processors' caches */
 } PastAnswers;
 
 typedef struct Rehearsal {
@@ -59,7 +57,7 @@ typedef struct Rehearsal {
         Hindrance absences, *holidays;
         size_t holiday_count, holiday_capacity;
 
-        PastAnswers past[2];
+        PastAnswers past;
         struct PlayedCase *cases; /* by their numbers */
         size_t case_capacity;
         Heap calls; /* that people are about to make */
@@ -71,7 +69,7 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction);
 Rehearsal *rehearsal_free(Rehearsal *r);
 DEFINE_CLEANUP(Rehearsal, rehearsal_free)
 
-/* Into either of a rehearsal's, each by one thread, in any order; it comes at place->record_time. */
+/* In any order; it comes at place->record_time. */
 void past_add(PastAnswers *past, const Source *source, const Place *place, Text value, Sifted sifted);
 /* Once all are there, and are of this time. Not beside the beginning of another one. */
 int rehearsal_begin(Rehearsal *r, WallTime from, WallTime until) MUST_CHECK;

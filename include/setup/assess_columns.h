@@ -2,7 +2,7 @@
  * Owns:    nothing; everything is in the file's arena. */
 #pragma once
 
-#include "setup/export_file.h"
+#include "config/response_file.h"
 #include "setup/source_plan.h"
 #include "values/datetime.h"
 
@@ -22,9 +22,8 @@ typedef struct AssessColumns {
         char decimal_mark; /* of the amounts; 0: the sample does not show it */
 } AssessColumns;
 
-/* These return NULL, or what is wrong with the file, or what is ambiguous and which option settles it. */
-const char *columns_sample(ExportFile *file, AssessColumns *ret);
-const char *columns_choose(ExportFile *file, const ColumnOptions *options, AssessColumns *c);
+/* c has the sample. Returns NULL, or what is ambiguous and which option settles it. */
+const char *columns_choose(ResponseFile *file, const ColumnOptions *options, AssessColumns *c);
 
 /* *ret_day is the day as it is written. */
 bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day);

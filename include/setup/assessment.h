@@ -52,7 +52,7 @@ typedef struct Assessment {
 extern const char ASSESS_SIMULATED_SOURCE[];
 
 /* config has the columns' source and rule, and must outlive the result. `simulated` is taken over. */
-const char *assessment_make(ExportFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
+const char *assessment_make(ResponseFile *file, const AssessColumns *columns, const Config *config, Config *simulated,
                             WallTime now, Assessment *ret);
 
 /* The members of the JSON object from which the text and the page are made. minutes: of work for each case. */

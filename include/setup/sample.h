@@ -20,6 +20,7 @@ typedef struct SampleLeaf {
         Text about;        /* of an answer: the words of its question and type; one line for each variant */
         bool is_question;  /* it is in an object that pairs a question with its answer */
         bool is_label;     /* it describes a question */
+        size_t number;     /* by which the user can choose it; 0: none */
 
         Text *values; /* one for each response; empty if it has none */
         Text example;
@@ -37,7 +38,7 @@ typedef struct ResponseSample {
         Arena *arena;
         const JsonValue *responses[SAMPLE_RESPONSES_MAX];
         size_t count;
-        const JsonValue *questions; /* of a CSV file: the text of the question for each key; or NULL */
+        const JsonValue *questions; /* of a CSV file: survey_csv_questions(); or NULL */
         bool is_debezium;
         SampleLeaf *leaves;
         size_t leaf_count, leaf_capacity;
@@ -46,11 +47,12 @@ typedef struct ResponseSample {
 /* NULL, or why it is no response. Responses beyond the limit are ignored. */
 const char *sample_add(ResponseSample *s, Text json);
 void sample_analyse(ResponseSample *s); /* after the last one */
+void sample_number(ResponseSample *s, LeafList first); /* renumbers the leaves, beginning with these */
 
 bool sample_has_path(const ResponseSample *s, Text path);
 /* The leaf of a path or a column heading; it has no values if the sample lacks it. */
 const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
-/* The same for what a user has typed; "none" gives a leaf without a path. Returns NULL, or what is wrong. */
+/* The same for what a user has typed, which may also be a question or a number; "none" gives a leaf without a path. Returns NULL, or what is wrong. */
 const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret);
 const SampleLeaf *sample_named(const ResponseSample *s, const char *names); /* separated by '|'; NULL: none */
 LeafList sample_leaves(const ResponseSample *s);
@@ -59,6 +61,7 @@ Text path_member(Arena *arena, Text path, Text key);
 Text sample_value_text(Arena *arena, const JsonValue *value); /* empty for a missing value, "N/A" and the like */
 const char *sample_example_text(Arena *arena, Text value);    /* shortened, and safe to print */
 
+Path leaf_path(Arena *arena, const SampleLeaf *leaf); /* without segments for NULL */
 bool leaf_is_in_envelope(const SampleLeaf *leaf); /* it is shared by all responses of a record */
 bool leaf_is_mostly(const SampleLeaf *leaf, size_t count);
 bool leaf_is_constant(const SampleLeaf *leaf); /* in enough responses to be no accident */

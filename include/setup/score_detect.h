@@ -20,6 +20,7 @@ typedef struct ScoreCandidates {
 } ScoreCandidates;
 
 ScoreCandidates score_candidates(const ResponseSample *s);
+void score_number_first(ResponseSample *s); /* if the user must choose, the candidates get the first numbers */
 const char *score_problem(const ResponseSample *s, ScoreCandidates candidates); /* if it is not certain */
 bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
 

@@ -1,8 +1,10 @@
-/* comment_file.h - reads comments, with their labels or scores, from the columns of a CSV file.
- * Owns:    nothing; cells point into the content or the arena.
+/* comment_file.h - reads comments, with their labels or scores, from the columns of a file that the user has named.
+ * Owns:    nothing; everything is in the file's arena.
  * Errors:  NULL, or a message for the user. */
 #pragma once
 
+#include "config/response_file.h"
+#include "setup/sample.h"
 #include "training/examples.h"
 
 typedef enum CommentColumn {
@@ -14,20 +16,21 @@ typedef enum CommentColumn {
 
 typedef struct CommentRow {
         Text cells[COMMENT_COLUMN_MAX];
-        unsigned line;
         bool is_shifted; /* it has more cells than the header, so they may be in the wrong columns */
 } CommentRow;
 
 typedef struct CommentFile {
-        Text headings[COMMENT_COLUMN_MAX]; /* absent: the column is not read */
-        CommentRow *rows;                  /* all of them, also empty ones */
-        size_t count;
-        const char *warning; /* NULL: none */
+        ResponseFile *file;
+        ResponseSample sample;
+        const SampleLeaf *leaves[COMMENT_COLUMN_MAX]; /* NULL: the column is not read */
 } CommentFile;
 
-/* content is UTF-8. If no score column is named, one with a customary name is read. */
-const char *comment_file_read(Text content, const Text headings[static COMMENT_COLUMN_MAX], Arena *arena,
+typedef void CommentVisitor(void *userdata, const CommentRow *row);
+
+/* If no score column is named, one with a customary name is read. */
+const char *comment_file_open(ResponseFile *file, const Text headings[static COMMENT_COLUMN_MAX],
                               CommentFile *ret) MUST_CHECK;
+const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void *userdata) MUST_CHECK; /* also empty rows */
 
 /* Without a label column, "yes" stands for a score up to max_score. NAN: as is usual for the scale. */
-void comment_file_examples(const CommentFile *file, double max_score, Examples *examples);
+const char *comment_file_examples(const CommentFile *f, double max_score, Examples *examples) MUST_CHECK;

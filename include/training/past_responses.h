@@ -3,13 +3,14 @@
  * Errors:  unreadable records are counted; `error` is set if the schema registry is unavailable. */
 #pragma once
 
+#include "config/response_file.h"
 #include "intake/intake.h"
 #include "training/examples.h"
 
 typedef struct PastResponses {
         const Config *config;
         const Source *source;
-        bool is_converted; /* the records are JSON made from CSV rows, whatever format the source has */
+        ResponseFile file; /* if the records come from one */
         double max_score;  /* of a dissatisfied customer; NAN: the lower 60 % of the scale */
         Examples *examples;
         size_t unreadable;

@@ -1,8 +1,14 @@
 /* A CSV file in any encoding, read as a table of the configuration and as a survey export. */
 #include "config/csv.h"
-#include "config/survey_csv.h"
-#include "files/encoding.h"
+#include "config/response_file.h"
 #include "harness.h"
+
+static void row_check(void *userdata, Text json)
+{
+        ResponseFile *file = userdata;
+        const JsonValue *root;
+        must(!file->is_table || json_read_in(file->arena, json, &root) == JSON_FAULT_NONE);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -11,15 +17,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CLEANUP(report_freep) Report *report = report_new();
         const Text bytes = { (const char *)data, size };
         CsvTable table = { 0 };
-        const JsonValue *root;
-        Text json, line;
         int r = csv_read(report->arena, TEXT("x.csv"), bytes, &layout, NULL, report, &table);
         must((r < 0) == (report->errors > 0));
         for (size_t i = 0; i < table.count; i++)
                 must(text_is_utf8(table.rows[i].cells[0]));
-        if (survey_csv_convert(NULL, NULL, text_decode(report->arena, bytes), report->arena, &json))
-                return 0;
-        while (text_split(&json, '\n', &line) && line.len > 0)
-                must(json_read_in(report->arena, line, &root) == JSON_FAULT_NONE);
+        for (int has_wanted = 0; has_wanted <= 1; has_wanted++) {
+                ResponseFile file = response_file_from_bytes(bytes, report->arena);
+                const TextList wanted = { (Text[]){ TEXT("id") }, 1 };
+                file.options.wanted = has_wanted ? &wanted : NULL;
+                const char *fault = response_file_read(&file, row_check, &file);
+                must(!fault || *fault);
+                response_file_close(&file);
+        }
         return 0;
 }

@@ -117,8 +117,7 @@ def test_ambiguity_is_an_error_that_names_the_option(env: Env) -> None:
         done = run(CTL, "assess", "-", input=text)
         assert done.returncode == 64 and cause in done.stderr and not done.stdout, done
         assert json.loads(run(CTL, "--json", "assess", "-", *options, input=text).stdout)["flagged"] == 1
-    for text, cause in (("", "empty"), ("PK\x03\x04", "spreadsheet"), ('id,nps\n1,2\n2,"3\n', "line 3"), ("id,nps\n", "no responses"),
-                        ('[{"nps": 1}]\n[{"nps": 2}]', "several JSON documents")):
+    for text, cause in (("", "empty"), ("PK\x03\x04", "spreadsheet"), ('id,nps\n1,2\n2,"3\n', "line 3"), ("id,nps\n", "no responses")):
         done = run(CTL, "assess", "-", input=text)
         assert done.returncode == 65 and cause in done.stderr, done
     assert run(CTL, "assess", env.folder / "missing.csv").returncode == 66

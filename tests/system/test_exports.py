@@ -63,7 +63,7 @@ def test_a_second_header_row_with_more_known_words_stays_the_second(env: Env) ->
         source = written_source(env, text)
         assert all(word in source for word in (first, "End Date", "Customer number")), source
 
-    options, rows = ("--score", "Q1", "--customer", "Q3"), body("{1},{3},{4},{2}")
+    options, rows = ("--score", "Q1", "--customer", "Q3", "--comment", "Q2"), body("{1},{3},{4},{2}")
     more = 'Recorded Date,How likely are you to recommend us?,Comment,Customer number\n"{""ImportId"":""recordedDate""}",,,\n'
     assert written_source(env, f"RecordedDate,Q1,Q2,Q3\n{more}{rows}", *options) == written_source(env, f"RecordedDate,Q1,Q2,Q3\n{rows}", *options)
 

@@ -261,7 +261,7 @@ def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
 
 
 def test_init_names_the_limit_for_an_oversized_record(env: Env) -> None:
-    done = init(env.folder / "etc", "--sample", sample(env, {"responses": responses() * 20000}))
+    done = init(env.folder / "etc", "--sample", sample(env, responses(comment="x" * 2**20)[0]))
     assert done.returncode == 65 and "1 MiB" in done.stderr and "Avro" not in done.stderr, done
 
 

@@ -158,6 +158,11 @@ static void too_few_or_one_sided_labels_are_refused(void **state UNUSED)
         }
 }
 
+static void comment_put(void *buffer, const CommentRow *row)
+{
+        buffer_putf(buffer, TEXT_F "/", TEXT_ARG(row->cells[COMMENT_TEXT]));
+}
+
 static void every_row_of_a_file_is_read_in_order(void **state UNUSED)
 {
         static const char *const cases[][2] = {
@@ -167,12 +172,12 @@ static void every_row_of_a_file_is_read_in_order(void **state UNUSED)
                 { "id,comment\n", "" },
         };
         for (size_t i = 0; i < COUNT_OF(cases); i++) {
-                CommentFile file;
+                ResponseFile file = response_file_from_bytes(text_from(cases[i][0]), arena);
+                CommentFile comments;
                 Buffer b = buffer_in(arena);
-                assert_null(comment_file_read(text_from(cases[i][0]), (Text[COMMENT_COLUMN_MAX]){ TEXT("comment") },
-                                              arena, &file));
-                for (size_t j = 0; j < file.count; j++)
-                        buffer_putf(&b, TEXT_F "/", TEXT_ARG(file.rows[j].cells[COMMENT_TEXT]));
+                assert_null(comment_file_open(&file, (Text[COMMENT_COLUMN_MAX]){ TEXT("comment") }, &comments));
+                assert_null(comment_file_read(&comments, comment_put, &b));
+                response_file_close(&file);
                 assert_text(buffer_text(&b), cases[i][1]);
         }
 }

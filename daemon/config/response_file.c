@@ -1,0 +1,378 @@
+#include "config/response_file.h"
+
+#include <errno.h>
+
+#include "files/encoding.h"
+#include "files/field_guess.h"
+#include "format/record_file.h"
+#include "values/spelling.h"
+
+enum {
+        PIECE_BYTES = 1 << 20,
+        JSON_LOOKAHEAD_BYTES = 4 << 20, /* tells a record that continues in the next piece from a broken one */
+        RECORD_BYTES_MAX = 64 << 20,
+        HELD_BYTES_MAX = 512 << 20,
+        PAGE_DEPTH_MAX = 3,
+};
+
+static const char PAGE_KEYS[] = "responses|data|items|results|result|records|rows|value|elements|entries|submissions|"
+                                "survey_responses|satisfaction_ratings";
+
+typedef enum Layout {
+        LAYOUT_UNKNOWN,
+        LAYOUT_ENCODED,
+        LAYOUT_CSV,
+        LAYOUT_JSON,
+} Layout;
+
+typedef struct Pass {
+        ResponseFile *f;
+        ResponseVisitor *visit;
+        void *userdata;
+        Arena *arena;
+        const Source *source;
+        const Path *split;
+        Layout layout;
+        char *bytes;
+        size_t len, mark_bytes, unit_bytes; /* the byte order mark stays at the start, so that each piece has it */
+        Buffer held;                        /* what was decoded but not used yet */
+        size_t wanted_bytes;                /* to hold before the next attempt */
+        SurveyReader *csv;
+        bool is_in_array, has_plain_records;
+        unsigned page_depth; /* the objects that are open around the array */
+        int64_t records;
+} Pass;
+
+ResponseFile response_file_from_bytes(Text bytes, Arena *arena)
+{
+        FILE *file = fmemopen((char *)(uintptr_t)(bytes.data ? bytes.data : ""), bytes.len, "r");
+        must(file != NULL);
+        return (ResponseFile){ arena, file, (int64_t)bytes.len };
+}
+
+void response_file_warn(ResponseFile *f, Text warning)
+{
+        TextList *list = &f->warnings;
+        if (!warning.data || text_is_among(warning, list->texts, list->count))
+                return;
+        list->texts = arena_grow(f->arena, list->texts, list->count, &f->warning_capacity, sizeof(Text));
+        list->texts[list->count++] = arena_text(f->arena, warning);
+}
+
+void response_file_close(ResponseFile *f)
+{
+        if (f->file)
+                (void)fclose(f->file);
+        f->file = NULL;
+}
+
+static void record_put(Pass *p, Text record)
+{
+        p->records++;
+        p->visit(p->userdata, record);
+}
+
+/* ---- JSON ---- */
+
+static void blanks_skip(Text *rest)
+{
+        while (rest->len > 0 && strchr(" \t\r\n,:", rest->data[0]))
+                *rest = text_from_offset(*rest, 1);
+}
+
+static bool value_take(Text *rest, Text *ret)
+{
+        size_t len = 1;
+        if (rest->len == 0 || strchr("{[", rest->data[0]))
+                return messages_next(rest, ret);
+        const bool is_string = rest->data[0] == '"';
+        while (len < rest->len && !strchr(is_string ? "\"\n" : ",]}\n", rest->data[len]))
+                len += rest->data[len] == '\\' ? 2 : 1;
+        *ret = (Text){ rest->data, MIN_OF(len + is_string, rest->len) };
+        *rest = text_from_offset(*rest, ret->len);
+        return true;
+}
+
+/* Stops at the value. False at the end of the object. */
+static bool key_take(Text *rest, Text *ret)
+{
+        blanks_skip(rest);
+        if (!text_starts(*rest, TEXT("\"")) || !value_take(rest, ret) || ret->len < 2)
+                return false;
+        *ret = (Text){ ret->data + 1, ret->len - 2 };
+        blanks_skip(rest);
+        return true;
+}
+
+/* An object with such a member is a response, whatever it lists. */
+static bool is_response_key(const Pass *p, Text key)
+{
+        static const FieldId FIELDS[] = { FIELD_CUSTOMER, FIELD_EMAIL, FIELD_NPS, FIELD_CSAT, FIELD_CES };
+        for (const FieldId *field = FIELDS; field < FIELDS + COUNT_OF(FIELDS); field++) {
+                const FieldPlace *place = p->source->place_of[*field];
+                for (size_t i = 0; place && i < place->path_count; i++)
+                        if (text_equal(place->paths[i].segments->key, key))
+                                return true;
+                if (field_guess(*field, key) > 0 && !spelling_is_one_of(key, PAGE_KEYS))
+                        return true;
+        }
+        return spelling_is_one_of(key, "score|rating|comment");
+}
+
+/* The answers of one response name their questions. */
+static bool lists_responses(Text items)
+{
+        blanks_skip(&items);
+        if (!text_scan(&items, "{"))
+                return text_starts(items, TEXT("]"));
+        for (Text key, value; key_take(&items, &key) && value_take(&items, &value);)
+                if (spelling_is_one_of(key, "question|question_id|questionid|field|key"))
+                        return false;
+        return true;
+}
+
+/* Moves to the first item of a page's array. Returns the number of objects around it; 0 if this is no page. */
+static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
+{
+        Text rest = *text, items = TEXT_NONE, key, value;
+        unsigned found = 0;
+        if (depth > PAGE_DEPTH_MAX || !text_scan(&rest, "{"))
+                return 0;
+        while (key_take(&rest, &key)) {
+                if (!found && spelling_is_one_of(key, PAGE_KEYS)) {
+                        items = rest;
+                        found = !text_scan(&items, "[") ? page_enter(p, &items, depth + 1)
+                                                        : depth * lists_responses(items);
+                }
+                if (is_response_key(p, key) || (!found && field_guess(FIELD_ID, key) > 0))
+                        return 0;
+                (void)value_take(&rest, &value);
+        }
+        if (found)
+                *text = items;
+        return found;
+}
+
+/* The first object decides whether the file consists of pages. */
+static bool array_enter(Pass *p, Text *text)
+{
+        if (!p->split && !p->has_plain_records && text_starts(*text, TEXT("{"))) {
+                p->page_depth = page_enter(p, text, 1);
+                p->f->pages += p->page_depth > 0;
+                p->has_plain_records = p->f->pages == 0;
+        }
+        p->is_in_array = p->page_depth > 0 || (!(p->split && p->split->count == 0) && text_scan(text, "["));
+        p->f->arrays += p->is_in_array;
+        return p->is_in_array;
+}
+
+static bool array_leave(Pass *p, Text *text)
+{
+        if (!text_scan(text, "]"))
+                return false;
+        for (Text key, value; p->page_depth > 0; p->page_depth--) {
+                while (key_take(text, &key))
+                        (void)value_take(text, &value);
+                (void)text_scan(text, "}");
+        }
+        p->is_in_array = false;
+        return true;
+}
+
+static void json_records(Pass *p, Text *text, bool is_last)
+{
+        for (blanks_skip(text); text->len > (is_last ? 0 : JSON_LOOKAHEAD_BYTES); blanks_skip(text)) {
+                if (array_leave(p, text) || (!p->is_in_array && array_enter(p, text)))
+                        continue;
+                Text rest = *text, record;
+                if (!(p->is_in_array ? value_take : messages_next)(&rest, &record) || (rest.len == 0 && !is_last))
+                        return;
+                record_put(p, record);
+                *text = rest;
+        }
+        if (is_last && p->is_in_array)
+                response_file_warn(p->f, TEXT("the JSON array is not closed; the file seems to be truncated"));
+}
+
+/* ---- CSV and encoded records ---- */
+
+static const char *csv_records(Pass *p, Text *text, bool is_last)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Buffer b = buffer_in(scratch);
+        const char *fault = survey_csv_rows(p->csv, text, is_last, &b);
+        if (fault)
+                return arena_text(p->f->arena, text_from(fault)).data;
+        for (Text rows = buffer_text(&b), row; text_split(&rows, '\n', &row) && row.len > 0;)
+                record_put(p, row);
+        if (is_last)
+                response_file_warn(p->f, survey_csv_warning(p->csv));
+        return NULL;
+}
+
+static const char *encoded_records(Pass *p, Text bytes)
+{
+        RecordFile records = record_file_open(p->source, bytes);
+        if (records.layout == RECORD_FILE_SINGLE && !p->source->format && bytes.data[0] != '\0')
+                return "it is neither CSV nor JSON; for Avro or Protobuf, the source needs a schema registry or a "
+                       "schema_file";
+        for (Text record; record_file_next(&records, &record);)
+                record_put(p, record);
+        return NULL;
+}
+
+/* ---- Recognising the file ---- */
+
+/* Shift JIS, say, which would be read as Windows-1252. */
+static bool has_unknown_encoding(Text bytes)
+{
+        size_t lines = 0, undecodable = 0;
+        if (text_undecodable_line(bytes) == 0)
+                return false;
+        for (Text line; text_split(&bytes, '\n', &line); lines++)
+                undecodable += text_undecodable_line(line) > 0;
+        return undecodable * 10 > lines;
+}
+
+static const char *foreign_format(Text start)
+{
+        static const char *const FORMATS[][2] = {
+                { "\xd0\xcf\x11\xe0",
+                  "it is an .xls spreadsheet, or has a password; save it as .xlsx or CSV without one" },
+                { "PK\x03\x04|\x1f\x8b|\x28\xb5\x2f\xfd|\xfd\x37zXZ|BZh9",
+                  "it is an archive, or a spreadsheet other than .xlsx; unpack it, or save it as .xlsx or CSV" },
+                { "Obj\x01", "Avro container files are not supported; read the topic, or convert the file to JSON" },
+                { "<?xml|<!DOCTYPE|<!doctype|<html|<HTML|<table|%PDF-",
+                  "it is an HTML, XML or PDF document; export the responses as .xlsx or CSV" },
+        };
+        for (size_t i = 0; i < COUNT_OF(FORMATS); i++)
+                for (Text rest = text_from(FORMATS[i][0]), magic; text_split(&rest, '|', &magic);)
+                        if (text_starts(text_trim(text_without_bom(start)), magic))
+                                return FORMATS[i][1];
+        return NULL;
+}
+
+static void encoding_sniff(Pass *p, Text start)
+{
+        if (text_starts(start, TEXT("\xff\xfe\0\0")) || text_starts(start, TEXT("\0\0\xfe\xff")))
+                p->mark_bytes = 4;
+        else if (text_starts(start, TEXT("\xff\xfe")) || text_starts(start, TEXT("\xfe\xff")))
+                p->mark_bytes = 2;
+        else if (record_file_is_binary(start))
+                p->layout = LAYOUT_ENCODED;
+        p->unit_bytes = p->mark_bytes > 0 ? p->mark_bytes : memchr(start.data, 0, MIN_OF(start.len, 2U)) ? 2 : 1;
+        p->f->has_unknown_encoding = p->layout != LAYOUT_ENCODED && p->unit_bytes == 1 && has_unknown_encoding(start);
+        if (p->f->has_unknown_encoding)
+                response_file_warn(p->f, TEXT("cannot tell the encoding of the file; save it as UTF-8"));
+}
+
+/* A table may have a single column, or begin with a heading such as "[Q1]". */
+static Layout text_layout(const Pass *p, Text text)
+{
+        Text start = text_trim(text);
+        if (survey_is_csv(text))
+                return LAYOUT_CSV;
+        if (text_scan(&start, "["))
+                blanks_skip(&start);
+        if (start.len == 0 || strchr("{[]", start.data[0]) || text_starts(start, TEXT("null")))
+                return LAYOUT_JSON;
+        if (p->source->format && p->source->format->schema) /* a record may lack control characters */
+                return LAYOUT_ENCODED;
+        return memmem(text.data, text.len, "\n{", 2) && !p->f->options.wanted ? LAYOUT_JSON : LAYOUT_CSV;
+}
+
+/* ---- Pieces ---- */
+
+/* The bytes up to the last line end, or else up to the last ASCII character, so that no character is cut. */
+static size_t piece_bytes(const Pass *p)
+{
+        static const char *const WANTED[] = { "\n", "\r", "}\", " };
+        for (size_t choice = 0; choice < COUNT_OF(WANTED); choice++) {
+                for (size_t end = p->len - p->len % p->unit_bytes; end > p->mark_bytes; end -= p->unit_bytes) {
+                        int sum = 0, nonzero = 0;
+                        for (size_t i = end - p->unit_bytes; i < end; i++) {
+                                sum += (uint8_t)p->bytes[i];
+                                nonzero += p->bytes[i] != 0;
+                        }
+                        if (nonzero == 1 && strchr(WANTED[choice], sum))
+                                return end;
+                }
+        }
+        return p->len;
+}
+
+/* False while later rows may settle the order of day and month. */
+static bool csv_begin(Pass *p, Text *text, bool is_last)
+{
+        Text rest = *text;
+        SurveyReader *csv = survey_csv_open(&p->f->options, &rest, p->arena);
+        if (survey_csv_has_ambiguous_dates(csv) && !is_last && text->len < RECORD_BYTES_MAX / 2)
+                return false;
+        p->csv = csv;
+        p->f->questions = survey_csv_questions(csv, p->f->arena);
+        *text = rest;
+        return true;
+}
+
+/* Cuts the records that it has passed on off the text. */
+static const char *records_take(Pass *p, Text *text, bool is_last)
+{
+        if (p->layout == LAYOUT_UNKNOWN)
+                p->layout = text_layout(p, *text);
+        p->f->is_table = p->layout == LAYOUT_CSV;
+        if (p->layout == LAYOUT_ENCODED)
+                return is_last ? encoded_records(p, *text) : NULL;
+        if (p->layout == LAYOUT_JSON)
+                json_records(p, text, is_last);
+        else if ((is_last || strchr("\r\n", text->data[text->len - 1])) && (p->csv || csv_begin(p, text, is_last)))
+                return csv_records(p, text, is_last);
+        return NULL;
+}
+
+static const char *piece_take(Pass *p, bool is_last)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        const Text bytes = { p->bytes, is_last || p->layout == LAYOUT_ENCODED ? p->len : piece_bytes(p) };
+        buffer_put(&p->held, p->layout == LAYOUT_ENCODED ? bytes : text_decode(scratch, bytes));
+        memmove(p->bytes + p->mark_bytes, p->bytes + bytes.len, p->len - bytes.len);
+        p->len = p->mark_bytes + p->len - bytes.len;
+        if (p->held.len > HELD_BYTES_MAX)
+                return "the file is too large for encoded records (limit: 512 MiB)";
+        if (p->held.len <= p->wanted_bytes && !is_last)
+                return NULL;
+        Text text = buffer_text(&p->held);
+        const char *fault = records_take(p, &text, is_last);
+        p->wanted_bytes = text.len == p->held.len ? text.len + text.len / 4 : 0; /* keeps the time linear */
+        memmove(p->held.data, text.data, text.len);
+        p->held.len = text.len;
+        if (!fault && p->layout != LAYOUT_ENCODED && text.len > RECORD_BYTES_MAX)
+                return "a record is longer than 64 MiB; in CSV, a quote may not be closed";
+        return fault;
+}
+
+const char *response_file_read(ResponseFile *f, ResponseVisitor *visit, void *userdata)
+{
+        static const Source NO_SOURCE;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Pass p = { f, visit, userdata, arena, f->options.source ? f->options.source : &NO_SOURCE };
+        p.split = f->split || !p.source->format ? f->split : p.source->format->split;
+        p.bytes = arena_stretch(arena, NULL, 0, PIECE_BYTES);
+        p.held = buffer_in(arena);
+        f->arrays = f->pages = 0;
+        if (f->bytes > 0)
+                rewind(f->file);
+        for (bool is_first = true, is_last = false; !is_last; is_first = false) {
+                p.len += fread(p.bytes + p.len, 1, PIECE_BYTES - p.len, f->file);
+                is_last = p.len < PIECE_BYTES;
+                const Text start = { p.bytes, p.len };
+                const char *fault = ferror(f->file) ? strerror(errno) : is_first ? foreign_format(start) : NULL;
+                if (is_first && !fault)
+                        encoding_sniff(&p, start);
+                fault = fault ? fault : piece_take(&p, is_last);
+                if (fault)
+                        return fault;
+                if (f->progress && f->bytes > 0)
+                        f->progress(ftell(f->file), f->bytes);
+        }
+        return p.records == 0 && !f->is_table ? "it is empty" : NULL;
+}

@@ -1,0 +1,445 @@
+#include "files/workbook.h"
+
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "files/csv_scan.h"
+#include "files/report.h"
+#include "text/name_index.h"
+#include "values/calendar.h"
+#include "xml_part.h"
+
+enum {
+        INDEX_MIB_MAX = 4,
+        STYLES_MIB_MAX = 64,
+        STRINGS_MIB_MAX = 256,
+        SHEET_MIB_MAX = 2048, /* also of the CSV, in which shared strings repeat */
+        TEXT_BYTES_MAX = 1 << 20,
+        FORMATS_MAX = 1 << 16,
+        ROWS_MAX = 1 << 20,
+        PREVIEW_ROWS = 2000,
+        DOMINANCE = 4, /* a sheet is chosen if it has so many times the cells of any other */
+};
+
+typedef enum CellFormat {
+        FORMAT_NUMBER,
+        FORMAT_DATE,
+        FORMAT_TIME,
+} CellFormat;
+
+typedef struct Sheet {
+        Text name, relation, path;
+        bool is_hidden;
+        /* Of its first rows. */
+        int64_t cells, width;
+        bool has_results; /* a formula's is not 0 */
+} Sheet;
+
+typedef struct Workbook {
+        Arena *arena;
+        XmlArchive *archive;
+        Text path, folder, strings_path, styles_path;
+        Sheet *sheets;
+        size_t sheet_count, sheet_capacity;
+        bool counts_from_1904, is_uncalculated;
+        uint8_t formats[FORMATS_MAX]; /* CellFormat by numFmtId */
+        Buffer styles;                /* CellFormat by the cells' style number */
+        bool is_in_styles, is_phonetic;
+        Text *strings;
+        size_t string_count, string_capacity;
+        Buffer text; /* of the current string or cell */
+} Workbook;
+
+static int64_t attribute_number(const char **attributes, const char *name, int64_t fallback)
+{
+        int64_t number;
+        return text_integer(xml_attribute(attributes, name), &number) && number >= 0 ? number : fallback;
+}
+
+static bool attribute_is_true(const char **attributes, const char *name)
+{
+        return text_is(xml_attribute(attributes, name), "1") || text_is(xml_attribute(attributes, name), "true");
+}
+
+/* ---- The list of sheets ---- */
+
+static bool relation_start(void *userdata, Text name UNUSED, const char **attributes)
+{
+        Workbook *w = userdata;
+        const Text type = xml_attribute(attributes, "Type"), id = xml_attribute(attributes, "Id");
+        Text target = xml_attribute(attributes, "Target");
+        if (!type.data || !target.data)
+                return true;
+        const bool is_absolute = text_scan(&target, "/");
+        const Text path = arena_join(w->arena, is_absolute ? TEXT("") : w->folder, target);
+        if (text_ends(type, TEXT("/officeDocument")))
+                w->path = path;
+        else if (text_ends(type, TEXT("/sharedStrings")))
+                w->strings_path = path;
+        else if (text_ends(type, TEXT("/styles")))
+                w->styles_path = path;
+        for (size_t i = 0; i < w->sheet_count; i++)
+                if (text_equal(w->sheets[i].relation, id) && text_ends(type, TEXT("/worksheet")))
+                        w->sheets[i].path = path;
+        return true;
+}
+
+static bool workbook_start(void *userdata, Text name, const char **attributes)
+{
+        Workbook *w = userdata;
+        w->counts_from_1904 |= attribute_is_true(attributes, "date1904");
+        w->is_uncalculated |= attribute_is_true(attributes, "fullCalcOnLoad");
+        if (!text_is(name, "sheet"))
+                return true;
+        const Text state = xml_attribute(attributes, "state");
+        w->sheets = arena_grow(w->arena, w->sheets, w->sheet_count, &w->sheet_capacity, sizeof(Sheet));
+        w->sheets[w->sheet_count++] = (Sheet){ arena_join(w->arena, xml_attribute(attributes, "name")),
+                                               arena_text(w->arena, xml_attribute(attributes, "id")),
+                                               .is_hidden = state.data && !text_is(state, "visible") };
+        return true;
+}
+
+/* Finds no sheet in another kind of archive. */
+static const char *index_read(Workbook *w)
+{
+        static const XmlHandlers RELATIONS = { relation_start, NULL, INDEX_MIB_MAX };
+        const Text root = TEXT("_rels/.rels");
+        const char *fault = xml_part_exists(w->archive, root) ? xml_part_read(w->archive, root, &RELATIONS, w) : NULL;
+        if (fault || !w->path.data || !text_ends(w->path, TEXT(".xml")))
+                return fault;
+        const char *slash = strrchr(w->path.data, '/');
+        w->folder = (Text){ w->path.data, slash ? (size_t)(slash + 1 - w->path.data) : 0 };
+        const Text relations = arena_join(w->arena, w->folder, TEXT("_rels/"), text_from_offset(w->path, w->folder.len),
+                                          TEXT(".rels"));
+        fault = xml_part_read(w->archive, w->path, &(XmlHandlers){ workbook_start, NULL, INDEX_MIB_MAX }, w);
+        return fault || w->sheet_count == 0 ? fault : xml_part_read(w->archive, relations, &RELATIONS, w);
+}
+
+/* ---- Number formats and strings ---- */
+
+/* Quoted and escaped characters are literal, and brackets hold a colour, a condition or a locale. */
+static CellFormat format_of_code(Text code)
+{
+        bool has_day = false, has_month = false, has_time = false;
+        for (size_t i = 0; i < code.len; i++) {
+                const char c = char_lower(code.data[i]);
+                if (c == '"' || c == '[')
+                        i += 1 + strcspn(code.data + i + 1, c == '"' ? "\"" : "]");
+                i += strchr("\\_*", c) != NULL;
+                if (c == '#' || (c == '0' && !has_time))
+                        return FORMAT_NUMBER;
+                has_day |= c == 'd' || c == 'y';
+                has_month |= c == 'm';
+                has_time |= c == 'h' || c == 's' || c == ':';
+        }
+        return has_day || (has_month && !has_time) ? FORMAT_DATE : has_time ? FORMAT_TIME : FORMAT_NUMBER;
+}
+
+static bool style_start(void *userdata, Text name, const char **attributes)
+{
+        Workbook *w = userdata;
+        const int64_t id = attribute_number(attributes, "numFmtId", 0);
+        w->is_in_styles |= text_is(name, "cellXfs");
+        if (text_is(name, "numFmt") && id < FORMATS_MAX)
+                w->formats[id] = (uint8_t)format_of_code(xml_attribute(attributes, "formatCode"));
+        else if (text_is(name, "xf") && w->is_in_styles)
+                buffer_put_char(&w->styles, (char)(id < FORMATS_MAX ? w->formats[id] : FORMAT_NUMBER));
+        return true;
+}
+
+static bool style_end(void *userdata UNUSED, Text name, Text content UNUSED)
+{
+        return !text_is(name, "cellXfs");
+}
+
+/* XML cannot hold control characters, so they are written as _x000D_. */
+static void text_put(Workbook *w, Text text)
+{
+        for (size_t i = 0; i < text.len && !w->is_phonetic && w->text.len < TEXT_BYTES_MAX; i++) {
+                const char *at = text.data + i;
+                if (*at != '_' || at[1] != 'x' || strspn(at + 2, "0123456789ABCDEFabcdef") != 4 || at[6] != '_') {
+                        buffer_put_char(&w->text, *at);
+                        continue;
+                }
+                const uint32_t code = (uint32_t)strtoul(at + 2, NULL, 16);
+                const bool is_control = code < ' ' && code != '\r' && code != '\n';
+                buffer_put_character(&w->text, is_control ? ' ' : code >> 11 == 0x1b ? 0xfffd : code);
+                i += 6;
+        }
+}
+
+static bool string_start(void *userdata, Text name, const char **attributes UNUSED)
+{
+        ((Workbook *)userdata)->is_phonetic |= text_is(name, "rPh");
+        return true;
+}
+
+static bool string_end(void *userdata, Text name, Text content)
+{
+        Workbook *w = userdata;
+        w->is_phonetic &= !text_is(name, "rPh");
+        if (text_is(name, "t"))
+                text_put(w, content);
+        if (!text_is(name, "si"))
+                return true;
+        w->strings = arena_grow(w->arena, w->strings, w->string_count, &w->string_capacity, sizeof(Text));
+        w->strings[w->string_count++] = arena_text(w->arena, buffer_text(&w->text));
+        w->text.len = 0;
+        return true;
+}
+
+static const char *shared_parts_read(Workbook *w)
+{
+        static const uint8_t BUILT_IN[][3] = {
+                { 14, 22, FORMAT_DATE }, { 18, 21, FORMAT_TIME }, { 27, 36, FORMAT_DATE }, { 32, 33, FORMAT_TIME },
+                { 45, 47, FORMAT_TIME }, { 50, 58, FORMAT_DATE }, { 71, 81, FORMAT_DATE },
+        };
+        static const XmlHandlers STYLES = { style_start, style_end, STYLES_MIB_MAX },
+                                 STRINGS = { string_start, string_end, STRINGS_MIB_MAX };
+        const char *fault = NULL;
+        for (size_t i = 0; i < COUNT_OF(BUILT_IN); i++)
+                memset(w->formats + BUILT_IN[i][0], BUILT_IN[i][2], 1U + BUILT_IN[i][1] - BUILT_IN[i][0]);
+        if (xml_part_exists(w->archive, w->styles_path))
+                fault = xml_part_read(w->archive, w->styles_path, &STYLES, w);
+        if (!fault && xml_part_exists(w->archive, w->strings_path))
+                fault = xml_part_read(w->archive, w->strings_path, &STRINGS, w);
+        return fault;
+}
+
+/* ---- Cells ---- */
+
+typedef struct SheetPass {
+        Workbook *w;
+        Sheet *sheet;
+        FILE *csv; /* NULL: only the first rows are measured */
+        int64_t row, filled_rows, bytes, uncalculated;
+        int64_t column, written_columns; /* from 1 */
+        char type;                       /* of the cell: n(umber), s(hared), b(oolean), e(rror) or t(ext) */
+        CellFormat format;
+        bool has_formula;
+        const char *fault;
+} SheetPass;
+
+/* Three decimals get a fourth, or 1.234 could be taken for 1234. */
+static Text number_text(const SheetPass *p, Text written, char buffer[static 64])
+{
+        enum {
+                DAYS_1900 = 25569, /* until 1970 */
+                DAYS_1904 = 24107,
+                DAYS_MAX = 2957003,
+        };
+        double number;
+        if (!text_number(written, &number) || (p->format == FORMAT_NUMBER && !strpbrk(written.data, ".eE")))
+                return written;
+        if (p->format == FORMAT_NUMBER || number < 0 || number > DAYS_MAX) {
+                const int len = snprintf(buffer, 63, "%.15g", number);
+                buffer[len] = '0';
+                return (Text){ buffer,
+                               (size_t)len + (len > 4 && buffer[len - 4] == '.' && !memchr(buffer, 'e', (size_t)len)) };
+        }
+        const double days = number - (p->w->counts_from_1904 ? DAYS_1904 : DAYS_1900);
+        const Civil c = civil_from_us(llround(days * 86400) * SPAN_SECOND.us);
+        (void)snprintf(buffer, 64, "%04d-%02d-%02d %02d:%02d:%02d", (int)c.year, c.month, c.day, c.hour, c.minute,
+                       c.second);
+        if (number < 1 || (p->format == FORMAT_TIME && number < 366))
+                return text_from(buffer + sizeof("2026-01-01"));
+        return (Text){ buffer, number == floor(number) ? strlen("2026-01-01") : strlen(buffer) };
+}
+
+static Text cell_text(SheetPass *p, char buffer[static 64])
+{
+        const Text text = buffer_text(&p->w->text);
+        int64_t index;
+        /* Libraries that write formulas cannot compute them, and store nothing or 0. */
+        p->sheet->has_results |= p->has_formula && text.len > 0 && !text_is(text, "0");
+        if (p->has_formula && p->type == 'n' && (text.len == 0 || (p->w->is_uncalculated && !p->sheet->has_results))) {
+                p->uncalculated++;
+                return TEXT("");
+        }
+        if (text.len == 0 || p->type == 'e')
+                return TEXT("");
+        if (p->type == 'b')
+                return text_from(text_is(text, "0") ? "false" : "true");
+        if (p->type != 's')
+                return p->type == 'n' ? number_text(p, text, buffer) : text;
+        if (text_integer(text, &index) && (uint64_t)index < p->w->string_count)
+                return p->w->strings[index];
+        p->fault = "the workbook is damaged: a cell refers to a text that is missing";
+        return TEXT("");
+}
+
+static void columns_fill(SheetPass *p, int64_t column)
+{
+        for (; p->written_columns < column; p->written_columns++, p->bytes++)
+                if (p->written_columns > 0)
+                        (void)putc_unlocked(',', p->csv);
+}
+
+/* The width is that of the rows which may be the header, so a cell beyond it has no heading. */
+static void cell_end(SheetPass *p)
+{
+        char buffer[64];
+        const Text text = cell_text(p, buffer);
+        if (text.len > 0 && !p->csv) {
+                p->sheet->cells++;
+                p->written_columns = p->column;
+                if (p->filled_rows <= CSV_TITLE_ROWS_MAX + 2)
+                        p->sheet->width = MAX_OF(p->sheet->width, p->column);
+        }
+        if (text.len == 0 || !p->csv || p->column > p->sheet->width)
+                return;
+        if (p->column <= p->written_columns)
+                p->fault = "the workbook is damaged: its cells are out of order";
+        columns_fill(p, p->column);
+        (void)putc_unlocked('"', p->csv);
+        for (size_t i = 0; i < text.len; i++) {
+                if (text.data[i] == '"')
+                        (void)putc_unlocked('"', p->csv);
+                (void)putc_unlocked(text.data[i], p->csv);
+        }
+        (void)putc_unlocked('"', p->csv);
+        p->bytes += (int64_t)text.len;
+        if (p->bytes > (int64_t)SHEET_MIB_MAX << 20)
+                p->fault = "the sheet is too large when unpacked (limit: 2048 MiB)";
+}
+
+static void cell_start(SheetPass *p, const char **attributes)
+{
+        const Text place = xml_attribute(attributes, "r"), type = xml_attribute(attributes, "t");
+        const uint64_t style = (uint64_t)attribute_number(attributes, "s", 0);
+        int64_t column = 0;
+        for (size_t i = 0; i < place.len && char_is_letter(place.data[i]) && column <= CSV_COLUMNS_MAX; i++)
+                column = column * 26 + char_lower(place.data[i]) - 'a' + 1;
+        p->column = column > 0 ? column : p->column + 1;
+        if (p->column > CSV_COLUMNS_MAX)
+                p->fault = "too many columns (limit: 16384)";
+        p->type = type.len == 0 ? 'n' : type.len == 1 ? type.data[0] : 't';
+        p->format = style < p->w->styles.len ? (CellFormat)p->w->styles.data[style] : FORMAT_NUMBER;
+        p->has_formula = false;
+        p->w->text.len = 0;
+}
+
+static bool sheet_start(void *userdata, Text name, const char **attributes)
+{
+        SheetPass *p = userdata;
+        if (text_is(name, "c")) {
+                cell_start(p, attributes);
+        } else if (text_is(name, "row")) {
+                /* Empty rows are not stored, but they set off titles and footers. */
+                const int64_t row = MIN_OF(attribute_number(attributes, "r", 0), (int64_t)ROWS_MAX);
+                for (p->row++; p->csv && p->row < row; p->row++)
+                        (void)putc_unlocked('\n', p->csv);
+                p->column = p->written_columns = 0;
+        }
+        p->has_formula |= text_is(name, "f");
+        return string_start(p->w, name, attributes) && !p->fault;
+}
+
+static bool sheet_end(void *userdata, Text name, Text content)
+{
+        SheetPass *p = userdata;
+        if (text_is(name, "v") || text_is(name, "t")) {
+                text_put(p->w, content);
+        } else if (text_is(name, "c")) {
+                cell_end(p);
+        } else if (text_is(name, "row")) {
+                p->filled_rows += p->written_columns > 0;
+                if (p->csv && p->written_columns > 0)
+                        columns_fill(p, p->sheet->width);
+                if (p->csv)
+                        (void)putc_unlocked('\n', p->csv);
+        }
+        p->w->is_phonetic &= !text_is(name, "rPh");
+        return !p->fault && (p->csv || p->filled_rows < PREVIEW_ROWS);
+}
+
+static const char *sheet_read(SheetPass *p)
+{
+        static const XmlHandlers CELLS = { sheet_start, sheet_end, SHEET_MIB_MAX };
+        const char *fault = p->sheet->path.data ? xml_part_read(p->w->archive, p->sheet->path, &CELLS, p) : NULL;
+        return fault ? fault : p->fault;
+}
+
+/* ---- Choosing the sheet ---- */
+
+static const char *sheet_names(const Workbook *w, const Sheet *except, bool needs_cells)
+{
+        Buffer b = buffer_in(w->arena);
+        for (const Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++)
+                if (s != except && (s->cells > 0 || !needs_cells))
+                        buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", report_quote(w->arena, s->name));
+        return buffer_text(&b).data;
+}
+
+static const char *sheet_find(Workbook *w, Text name, WorkbookResult *result, Sheet **ret)
+{
+        size_t index = 0;
+        int64_t number;
+        while (index < w->sheet_count && !(text_is_utf8(name) && names_match(w->sheets[index].name, name)))
+                index++;
+        if (index == w->sheet_count && text_integer(name, &number) && number > 0)
+                index = (size_t)number - 1;
+        result->needs_sheet = index >= w->sheet_count;
+        if (result->needs_sheet)
+                return arena_textf(w->arena, "there is no sheet %s; --sheet takes one of %s",
+                                   report_quote(w->arena, name), sheet_names(w, NULL, false))
+                        .data;
+        *ret = &w->sheets[index];
+        return sheet_read(&(SheetPass){ w, *ret });
+}
+
+static const char *sheet_choose(Workbook *w, WorkbookResult *result, Sheet **ret)
+{
+        Sheet *largest = w->sheets;
+        for (Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++) {
+                const char *fault = s->is_hidden ? NULL : sheet_read(&(SheetPass){ w, s });
+                if (fault)
+                        return fault;
+                largest = s->cells > largest->cells ? s : largest;
+        }
+        for (const Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++)
+                result->needs_sheet |= s != largest && s->cells * DOMINANCE > largest->cells;
+        const char *others = sheet_names(w, result->needs_sheet ? NULL : largest, true);
+        if (result->needs_sheet)
+                return arena_textf(w->arena, "several sheets could hold the responses; choose one with --sheet: %s",
+                                   others)
+                        .data;
+        if (*others)
+                result->other_sheets =
+                        arena_textf(w->arena, "only the largest sheet, %s, is read; --sheet chooses among %s",
+                                    report_quote(w->arena, largest->name), others);
+        *ret = largest;
+        return NULL;
+}
+
+const char *workbook_convert(int fd, Text sheet, FILE *csv, Arena *arena, WorkbookResult *result)
+{
+        CLEANUP(arena_freep) Arena *memory = arena_new(1 << 20);
+        CLEANUP(xml_archive_freep) XmlArchive *archive = NULL;
+        Workbook *w = arena_new_of(memory, Workbook);
+        SheetPass pass = { w, .csv = csv };
+        *result = (WorkbookResult){ 0 };
+        const char *fault = xml_archive_open(fd, memory, &archive);
+        *w = (Workbook){ memory, archive, .styles = buffer_in(memory), .text = buffer_in(memory) };
+        fault = fault ? fault : index_read(w);
+        if (!fault && w->sheet_count == 0)
+                return NULL;
+        fault = fault ? fault : shared_parts_read(w);
+        if (!fault)
+                fault = sheet.data ? sheet_find(w, sheet, result, &pass.sheet) : sheet_choose(w, result, &pass.sheet);
+        fault = fault ? fault : sheet_read(&pass);
+        if (!fault && (fflush(csv) != 0 || ferror(csv)))
+                fault = arena_textf(memory, "could not write a temporary file: %s", strerror(errno)).data;
+        result->other_sheets = arena_text(arena, result->other_sheets);
+        if (fault)
+                return arena_text(arena, text_from(fault)).data;
+        result->sheet = arena_text(arena, pass.sheet->name);
+        if (pass.uncalculated > 0)
+                result->formulas =
+                        arena_textf(arena,
+                                    "formulas without a saved result count as empty: %lld; open the workbook "
+                                    "in a spreadsheet program, recalculate it and save it",
+                                    (long long)pass.uncalculated);
+        return NULL;
+}
