@@ -147,6 +147,7 @@ static int config_check(const Config *config)
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
         Buffer warnings = buffer_in(arena);
         channel_warnings_write(config, &warnings);
+        config_write_unused(config, &warnings);
         fputs(buffer_text(&warnings).data, stderr);
         int code = config_compare(config);
         Text refusal = stories_play(config->path.data, arena).refusal;

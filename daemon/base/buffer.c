@@ -98,3 +98,15 @@ Text buffer_text(Buffer *b)
         *buffer_room(b, 1) = '\0';
         return (Text){ b->data, b->len };
 }
+
+void buffer_put_shell_word(Buffer *b, Text word)
+{
+        if (word.len > 0 && text_is_word(word, "-_.@+/:")) {
+                buffer_put(b, word);
+                return;
+        }
+        buffer_put_char(b, '\'');
+        for (size_t i = 0; i < word.len; i++)
+                buffer_put(b, word.data[i] == '\'' ? TEXT("'\\''") : (Text){ word.data + i, 1 });
+        buffer_put_char(b, '\'');
+}

@@ -354,6 +354,7 @@ static void headers_read(Loader *l, const Setting *group, Channel *channel)
                 else if (!text_is_word(value, " !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"))
                         setting_error(l, s, "header %s has characters that no header has", quoted(l, s->name));
                 buffer_putf(&b, TEXT_F ": " TEXT_F "\r\n", TEXT_ARG(s->name), TEXT_ARG(value));
+                setting_note_hidden(s, value);
                 if (secret.kind == SECRET_NONE)
                         s->text = TEXT("***"); /* -T prints it, and many are keys */
         }

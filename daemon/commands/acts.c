@@ -135,8 +135,8 @@ bool command_action(Request *q, const ActionArgs *a)
                 return false;
         if (a->number == 0)
                 return is_assign ? reassign_owner(q, a) : request_misused(q, TEXT(""));
-        if (a->from_owner.data || a->plan)
-                return request_misused(q, TEXT("--from-owner and --plan cannot be combined with a case number"));
+        if (a->from_owner.data || a->territory.data || a->plan)
+                return request_misused(q, TEXT("--from-owner, --territory and --plan cannot be combined with a case number"));
         if (is_assign && !a->to.data)
                 return request_misused(q, TEXT("--to is required: the new owner"));
         if (q->command->id == COMMAND_CORRECT && !a->name.data && !a->phone.data && !a->email.data)

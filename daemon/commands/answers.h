@@ -9,7 +9,9 @@
 
 /* traces.c: instead of a case, an answer or a customer */
 void traces_find(Request *q, const WhyArgs *a, Session *session);
-/* reassign.c: assign --from-owner */
+/* reload_effect.c: adds "effect" to the open object, closes it and ends the request */
+void reload_effect_find(Request *q, const Change *change);
+/* reassign.c: assign --from-owner and --territory */
 bool reassign_owner(Request *q, const ActionArgs *a);
 
 /* case_story.c: with a counterpart only among the cases that its reader may see; NULL: all */

@@ -1,4 +1,4 @@
-/* people.c - who is away, and how somebody's working time was counted. */
+/* people.c - who is there and who is away, and how somebody's working time was counted. */
 #include <errno.h>
 
 #include "answers.h"
@@ -9,6 +9,59 @@
 #include "query/query.h"
 #include "rules/timestamp.h"
 #include "values/spelling.h"
+
+/* ---- the roster ------------------------------------------------------------------------------------------------- */
+
+static void texts_write(JsonWriter *w, const char *key, const Text *texts, size_t count)
+{
+        json_field_open(w, key, '[');
+        for (size_t i = 0; i < count; i++)
+                json_put_text(w, texts[i]);
+        json_close(w, ']');
+}
+
+void command_people(Request *q, const PeopleArgs *a UNUSED, Session *session, WallTime now)
+{
+        const Roster *roster = &session_config(session)->roster;
+        JsonWriter *w = &q->json;
+        json_open(w, '{');
+        json_field_open(w, "people", '[');
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                if (roster_person(roster, p->id, now) != p)
+                        continue;
+                json_open(w, '{');
+                json_members(w, J_TEXT("id", p->id), J_TEXT("name", p->name), J_TEXT("email", p->email),
+                             J_TEXT("manager", p->manager), J_TEXT("director", p->director),
+                             J_TEXT("delegate", p->delegate), J_TEXT("unit", p->unit), J_TEXT("time_zone", p->zone->name));
+                texts_write(w, "channels", p->channels, p->channel_count);
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+        json_field_open(w, "groups", '[');
+        for (const Group *g = roster->groups; g < roster->groups + roster->group_count; g++) {
+                json_open(w, '{');
+                json_members(w, J_TEXT("id", g->id), J_TEXT("manager", g->manager));
+                texts_write(w, "members", g->members, g->member_count);
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+        json_close(w, '}');
+}
+
+void command_territories(Request *q, const TerritoriesArgs *a UNUSED, Session *session, WallTime now)
+{
+        const Config *config = session_config(session);
+        const Roster *roster = &config->roster;
+        json_open(&q->json, '{');
+        json_field_bool(&q->json, "used", routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY));
+        json_field_open(&q->json, "territories", '[');
+        for (const Territory *t = roster->territories; t < roster->territories + roster->territory_count; t++)
+                if (!wall_before(now, t->from) && wall_before(now, t->until))
+                        json_object(&q->json, J_TEXT("territory", t->pattern), J_TEXT("owner", t->owner),
+                                    J_TIME("until", t->until.us == WALL_NEVER.us ? WALL_NONE : t->until));
+        json_close(&q->json, ']');
+        json_close(&q->json, '}');
+}
 
 /* ---- working time ----------------------------------------------------------------------------------------------- */
 

@@ -2,7 +2,8 @@
 
 #include "answers.h"
 #include "query/query.h"
-#include "store/cases.h"
+#include "store/case_scan.h"
+#include "text/name_index.h"
 
 typedef enum BulkResult {
         BULK_REASSIGNED,
@@ -101,13 +102,14 @@ void cases_reassign(Request *q, const Reassignment *request)
                 bulk_submit(bulk);
 }
 
-/* ---- all cases of one owner ------------------------------------------------------------------------------------- */
+/* ---- all cases of an owner or territory ------------------------------------------------------------------------ */
 
 /* Checked beforehand, so that --plan fails where the real run would. A leaver is known by their cases. */
 static bool people_check(Request *q, const Staff *staff, Text from, const Reassignment *request, bool has_cases)
 {
         const Party to = roster_party(staff->roster, request->to, staff->now);
-        if (!has_cases && !roster_person_last(staff->roster, from, staff->now) && !roster_group(staff->roster, from))
+        if (!has_cases && from.data && !roster_person_last(staff->roster, from, staff->now) &&
+            !roster_group(staff->roster, from))
                 return request_fail(q, ERROR_REFUSED, "--from-owner: no person or group has the id \"" TEXT_F "\"",
                                     TEXT_ARG(from));
         if (!party_is_somebody(to))
@@ -135,16 +137,53 @@ static void plan_write(const BulkRequest *bulk, const Case *cases, WallTime now)
         json_close(w, '}');
 }
 
+typedef struct TerritoryCases {
+        const BulkRequest *bulk;
+        const Staff *staff;
+        Case *cases;
+        int count;
+} TerritoryCases;
+
+static int territory_case_visit(const void *row, void *userdata)
+{
+        const Case *c = row;
+        TerritoryCases *found = userdata;
+        const Text wanted = found->bulk->args->territory;
+        const Territory *listed = roster_territory(found->staff->roster, c->territory, found->staff->now);
+        if (c->mode == MODE_LIVE && !text_equal(c->owner, found->bulk->request.to) &&
+            (names_match(c->territory, wanted) || (listed && names_match(listed->pattern, wanted))))
+                found->cases[found->count++] = case_copy(found->bulk->q->arena, c);
+        return found->count > REASSIGN_CASES_MAX;
+}
+
+static int territory_cases_find(const BulkRequest *bulk, Store *store, const Staff *staff, Case **ret)
+{
+        TerritoryCases found = { bulk, staff, arena_array(bulk->q->arena, Case, REASSIGN_CASES_MAX + 1) };
+        const CaseFilter filter = { STATE_FILTER_OPEN, .owner = bulk->args->from_owner };
+        const int r = store_cases_visit(store, filter, territory_case_visit, &found);
+        *ret = found.cases;
+        return r < 0 ? r : found.count;
+}
+
 static void owner_cases_select(void *userdata, Session *session, WallTime now)
 {
         BulkRequest *bulk = userdata;
         Request *q = bulk->q;
         const Staff staff = query_staff(session, now);
-        const Text from = bulk->args->from_owner;
+        const Text from = bulk->args->from_owner, territory = bulk->args->territory;
+        Store *store = session_store(session);
         Case *cases;
-        int count = store_cases_of_owner(session_store(session), from, REASSIGN_CASES_MAX + 1, q->arena, &cases);
+        int count = territory.data ? territory_cases_find(bulk, store, &staff, &cases)
+                                   : store_cases_of_owner(store, from, REASSIGN_CASES_MAX + 1, q->arena, &cases);
         if (!store_answered(q, session, count) || !people_check(q, &staff, from, &bulk->request, count > 0))
                 return;
+        if (count == 0 && territory.data && !roster_covers(staff.roster, territory, now)) {
+                (void)request_fail(q, ERROR_REFUSED,
+                                   "--territory: \"" TEXT_F "\" has no such cases, and is not in "
+                                   "the active territories.csv; see closedloopctl territories",
+                                   TEXT_ARG(territory));
+                return;
+        }
         SelectedCase *selected = arena_array(q->arena, SelectedCase, (size_t)count);
         for (int i = 0; i < count; i++)
                 selected[i] = (SelectedCase){ cases[i].number, cases[i].sequence };
@@ -168,8 +207,11 @@ bool reassign_owner(Request *q, const ActionArgs *a)
 {
         BulkRequest *bulk = arena_new_of(q->arena, BulkRequest);
         *bulk = (BulkRequest){ q, { a->by.len > 0 ? a->by : TEXT("administrator"), a->to, a->note }, a };
-        if (a->from_owner.len == 0 || a->to.len == 0)
-                return request_misused(q, TEXT("give a case number or --from-owner, and the new owner with --to"));
+        /* An empty value must not widen the selection. */
+        if (a->to.len == 0 || (a->from_owner.data ? a->from_owner.len == 0 : !a->territory.data) ||
+            (a->territory.data && a->territory.len == 0))
+                return request_misused(
+                        q, TEXT("give a case number, --from-owner or --territory, and the new owner with --to"));
         if (text_equal(a->from_owner, a->to))
                 return request_misused(q, TEXT("--from-owner and --to are the same"));
         if (a->key.data)

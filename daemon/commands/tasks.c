@@ -36,9 +36,15 @@ static void reload_answer(void *userdata, ReloadEnd end, Text words, const Chang
         if (change) {
                 json_key(&q->json, "change");
                 change_write(change, &q->json);
+                config_diff_put(&change->diff, &changes);
+                buffer_put(&changes, changes.len > 0 ? TEXT("\n") : TEXT(""));
                 change_put(change, &changes);
         }
         json_field_text(&q->json, "changes", text_trim(buffer_text(&changes)));
+        if (change && changes.len > 0 && ((const ReloadArgs *)q->arguments)->plan && end != RELOAD_LATER) {
+                reload_effect_find(q, change);
+                return;
+        }
         json_close(&q->json, '}');
         request_end(q);
 }

@@ -132,6 +132,16 @@ static const char EXPLAIN[] =
         "{?is_cut}  and so on\n{/}"
         "Hours and holidays are today's. closedloopctl when {case} says what is sent when.\n{/}";
 
+static const char PEOPLE[] =
+        "{*data}id           name                 email                      manager\n"
+        "{*people}{id:12} {name:20} {email:26} {manager}\n{/}"
+        "{?groups}\ngroup        members\n{/}{*groups}{id:12} {~}{*members}{.}{,}{/}{/}\n{/}{/}";
+
+static const char TERRITORIES[] =
+        "{*data}{?territories}territory                owner\n"
+        "{*territories}{territory:24} {owner}{?until}, until {until:time}{/}\n{/}"
+        "{?used}{;}No route uses this table; closedloopd -t shows the line to add.\n{/}{;}no territories\n{/}{/}";
+
 static const char AWAY[] =
         "{*data}{person:8} {first_day} to {last_day}, back {back}{?origin} ({origin}){/}\n         {~}{why}{/}\n{/}"
         "{?data}{;}no absence, now or to come\n{/}";
@@ -436,13 +446,34 @@ static const char TEST[] =
         "{*data}{*stories}{?passed}ok    {;}FAILS {/}{file}\n{?words}{words}\n{/}{/}"
         "{?stories}{passed} passed, {failed} failed{;}there are no scenario tests in stories.d{/}\n{/}";
 
+#define EFFECT_LINE(title, key) \
+        "{?running." key "|planned." key "}  {<34}" title "{/}{running." key ":>9}{planned." key ":>9}\n{/}"
+#define EFFECT \
+        "\n{?responses}{<36}{responses:+response} of the last {days} days{/}  running  planned\n" \
+        "  {<34}flagged{/}{running.flagged:>9}{planned.flagged:>9}\n" \
+        EFFECT_LINE("  no case: no customer ID", "anonymous") EFFECT_LINE("  no alert: shadow or too old", "silent") \
+        EFFECT_LINE("unreadable or without a score", "unclassified") \
+        "{*simulation}{%totals}{?@=cases,alerts,reminders,escalated,messages}" \
+                "  {<34}simulated {title}{/}{old_text:>9}{text:>9}\n{/}{/}" \
+                "{?simulated!=$responses}  (only {simulated} were simulated; closedloopctl rehearse simulates all)\n{/}{/}" \
+        "{?simulation_error}  {~}not simulated: {simulation_error}{/}\n{/}" \
+        "{?no_longer_flagged}{no_longer_flagged:+response} would NO LONGER be flagged.\n{/}" \
+        "{?newly_flagged}{newly_flagged:+response} would newly be flagged.\n{/}" \
+        "{?reclassified}{reclassified:+response} would get another severity or policy.\n{/}" \
+        "{?rerouted}{~2}{rerouted:+response} would be routed differently: {*moves}{responses} from {from} to {to}{,}{/}.{/}\n{/}" \
+        "{;}{?error}{;}Kafka has no responses of the last {days} days to try this on.\n{/}{/}" \
+        "{?error}{~0}{?responses}Not all{;}No{/} recent responses were compared: {error}{/}\n{/}" \
+        "{?decoded_differently}{~0}The comparison reads and decodes records with the running settings; closedloopctl " \
+        "rehearse uses the new ones.{/}\n{/}\n"
+
 static const char RELOAD[] =
         "{*data}{?words}{words}\n{/}{?changes}{?end=loaded}{changes}\n{;}{?only_planned}{changes}\n{/}{/}{/}"
-        "{?only_planned}{?change.needs_yes}A change this large suggests a file that was cut off or sorted wrongly.\n"
-        "If it is intended: closedloopctl reload --yes\n{/}{/}"
+        "{*effect}" EFFECT "{/}"
+        "{?only_planned}{?change.needs_yes}A change this large suggests a file that was cut off or sorted wrongly.\n{/}{/}"
         "{?end=loaded}configuration loaded{/}"
         "{?end=waits}accepted: the configuration becomes active when every instance has it{/}"
-        "{?end=planned}nothing was changed: this is what a reload would do{/}"
+        "{?end=planned}{?changes}Plan: {change.edits:+edit}, not applied. To apply: closedloopctl reload{?change.needs_yes} --yes{/}"
+                "{;}No changes: the files match the running configuration.{/}{/}"
         "{?end=refused}refused: keeping the previous configuration{/}"
         "{?end=later}not now: keeping the previous configuration{/}\n{/}";
 

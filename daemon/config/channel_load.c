@@ -38,6 +38,7 @@ void channel_url_read(Loader *l, Setting *group, Channel *channel)
             !loader_check_url(l, setting, "url", sent, channel->allows_plain_http))
                 return;
         channel->url = arena_text(l->arena, url);
+        setting_note_hidden(setting, url);
         if (!is_secret) /* -T prints this text, and chat systems put their keys into the path */
                 setting->text = arena_textf(l->arena, TEXT_F "/***", TEXT_ARG(url_origin(url)));
 }

@@ -36,6 +36,25 @@ void loader_note(Loader *l, Text name, Text content)
         l->seen = file;
 }
 
+const ConfigFile *config_file_find(const ConfigFile *first, Text name)
+{
+        while (first && !text_equal(first->name, name))
+                first = first->next;
+        return first;
+}
+
+static void file_remember(Loader *l, Text name, Text content)
+{
+        if (!l->tree || config_file_find(l->tree->files, name))
+                return;
+        for (ListId i = 0; i < LIST_MAX; i++)
+                if (text_equal(name, setting_text(l->tree->main, list_name(i))))
+                        return;
+        ConfigFile *file = arena_new_of(l->arena, ConfigFile);
+        *file = (ConfigFile){ l->tree->files, arena_text(l->arena, name), text_hash(content) };
+        l->tree->files = file;
+}
+
 int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text *ret)
 {
         Text kept_as = text_equal(name, l->main_file) ? TEXT("") : name; /* each may call it what it likes */
@@ -46,6 +65,8 @@ int loader_read_bytes(Loader *l, Arena *arena, Text name, size_t bytes_max, Text
                 r = file_read(arena, arena_join(l->scratch, TEXT("/usr/share/closedloop/"), name).data, bytes_max, ret);
         if (r >= 0 && !l->purpose.own)
                 loader_note(l, kept_as, *ret);
+        if (r >= 0)
+                file_remember(l, name, *ret);
         return r;
 }
 
@@ -167,6 +188,7 @@ void edition_begin(Loader *l)
         else if (setting_child(setting_child(l->tree->main, "store"), "postgresql"))
                 l->mark = tree_mark(l);
         l->seen_for_tree = l->seen;
+        l->tree->files = NULL;
 }
 
 void edition_end(Loader *l)

@@ -313,23 +313,27 @@ int config_load_edition(const Config *own, Edition edition, WallTime now, Report
         return config_make(own->path.data, now, NULL, (Purpose){ .own = own, .edition = edition }, report, ret);
 }
 
-Text config_store_path(const char *path, WallTime now, Arena *arena)
+Config *config_load_partial(const char *path, WallTime now)
 {
         CLEANUP(report_freep) Report *ignored = report_new();
-        CLEANUP(config_unrefp) Config *config = config_read(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
+        return config_read(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
+}
+
+Text config_store_path(const char *path, WallTime now, Arena *arena)
+{
+        CLEANUP(config_unrefp) Config *config = config_load_partial(path, now);
         return arena_text(arena, config->sqlite_path);
 }
 
 bool config_logs_json(const char *path, WallTime now)
 {
-        CLEANUP(report_freep) Report *ignored = report_new();
-        CLEANUP(config_unrefp) Config *config = config_read(path, now, NULL, (Purpose){ .is_trial = true }, ignored);
+        CLEANUP(config_unrefp) Config *config = config_load_partial(path, now);
         return config->logs_json;
 }
 
 /* ---- parts of what was in force earlier ------------------------------------------------------------------------- */
 
-int config_policy_read(Arena *arena, Text text, Policy *ret)
+static int kept_policy_read(Arena *arena, Text text, Policy *ret, Setting **ret_group)
 {
         CLEANUP(report_freep) Report *report = report_new();
         Loader l = loader_in(arena, WALL_NONE, NULL, report);
@@ -342,18 +346,28 @@ int config_policy_read(Arena *arena, Text text, Policy *ret)
                 return -EINVAL;
         policy->option = option_find("policy");
         option_check(&l, policy, "policy");
+        *ret_group = policy;
         return report->errors > 0 || !policy_read(&l, policy, ret) || report->errors > 0 ? -EINVAL : 0;
+}
+
+int config_policy_read(Arena *arena, Text text, Policy *ret)
+{
+        return kept_policy_read(arena, text, ret, &(Setting *){ NULL });
 }
 
 int config_policy_restore(Config *config, Text name, Text kept)
 {
         Policy policy;
         const Policy *place = config_policy(config, name);
-        int r = config_policy_read(config->arena, kept, &policy);
+        Setting *group;
+        int r = kept_policy_read(config->arena, kept, &policy, &group);
         if (r < 0)
                 return r;
         policy.text = kept;
         *(Policy *)(uintptr_t)place = policy; /* rules point to it */
+        for (Setting *s = config->tree->sections[SECTION_POLICY]->first; s; s = s->next)
+                if (text_equal(setting_text(s, "name"), name))
+                        s->first = group->first; /* the next reload is compared with what is in force */
         return 0;
 }
 

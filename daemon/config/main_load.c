@@ -279,6 +279,8 @@ static bool pem_read(Loader *l, const Setting *where, Text *ret)
         if (r < 0)
                 setting_error(l, where, "web." TEXT_F " %s could not be read: %s", TEXT_ARG(where->name),
                               quoted(l, where->text), file_error_text(l->scratch, r, PEM_BYTES_MAX));
+        else
+                setting_note_hidden(where, *ret);
         return r >= 0;
 }
 

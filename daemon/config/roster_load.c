@@ -398,7 +398,7 @@ static void units_unify(const Loader *l, CsvTable *table, size_t column)
                 Text *cell = &table->rows[i].cells[column];
                 Text name = name_index_find(name_index_has(defined, *cell) ? defined : usual, *cell);
                 if (name.data)
-                        *cell = name;
+                        *cell = arena_text(l->arena, name);
         }
 }
 
@@ -413,8 +413,18 @@ static void groups_unify(const Loader *l, CsvTable *table)
         for (size_t i = 0; i < table->count; i++) {
                 Text id = name_index_find(defined, table->rows[i].cells[GROUP_ID]);
                 if (id.data)
-                        table->rows[i].cells[GROUP_ID] = id;
+                        table->rows[i].cells[GROUP_ID] = arena_text(l->arena, id);
         }
+}
+
+static void table_keep(Loader *l, ListId list, const RosterRow *rows, size_t count)
+{
+        Text *columns = arena_array(l->arena, Text, LISTS[list].column_count);
+        for (size_t i = 0; i < LISTS[list].column_count; i++)
+                columns[i] = text_from(LISTS[list].columns[i].name);
+        l->tables[list] = (ListTable){ columns, LISTS[list].column_count, arena_array(l->arena, const Text *, count + 1), count };
+        for (size_t i = 0; i < count; i++)
+                l->tables[list].rows[i] = rows[i].cells;
 }
 
 /* In the order of the roster; none where there is no such list, or one that cannot be read. */
@@ -448,6 +458,7 @@ static RosterRow *rows_read(Loader *l, ListId list, size_t *ret_count)
         qsort(rows, table.count, sizeof(RosterRow), row_order);
         if (LISTS[list].from > 0)
                 rows_check_days(rows, table.count);
+        table_keep(l, list, rows, table.count);
         *ret_count = table.count;
         return rows;
 }
@@ -922,6 +933,7 @@ static void mapped_tables_check(const Loader *l)
 void load_roster(Loader *l)
 {
         mapped_tables_check(l);
+        l->config->roster.tables = l->tables = arena_array(l->arena, ListTable, LIST_MAX);
         ZoneCheck check = { .countries.arena = l->scratch };
         Person *persons = persons_load(l, &check);
         groups_load(l, &check);

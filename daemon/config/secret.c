@@ -92,6 +92,7 @@ bool secret_key_read(Loader *l, const Setting *group, const char *name, Text *re
                 where.first = &file;
         if (!(l->purpose.is_trial ? trial_read(l, &where, &secret) : value_read(l, &where, name, &secret)))
                 return false;
+        setting_note_hidden(written, secret.value);
         *ret = arena_text(l->arena, secret.value);
         return true;
 }
@@ -130,6 +131,7 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 Config *c = l->config;
                 c->secrets = arena_grow(l->arena, c->secrets, c->secret_count, &c->secret_capacity, sizeof(Secret));
                 c->secrets[c->secret_count++] = secret;
+                setting_note_hidden(where, secret.value);
         }
         *ret = secret;
         return true;

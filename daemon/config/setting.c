@@ -344,6 +344,16 @@ static void value_write(const Setting *setting, bool with_defaults, unsigned ind
         }
 }
 
+void setting_note_hidden(const Setting *setting, Text value)
+{
+        ((Setting *)(uintptr_t)setting)->hidden_hash = text_hash(value);
+}
+
+void setting_write_value(const Setting *setting, Buffer *b)
+{
+        value_write(setting, true, 0, b);
+}
+
 void setting_write(const Setting *setting, bool with_defaults, unsigned indent, Buffer *b)
 {
         if (setting->is_bad || (setting->is_default && !with_defaults))

@@ -29,14 +29,14 @@ typedef struct Rehearsing {
 static bool reaction_take(Request *q, const RehearseArgs *a, Reaction *ret)
 {
         Text percent = a->react, within = a->within;
-        Delay delay = { DELAY_WORKING_TIME, span_times(SPAN_HOUR, 4) };
-        int64_t share = 60;
+        Delay delay = { DELAY_WORKING_TIME, REACTION_DEFAULT.within };
+        int64_t share = REACTION_DEFAULT.percent;
         percent.len -= text_ends(percent, TEXT("%"));
         if (percent.data && (!text_integer(percent, &share) || share < 0 || share > 100))
                 return request_fail(q, ERROR_USAGE, "--react takes a number from 0 to 100");
         if (within.data && (!delay_parse(within, false, true, &delay) || delay.kind != DELAY_WORKING_TIME))
                 return request_fail(q, ERROR_USAGE, "--within takes working time, such as \"2 working hours\"");
-        *ret = (Reaction){ share, delay.span, a->minutes > 0 ? a->minutes : 30 };
+        *ret = (Reaction){ share, delay.span, a->minutes > 0 ? a->minutes : REACTION_DEFAULT.minutes };
         return true;
 }
 

@@ -251,8 +251,11 @@ static Config config_before(const Config *next, const InForce *files, WallTime n
 int change_plan(Session *session, const Config *next, WallTime now, Arena *arena, Change *ret)
 {
         int r = change_find(session_config(session), next, session_store(session), NULL, now, arena, ret);
-        if (r >= 0)
-                r = change_details_find(session, next, now, arena, ret);
+        if (r < 0)
+                return r;
+        ret->next = next;
+        ret->diff = config_diff(session_config(session), next, arena);
+        r = change_details_find(session, next, now, arena, ret);
         return r < 0 ? r : roster_plan(session, next, now, arena, &ret->open_cases);
 }
 
@@ -310,7 +313,8 @@ static void roster_rescue(Config *config, const Config *before, WallTime now)
                    groups = rows_rescue(config, before, CHANGE_GROUPS, now, group_order),
                    territories = rows_rescue(config, before, CHANGE_TERRITORIES, now, territory_order);
         config->roster = (Roster){ persons.first, persons.count,     groups.first,
-                                   groups.count,  territories.first, territories.count };
+                                   groups.count,  territories.first, territories.count,
+                                   .tables = before->roster.tables };
 }
 
 /* A reload would refuse it, and what is in force would go on. So it does. */
@@ -380,7 +384,7 @@ void change_put(const Change *change, Buffer *b)
         for (ChangeKind kind = 0; kind < CHANGE_KIND_MAX; kind++) {
                 const ChangeCount *c = &change->counts[kind];
                 Buffer words = buffer_in(b->arena);
-                if (c->gone > 0)
+                if (c->gone > 0 && (kind != CHANGE_OWNERS || change->is_large)) /* else the details say it */
                         buffer_putf(&words, "%zu of %zu %s: " TEXT_F, c->gone, c->before, KINDS[kind].gone,
                                     TEXT_ARG(c->gone_names));
                 if (c->fresh > 0)
@@ -388,8 +392,11 @@ void change_put(const Change *change, Buffer *b)
                 if (words.len > 0)
                         line_put(b, KINDS[kind].name, &words);
         }
-        for (size_t i = 0; i < change->detail_count; i++)
+        for (size_t i = 0; i < change->detail_count; i++) {
                 line_put(b, change->details[i].kind, &change->details[i].text);
+                if (change->details[i].command.data)
+                        buffer_putf(b, "%*s%s\n", LABEL_COLUMNS, "", change->details[i].command.data);
+        }
         Buffer words = buffer_in(b->arena);
         const char *least = change->open_cases.is_more ? "at least " : "";
         if (change->cases > 0)
@@ -417,7 +424,10 @@ void change_write(const Change *change, JsonWriter *w)
         json_field_open(w, "details", '[');
         for (size_t i = 0; i < change->detail_count; i++)
                 json_object(w, J_WORD("kind", change->details[i].kind),
-                            J_TEXT("text", buffer_text(&change->details[i].text)));
+                            J_TEXT("text", buffer_text(&change->details[i].text)),
+                            J_TEXT("command", change->details[i].command));
         json_close(w, ']');
+        json_key(w, "edits");
+        config_diff_write(&change->diff, w);
         json_close(w, '}');
 }

@@ -1,9 +1,10 @@
 #include "change_details.h"
+#include "math/tally.h"
 #include "store/case_scan.h"
+#include "store/retention.h"
 
 enum {
         NAMED_MAX = 5, /* people or cases in one line */
-        CASES_AT_ONCE = 1024
 };
 
 static Buffer *detail_add(Change *change, const char *kind, Arena *arena)
@@ -131,27 +132,33 @@ static bool adds_source(const Config *before, const Config *next)
         return false;
 }
 
+typedef struct SourceCases {
+        Text source;
+        Buffer numbers;
+        int count;
+} SourceCases;
+
+static int source_case_visit(const void *row, void *userdata)
+{
+        const Case *c = row;
+        SourceCases *found = userdata;
+        if (text_equal(c->source, found->source) && !c->is_drill && ++found->count <= NAMED_MAX)
+                buffer_putf(&found->numbers, "%s#%lld", found->count > 1 ? ", " : "", (long long)c->number);
+        return 0;
+}
+
 /* A response joins only a case of its own source, so after a rename these customers would get a second case. */
 static int source_cases_find(Session *session, Text source, bool may_be_renamed, Arena *arena, Change *change)
 {
-        CaseFilter filter = { .state = STATE_FILTER_OPEN, .limit = CASES_AT_ONCE };
-        Buffer numbers = buffer_in(arena);
-        int found = 0, count;
-        do {
-                Case *cases;
-                count = store_cases(session_store(session), &filter, session_scratch(session), &cases);
-                for (int i = 0; i < count; i++) {
-                        filter.before = cases[i].number;
-                        if (text_equal(cases[i].source, source) && !cases[i].is_drill && ++found <= NAMED_MAX)
-                                buffer_putf(&numbers, "%s#%lld", found > 1 ? ", " : "", (long long)cases[i].number);
-                }
-        } while (count == CASES_AT_ONCE);
-        if (count < 0 || found == 0)
-                return MIN_OF(count, 0);
+        SourceCases found = { source, buffer_in(arena) };
+        const int r =
+                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, source_case_visit, &found);
+        if (r < 0 || found.count == 0)
+                return r;
         Buffer *b = detail_add(change, "source", arena);
         buffer_putf(b, TEXT_F ": removed or renamed; new responses will not join its ", TEXT_ARG(source));
-        buffer_put_count(b, found, "open case");
-        buffer_putf(b, ": " TEXT_F "%s", TEXT_ARG(buffer_text(&numbers)), found > NAMED_MAX ? ", ..." : "");
+        buffer_put_count(b, found.count, "open case");
+        buffer_putf(b, ": " TEXT_F "%s", TEXT_ARG(buffer_text(&found.numbers)), found.count > NAMED_MAX ? ", ..." : "");
         change->is_large |= may_be_renamed;
         return 0;
 }
@@ -167,10 +174,134 @@ static void topic_compare(const Source *was, const Source *is, Arena *arena, Cha
                             TEXT_ARG(was->topic));
 }
 
+/* A territory that gets another owner, and the open cases that its former owner keeps. */
+typedef struct Handover {
+        const Territory *territory;
+        Text former;
+        int64_t cases;
+} Handover;
+
+typedef struct Handovers {
+        const Config *before, *next;
+        WallTime now;
+        Arena *arena;
+        Handover *items;
+        size_t count, capacity;
+} Handovers;
+
+/* NULL: it keeps its owner. A territory without a row was the catch-all's. */
+static Handover *handover_of(Handovers *h, Text territory)
+{
+        const Territory *was = roster_territory(&h->before->roster, territory, h->now),
+                        *is = roster_territory(&h->next->roster, territory, h->now);
+        const Text former = was ? was->owner : h->before->routes.routes[h->before->routes.count - 1].owner;
+        if (!is || text_equal(former, is->owner))
+                return NULL;
+        for (size_t i = 0; i < h->count; i++)
+                if (h->items[i].territory == is && text_equal(h->items[i].former, former))
+                        return &h->items[i];
+        h->items = arena_grow(h->arena, h->items, h->count, &h->capacity, sizeof(Handover));
+        h->items[h->count] = (Handover){ is, former };
+        return &h->items[h->count++];
+}
+
+static int territory_case_visit(const void *row, void *userdata)
+{
+        const Case *c = row;
+        Handovers *h = userdata;
+        /* A leaver's cases move by themselves. */
+        if (c->mode != MODE_LIVE || c->is_drill || !roster_has(&h->next->roster, c->owner, h->now))
+                return 0;
+        Handover *handover = handover_of(h, c->territory);
+        if (handover && text_equal(handover->former, c->owner))
+                handover->cases++;
+        return 0;
+}
+
+static void handover_add(const Handover *h, Arena *arena, Change *change)
+{
+        Buffer *b = detail_add(change, "territory", arena), command = buffer_in(arena);
+        buffer_putf(b, TEXT_F ": " TEXT_F " to " TEXT_F, TEXT_ARG(h->territory->pattern), TEXT_ARG(h->former),
+                    TEXT_ARG(h->territory->owner));
+        if (h->cases == 0)
+                return;
+        buffer_putf(b, "; %lld open %s with " TEXT_F "\nTo move %s, after the reload:", (long long)h->cases,
+                    h->cases == 1 ? "case stays" : "cases stay", TEXT_ARG(h->former), h->cases == 1 ? "it" : "them");
+        buffer_put_literal(&command, "closedloopctl assign --from-owner ");
+        buffer_put_shell_word(&command, h->former);
+        buffer_put_literal(&command, " --territory ");
+        buffer_put_shell_word(&command, h->territory->pattern);
+        buffer_put_literal(&command, " --to ");
+        buffer_put_shell_word(&command, h->territory->owner);
+        change->details[change->detail_count - 1].command = buffer_text(&command);
+}
+
+static int territories_compare(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)
+{
+        Handovers h = { session_config(session), next, now, arena };
+        const Roster *before = &h.before->roster;
+        if (text_equal(h.before->lists[LIST_TERRITORIES], next->lists[LIST_TERRITORIES]) && !h.before->rescued.data)
+                return 0;
+        for (size_t i = 0; i < before->territory_count; i++)
+                (void)handover_of(&h, before->territories[i].pattern);
+        const int r =
+                store_cases_visit(session_store(session), (CaseFilter){ STATE_FILTER_OPEN }, territory_case_visit, &h);
+        for (size_t i = 0; i < h.count; i++)
+                if (h.items[i].cases > 0 || roster_territory(before, h.items[i].territory->pattern, now))
+                        handover_add(&h.items[i], arena, change);
+        return r;
+}
+
+static const Retention *retention_of(const Config *config, Text name)
+{
+        const Source *source = config_source(config, name);
+        return source ? &source->retention : &config->retention;
+}
+
+static int retention_compare(Session *session, const Config *next, Text source, WallTime now, Arena *arena,
+                             Change *change)
+{
+        for (Erasure erasure = ERASURE_COMMENTS; erasure < ERASURE_MAX; erasure++) {
+                const WallTime old = retention_start(retention_of(session_config(session), source), erasure, now),
+                               new = retention_start(retention_of(next, source), erasure, now);
+                int64_t cases = 0;
+                if (new.us <= old.us)
+                        continue;
+                const int r = store_ageing_count(session_store(session), source, erasure, old, new, &cases);
+                if (r < 0)
+                        return r;
+                if (cases == 0 && !config_source(next, source))
+                        continue;
+                Buffer *b = detail_add(change, "retention", arena);
+                buffer_putf(b, TEXT_F ": permanently erases %s from before %s: at once in ", TEXT_ARG(source),
+                            erasure == ERASURE_PERSON ? "customer identities" : "comments, notes and dead letters",
+                            tally_day_text(arena, zone_day(next->zone, new)).data);
+                buffer_put_count(b, cases, "case");
+                buffer_put_literal(b, ", and in others when their work ends");
+        }
+        return 0;
+}
+
+/* The database also has the cases of sources that were removed. */
+static int retentions_compare(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)
+{
+        Text *stored = NULL;
+        const int count = next->has_retention ? store_sources(session_store(session), arena, &stored) : 0;
+        int r = MIN_OF(count, 0);
+        for (size_t i = 0; i < next->source_count && r >= 0; i++)
+                r = retention_compare(session, next, next->sources[i].name, now, arena, change);
+        for (int i = 0; i < count && r >= 0; i++)
+                if (!config_source(next, stored[i]))
+                        r = retention_compare(session, next, stored[i], now, arena, change);
+        return r;
+}
+
 int change_details_find(Session *session, const Config *next, WallTime now, Arena *arena, Change *change)
 {
         const Config *before = session_config(session);
-        int r = 0;
+        int r = territories_compare(session, next, now, arena, change);
+        if (r >= 0)
+                r = retentions_compare(session, next, now, arena, change);
         routes_compare(&before->routes, &next->routes, arena, change);
         for (const Channel *is = next->channels; is < next->channels + next->channel_count; is++)
                 if (config_channel(before, is->name))

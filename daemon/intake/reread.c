@@ -13,6 +13,8 @@ enum {
 
 static bool has_room(const Feed *f)
 {
+        if (f->reread->look) /* it adds no work, and is needed most while a channel or the database fails */
+                return !f->is_stopping;
         committer_submit(f->committer); /* what the last portion gave */
         return committer_can_write(f->committer) && !committer_is_changing(f->committer) && f->is_continued &&
                !f->is_stopping && committer_answers(f->committer) < AGAIN_ANSWERS_MAX &&

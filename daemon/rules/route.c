@@ -255,3 +255,11 @@ Party route_party(const RouteTable *table, const Roster *roster, Response *r, Wa
         Party party = roster_party(roster, roster_canonical_id(roster, id), at);
         return party_is_somebody(party) ? party : roster_party(roster, last->owner, at);
 }
+
+bool routes_have_owner(const RouteTable *table, RouteOwnerKind kind)
+{
+        for (size_t i = 0; i < table->count; i++)
+                if (table->routes[i].owner_kind == kind)
+                        return true;
+        return false;
+}

@@ -131,6 +131,7 @@ static void reload_done(void *userdata)
 /* Compared with what the process was started with: a key goes on waiting, however often it is read again. */
 static void reload_warn(Service *s, Reload *reload, Buffer *words)
 {
+        config_write_unused(reload->config, words);
         Text keys = config_restart_keys(s->started_with, reload->config, reload->arena);
         webhooks_warn_of_addresses(s->config, reload->config, words);
         if (!keys.data)

@@ -179,6 +179,23 @@ int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret
         return page_find(store, filter, true, arena, ret_rows);
 }
 
+int store_cases_visit(Store *store, CaseFilter filter, ScanVisitor visit_case, void *userdata)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        int count, r = 0;
+        filter.limit = 1024;
+        do {
+                Case *cases;
+                arena_reset(arena);
+                count = store_cases(store, &filter, arena, &cases);
+                for (int i = 0; i < count && r == 0; i++) {
+                        filter.before = cases[i].number;
+                        r = visit_case(&cases[i], userdata);
+                }
+        } while (r == 0 && count == (int)filter.limit);
+        return MIN_OF(count, MIN_OF(r, 0));
+}
+
 int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);

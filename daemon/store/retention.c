@@ -218,6 +218,23 @@ int store_ageing_oldest(Store *store, AgeingKind kind, Text after, Arena *arena,
         return row_find(store->db, &SQL_AGEING_OLDEST, VALUES(V_INTEGER(kind), V_TEXT(after)), arena, ret);
 }
 
+#define COUNT_NOT_IN_USE                                                                       \
+        "SELECT count(*) FROM cases WHERE source = (SELECT number FROM name WHERE text = ?1) " \
+        "AND forgotten_at IS NULL AND due_at IS NULL AND (state <> 1 OR mode <> 0) AND is_drill = 0 AND "
+STATEMENT(SQL_AGEING_COMMENTS_COUNT, SCAN,
+          COUNT_NOT_IN_USE "EXISTS (SELECT 1 FROM response WHERE case_number = cases.number "
+                           "AND submitted_at < ?2 AND submitted_at >= ?3)");
+STATEMENT(SQL_AGEING_PEOPLE_COUNT, SCAN,
+          COUNT_NOT_IN_USE "(SELECT max(submitted_at) FROM response WHERE case_number = cases.number) < ?2");
+
+int store_ageing_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret)
+{
+        if (erasure == ERASURE_PERSON)
+                return number_find(store->db, &SQL_AGEING_PEOPLE_COUNT, VALUES(V_TEXT(source), V_TIME(new)), 0, ret);
+        return number_find(store->db, &SQL_AGEING_COMMENTS_COUNT,
+                           VALUES(V_TEXT(source), V_TIME(new), V_INTEGER(old.us)), 0, ret);
+}
+
 STATEMENT(SQL_RESPONSE_LATEST, KEYED, "SELECT max(submitted_at) FROM response WHERE case_number = ?");
 
 int store_case_answered_at(Store *store, int64_t case_number, WallTime *ret)

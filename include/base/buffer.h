@@ -54,6 +54,8 @@ void buffer_put_character(Buffer *b, uint32_t code); /* as UTF-8 */
 enum { TEXT_COLUMNS = 80 };
 void buffer_put_wrapped(Buffer *b, Text words, size_t column, size_t indent);
 
+void buffer_put_shell_word(Buffer *b, Text word); /* quoted if a shell needs it */
+
 /* "1 case", "2 cases". */
 void buffer_put_count(Buffer *b, int64_t count, const char *noun);
 

@@ -110,10 +110,11 @@
           .example = "12 --by ana") \
         X(ASSIGN, "assign", TEAM, ANY & ~REPLY, EVENT_ASSIGN, \
           ARG(PERSON, from_owner, "ID", OR, EXPECTED, CLI_ONLY, .about = "reassign all open cases of this person or group") \
+          ARG(TEXT, territory, "T", CLI_ONLY, .about = "reassign the open cases of this territory or row of territories.csv") \
           ARG(FLAG, plan, NULL, CLI_ONLY, .about = "only list the cases") \
           ARG(PERSON, to, "PERSON", EXPECTED, .about = "the new owner: a person or a group") ARG_BY ARG_NOTE, \
-          "reassign a case. --from-owner reassigns all open cases of one owner; --plan only lists them", \
-          .example = "12 --to ben") \
+          "reassign a case. --from-owner and --territory select all matching open cases; --plan only lists them", \
+          .example = "--from-owner ana --territory North --to ben") \
         X(NOT_MINE, "not-mine", TEAM, ANY, EVENT_ASSIGN, ARG_BY ARG_NOTE, \
           "pass a case to the next matching route or the catch-all", .example = "12 --by ana") \
         X(CLOSE, "close", WORK, ANY, EVENT_CLOSE, \
@@ -273,6 +274,10 @@
         X(PILOT, "pilot", REPORTS, CLI | WEB, READ_REPORTS, READ, command_pilot, PilotArgs, ARG_DAYS ARG_FOR ARG_FORMATS, \
           "compare live units with control units", .view = PILOT, .html = PAGE_PILOT_HTML, .csv = "figures", \
           .example = "--from 2027-01-01") \
+        X(PEOPLE, "people", TEAM, CLI, ADMINISTER, READ, command_people, PeopleArgs, , \
+          "list the people and groups in force", .view = PEOPLE) \
+        X(TERRITORIES, "territories", TEAM, CLI, ADMINISTER, READ, command_territories, TerritoriesArgs, , \
+          "list the territories in force, with their owners", .view = TERRITORIES) \
         X(AWAY, "away", TEAM, CLI | WEB, RECORD_ABSENCE, TASK, command_away, AwayArgs, ARG(ACTOR, person, "PERSON", OPERAND) \
           ARG(TEXT, until, "DAY", .about = "the last day of the absence") \
           ARG(TEXT, from, "DAY", .about = "the first day; default: now") \
@@ -356,8 +361,8 @@
         X(RELOAD, "reload", SETUP, CLI, ADMINISTER, TASK, command_reload, ReloadArgs, \
           ARG(FLAG, plan, .about = "show the changes and their effects, without applying them") \
           ARG(FLAG, yes, NULL, OR, .about = "confirm a change that removes many people, territories or rules"), \
-          "check and activate the configuration files. --plan only shows the changes; --yes confirms changes that " \
-          "need confirmation", .view = RELOAD, .example = "--plan") \
+          "check and activate the configuration files. --plan only shows the changes and their effects; --yes " \
+          "confirms a large change", .view = RELOAD, .example = "--plan") \
         X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, ARG(TEXT, file, "FILE", OPERAND), \
           "make and verify an online backup of the database; without FILE, a rotated one", .view = BACKUP, \
           .example = "/var/lib/closedloop/before-upgrade.db") \

@@ -235,6 +235,14 @@ typedef enum ListId {
 
 const char *list_name(ListId list); /* the key that names its file */
 
+/* The cells of such a file, by the first column and then by date. A Roster has one for each ListId. */
+typedef struct ListTable {
+        const Text *columns; /* their names */
+        size_t column_count;
+        const Text **rows;
+        size_t count;
+} ListTable;
+
 /* A configuration as instances hand it to each other: see daemon/config/edition.c. */
 typedef struct Edition {
         Text mark;  /* the same wherever the files say the same; absent: the store is not shared */
@@ -329,6 +337,8 @@ int config_load_trial(const char *path, WallTime now, Report *report, Config **r
 int config_load_past(const char *path, WallTime now, WallTime since, bool reads_kafka, Report *report, Config **ret) MUST_CHECK;
 /* From another instance's files, with this machine's secrets, and with what own says of all that needs a restart. */
 int config_load_edition(const Config *own, Edition edition, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* As much as can be read, without secrets and whatever is wrong with it. */
+Config *config_load_partial(const char *path, WallTime now);
 /* Of a configuration that may be wrong elsewhere: where its store is; absent: it does not say. */
 Text config_store_path(const char *path, WallTime now, Arena *arena);
 bool config_logs_json(const char *path, WallTime now); /* likewise */
@@ -363,6 +373,9 @@ Text config_policy_place(const Config *config, Text name, Arena *arena);
 
 /* The effective configuration in libconfig's syntax, secrets masked, for -T. */
 void config_write(const Config *config, Buffer *b);
+
+/* For -t and reload: a line for each table and channel that nothing uses. */
+void config_write_unused(const Config *config, Buffer *b);
 
 /* The keys that differ and that only a restart can change, "kafka.brokers, store.sqlite"; TEXT_NONE if there are none.
  */

@@ -9,11 +9,21 @@
 #include "config/syntax.h"
 #include "files/file.h"
 
+/* A file that the settings refer to, such as a template or a calendar. */
+typedef struct ConfigFile {
+        const struct ConfigFile *next;
+        Text name;
+        uint64_t hash;
+} ConfigFile;
+
 /* What the operator wrote, merged and with the defaults. */
 typedef struct ConfigTree {
         Setting *main;
         Setting *sections[SECTION_MAX]; /* lists of groups, in order of the files' names */
+        const ConfigFile *files;        /* without the *.conf files and the roster's tables */
 } ConfigTree;
+
+const ConfigFile *config_file_find(const ConfigFile *first, Text name); /* NULL: none */
 
 typedef struct Loader Loader;
 typedef struct SeenFile SeenFile;
@@ -61,6 +71,7 @@ struct Loader {
         /* Beside the arrays of the configuration: where each comes from. */
         const RosterRow *person_rows;
         const RosterRow *territory_rows;
+        ListTable *tables;
         SeenFile *seen, *seen_for_tree; /* the last one first */
         uint64_t mark;
 };

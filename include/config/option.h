@@ -43,6 +43,7 @@ typedef struct Option {
         bool is_of_all;     /* in spite of that, instances that share a store have to agree on it */
         const char *only;   /* "then=call": for groups where that key has one of these words */
         const char *sentence;
+        bool is_secret;   /* although it is a text, reload does not show it */
         const char *also; /* "deadline|sla": words that people write instead; the error names this option */
 } Option;
 

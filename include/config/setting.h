@@ -35,6 +35,7 @@ struct Setting {
         bool is_default;             /* not written: put there from the table of options */
         bool is_bad;                 /* reported; as if it were not there */
         const struct Option *option; /* its row, once checked */
+        uint64_t hidden_hash;        /* of a value that it stands for but does not show; 0: none */
         union {
                 Text text;
                 int64_t integer;
@@ -74,6 +75,11 @@ double setting_number(const Setting *setting);
 
 /* "64 MiB", or a whole number of bytes. */
 bool bytes_parse(Text text, int64_t *ret);
+
+/* Records a secret or masked value, so that a reload can say that it has changed. Only while loading. */
+void setting_note_hidden(const Setting *setting, Text value);
+
+void setting_write_value(const Setting *setting, Buffer *b); /* in libconfig's syntax */
 
 /* `name = value;` in libconfig's syntax, after `indent` spaces; nothing if it is bad, or a default that is not asked
  * for. */

@@ -6,6 +6,7 @@
  * Called:  change_plan() from the turn thread; change_look() by anybody, also beside a daemon that runs. */
 #pragma once
 
+#include "config/diff.h"
 #include "engine/engine.h"
 #include "jobs/jobs.h"
 
@@ -27,11 +28,14 @@ typedef struct ChangeCount {
 } ChangeCount;
 
 typedef struct ChangeDetail {
-        const char *kind; /* "route", "channel", "recipients", "source" */
+        const char *kind; /* "route", "channel", "recipients", "source", "territory", "retention" */
         Buffer text;
+        Text command; /* that the text recommends; absent: none */
 } ChangeDetail;
 
 typedef struct Change {
+        const Config *next; /* these two only after change_plan() */
+        ConfigDiff diff;
         ChangeDetail *details;
         size_t detail_count, detail_capacity;
         ChangeCount counts[CHANGE_KIND_MAX];

@@ -16,6 +16,7 @@ typedef struct Reaction {
         Span within;
         int64_t minutes; /* of work that a case is; it changes nothing else */
 } Reaction;
+#define REACTION_DEFAULT ((Reaction){ 60, span_times(SPAN_HOUR, 4), 30 })
 
 /* What one person gets, or all. */
 typedef struct Burden {

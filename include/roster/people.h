@@ -69,6 +69,7 @@ typedef struct Roster {
         size_t territory_count;
         const struct RosterNames *names; /* NULL: only exact ids match */
         const struct TerritoryNames *territory_names;
+        const struct ListTable *tables; /* as the files have them */
 } Roster;
 
 /* Enable inexact matching, once the persons and groups, or the territories, are in place. */

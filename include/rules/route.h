@@ -29,6 +29,8 @@ typedef struct RouteTable {
         size_t count; /* the last one matches always and names somebody */
 } RouteTable;
 
+bool routes_have_owner(const RouteTable *table, RouteOwnerKind kind);
+
 enum {
         INFORM_MAX = 64
 };

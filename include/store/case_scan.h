@@ -69,6 +69,9 @@ typedef int (*ScanVisitor)(const void *row, void *userdata);
 int store_case_numbers(Store *store, const CaseFilter *filter, Arena *arena, int64_t **ret_rows) MUST_CHECK;
 int store_cases(Store *store, const CaseFilter *filter, Arena *arena, Case **ret_rows) MUST_CHECK;
 
+/* Visits each Case, the newest first, in pages. A visitor that returns more than 0 ends the scan. */
+int store_cases_visit(Store *store, CaseFilter filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
+
 /* These ignore skip and limit. */
 int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret) MUST_CHECK;
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK; /* by owner */

@@ -52,6 +52,10 @@ int store_ageing_take(Store *store, const AgeingRow *row) MUST_CHECK;
 int store_ageing_oldest(Store *store, AgeingKind kind, Text after, Arena *arena, AgeingRow *ret) MUST_CHECK;
 int store_case_answered_at(Store *store, int64_t case_number, WallTime *ret) MUST_CHECK; /* last */
 
+/* The cases of a source that this erasure would reach if its limit moved from `old` (may be unset) to `new`. Those that
+ * are still in use do not count. */
+int store_ageing_count(Store *store, Text source, Erasure erasure, WallTime old, WallTime new, int64_t *ret) MUST_CHECK;
+
 /* In their order, behind that one; of dead letters those that have their bytes, and fewer where they are large. */
 int store_responses_after(Store *store, int64_t case_number, int64_t row, size_t limit, Arena *arena,
                           ResponseRow **ret_rows) MUST_CHECK;

@@ -160,7 +160,7 @@ def test_the_description_names_every_act_and_field(env: Env) -> None:
     rows = [row for row in (ROOT / "docs" / "commands.md").read_text(encoding="utf-8").splitlines() if "[--key KEY]" in row]
     assert sorted(act["act"]["enum"]) == sorted(row.split("`")[1].split()[0] for row in rows)
     options = {word.strip("[]").removeprefix("--").replace("-", "_") for row in rows for word in row.split("`")[1].split() if "--" in word}
-    assert options - {"from_owner", "plan"} == set(act) - {"act", "case"}, "an API action is about one case"
+    assert options - {"from_owner", "territory", "plan"} == set(act) - {"act", "case"}, "an API action is about one case"
 
 
 def test_the_reference_lists_exactly_what_the_api_accepts(env: Env) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shutil
+import re
 import subprocess
 
 from harness import CTL, DAEMON, ROOT, Env
@@ -34,9 +35,9 @@ def test_the_program_says_all_that_is_wrong_and_nothing_else(env: Env):
             continue
         wanted = (folder / "expect").read_text(encoding="utf-8")
         said = checked(env, folder.name, "-t")
-        # Only -t gives this warning, and the base configuration has neither page nor inbox.
-        lines = [line for line in said.stderr.splitlines(keepends=True) if "people cannot respond" not in line]
-        assert "".join(lines) == wanted, f"{folder.name}: expected\n{wanted}but it said\n{said.stderr}"
+        # Only -t warns of channels and tables that are of no use, as some in the base configuration are.
+        loading = re.split(r"(?m)^.*: warning: (?:.*people cannot respond|no route|nothing uses channel)", said.stderr)[0]
+        assert loading == wanted, f"{folder.name}: expected\n{wanted}but it said\n{said.stderr}"
         is_wrong = any(": warning: " not in line and not line.startswith(" ") for line in wanted.splitlines())
         assert said.returncode == (78 if is_wrong else 0), f"{folder.name}: exit code {said.returncode}"
         seen += 1

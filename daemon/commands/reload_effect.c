@@ -1,0 +1,233 @@
+/* reload_effect.c - for reload --plan: classifies and routes the recent responses with the running configuration and with
+ * the next one, and simulates both. */
+#include "answers.h"
+#include "base/clock.h"
+#include "recent.h"
+#include "rehearsal/findings.h"
+
+enum {
+        SIMULATED_MAX = 1000, /* flagged responses; the simulation uses the daemon's memory and its reader thread */
+        FOLLOW_UP_DAYS = 3,   /* so that today's cases get their reminders too */
+        MOVES_MAX = 20,
+};
+
+enum {
+        RUNNING,
+        NEXT,
+        SIDES
+};
+
+/* What one configuration makes of one response. */
+typedef struct Treatment {
+        const Rule *rule; /* NULL: not flagged */
+        Text owner;       /* absent: no case */
+        bool alerts;
+} Treatment;
+
+typedef struct Side {
+        Config *config;
+        Config copy; /* a rehearsal changes its configuration */
+        Rehearsal *rehearsal;
+        int64_t flagged, unclassified, anonymous, silent;
+} Side;
+
+typedef struct Move {
+        Text from, to;
+        int64_t count;
+} Move;
+
+typedef struct Effect {
+        RecentScan recent;
+        WallTime now;
+        Judge *judge;
+        Arena *scratch;
+        Side sides[SIDES];
+        int64_t responses, simulated, unflagged, newly_flagged, rerouted, reclassified;
+        Move moves[MOVES_MAX];
+        size_t move_count;
+        bool is_sample, is_decoded_differently;
+        Text simulation; /* JSON */
+        Text fault;
+} Effect;
+
+/* A renamed source is recognised by its topic. */
+static const Source *source_in(const Config *config, const Source *running)
+{
+        const Source *source = config_source(config, running->name);
+        if (!source)
+                source = config_source_of(config, running->topic);
+        return source == config->acts ? NULL : source;
+}
+
+static Treatment side_treat(Effect *e, Side *side, const Source *source, const Record *record)
+{
+        Treatment t = { 0 };
+        Answer answer;
+        const char *reason;
+        const WallTime arrived = record->place.is_undated ? e->now : record->place.record_time;
+        const Judged judged =
+                judge_record(e->judge, side->config, source, &record->place, record->value, arrived, &answer, &reason);
+        side->unclassified += judged == JUDGED_UNJUDGEABLE || judged == JUDGED_DEAD;
+        if (judged == JUDGED_FLAGGED) {
+                Routed routed;
+                route_resolve(&side->config->routes, &side->config->roster, answer.response, e->now, e->scratch,
+                              &routed);
+                t.rule = answer.rule;
+                t.owner = answer_is_anonymous(answer.response) ? TEXT_NONE : party_id(routed.owner);
+                t.alerts = !routed.is_shadow && !answer.is_too_old;
+                side->flagged++;
+                side->anonymous += !t.owner.data;
+                side->silent += t.owner.data && !t.alerts;
+        }
+        (void)arena_free(answer.memory);
+        return t;
+}
+
+static void side_keep(Effect *e, Side *side, const Source *source, const Record *record)
+{
+        Place place = record->place;
+        const Sifted sifted = judge_sift(e->judge, side->config, source, &place, record->value);
+        place.record_time = wall_later(e->recent.since, wall_earlier(place.record_time, e->now));
+        if (source != side->config->reports.confirm.source)
+                past_add(&side->rehearsal->past, source, &place, record->value, sifted);
+}
+
+static void move_count(Effect *e, Text from, Text to)
+{
+        size_t i = 0;
+        while (i < e->move_count && !(text_equal(e->moves[i].from, from) && text_equal(e->moves[i].to, to)))
+                i++;
+        e->rerouted++;
+        if (i == MOVES_MAX)
+                return;
+        e->moves[i] = (Move){ from, to, e->moves[i].count + 1 };
+        e->move_count = MAX_OF(e->move_count, i + 1);
+}
+
+static void on_response(RecentScan *recent, const Record *record, const char *error)
+{
+        Effect *e = recent->userdata;
+        Treatment t[SIDES] = { 0 };
+        if (error || text_starts(record->key, TEXT(DRILL_KEY)))
+                return;
+        arena_reset(e->scratch);
+        e->responses++;
+        e->is_sample = e->sides[RUNNING].rehearsal->past.count + e->sides[NEXT].rehearsal->past.count >=
+                       SIDES * (size_t)SIMULATED_MAX;
+        e->simulated += !e->is_sample;
+        for (size_t i = 0; i < SIDES; i++) {
+                const Source *source = source_in(e->sides[i].config, record->source);
+                if (source)
+                        t[i] = side_treat(e, &e->sides[i], source, record);
+                if (source && !e->is_sample)
+                        side_keep(e, &e->sides[i], source, record);
+        }
+        const Rule *was = t[RUNNING].rule, *is = t[NEXT].rule;
+        e->unflagged += was && !is;
+        e->newly_flagged += !was && is;
+        e->reclassified +=
+                was && is && (was->severity != is->severity || !text_equal(was->policy->name, is->policy->name));
+        if (t[RUNNING].owner.data && t[NEXT].owner.data && !text_equal(t[RUNNING].owner, t[NEXT].owner))
+                move_count(e, t[RUNNING].owner, t[NEXT].owner);
+}
+
+static void simulation_run(void *userdata, Session *session UNUSED, WallTime now UNUSED)
+{
+        Effect *e = userdata;
+        Buffer b = buffer_in(e->recent.q->arena);
+        JsonWriter w = json_writer(&b);
+        for (size_t i = 0; i < SIDES; i++) {
+                Rehearsal *r = e->sides[i].rehearsal;
+                if (rehearsal_begin(r, e->recent.since, wall_add(e->now, span_times(SPAN_DAY, FOLLOW_UP_DAYS))) < 0 ||
+                    rehearsal_play(r) < 0) {
+                        e->fault = arena_text(b.arena, r->stage.fault);
+                        return;
+                }
+        }
+        json_open(&w, '{');
+        findings_write(&w, e->sides[NEXT].rehearsal, e->sides[RUNNING].rehearsal, e->scratch);
+        json_close(&w, '}');
+        e->simulation = buffer_text(&b);
+}
+
+static void side_write(JsonWriter *w, const char *key, const Side *side)
+{
+        json_key(w, key);
+        json_object(w, J_INTEGER("flagged", side->flagged), J_INTEGER("unclassified", side->unclassified),
+                    J_INTEGER("anonymous", side->anonymous), J_INTEGER("silent", side->silent));
+}
+
+static void effect_end(void *userdata)
+{
+        Effect *e = userdata;
+        Request *q = e->recent.q;
+        JsonWriter *w = &q->json;
+        json_field_open(w, "effect", '{');
+        json_members(w, J_INTEGER("days", LOOK_BACK_DAYS), J_INTEGER("responses", e->responses),
+                     J_TEXT("error", e->recent.error), J_BOOL("decoded_differently", e->is_decoded_differently),
+                     J_INTEGER("no_longer_flagged", e->unflagged), J_INTEGER("newly_flagged", e->newly_flagged),
+                     J_INTEGER("reclassified", e->reclassified), J_INTEGER("rerouted", e->rerouted));
+        side_write(w, "running", &e->sides[RUNNING]);
+        side_write(w, "planned", &e->sides[NEXT]);
+        json_field_open(w, "moves", '[');
+        for (const Move *m = e->moves; m < e->moves + e->move_count; m++)
+                json_object(w, J_TEXT("from", m->from), J_TEXT("to", m->to), J_INTEGER("responses", m->count));
+        json_close(w, ']');
+        json_members(w, J_INTEGER("simulated", e->simulated), J_RAW("simulation", e->simulation),
+                     J_TEXT("simulation_error", e->fault));
+        json_close(w, '}');
+        json_close(w, '}');
+        for (size_t i = 0; i < SIDES; i++) {
+                (void)rehearsal_free(e->sides[i].rehearsal);
+                (void)config_unref(e->sides[i].config);
+        }
+        (void)judge_free(e->judge);
+        (void)arena_free(e->scratch);
+        request_end(q);
+}
+
+static void on_read(RecentScan *recent)
+{
+        Effect *e = recent->userdata;
+        if (e->sides[RUNNING].flagged + e->sides[NEXT].flagged > 0)
+                viewer_ask(recent->q->backend->viewer, e->sides[RUNNING].config,
+                           (Call){ simulation_run, effect_end, e });
+        else
+                effect_end(e);
+}
+
+static void side_init(Side *side, const Config *config)
+{
+        side->config = config_ref(config);
+        /* The copy shares the arena, so it must never lose its last reference. */
+        memcpy(&side->copy, config, offsetof(Config, references));
+        side->copy.references = 2;
+        side->rehearsal = rehearsal_new(&side->copy, REACTION_DEFAULT);
+}
+
+/* The records are fetched and decoded by the running configuration, so these edits do not show in the result. */
+static bool changes_decoding(const Change *change)
+{
+        static const char *const OPTIONS[] = {
+                "source.topic",   "source.split",  "source.schema_file",       "source.message_type",
+                "source.framing", "kafka.brokers", "kafka.schema_registry.url"
+        };
+        for (size_t i = 0; i < change->diff.count; i++)
+                if (text_is_one_of(text_from(change->diff.edits[i].option), OPTIONS))
+                        return true;
+        return false;
+}
+
+void reload_effect_find(Request *q, const Change *change)
+{
+        Effect *e = arena_new_of(q->arena, Effect);
+        e->recent = (RecentScan){ q, .look = on_response, .done = on_read, .userdata = e };
+        e->now = clock_wall();
+        e->judge = judge_new();
+        e->scratch = arena_new(4096);
+        e->is_decoded_differently = changes_decoding(change);
+        judge_leave_no_trail(e->judge);
+        side_init(&e->sides[RUNNING], *q->backend->config);
+        side_init(&e->sides[NEXT], change->next);
+        recent_read(&e->recent);
+}
