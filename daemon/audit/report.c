@@ -23,6 +23,16 @@ static const struct {
         [MISSING_NO_PERSON] = { "no_person", "no notification to a person is queued or scheduled for the case" },
 };
 
+const char *audit_reason_name(AuditReason reason)
+{
+        return REASONS[reason].name;
+}
+
+const char *audit_reason_cause(AuditReason reason)
+{
+        return REASONS[reason].cause;
+}
+
 AuditReport audit_report_new(Arena *arena)
 {
         return (AuditReport){ .arena = arena,

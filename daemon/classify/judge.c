@@ -5,7 +5,6 @@
 #include "classify/score_counter.h"
 #include "format/decode.h"
 #include "rules/connect.h"
-#include "values/customer_id.h"
 
 struct Judge {
         Arena *scratch;   /* of one record: its document, and what is worked out of it */
@@ -343,48 +342,6 @@ Sifted judge_sift(Judge *judge, const Config *config, const Source *source, Plac
         verdict_find(judge, config, &r, &verdict);
         return (Sifted){ judged_of(verdict.kind), is_for_turn(config, &r, &verdict),
                          source_grows_for(source).us > 0 ? growing_mark(source, r.id) + INT64_C(1) : 0 };
-}
-
-static bool is_word(char c)
-{
-        return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (unsigned char)c >= 0x80;
-}
-
-/* Not as a part of another word; what JSON may write in another way is looked for by reading it. */
-static bool bytes_have(Text value, Text wanted)
-{
-        for (size_t i = 0; i < wanted.len; i++)
-                if (wanted.data[i] < ' ' || wanted.data[i] > '~' || strchr("\"\\/", wanted.data[i]))
-                        return true;
-        for (size_t from = 0; from + wanted.len <= value.len;) {
-                const char *at = memmem(value.data + from, value.len - from, wanted.data, wanted.len);
-                if (!at)
-                        return false;
-                const char *end = at + wanted.len;
-                if ((at == value.data || !is_word(at[-1])) && (end == value.data + value.len || !is_word(*end)))
-                        return true;
-                from = (size_t)(at - value.data) + 1;
-        }
-        return false;
-}
-
-bool judge_is_about(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
-                    FieldId field, Text wanted, Arena *arena, Text *ret_id)
-{
-        Response r;
-        const FieldPlace *id = source->place_of[FIELD_ID];
-        bool is_verbatim = field == FIELD_ID ? id && !id->join.data : !customer_is_address(wanted);
-        bool is_there = wanted.len > 0 && bytes_have(value, wanted);
-        if (is_verbatim && !is_there)
-                return false;
-        arena_reset(judge->scratch);
-        *ret_id = TEXT_NONE;
-        const char *reason = record_read(judge, config, source, place, value, &r);
-        if (reason && reason != IGNORED)
-                return is_there;
-        Text found = field == FIELD_ID ? r.id : response_text(&r, field);
-        *ret_id = arena_text(arena, r.id);
-        return !found.data ? is_there : field == FIELD_ID ? text_equal(found, wanted) : customer_equal(found, wanted);
 }
 
 /* The keys that are there instead, each list of them once, however many fields were looked for among them. */

@@ -7,8 +7,8 @@
 #include "store/reporting.h"
 #include "store/responses.h"
 
-/* traces.c: instead of a case, an answer or a customer */
-void traces_find(Request *q, const WhyArgs *a, Session *session);
+/* traces.c: why for a response or a customer */
+void traces_find(Request *q, const WhyArgs *a, Session *session, WallTime now);
 /* reload_effect.c: adds "effect" to the open object, closes it and ends the request */
 void reload_effect_find(Request *q, const Change *change);
 /* reassign.c: assign --from-owner and --territory */

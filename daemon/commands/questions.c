@@ -4,6 +4,7 @@
 #include "answers.h"
 #include "case/ladder.h"
 #include "deliver/cloud_event.h"
+#include "diagnosis.h"
 #include "outbox/commands.h"
 #include "query/query.h"
 #include "stats/shifts.h"
@@ -12,7 +13,6 @@
 #include "store/events.h"
 #include "store/outbox.h"
 #include "store/responses.h"
-#include "txn/contact_details.h"
 
 enum {
         LIMIT_DEFAULT = 50,
@@ -41,14 +41,8 @@ static void page_write(JsonWriter *w, Page page, size_t count, int64_t all)
 
 static Text customer_name(Session *session, const Case *c, Arena *arena)
 {
-        ResponseRow row;
-        const JsonValue *fields;
-        if (store_response_of_case(session_store(session), c->number, arena, &row) < 0 ||
-            json_read_in(arena, row.fields, &fields) != JSON_FAULT_NONE)
-                return TEXT_NONE;
-        Response r = { 0 };
-        response_read_fields(fields, &session_config(session)->fields, arena, &r);
-        return contact_details_complete(session_store(session), c, &r) < 0 ? TEXT_NONE : response_text(&r, FIELD_NAME);
+        Response r;
+        return case_response_load(session, c, true, arena, &r) < 0 ? TEXT_NONE : response_text(&r, FIELD_NAME);
 }
 
 /* ---- one case --------------------------------------------------------------------------------------------------- */
@@ -156,18 +150,30 @@ static int why_put(Request *q, Session *session, int64_t case_number, Page page)
         return count < 0 ? count : (int)put;
 }
 
+/* "#12" and short numbers mean only a case. A longer number is a phone number or an ID, unless such a case exists. */
+static bool names_case(Request *q, Text who, Session *session, int64_t *ret)
+{
+        const bool has_hash = text_scan(&who, "#");
+        return text_is_word(who, "") && text_integer(who, ret) &&
+               (has_hash || who.len < 5 || store_case_load(session_store(session), *ret, q->arena, &(Case){ 0 }) != -ENOENT);
+}
+
 void command_why(Request *q, const WhyArgs *a, Session *session, WallTime now)
 {
         const Page page = { (size_t)a->skip, limit_of(a->limit) };
         Case c;
         EventRow *acts;
-        if (a->number == 0) {
-                traces_find(q, a, session);
+        CallDiagnosis diagnosis;
+        int64_t number = 0;
+        if (!a->who.data || !names_case(q, a->who, session, &number)) {
+                traces_find(q, a, session, now);
                 return;
         }
-        if (!store_answered(q, session, store_case_load(session_store(session), a->number, q->arena, &c)))
+        if (!store_answered(q, session, store_case_load(session_store(session), number, q->arena, &c)) ||
+            !store_answered(q, session, diagnose_case(session, number, now, q->arena, &diagnosis)))
                 return;
         json_open(&q->json, '{');
+        diagnoses_write(&q->json, &diagnosis, 1);
         json_key(&q->json, "case");
         case_write(&q->json, &c, TEXT_NONE, now);
         if (!linked_write(q, session, &c, now))

@@ -1,40 +1,203 @@
-/* traces.c - what became of an answer, or of all that a customer gave: from the store, which has those that asked for a
- * call, and from Kafka, which has all. What is found there is judged with today's configuration, and nothing is done.
- */
+/* traces.c - finds a response or a customer for `why`: in the database, which has the flagged responses, and in Kafka, which
+ * has all. Nothing is changed. */
 #include <errno.h>
 
 #include "answers.h"
-#include "base/clock.h"
-#include "store/case_scan.h"
-#include "store/responses.h"
+#include "diagnosis.h"
+#include "query/case_list.h"
+#include "recent.h"
+#include "text/name_index.h"
+#include "text/search.h"
+#include "values/customer_id.h"
 
 enum {
         FOUND_MAX = 50,
         CASES_MAX = 50,
-        LOOK_BACK_DAYS = 7
+        CANDIDATES_MAX = 1000, /* the case search also matches comments */
+        PHONE_DIGITS_MIN = 6,
+        VALUE_SLACK_BYTES = 16, /* by which another spelling may be longer */
 };
 
+/* Only the best kind of match is shown: "Ana" is not Diana if there is an Ana. */
+typedef enum Likeness {
+        LIKENESS_NONE,
+        LIKENESS_UNMAPPED, /* a value that the source does not map */
+        LIKENESS_WORDS,    /* each word is a part of the name or account */
+        LIKENESS_EXACT,
+} Likeness;
+
 typedef struct Found {
-        ResponseRow row;  /* id, source, place and case; no case: 0 */
-        Text explained;   /* JSON of judge_explain() */
-        bool is_repeated; /* its id is known from another place */
+        Arena *arena;
+        ResponseRow row; /* id, source, place and case; no case: 0 */
+        Text value;
+        const char *error; /* why it cannot be decoded */
 } Found;
 
 typedef struct Trace {
-        Request *q;
+        RecentScan recent;
         const WhyArgs *args;
-        Reread reread;
-        Judge *judge;
-        FieldId field; /* FIELD_ID or FIELD_CUSTOMER */
         Text wanted;
-        size_t source; /* of the configuration: which is looked through */
-        size_t read;
-        Text trouble; /* Kafka's; absent: none */
+        TextSearch search;
+        Judge *judge;
+        Arena *scratch;
+        Likeness best;
         Found found[FOUND_MAX];
         size_t found_count, more;
+        Case cases[CASES_MAX];
+        size_t case_count;
+        CallDiagnosis *diagnoses;
+        size_t diagnosis_count, diagnosis_capacity;
 } Trace;
 
-/* ---- what is said of them --------------------------------------------------------------------------------------- */
+/* ---- matching --------------------------------------------------------------------------------------------------- */
+
+static bool is_same_phone(const Trace *t, Text phone)
+{
+        return t->search.digits.len >= PHONE_DIGITS_MIN && search_matches_phone(&t->search, phone, t->scratch);
+}
+
+static Likeness response_likeness(const Trace *t, Response *r)
+{
+        const Text name = response_text(r, FIELD_NAME), account = response_text(r, FIELD_ACCOUNT);
+        if (customer_equal(response_text(r, FIELD_CUSTOMER), t->wanted) ||
+            customer_equal(response_text(r, FIELD_EMAIL), t->wanted) || names_match(name, t->wanted) ||
+            is_same_phone(t, response_text(r, FIELD_PHONE)))
+                return LIKENESS_EXACT;
+        return search_matches(&t->search, arena_join(t->scratch, name, TEXT("\n"), account), t->scratch) ? LIKENESS_WORDS
+                                                                                                        : LIKENESS_NONE;
+}
+
+static bool json_has_wanted(const Trace *t, const JsonValue *value)
+{
+        char digits[INTEGER_BYTES];
+        const Text text = json_type(value) == JSON_INTEGER ? integer_text(value, digits) : json_text(value);
+        for (JsonWalk walk = json_walk(value); json_next(&walk);)
+                if (json_has_wanted(t, walk.value))
+                        return true;
+        return text.data && text.len < t->wanted.len + VALUE_SLACK_BYTES && (names_match(text, t->wanted) || is_same_phone(t, text));
+}
+
+/* Not as a part of another word. */
+static bool bytes_have(Text bytes, Text wanted)
+{
+        const char *end = bytes.data + bytes.len;
+        for (const char *at = bytes.data; at && (at = memmem(at, (size_t)(end - at), wanted.data, wanted.len)); at++)
+                if ((at == bytes.data || !text_is_word((Text){ at - 1, 1 }, "")) &&
+                    (at + wanted.len == end || !text_is_word((Text){ at + wanted.len, 1 }, "")))
+                        return true;
+        return false;
+}
+
+/* A record that cannot be read, or has no customer, is searched as a whole: its mapping may be the fault. */
+static Likeness record_likeness(Trace *t, const Record *record, Text *ret_id)
+{
+        const FieldTable *fields = &(*t->recent.q->backend->config)->fields;
+        const JsonValue *root;
+        Response r;
+        if (!record->value.data || json_read(t->scratch, json_unframed(record->value), record->source->limits, &root) != JSON_FAULT_NONE)
+                return bytes_have(record->value, t->wanted) ? LIKENESS_EXACT : LIKENESS_NONE;
+        if (response_read(record->source, fields, root, &record->place, t->scratch, &r))
+                return json_has_wanted(t, root) ? LIKENESS_EXACT : LIKENESS_NONE;
+        *ret_id = r.id;
+        if (!t->args->customer.data && text_equal(r.id, t->wanted))
+                return LIKENESS_EXACT;
+        if (t->args->response.data)
+                return LIKENESS_NONE;
+        const Likeness mapped = response_likeness(t, &r),
+                       unmapped = response_text(&r, FIELD_CUSTOMER).data ? LIKENESS_UNMAPPED : LIKENESS_EXACT;
+        return mapped < unmapped && t->best <= unmapped && json_has_wanted(t, root) ? unmapped : mapped;
+}
+
+static void found_clear(Trace *t)
+{
+        while (t->found_count > 0)
+                (void)arena_free(t->found[--t->found_count].arena);
+}
+
+/* Discards what was less alike. False: something better is known. */
+static bool likeness_accept(Trace *t, Likeness likeness)
+{
+        if (likeness > t->best) {
+                found_clear(t);
+                t->best = likeness;
+                t->more = t->case_count = 0;
+        }
+        return likeness == t->best && likeness != LIKENESS_NONE;
+}
+
+/* Keeps the last ones that were read. */
+static void on_record(RecentScan *recent, const Record *record, const char *error)
+{
+        Trace *t = recent->userdata;
+        Text id = TEXT_NONE;
+        arena_reset(t->scratch);
+        if (!likeness_accept(t, record_likeness(t, record, &id)))
+                return;
+        if (t->found_count == FOUND_MAX) {
+                (void)arena_free(t->found[0].arena);
+                memmove(t->found, t->found + 1, --t->found_count * sizeof(Found));
+                t->more++;
+        }
+        Arena *arena = arena_new(1024);
+        Found *f = &t->found[t->found_count++];
+        *f = (Found){ arena,
+                      { .id = arena_text(arena, id), .source = arena_text(arena, record->source->name), .place = record->place },
+                      arena_text(arena, record->value),
+                      arena_text(arena, text_from(error)).data };
+        f->row.place.topic = arena_text(arena, record->place.topic);
+}
+
+/* ---- the database ----------------------------------------------------------------------------------------------- */
+
+static void case_add(Trace *t, const Case *c, Likeness likeness)
+{
+        for (size_t i = 0; i < t->case_count && likeness <= t->best; i++)
+                if (t->cases[i].number == c->number)
+                        return;
+        if (likeness_accept(t, likeness) && t->case_count < CASES_MAX)
+                t->cases[t->case_count++] = *c;
+}
+
+static int cases_find(Trace *t, Session *session)
+{
+        Request *q = t->recent.q;
+        Store *store = session_store(session);
+        const CaseQuery query = { q->principal, session_config(session), { .limit = CANDIDATES_MAX }, .search = t->wanted };
+        CaseResults hits = { 0 };
+        Case *cases;
+        const int count = store_cases(store, &(CaseFilter){ .customer = t->wanted, .limit = CASES_MAX }, q->arena, &cases);
+        for (int i = 0; i < count; i++)
+                case_add(t, &cases[i], LIKENESS_EXACT);
+        int r = count != 0 ? count : case_list(store, &query, q->arena, &hits);
+        for (size_t i = 0; i < hits.count * 2 && r >= 0; i++) { /* each with and without its corrections */
+                Response response;
+                arena_reset(t->scratch);
+                r = case_response_load(session, hits.hits[i / 2].c, i % 2, t->scratch, &response);
+                if (r >= 0)
+                        case_add(t, hits.hits[i / 2].c, response_likeness(t, &response));
+        }
+        return r;
+}
+
+/* One for each case, and one for each waiting response. */
+static void diagnosis_add(Trace *t, CallDiagnosis d)
+{
+        for (const CallDiagnosis *known = t->diagnoses; known < t->diagnoses + t->diagnosis_count; known++)
+                if (known->case_number == d.case_number && known->at.us == d.at.us && text_equal(known->reason, d.reason) &&
+                    text_equal(known->who, d.who))
+                        return;
+        t->diagnoses = arena_grow(t->recent.q->arena, t->diagnoses, t->diagnosis_count, &t->diagnosis_capacity, sizeof(d));
+        t->diagnoses[t->diagnosis_count++] = d;
+}
+
+static int case_diagnose(Trace *t, Session *session, int64_t number, WallTime now)
+{
+        CallDiagnosis d;
+        const int r = diagnose_case(session, number, now, t->recent.q->arena, &d);
+        if (r >= 0)
+                diagnosis_add(t, d);
+        return r;
+}
 
 static void row_write(JsonWriter *w, const ResponseRow *row)
 {
@@ -42,171 +205,146 @@ static void row_write(JsonWriter *w, const ResponseRow *row)
         json_members(w, J_INTEGER("next_offset", row->place.offset + 1), J_INTEGER("case", row->case_number));
 }
 
-static void found_write(JsonWriter *w, const Found *f)
+static int answers_write(Trace *t, Session *session, WallTime now)
 {
-        json_open(w, '{');
-        row_write(w, &f->row);
-        json_members(w, J_BOOL("repeated", f->is_repeated), J_RAW("judged_today", f->explained));
-        json_close(w, '}');
-}
-
-/* ---- what the store has ----------------------------------------------------------------------------------------- */
-
-static int answers_write(Request *q, Store *store, Text id)
-{
+        Request *q = t->recent.q;
         ResponseRow *rows;
-        int count = store_responses_of_id(store, id, q->arena, &rows);
-        for (int i = 0; i < count; i++) {
+        int count = store_responses_of_id(session_store(session), t->wanted, q->arena, &rows), r = count;
+        json_field_open(&q->json, "answers", '[');
+        for (int i = 0; i < count && r >= 0; i++) {
+                (void)likeness_accept(t, LIKENESS_EXACT);
                 json_open(&q->json, '{');
                 row_write(&q->json, &rows[i]);
                 json_close(&q->json, '}');
+                if (rows[i].case_number > 0)
+                        r = case_diagnose(t, session, rows[i].case_number, now);
+                else
+                        diagnosis_add(t, diagnose_waiting(session, &rows[i], now, q->arena));
         }
-        return count;
-}
-
-static int cases_write(Request *q, Store *store, Text customer)
-{
-        Case *cases;
-        int count = store_cases(store, &(CaseFilter){ .customer = customer, .limit = CASES_MAX }, q->arena, &cases);
-        for (int i = 0; i < count; i++)
-                case_write(&q->json, &cases[i], TEXT_NONE, clock_wall());
-        return count;
-}
-
-static void found_match(Found *f, Store *store, Arena *arena)
-{
-        ResponseRow *rows;
-        int count = store_responses_of_id(store, f->row.id, arena, &rows), i = 0;
-        while (i < count && !text_equal(rows[i].source, f->row.source))
-                i++;
-        if (i >= count)
-                return;
-        f->row.case_number = rows[i].case_number;
-        f->row.settles_at = rows[i].settles_at;
-        f->row.changes = rows[i].changes;
-        f->is_repeated =
-                rows[i].place.partition != f->row.place.partition || rows[i].place.offset != f->row.place.offset;
-}
-
-static void traces_run(void *userdata, Session *session, WallTime now UNUSED)
-{
-        Trace *t = userdata;
-        for (size_t i = 0; i < t->found_count; i++)
-                if (t->found[i].row.id.data)
-                        found_match(&t->found[i], session_store(session), t->q->arena);
-}
-
-static void traces_done(void *userdata)
-{
-        Trace *t = userdata;
-        Request *q = t->q;
-        json_field_open(&q->json, "in_kafka", '[');
-        for (size_t i = 0; i < t->found_count; i++)
-                found_write(&q->json, &t->found[i]);
         json_close(&q->json, ']');
-        json_members(&q->json, J_INTEGER("more", t->more), J_INTEGER("looked_through", t->read),
-                     J_BOOL("by_response", t->field == FIELD_ID), J_BOOL("since_given", wall_is_set(t->args->since)),
-                     J_TEXT("trouble", t->trouble));
-        json_close(&q->json, '}');
-        q->error = t->found_count == 0 && t->field == FIELD_ID ? ERROR_NOT_FOUND : 0;
-        (void)judge_free(t->judge);
-        request_end(q);
+        return r;
 }
 
-/* ---- what Kafka has --------------------------------------------------------------------------------------------- */
-
-static void on_record(Reread *reread, const Record *record, const char *error)
+static int cases_write(Trace *t, Session *session, WallTime now)
 {
-        Trace *t = reread->userdata;
-        const Config *config = *t->q->backend->config;
-        Text id = TEXT_NONE;
-        if (!judge_is_about(t->judge, config, record->source, &record->place, record->value, t->field, t->wanted,
-                            t->q->arena, &id))
-                return;
-        if (t->found_count == FOUND_MAX) {
-                t->more++;
-                return;
+        JsonWriter *w = &t->recent.q->json;
+        int r = cases_find(t, session);
+        json_field_open(w, "cases", '[');
+        for (size_t i = 0; i < t->case_count && r >= 0; i++) {
+                case_write(w, &t->cases[i], TEXT_NONE, now);
+                r = case_diagnose(t, session, t->cases[i].number, now);
         }
-        Buffer explained = buffer_in(t->q->arena);
-        JsonWriter w = json_writer(&explained);
-        if (error)
-                judge_explain_undecodable(record->source, error, TEXT_NONE, &w);
+        json_close(w, ']');
+        return r;
+}
+
+/* ---- Kafka ------------------------------------------------------------------------------------------------------ */
+
+static int found_write(Trace *t, Found *f, Session *session, WallTime now)
+{
+        Request *q = t->recent.q;
+        const Source *source = config_source(session_config(session), f->row.source);
+        ResponseRow stored = { .place = f->row.place };
+        CallDiagnosis d;
+        if (!source) /* a reload has removed it */
+                return 0;
+        int r = f->row.id.data ? store_response_find(session_store(session), source->name, f->row.id, q->arena, &stored) : 0;
+        if (r >= 0 || r == -ENOENT)
+                r = diagnose_record(session, source, &f->row.place, f->value, f->error, now, q->arena, &d);
+        if (r < 0)
+                return r;
+        diagnosis_add(t, d);
+        f->row.case_number = stored.case_number;
+        f->row.settles_at = stored.settles_at;
+        f->row.changes = stored.changes;
+        json_open(&q->json, '{');
+        row_write(&q->json, &f->row);
+        json_field_bool(&q->json, "repeated",
+                        stored.place.partition != f->row.place.partition || stored.place.offset != f->row.place.offset);
+        json_key(&q->json, "judged_today");
+        if (f->error)
+                judge_explain_undecodable(source, f->error, TEXT_NONE, &q->json);
         else
-                judge_explain(t->judge, config, record->source, &record->place, record->value, clock_wall(), &w);
-        t->found[t->found_count++] = (Found){
-                .row = { .id = id, .source = arena_text(t->q->arena, record->source->name), .place = record->place },
-                .explained = buffer_text(&explained),
-        };
-        t->found[t->found_count - 1].row.place.topic = arena_text(t->q->arena, record->place.topic);
+                (void)judge_explain(t->judge, session_config(session), source, &f->row.place, f->value, now, &q->json);
+        json_close(&q->json, '}');
+        return 0;
 }
 
-static void source_look(Trace *t);
-
-static void source_done(Reread *reread)
+static int kafka_write(Trace *t, Session *session, WallTime now)
 {
-        Trace *t = reread->userdata;
-        t->read += reread->read;
-        if (reread->error < 0)
-                t->trouble = reread->words;
-        t->source++;
-        source_look(t);
+        JsonWriter *w = &t->recent.q->json;
+        int r = 0;
+        json_field_open(w, "in_kafka", '[');
+        for (size_t i = 0; i < t->found_count && r >= 0; i++)
+                r = found_write(t, &t->found[i], session, now);
+        json_close(w, ']');
+        json_members(w, J_INTEGER("more", t->more), J_INTEGER("looked_through", t->recent.read),
+                     J_BOOL("by_response", t->args->response.data != NULL), J_BOOL("since_given", wall_is_set(t->args->since)),
+                     J_BOOL("unmapped", t->best == LIKENESS_UNMAPPED), J_TEXT("trouble", t->recent.error));
+        return r;
 }
 
-/* One source after the other. */
-static void source_look(Trace *t)
+/* ---- the request ------------------------------------------------------------------------------------------------ */
+
+static void result_write(void *userdata, Session *session, WallTime now)
 {
-        const Config *config = *t->q->backend->config;
-        for (; t->source < config->source_count; t->source++) {
-                t->reread.source = arena_text(t->q->arena, config->sources[t->source].name);
-                t->reread.read = 0;
-                const char *reason = feed_reread(t->q->backend->feed, &t->reread);
-                if (!reason)
-                        return;
-                t->trouble = arena_textf(t->q->arena, "source " TEXT_F ": %s", TEXT_ARG(t->reread.source), reason);
-        }
-        viewer_ask(t->q->backend->viewer, *t->q->backend->config,
-                   (Call){ .run = traces_run, .done = traces_done, .userdata = t });
+        Trace *t = userdata;
+        Request *q = t->recent.q;
+        json_open(&q->json, '{');
+        int r = t->args->customer.data ? 0 : answers_write(t, session, now);
+        if (r >= 0 && !t->args->response.data)
+                r = cases_write(t, session, now);
+        if (r >= 0 && t->judge)
+                r = kafka_write(t, session, now);
+        diagnoses_write(&q->json, t->diagnoses, t->diagnosis_count);
+        json_close(&q->json, '}');
+        if (store_answered(q, session, r) && t->diagnosis_count == 0 && !t->args->customer.data)
+                q->error = ERROR_NOT_FOUND;
 }
 
-static void look_back(Request *q)
+static void trace_end(void *userdata)
+{
+        Trace *t = userdata;
+        found_clear(t);
+        (void)judge_free(t->judge);
+        (void)arena_free(t->scratch);
+        request_end(t->recent.q);
+}
+
+static void on_read(RecentScan *recent)
+{
+        const Backend *backend = recent->q->backend;
+        viewer_ask(backend->viewer, *backend->config, (Call){ result_write, trace_end, recent->userdata });
+}
+
+static Trace *trace_new(Request *q)
 {
         Trace *t = arena_new_of(q->arena, Trace);
-        const WhyArgs *a = q->arguments;
-        *t = (Trace){
-                .q = q,
-                .args = a,
-                .judge = judge_new(),
-                .field = a->response.data ? FIELD_ID : FIELD_CUSTOMER,
-                .wanted = a->response.data ? a->response : a->customer,
-                .reread = { .arena = q->arena,
-                            .partition = -1,
-                            .from = -1,
-                            .to = -1,
-                            .look = on_record,
-                            .done = source_done },
-        };
-        t->reread.userdata = t;
-        t->reread.since =
-                wall_is_set(a->since) ? a->since : wall_sub(clock_wall(), span_times(SPAN_DAY, LOOK_BACK_DAYS));
-        source_look(t);
+        const WhyArgs *a = t->args = q->arguments;
+        t->recent = (RecentScan){ q, a->since, on_record, on_read, t };
+        t->wanted = a->response.data ? a->response : a->customer.data ? a->customer : text_trim(a->who);
+        t->search = search_parse(t->wanted, q->arena);
+        return t;
 }
 
-void traces_find(Request *q, const WhyArgs *a, Session *session)
+static void kafka_search(Request *q)
 {
-        const Text id = a->response, customer = a->customer;
-        if (!id.data == !customer.data) {
-                request_misused(q, TEXT(""));
+        Trace *t = trace_new(q);
+        t->judge = judge_new();
+        t->scratch = arena_new(1 << 16);
+        recent_read(&t->recent);
+}
+
+void traces_find(Request *q, const WhyArgs *a, Session *session, WallTime now)
+{
+        ResponseRow *rows;
+        if ((a->who.len > 0) + (a->response.len > 0) + (a->customer.len > 0) != 1 || !arguments_are_storable(q)) {
+                (void)request_misused(q, q->reason.data ? q->reason : TEXT(""));
                 return;
         }
-        json_open(&q->json, '{');
-        json_field_open(&q->json, id.data ? "answers" : "cases", '[');
-        int count = id.data ? answers_write(q, session_store(session), id)
-                            : cases_write(q, session_store(session), customer);
-        json_close(&q->json, ']');
-        if (count < 0)
-                request_fail(q, ERROR_IO, "could not read the database: %s", store_error(session_store(session)));
-        else if (id.data && count > 0 && !wall_is_set(a->since))
-                json_close(&q->json, '}');
+        if (a->response.data && !wall_is_set(a->since) &&
+            store_responses_of_id(session_store(session), a->response, q->arena, &rows) != 0)
+                result_write(trace_new(q), session, now);
         else
-                q->then = look_back;
+                q->then = kafka_search;
 }

@@ -156,7 +156,14 @@ static const char AWAY[] =
 
 /* Of a case; of an answer, or of all that a customer gave. Where since_given is there, Kafka was asked, too. */
 static const char WHY[] =
-        "{*data}{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
+        "{*data}{*reasons}{?who}{who}{?case}, {/}{/}{?case}case {case}{/}{?who|case}: {/}{reason}\n"
+        "{?advice}  {~}{advice}{/}\n{/}{?command}  {command}\n{/}{/}"
+        "{?reasons}\n{;}{?trouble}No case was found, and Kafka could not be searched completely."
+        "{;}No such response has arrived: it is neither in a case nor among the searched Kafka records.{/}\n"
+        "  Try another spelling or an earlier --since. closedloopctl status shows refused\n"
+        "  webhooks and lost records; otherwise, look at the survey platform.\n\n{/}"
+        "{?unmapped}The match is in a field that the source does not map as name, email or phone.\n{/}"
+        "{?case}{*case}case {number}: rule {rule} decided, policy {policy.name} version {policy.version}, "
         "owner {owner}\n{/}{?choice}  first owner: {~}{choice}{/}\n{/}" LINKED_LINES
         "{*responses}{~4}" ANSWER ", submitted {submitted_at:time}{?submitted!=given} ({submitted}){/}{/}\n"
         "{?changes}  {changes:+change}{?withdrawn}, no longer needs a call{/}: current fields, rules as evaluated when it joined the case\n{/}"
@@ -171,13 +178,12 @@ static const char WHY[] =
         "{/}\n{/}"
         "{*cases}" CASE_LINE "{/}"
         "{*in_kafka}{~4}" ANSWER ": "
-        "{?judged_today.reason}cannot be read: {judged_today.reason}; dead-lettered, see closedloopctl dead-letters"
+        "{?judged_today.reason}cannot be read: {judged_today.reason}; see closedloopctl dead-letters"
         "{;}{?settles_at}" WAITS
         "{;}{?repeated}a repeated response, in case {case}{?changes}{;} already: nothing was done{/}"
         "{;}{?case}case {case}; closedloopctl why {case}"
-        "{;}{judged_today.becomes}, by today's configuration{/}{/}{/}{/}"
-        "{?case|settles_at}{;}{?judged_today.owner}. It has no case: closedloopctl replay --source {source} --partition {partition} "
-        "--from {offset} --to {next_offset} reprocesses it{/}{/}{/}\n"
+        "{;}today's configuration gives: {judged_today.becomes}{/}{/}{/}{/}"
+        "{/}\n"
         "{?by_response}{*judged_today}{?reason}{;}" EXPLAINED "{/}{/}{/}{/}"
         "{?since_given=yes,no}{~0}{?in_kafka}{;}None was found in Kafka. {/}{?more}And {more} more. {/}"
         "{?trouble}{?looked_through}" LOOKED_THROUGH ". {/}The Kafka search is incomplete: {trouble}"

@@ -140,6 +140,7 @@ static size_t ranges_find(const Feed *f, const Source *source, const Reread *rer
                     (reread->partition >= 0 && reread->partition != at->partition))
                         continue;
                 int64_t to = reread->to >= 0 ? MIN_OF(reread->to, at->next_offset) : at->next_offset;
+                to = reread->look ? -1 : to; /* a search also wants what has not been processed yet */
                 (*ret)[count++] = (LookRange){ at->partition, reread->from, to };
         }
         return count;

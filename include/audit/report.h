@@ -25,3 +25,6 @@ static inline bool audit_report_has_losses(const AuditReport *report)
 {
         return report->outcomes[AUDIT_MISSING] > 0 || report->expired_unread > 0;
 }
+
+const char *audit_reason_name(AuditReason reason);
+const char *audit_reason_cause(AuditReason reason);

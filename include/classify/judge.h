@@ -66,12 +66,6 @@ bool answer_is_ignored(Response *r); /* by its source's `ignore` */
  * look into the headers of every record costs nearly as much as to judge it. */
 void answer_trace(Answer *answer, Text traceparent);
 
-/* Is this the answer of that id, or (FIELD_CUSTOMER) one of that customer's? Looked for in the bytes first; so what
- * cannot be read, or has it elsewhere than its source says, is found as well. *ret_id: its id, in arena; absent: none.
- */
-bool judge_is_about(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,
-                    FieldId field, Text wanted, Arena *arena, Text *ret_id);
-
 /* For `map test`: what would be read from this message, field by field, and the verdict, as JSON. Returns what that is
  * called; NULL: it cannot be read. */
 const char *judge_explain(Judge *judge, const Config *config, const Source *source, const Place *place, Text value,

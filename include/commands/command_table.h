@@ -168,12 +168,13 @@
         X(CASE, "case", FIND, CLI | API, READ_CASES, READ, command_case, CaseArgs, ARG_CASE ARG_LIMIT ARG_SKIP, \
           "show a case with its events and notifications", .view = CASE, \
           .route = { "cases/{number}", "getCase", "CaseHistory" }, .example = "12") \
-        X(WHY, "why", FIND, CLI, READ_CASES, READ, command_why, WhyArgs, ARG(CASE, number, "NUMBER", OPERAND, EXPECTED) \
-          ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "the survey response with this ID") \
-          ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "the responses of this customer") \
-          ARG(SINCE, since, "TIME", .about = "search Kafka from this time; default: a week ago"), \
-          "explain how a response was classified and routed. Shows the fields read and every rule and route that was tried", \
-          .view = WHY, .example = "12") \
+        X(WHY, "why", FIND, CLI, READ_CASES, READ, command_why, WhyArgs, \
+          ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
+          ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
+          ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, also by an ID that looks like a case number") \
+          ARG(SINCE, since, "TIME", .about = "search Kafka from this time, or so long ago; default: 7d"), \
+          "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
+          "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
         X(WHEN, "when", FIND, CLI, READ_CASES, READ, command_when, WhenArgs, ARG_CASE, \
           "show a case's upcoming reminders and escalations", .view = WHEN, .example = "12") \
         X(EXPLAIN, "explain", FIND, CLI, READ_CASES, READ, command_explain, ExplainArgs, ARG_CASE, \

@@ -1,0 +1,408 @@
+#include "diagnosis.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "audit/report.h"
+#include "message/wording.h"
+#include "query/query.h"
+#include "store/events.h"
+#include "store/grouping.h"
+#include "store/outbox.h"
+#include "text/outside.h"
+#include "text/sink.h"
+#include "txn/contact_details.h"
+
+enum {
+        DELIVERIES_MAX = 1000,
+        NAME_CHARACTERS = 40
+};
+
+typedef struct Inquiry {
+        const Config *config;
+        Store *store;
+        WallTime now;
+        Arena *arena;
+        CallDiagnosis *d;
+} Inquiry;
+
+#define conclude(x, name, ...) ((x)->d->code = (name), (x)->d->reason = arena_textf((x)->arena, __VA_ARGS__))
+#define advise(x, text, ...) ((x)->d->advice = text_from(text), (x)->d->command = arena_textf((x)->arena, __VA_ARGS__))
+
+static const char *time_of(const Inquiry *x, WallTime t)
+{
+        return wording_time(x->arena, &(Reader){ x->config->zone, NULL, true }, x->now, t, DAY_NEAR).data;
+}
+
+static const char *shell_word(const Inquiry *x, Text word)
+{
+        Buffer b = buffer_in(x->arena);
+        buffer_put_shell_word(&b, word);
+        return buffer_text(&b).data;
+}
+
+static Text who_of(Response *r, Arena *arena)
+{
+        const Text name = outside_name(arena, response_text(r, FIELD_NAME), NAME_CHARACTERS);
+        const Text id = response_text(r, FIELD_CUSTOMER);
+        return name.data || !id.data ? name : arena_join(arena, TEXT("customer "), sink_log(arena, id));
+}
+
+/* ---- A case ---- */
+
+int case_response_load(Session *session, const Case *c, bool is_corrected, Arena *arena, Response *ret)
+{
+        ResponseRow row = { .fields = TEXT("{}") };
+        const JsonValue *fields = NULL;
+        const int r = store_response_of_case(session_store(session), c->number, arena, &row);
+        if (r < 0 && r != -ENOENT)
+                return r;
+        (void)json_read_in(arena, row.fields, &fields);
+        *ret = (Response){ 0 };
+        response_read_fields(fields, &session_config(session)->fields, arena, ret);
+        return is_corrected ? contact_details_complete(session_store(session), c, ret) : 0;
+}
+
+static void closed_explain(const Inquiry *x, const Case *c)
+{
+        const bool is_cooldown = text_is(c->outcome, outcome_text(OUTCOME_REACHED_BEFORE));
+        x->d->is_settled = !is_cooldown;
+        if (wall_is_set(c->contacted_at)) {
+                conclude(x, "contacted", "a contact was recorded %s", time_of(x, c->contacted_at));
+                return;
+        }
+        if (case_is_forgotten(c)) {
+                conclude(x, "erased", "the case was closed without a contact, and the customer's data is erased");
+                return;
+        }
+        if (is_cooldown)
+                conclude(x, "cooldown",
+                         "no alert was sent, because the customer was contacted in another case within "
+                         "the contact cooldown (quiet.quarantine)");
+        else if (text_is(c->outcome, outcome_text(OUTCOME_WITHDRAWN)))
+                conclude(x, "withdrawn", "the customer changed the response, and it no longer needs a call");
+        else
+                conclude(x, "closed", "the case was closed without a contact %s, as " TEXT_F, time_of(x, c->closed_at),
+                         TEXT_ARG(c->outcome));
+        advise(x, "To have them called anyway:", "reopen %lld --note WHY", (long long)c->number);
+}
+
+static void mode_explain(const Inquiry *x, const Case *c)
+{
+        if (c->mode == MODE_UNIT) {
+                conclude(x, "unit", "the case is about a unit's scores, and has no customer to call");
+                return;
+        }
+        if (c->mode == MODE_TOO_OLD)
+                conclude(x, "too_old",
+                         "no alert was sent, because the response of %s was older than source.max_age when "
+                         "it was read; the case is only listed for the catch-all owner",
+                         time_of(x, c->submitted_at));
+        else
+                conclude(x, case_mode_text(c->mode), "nobody was notified, because the route had mode = \"%s\"",
+                         case_mode_text(c->mode));
+        advise(x, "Changing that setting affects only later responses. Call this customer, then record it:",
+               "contact %lld --by %s", (long long)c->number, c->owner_is_group ? "PERSON" : shell_word(x, c->owner));
+}
+
+static void delivery_explain(const Inquiry *x, const Case *c, const Delivery *alert, const Delivery *carrier)
+{
+        const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
+        if (carrier->state == DELIVERY_FAILED && carrier->channel.len == 0) {
+                conclude(x, "undelivered", "the alert could not be sent, because %s has no usable channel", to);
+                advise(x, "Give them a channel in people.csv, reload, then:", "retry %lld", (long long)carrier->row);
+        } else if (carrier->state == DELIVERY_FAILED) {
+                conclude(x, "undelivered", "the alert to %s failed on channel %s: %s", to, carrier->channel.data,
+                         detail);
+                advise(x, "Fix the channel or the address, then:", "retry %lld", (long long)carrier->row);
+        } else if (carrier->attempts > 0) {
+                conclude(x, "retrying", "the alert to %s is failing on channel %s, and is retried %s: %s", to,
+                         carrier->channel.data, time_of(x, carrier->next_at), detail);
+                advise(x, "Fix the channel, and test it:", "notify test %s %s", shell_word(x, carrier->channel),
+                       shell_word(x, alert->recipient));
+        } else if (wall_before(x->now, carrier->next_at)) {
+                conclude(x, "held", "the alert to %s waits until %s, because of %s", to, time_of(x, carrier->next_at),
+                         alert->list > 0 ? "grouping or a rate limit (quiet)" : "working hours or the channel's pace");
+                advise(x, "To see its state:", "deliveries --case %lld", (long long)c->number);
+        } else {
+                conclude(x, "queued", "the alert to %s is queued on channel %s", to, carrier->channel.data);
+                advise(x, "If it stays there, look for a failing channel:", "status");
+        }
+}
+
+/* The newest alert that is still tried, or else the newest that failed. 0: there is none. */
+static int alert_explain(const Inquiry *x, const Case *c)
+{
+        Delivery *rows = NULL, *lists = NULL;
+        const Delivery *alert = NULL;
+        const DeliveryFilter filter = { .case_number = c->number, .limit = DELIVERIES_MAX };
+        const int count = store_deliveries(x->store, &filter, x->arena, &rows);
+        for (int i = 0; i < count; i++) {
+                const Delivery *d = &rows[i];
+                if (d->epoch == c->epoch && is_owner_alert(d->message, d->why) && d->state != DELIVERY_DROPPED &&
+                    (!alert || (d->state == DELIVERY_PENDING && alert->state != DELIVERY_PENDING)))
+                        alert = d;
+        }
+        if (!alert)
+                return MIN_OF(count, 0);
+        const int list_count = alert->list > 0 ? store_list(x->store, alert->list, x->arena, &lists) : 0;
+        delivery_explain(x, c, alert, list_count > 0 ? &lists[list_count - 1] : alert);
+        return list_count < 0 ? list_count : 1;
+}
+
+static int unalerted_explain(const Inquiry *x, const CaseOutlook *o)
+{
+        const Case *c = &o->c;
+        const int r = alert_explain(x, c);
+        if (r != 0)
+                return MIN_OF(r, 0);
+        if (o->silence) {
+                conclude(x, "silenced", "the alert is held by silence %lld of %s until %s: %s",
+                         (long long)o->silence->number, o->silence->author.data, time_of(x, o->silence->until),
+                         sink_log(x->arena, o->silence->reason).data);
+                advise(x, "To release all that it holds:", "silence end %lld --by %s", (long long)o->silence->number,
+                       shell_word(x, o->silence->author));
+        } else if (o->said.count > 0) {
+                conclude(x, "scheduled",
+                         "the first notification, to %s, waits until %s, because of working hours, the "
+                         "policy or quiet.budget",
+                         o->said.items->recipient.data, time_of(x, o->said.items->due_at));
+                advise(x, "To see the schedule:", "when %lld", (long long)c->number);
+        } else {
+                conclude(x, "no_person", "no notification to a person was sent or is scheduled");
+                advise(x, "To alert somebody:", "assign %lld --to PERSON", (long long)c->number);
+        }
+        return 0;
+}
+
+static void alerted_explain(const Inquiry *x, const CaseOutlook *o)
+{
+        const Case *c = &o->c;
+        const FollowUp *plan = NULL;
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && wall_before(x->now, c->follow_ups.items[i].due_at))
+                        plan = &c->follow_ups.items[i];
+        if (plan)
+                conclude(x, "planned", "%s has planned the call for %s", plan->who.data, time_of(x, plan->due_at));
+        else if (c->attempts > 0)
+                conclude(x, "attempted", "the customer has not been reached; attempt %d was %s (" TEXT_F ")",
+                         c->attempts, time_of(x, c->last_attempt_at), TEXT_ARG(c->last_attempt_result));
+        else
+                conclude(x, "alerted", "%s was alerted %s, but %s", c->owner.data, time_of(x, c->told_at),
+                         c->owner_is_group ? "no member has claimed the case" : "has not recorded a call");
+        if (o->silence)
+                x->d->reason = arena_textf(x->arena, "%s; silence %lld holds the reminders until %s", x->d->reason.data,
+                                           (long long)o->silence->number, time_of(x, o->silence->until));
+        advise(x,
+               arena_textf(x->arena, "The deadline %s %s. To have somebody else call:",
+                           case_is_overdue(c, x->now) ? "was" : "is", time_of(x, c->window_ends_at))
+                       .data,
+               "assign %lld --to PERSON", (long long)c->number);
+}
+
+int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, CallDiagnosis *ret)
+{
+        const Inquiry x = { session_config(session), session_store(session), now, arena, ret };
+        CaseOutlook o;
+        Response response;
+        int r = query_forecast(session, number, now, 1, arena, &o);
+        if (r >= 0)
+                r = case_response_load(session, &o.c, true, arena, &response);
+        if (r < 0)
+                return r;
+        *ret = (CallDiagnosis){ .who = who_of(&response, arena), .case_number = number, .at = o.c.submitted_at };
+        if (o.c.state != CASE_OPEN)
+                closed_explain(&x, &o.c);
+        else if (o.c.mode != MODE_LIVE)
+                mode_explain(&x, &o.c);
+        else if (o.alert == ALERT_ACCEPTED || o.c.attempts > 0)
+                alerted_explain(&x, &o);
+        else
+                r = unalerted_explain(&x, &o);
+        return r;
+}
+
+CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, WallTime now, Arena *arena)
+{
+        CallDiagnosis d = { .who = arena_join(arena, TEXT("response "), sink_log(arena, row->id)),
+                            .at = row->submitted_at };
+        const Inquiry x = { session_config(session), NULL, now, arena, &d };
+        conclude(&x, "settling", "the response waits for further parts until %s (source.settle, source.complete)",
+                 time_of(&x, row->settles_at));
+        return d;
+}
+
+/* ---- A record without a case ---- */
+
+static void replay_advise(const Inquiry *x, const Source *source, const Place *place, const char *first)
+{
+        const bool is_too_old = wall_since(x->now, x->d->at).us > source->max_age.us;
+        advise(x,
+               arena_textf(x->arena, "%s%s:", first, is_too_old ? " (for an alert, first raise source.max_age)" : "")
+                       .data,
+               "replay --source %s --partition %d --from %lld --to %lld", shell_word(x, source->name), place->partition,
+               (long long)place->offset, (long long)place->offset + 1);
+}
+
+/* "nps = 9", or for the missing ones "nps: not in the message at answers.nps". */
+static const char *scores_text(const Inquiry *x, Response *r, bool are_missing)
+{
+        Buffer b = buffer_in(x->arena);
+        for (size_t i = 0; i < r->fields->count; i++) {
+                const Value *value = response_value(r, (FieldId)i);
+                if (!r->source->place_of[i] || !r->fields->fields[i].has_scale ||
+                    are_missing != (value->type != VALUE_NUMBER))
+                        continue;
+                buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? "; " : " (", TEXT_ARG(r->fields->fields[i].name));
+                if (are_missing)
+                        buffer_putf(&b, ": %s", response_explain_unknown(r, (FieldId)i, x->arena).data);
+                else
+                        buffer_putf(&b, " = %g", value->number);
+        }
+        buffer_put(&b, b.len > 0 ? TEXT(")") : TEXT(""));
+        return buffer_text(&b).data;
+}
+
+static void unflagged_explain(const Inquiry *x, AuditOutcome outcome, Response *r)
+{
+        x->d->is_settled = outcome != AUDIT_UNCLASSIFIED;
+        if (outcome == AUDIT_IGNORED) {
+                conclude(x, "ignored", "the record is ignored: it matches source.ignore, or is a deleted row");
+        } else if (outcome == AUDIT_UNCLASSIFIED) {
+                conclude(x, "unclassified", "no score that the rules use could be read%s", scores_text(x, r, true));
+                replay_advise(x, r->source, &r->place,
+                              "If the record has a score, correct source.fields, reload, then replay it");
+        } else {
+                conclude(x, "not_flagged", "no rule asks for a call%s", scores_text(x, r, false));
+                replay_advise(x, r->source, &r->place,
+                              "To call such customers, change the rules, reload, then replay it");
+        }
+}
+
+static void anonymous_explain(const Inquiry *x, Response *r)
+{
+        conclude(x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
+                 r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
+                                                     : "the source maps none");
+        replay_advise(x, r->source, &r->place,
+                      "Correct the mapping of source.fields.customer, or set source.anonymous = \"case\". Reload, then "
+                      "replay it");
+}
+
+static void unstored_explain(const Inquiry *x, const AuditItem *item, Response *r)
+{
+        const char *advice = "To open its case";
+        if (item->outcome == AUDIT_BEFORE_START)
+                conclude(x, "before_start",
+                         "the response was never processed, because it was in Kafka before the source's "
+                         "start (source.start)");
+        else if (item->outcome == AUDIT_RULE_CHANGED)
+                conclude(x, "rule_changed", "the rules of that time did not flag the response; today's do");
+        else if (item->outcome == AUDIT_ANONYMOUS)
+                conclude(x, "anonymous",
+                         "the response was only counted, because it has no customer ID and "
+                         "source.anonymous was \"count\" at that time");
+        else
+                conclude(x, audit_reason_name(item->reason), "the response is flagged, but has no case: %s",
+                         audit_reason_cause(item->outcome == AUDIT_DISMISSED ? MISSING_DEAD_LETTER : item->reason));
+        if (item->reason == MISSING_ID_CONFLICT)
+                advice = "Make source.fields.id unique, reload, then replay it";
+        if (item->reason == MISSING_UNREAD)
+                advise(x, "To see the backlog, or why reading has stopped:", "status");
+        else
+                replay_advise(x, r->source, &r->place, advice);
+}
+
+static int item_explain(const Inquiry *x, Session *session, const AuditItem *item, Response *r)
+{
+        ResponseRow row;
+        if (item->outcome == AUDIT_ERASED) {
+                conclude(x, "erased", "the customer's data was erased, so the response is not processed again");
+                return 0;
+        }
+        /* Also of a response that today's rules would not flag, and of a duplicate. */
+        const int error = item->reason == MISSING_ID_CONFLICT || item->case_number > 0
+                                  ? -ENOENT
+                                  : store_response_find(x->store, r->source->name, r->id, x->arena, &row);
+        if (error < 0 && error != -ENOENT)
+                return error;
+        if (item->case_number > 0 || (error >= 0 && row.case_number > 0))
+                return diagnose_case(session, error >= 0 ? row.case_number : item->case_number, x->now, x->arena, x->d);
+        if (error >= 0)
+                *x->d = diagnose_waiting(session, &row, x->now, x->arena);
+        else if (item->unchecked != AUDIT_MISSING)
+                unflagged_explain(x, item->unchecked, r);
+        else if (answer_is_anonymous(r))
+                anonymous_explain(x, r);
+        else if (item->outcome == AUDIT_UPDATED)
+                conclude(x, "withdrawn", "a later part of the response replaced this one, and needs no call");
+        else
+                unstored_explain(x, item, r);
+        return 0;
+}
+
+static int response_explain(const Inquiry *x, Session *session, Response *r, Text json)
+{
+        CLEANUP(judge_freep) Judge *judge = judge_new();
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Audit audit = { x->arena, x->config, r->source, .scope.at_least_since = r->place.record_time };
+        AuditBatch batch = { scratch };
+        int error = audit_open(&audit, session, x->now);
+        audit_add(&audit, &batch, judge, &r->place, json, x->now);
+        if (error >= 0)
+                error = audit_check(&audit, &batch, session);
+        if (error >= 0)
+                error = item_explain(x, session, batch.items, r);
+        audit_batch_clear(&batch);
+        return error;
+}
+
+int diagnose_record(Session *session, const Source *source, const Place *place, Text json, const char *error,
+                    WallTime now, Arena *arena, CallDiagnosis *ret)
+{
+        const Inquiry x = { session_config(session), session_store(session), now, arena, ret };
+        const JsonValue *root = NULL;
+        Response r;
+        *ret = (CallDiagnosis){ .at = place->record_time };
+        const JsonFault fault = error ? JSON_FAULT_NONE : json_read(arena, json_unframed(json), source->limits, &root);
+        if (!error)
+                error = fault ? json_fault_text(fault)
+                              : response_read(source, &x.config->fields, root, place, arena, &r);
+        if (error && json_type(root) == JSON_OBJECT && answer_is_ignored(&r)) { /* previews may lack an id */
+                unflagged_explain(&x, AUDIT_IGNORED, &r);
+                return 0;
+        }
+        if (error) {
+                conclude(&x, "unreadable", "the record cannot be read: %s", error);
+                replay_advise(
+                        &x, source, place,
+                        "Have it sent again; or correct the source's format or fields.id, reload, then replay it");
+                return 0;
+        }
+        response_date(&r);
+        ret->at = r.submitted;
+        ret->who = who_of(&r, arena);
+        return response_explain(&x, session, &r, json);
+}
+
+/* ---- Output ---- */
+
+static int diagnosis_order(const void *left, const void *right)
+{
+        const CallDiagnosis *a = left, *b = right;
+        return a->is_settled != b->is_settled ? a->is_settled - b->is_settled
+                                              : (a->at.us < b->at.us) - (a->at.us > b->at.us);
+}
+
+void diagnoses_write(JsonWriter *w, CallDiagnosis *list, size_t count)
+{
+        qsort(list, count, sizeof(*list), diagnosis_order);
+        json_field_open(w, "reasons", '[');
+        for (const CallDiagnosis *d = list; d < list + count; d++)
+                json_object(w, J_WORD("code", d->code), J_TEXT("who", d->who), J_INTEGER("case", d->case_number),
+                            J_TIME("submitted_at", d->at), J_TEXT("reason", d->reason), J_TEXT("advice", d->advice),
+                            J_TEXT("command", d->command.data
+                                                      ? arena_join(w->buffer->arena, TEXT("closedloopctl "), d->command)
+                                                      : TEXT_NONE));
+        json_close(w, ']');
+}
