@@ -150,11 +150,11 @@ static int config_check(const Config *config)
         config_write_unused(config, &warnings);
         fputs(buffer_text(&warnings).data, stderr);
         int code = config_compare(config);
-        Text refusal = stories_play(config->path.data, arena).refusal;
-        if (!refusal.data)
-                return code;
-        fprintf(stderr, TEXT_F, TEXT_ARG(sink_terminal(arena, refusal)));
-        return EX_CONFIG;
+        const StoryResults stories = stories_play(config->path.data, arena);
+        const StoryVerdict verdict =
+                stories_judge(&stories, in_force_get(config->sqlite_path, STORIES_TOLERATED, arena), arena);
+        fprintf(stderr, TEXT_F, TEXT_ARG(sink_terminal(arena, arena_join(arena, verdict.warning, verdict.refusal))));
+        return verdict.refusal.data ? EX_CONFIG : code;
 }
 
 /* The daemon has alerts to send: it goes first, and where memory runs out this process is the one that is ended. */

@@ -34,6 +34,7 @@ void loader_note(Loader *l, Text name, Text content)
         SeenFile *file = arena_new_of(l->scratch, SeenFile);
         *file = (SeenFile){ l->seen, name, content };
         l->seen = file;
+        l->config->files_hash += text_hash(content);
 }
 
 const ConfigFile *config_file_find(const ConfigFile *first, Text name)

@@ -167,7 +167,7 @@ static void stories_look(Doctor *d)
         const StoryResults stories = stories_play(d->config->path.data, d->arena);
         if (stories.refusal.data)
                 find(d, LEVEL_WARNING, "stories",
-                     "The service still starts, but reloads are refused until the tests in stories.d pass.", TEXT_F,
+                     "Reloads are refused, unless these tests already failed when the daemon started.", TEXT_F,
                      TEXT_ARG(text_trim(stories.refusal)));
         else if (stories.passed > 0)
                 find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);

@@ -124,6 +124,15 @@ static bool file_play(const char *path, Text file, Buffer *words)
         return false;
 }
 
+static Text refusal_end(Buffer *refusal, size_t failed, size_t all)
+{
+        buffer_putf(refusal,
+                    "Failed scenario tests: %zu of %zu; closedloopctl test runs them all.\n"
+                    "If the change is intended, update the scenario, or disable it: add .off to its name.\n",
+                    failed, all);
+        return failed > 0 ? buffer_text(refusal) : TEXT_NONE;
+}
+
 static void result_add(StoryResults *all, JsonWriter *json, Buffer *refusal, Text file, bool has_passed, Text words)
 {
         words = text_trim(text_cut(words, WORDS_BYTES_MAX));
@@ -157,16 +166,41 @@ StoryResults stories_play(const char *path, Arena *arena)
                 result_add(&all, &json, &refusal, file, has_passed, buffer_text(&words));
         }
         json_close(&json, ']');
-        if (all.failed > 0) {
-                buffer_putf(&refusal,
-                            "Failed scenario tests: %zu of %zu; closedloopctl test runs them all.\n"
-                            "If the change is intended, update the scenario, or disable it: add .off to its name.\n",
-                            all.failed, all.failed + all.passed);
-                all.refusal = buffer_text(&refusal);
-        }
+        all.refusal = refusal_end(&refusal, all.failed, all.failed + all.passed);
         json_members(&json, J_INTEGER("passed", all.passed), J_INTEGER("failed", all.failed),
                      J_TEXT("refusal", all.refusal));
         json_close(&json, '}');
         all.json = buffer_text(&b);
         return all;
+}
+
+static bool is_listed(Text lines, Text name)
+{
+        for (Text line; text_split(&lines, '\n', &line);)
+                if (text_equal(line, name))
+                        return true;
+        return false;
+}
+
+StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena)
+{
+        Buffer refusal = buffer_in(arena), warning = buffer_in(arena), failing = buffer_in(arena);
+        const JsonValue *root;
+        size_t all = 0, broken = 0;
+        if (!results->json.data || json_read_in(arena, results->json, &root) != JSON_FAULT_NONE)
+                return (StoryVerdict){ .refusal = results->refusal };
+        for (JsonWalk story = json_walk(json_get(root, TEXT("stories"))); json_next(&story); all++) {
+                const Text file = json_text(json_get(story.value, TEXT("file")));
+                if (json_is_true(json_get(story.value, TEXT("passed"))))
+                        continue;
+                buffer_putf(&failing, TEXT_F "\n", TEXT_ARG(file));
+                if (is_listed(tolerated, file))
+                        buffer_putf(&warning,
+                                    "warning: " TEXT_F " has failed since the daemon started, so it guards no reload; "
+                                    "closedloopctl test shows why\n",
+                                    TEXT_ARG(file));
+                else if (++broken <= REFUSAL_STORIES)
+                        buffer_putf(&refusal, TEXT_F "\n", TEXT_ARG(json_text(json_get(story.value, TEXT("words")))));
+        }
+        return (StoryVerdict){ refusal_end(&refusal, broken, all), buffer_text(&warning), buffer_text(&failing) };
 }

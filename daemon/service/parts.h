@@ -117,6 +117,8 @@ struct Service {
         } problem_news;
         bool is_follower; /* another instance was the first by name when the database last worked */
         Audition auditions[AUDITION_MAX];
+        char *failing_stories;        /* see STORIES_TOLERATED; NULL: none */
+        struct Reload *reload_parked; /* waits for AUDITION_START */
 
         sd_event_source *tick;
         int quiet_ticks; /* since something was read, sent or stored */

@@ -14,6 +14,7 @@
 #include "commands/action_json.h"
 #include "deliver/oauth.h"
 #include "engine/engine.h"
+#include "engine/in_force.h"
 #include "outbox/commands.h"
 #include "parts.h"
 #include "service/volume_watch.h"
@@ -40,6 +41,7 @@ typedef struct Reload {
         Change change;
         bool has_change; /* it was found out */
         Text words;
+        Text failing_stories;
         ReloadEnd end;
         ReloadDone done;
         void *userdata;
@@ -108,6 +110,17 @@ static void config_use(Service *s, const Config *config)
         slack_socket_configure(s->slack);
 }
 
+/* The file is for closedloopd -t. */
+static void failing_stories_set(Service *s, Text names)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        const Text place = s->started_with->sqlite_path, stored = in_force_get(place, STORIES_TOLERATED, arena);
+        free(s->failing_stories);
+        s->failing_stories = names.len > 0 ? strndup(names.data, names.len) : NULL;
+        if (stored.len + names.len > 0 && !text_equal(stored, names))
+                (void)!in_force_put(place, STORIES_TOLERATED, names);
+}
+
 static void reload_done(void *userdata)
 {
         Reload *reload = userdata;
@@ -119,6 +132,7 @@ static void reload_done(void *userdata)
         if (reload->end == RELOAD_TAKEN || reload->end == RELOAD_WAITS) {
                 (void)config_unref(s->own);
                 s->own = config_ref(reload->config);
+                failing_stories_set(s, reload->failing_stories);
                 notice_set_level(s->own->log_level);
                 notice_set_json(s->own->logs_json);
                 if (s->pages)
@@ -145,14 +159,26 @@ static void reload_warn(Service *s, Reload *reload, Buffer *words)
 static void reload_go_on(void *userdata, const StoryResults *stories)
 {
         Reload *reload = userdata;
-        if (!stories->refusal.data) {
+        const StoryVerdict verdict = stories_judge(stories, text_from(reload->service->failing_stories), reload->arena);
+        reload->words = arena_join(reload->arena, reload->words, verdict.warning, verdict.refusal);
+        reload->failing_stories = verdict.failing;
+        if (!verdict.refusal.data) {
                 committer_call(reload->service->committer,
                                (Call){ .run = reload_run, .done = reload_done, .userdata = reload });
                 return;
         }
-        reload->words = arena_join(reload->arena, reload->words, stories->refusal);
         reload->end = stories->json.data ? RELOAD_REFUSED : RELOAD_LATER;
         reload_end(reload);
+}
+
+static void reload_stories_play(Service *s, Reload *reload)
+{
+        if (s->auditions[AUDITION_START].done)
+                s->reload_parked = reload;
+        else if (stories_exist(s->config_path))
+                audition_start(&s->auditions[AUDITION_RELOAD], s->event, s->config_path, reload_go_on, reload);
+        else
+                reload_go_on(reload, &(StoryResults){ 0 });
 }
 
 static bool reload_is_possible(const Service *s)
@@ -191,10 +217,8 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
         reload->end = RELOAD_REFUSED;
         if (r < 0)
                 reload_end(reload);
-        else if (stories_exist(s->config_path))
-                audition_start(&s->auditions[AUDITION_RELOAD], s->event, s->config_path, reload_go_on, reload);
         else
-                reload_go_on(reload, &(StoryResults){ 0 });
+                reload_stories_play(s, reload);
 }
 
 static void service_stories(Service *s, StoriesDone done, void *userdata)
@@ -202,12 +226,28 @@ static void service_stories(Service *s, StoriesDone done, void *userdata)
         audition_start(&s->auditions[AUDITION_ASKED], s->event, s->config_path, done, userdata);
 }
 
-/* No story keeps the service from starting; but the next reload, which may be that of a new list of people, would fail. */
+static bool files_are_as_at_start(const Service *s)
+{
+        CLEANUP(report_freep) Report *report = report_new();
+        CLEANUP(config_unrefp) Config *config = NULL;
+        return config_load(s->config_path, s->own->loaded_at, report, &config) >= 0 &&
+               config->files_hash == s->own->files_hash;
+}
+
+/* A scenario that fails from the start, as when an upgrade has changed the wording that it quotes, blocks no reload.
+ * The scenarios read the files on disk, so their failures do not count if somebody has edited those meanwhile. */
 static void start_stories_done(void *userdata, const StoryResults *stories)
 {
-        const Service *s = userdata;
-        if (stories->refusal.data && !s->is_stopping && s->own == s->started_with)
+        Service *s = userdata;
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const bool fail =
+                stories->refusal.data && !s->is_stopping && (s->own->rescued.data || files_are_as_at_start(s));
+        if (fail && !s->own->rescued.data)
                 notice_log(NOTICE_STORIES_FAIL, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(text_trim(stories->refusal)));
+        if (!s->is_stopping)
+                failing_stories_set(s, fail ? stories_judge(stories, TEXT_NONE, arena).failing : TEXT(""));
+        if (s->reload_parked)
+                reload_stories_play(s, steal(s->reload_parked));
 }
 
 /* While one is under way the files may change after they were read: then the next tick reads them again. */
@@ -766,8 +806,10 @@ int service_run(Service *s, uint64_t loaded_version)
                 notice_log(NOTICE_MEMORY_LITTLE, ABOUT_NOTHING, "%lld MiB", (long long)(memory_limit() >> 20));
         if (s->own->rescued.data)
                 part_kept_tell(s);
-        else if (stories_exist(s->config_path))
+        if (stories_exist(s->config_path))
                 audition_start(&s->auditions[AUDITION_START], s->event, s->config_path, start_stories_done, s);
+        else
+                failing_stories_set(s, TEXT(""));
         committer_submit(s->committer);
         int r = sd_event_loop(s->event);
         if (r < 0) {
@@ -813,6 +855,7 @@ Service *service_free(Service *s)
         (void)config_unref(s->config);
         (void)config_unref(s->own);
         (void)config_unref(s->started_with);
+        free(s->failing_stories);
         free(s);
         return NULL;
 }

@@ -45,8 +45,8 @@
           "Fix the errors, check with closedloopd -t, then run closedloopctl reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
-          "The active configuration fails a scenario test in stories.d. Every reload, including one of people.csv, " \
-          "is rejected until the tests pass.", \
+          "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \
+          "only warn of it.", \
           "Ask the programme manager to correct the rules or the scenario. closedloopctl test runs the tests.") \
         X(PART_KEPT, ERR, "0960029d4dab4cafa8644b1e8aae0cab", \
           "configuration partly rejected; keeping the previous values", \

@@ -266,6 +266,7 @@ typedef struct Config {
         PostgresAccess postgresql;
         BackupPlan backup;
         Edition edition;
+        uint64_t files_hash; /* of the files that were read, without secrets */
         const Text *operators; /* ids of persons */
         size_t operator_count;
         Text metrics_listen; /* "127.0.0.1:9464"; absent: none */

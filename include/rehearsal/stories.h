@@ -15,3 +15,14 @@ typedef struct StoryResults {
 /* path: of the configuration's main file. */
 bool stories_exist(const char *path);
 StoryResults stories_play(const char *path, Arena *arena);
+
+/* In the folder of engine/in_force.h: the scenarios that have failed ever since the daemon started, a name a line. */
+#define STORIES_TOLERATED "failing-scenarios.txt"
+
+/* What results mean for a reload. Its changes cannot have broken a scenario that failed before. */
+typedef struct StoryVerdict {
+        Text refusal; /* absent: at most tolerated ones fail */
+        Text warning; /* about those; may be empty */
+        Text failing; /* all of them, in the form of `tolerated` */
+} StoryVerdict;
+StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena);

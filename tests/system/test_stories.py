@@ -101,6 +101,34 @@ def test_a_story_that_fails_refuses_a_reload_and_no_start(env: Env) -> None:
     eventually(lambda: "started with failing scenario tests" in env.logs(), "the journal says so")
 
 
+def test_a_story_that_failed_at_the_start_only_warns_until_it_passes(env: Env) -> None:
+    kafka = env.kafka()
+    worded = ANSWER + 'expect owner gets alert\nexpect it says "the wording of an earlier release"\n'
+    daemon = env.daemon(env.config(kafka, env.topic(kafka), None, {"stories.d/uki.scn": ANAS, "stories.d/words.scn": worded})).start()
+    territories, story = daemon.config.with_name("territories.csv"), daemon.config.parent / "stories.d/words.scn"
+    warning = "warning: stories.d/words.scn has failed since the daemon started"
+
+    def check() -> tuple[int, str]:
+        said, checked = daemon.ask("reload"), subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=False)
+        assert said["exit"] == checked.returncode and (warning in checked.stderr) == (warning in said["data"]["words"])
+        return said["exit"], said["data"]["words"]
+
+    for _ in range(2):
+        code, words = check()
+        assert code == 0 and warning in words and daemon.ask("test")["exit"] == 78
+    original = territories.read_text()
+    territories.write_text(original.replace("UKI,ana", "UKI,ben"))
+    code, words = check()
+    assert code == 78 and "uki.scn:3" in words and "words.scn:" not in words
+
+    territories.write_text(original)
+    story.write_text(ANAS)
+    code, words = check()
+    assert code == 0 and warning not in words
+    story.write_text(worded)
+    assert check()[0] == 78
+
+
 def test_stories_that_hang_or_crash_hold_up_no_alert(env: Env) -> None:
     kafka, receivers = env.kafka(), env.receivers()
     topic = env.topic(kafka)
