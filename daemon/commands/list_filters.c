@@ -162,6 +162,9 @@ static bool filters_read(Listing *l)
         unsigned chosen[FILTER_MAX];
         for (FilterId id = 0; id < FILTER_MAX; id++) {
                 const Text value = text_trim(values[id]);
+                if (values[id].data && value.len == 0)
+                        l->view.q->warning = arena_textf(l->view.q->arena, "warning: --%s is empty and filters nothing",
+                                                         FILTER_KINDS[id].name);
                 values[id] = value.len == 0       ? TEXT_NONE
                              : id == FILTER_OWNER ? roster_canonical_id(roster, value)
                              : id == FILTER_UNIT  ? roster_canonical_unit(roster, value)
@@ -209,8 +212,15 @@ static bool name_exists(const Listing *l, FilterId id, CaseFilter only_by_name)
         const CaseQuery query = { p->principal, p->config, only_by_name, .lists_comments = l->query.lists_comments };
         const CaseFilter filter = case_list_filter(&query, p->q->arena);
         int64_t count = 0;
-        return store_answered(p->q, p->session, store_case_count(session_store(p->session), &filter, &count)) &&
-               (count > 0 || reject(l, id, TEXT_NONE));
+        if (!store_answered(p->q, p->session, store_case_count(session_store(p->session), &filter, &count)))
+                return false;
+        if (count > 0 || id != FILTER_OWNER || p->q->interface == INTERFACE_PAGE)
+                return count > 0 || reject(l, id, TEXT_NONE);
+        /* Programs rely on an empty list for an unknown owner. */
+        p->q->warning =
+                arena_textf(p->q->arena, "warning: nobody in people.csv or groups.csv has the id \"" TEXT_F "\"",
+                            TEXT_ARG(only_by_name.owner));
+        return true;
 }
 
 static bool names_exist(const Listing *l)

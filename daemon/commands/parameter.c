@@ -166,6 +166,14 @@ bool choices_have(const char *choices, Text word)
         return false;
 }
 
+bool arguments_have_any(const Request *q, const char *members)
+{
+        for (const Parameter *p = q->command->parameters; p->member; p++)
+                if (choices_have(members, text_from(p->member)) && is_given(q, p))
+                        return true;
+        return false;
+}
+
 bool arguments_check(Request *q)
 {
         for (const Parameter *p = q->command->parameters; p->member; p++) {

@@ -1,7 +1,9 @@
 /* The main file: where answers come from, where state is kept, who operates it. */
+#include <errno.h>
 #include <sys/un.h>
 #include <sys/utsname.h>
 #include <syslog.h>
+#include <unistd.h>
 
 #include "config/kafka_access.h"
 #include "config/loader.h"
@@ -82,10 +84,12 @@ static void acts_read(Loader *l, const Setting *kafka)
         if (!topic.data)
                 return;
         for (size_t i = 0; i < COUNT_OF(WRITTEN); i++)
-                if (text_equal(topic, setting_text(kafka, WRITTEN[i])))
-                        setting_error(l, setting_get(kafka, "acts"),
-                                      "kafka.acts %s is kafka.%s; the daemon would consume its own output",
-                                      quoted(l, topic), WRITTEN[i]);
+                if (text_equal(topic, setting_text(kafka, WRITTEN[i]))) {
+                        setting_warning(l, setting_get(kafka, "acts"),
+                                        "kafka.acts %s is kafka.%s, so no actions are read; use separate topics",
+                                        quoted(l, topic), WRITTEN[i]);
+                        return;
+                }
         Source *acts = arena_new_of(l->arena, Source);
         *acts = (Source){ .topic = topic, .start = START_EARLIEST };
         l->config->acts = acts;
@@ -178,6 +182,13 @@ static void store_read(Loader *l)
         l->config->pauses_for_dead_letters = text_is(setting_text(store, "dead_letters_full"), "pause");
         l->config->dead_letter_bytes_max = setting_integer(store, "dead_letters");
         const Setting *sqlite = setting_get(store, "sqlite");
+        /* Only where that file exists: each further host would start a database of its own, and alert again. */
+        if (postgresql && sqlite && !sqlite->is_default &&
+            (access(loader_path(l, sqlite->text).data, F_OK) == 0 || errno == EACCES)) {
+                setting_warning(l, postgresql, "store.postgresql is ignored, because store.sqlite is set too");
+                setting_child(store, "postgresql")->is_bad = true; /* -T does not print it */
+                postgresql = NULL;
+        }
         if (!postgresql) {
                 l->config->ballast_bytes = setting_integer(store, "ballast");
                 l->config->sqlite_path = sqlite ? loader_path(l, sqlite->text) : TEXT_NONE;

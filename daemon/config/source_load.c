@@ -36,12 +36,15 @@ static void paths_read(Loader *l, const Setting *s, FieldPlace *place)
         Path *paths = arena_array(l->arena, Path, count + 1);
         TextFault fault;
         place->paths = paths;
-        for (size_t i = 0; i < count; i++)
-                if (path_parse(l->arena, texts[i], &paths[place->path_count], &fault) == 0)
-                        place->path_count++;
-                else
-                        setting_error(l, s, "field %s: " TEXT_F "%s", quoted(l, s->name), TEXT_ARG(fault.message),
-                                      report_caret(l->scratch, texts[i], fault.offset));
+        for (size_t i = 0; i < count; i++) {
+                Path *path = &paths[place->path_count];
+                const bool is_usual = path_parse(l->arena, texts[i], path, &fault) == 0;
+                const bool is_read = is_usual || path_parse_literally(l->arena, texts[i], path, &(TextFault){ 0 }) == 0;
+                if (!is_usual)
+                        setting_report(l, is_read, s, "field %s: " TEXT_F "%s", quoted(l, s->name),
+                                       TEXT_ARG(fault.message), report_caret(l->scratch, texts[i], fault.offset));
+                place->path_count += is_read;
+        }
         if (count == 0 && setting_get(s, "at"))
                 setting_error(l, s, "field %s: at is empty", quoted(l, s->name));
 }
@@ -275,15 +278,19 @@ static void topic_check(Loader *l, const Setting *group)
         if (!topic_is_good(topic->text))
                 setting_error(l, topic, "topic %s is invalid; at most 249 of a-z A-Z 0-9 . _ -",
                               quoted(l, topic->text));
-        const char *written = text_equal(topic->text, l->config->kafka.dead_letters) ? "dead_letters"
-                              : text_equal(topic->text, l->config->kafka.events)     ? "events"
-                                                                                     : NULL;
-        if (written)
-                setting_error(l, topic, "topic %s is kafka.%s; the daemon would consume its own output",
-                              quoted(l, topic->text), written);
-        if (l->config->acts && text_equal(topic->text, l->config->acts->topic))
-                setting_error(l, topic, "topic %s is kafka.acts, which holds actions, not responses",
+        if (text_equal(topic->text, l->config->kafka.dead_letters))
+                setting_error(l, topic, "topic %s is kafka.dead_letters; the daemon would consume its own output",
                               quoted(l, topic->text));
+        if (text_equal(topic->text, l->config->kafka.events)) {
+                setting_warning(l, topic, "topic %s is kafka.events, so no events are published; use separate topics",
+                                quoted(l, topic->text));
+                l->config->kafka.events = TEXT_NONE;
+        }
+        if (l->config->acts && text_equal(topic->text, l->config->acts->topic)) {
+                setting_warning(l, topic, "topic %s is kafka.acts, so no actions are read; use separate topics",
+                                quoted(l, topic->text));
+                l->config->acts = NULL;
+        }
         for (size_t i = 0; i < l->config->source_count; i++)
                 if (text_equal(l->config->sources[i].topic, topic->text))
                         setting_error(l, topic, "topic %s is read by source %s already", quoted(l, topic->text),
@@ -303,11 +310,16 @@ static void growth_read(Loader *l, const Setting *group, Source *source)
                 setting_warning(l, at_most, "settle_at_most does nothing without complete or settle");
         }
         source->updates = setting_span(group, "updates");
-        if (settle.us > longest.us)
-                setting_error(l, at_most, "settle_at_most is shorter than settle");
-        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id"))
-                setting_error(l, group,
-                              "complete, settle and updates need the field id to recognise an updated response");
+        if (settle.us > longest.us) {
+                setting_warning(l, at_most, "settle_at_most is shorter than settle, and applies instead");
+                source->settle = longest;
+        }
+        if (source_grows_for(source).us > 0 && !setting_child(setting_child(group, "fields"), "id")) {
+                setting_warning(l, group,
+                                "complete, settle and updates are ignored: they need the field id to recognise an "
+                                "updated response");
+                source->settle = source->settle_at_most = source->updates = SPAN_ZERO;
+        }
 }
 
 /* What the group does not say is as for all sources. */
@@ -392,7 +404,7 @@ void load_sources(Loader *l)
                            *ignore = condition_read(l, group, "ignore");
                 for (size_t i = 0; i < l->config->source_count && (complete || ignore); i++)
                         if (text_equal(sources[i].name, setting_text(group, "name"))) {
-                                sources[i].complete = complete;
+                                sources[i].complete = sources[i].place_of[FIELD_ID] ? complete : NULL;
                                 sources[i].ignore = ignore;
                         }
         }

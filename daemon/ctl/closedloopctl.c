@@ -198,6 +198,13 @@ static bool sheet_print(const Request *q, Text data, const JsonValue *root, Aren
         return true;
 }
 
+static void warning_print(const JsonValue *root, Arena *arena)
+{
+        const Text warning = json_text(view_value(root, TEXT("warning|data.warning|about.warning")));
+        if (warning.len > 0)
+                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, warning)));
+}
+
 /* The answer is as command_line_reply() has it. */
 static int answer_print(Text answer, const Request *q, bool wants_json, Arena *arena)
 {
@@ -210,9 +217,7 @@ static int answer_print(Text answer, const Request *q, bool wants_json, Arena *a
         }
         Text data = data_text(answer, root), reason = json_text(json_get(root, TEXT("reason"))),
              usage = json_text(json_get(root, TEXT("usage")));
-        Text warning = json_text(view_value(root, TEXT("data.warning|about.warning")));
-        if (warning.len > 0)
-                fprintf(stderr, "closedloopctl: " TEXT_F "\n", TEXT_ARG(sink_terminal(arena, warning)));
+        warning_print(root, arena);
         const bool is_local = !q->command || q->command->interfaces == INTERFACE_LOCAL; /* it may have printed itself */
         if ((data.data || (code == 0 && !is_local)) && (wants_json || !q->command->view)) {
                 printf(TEXT_F "\n", TEXT_ARG(data.data ? data : TEXT("{}")));
@@ -306,6 +311,8 @@ static int cases_export(const ClientOptions *o, const Words *given, Arena *arena
                         return answer_print(answer, words->q, false, scratch);
                 const Text header = words == given ? json_text(json_get(piece, TEXT("header"))) : TEXT_NONE;
                 const Text rows = json_text(json_get(piece, TEXT("rows")));
+                if (words == given)
+                        warning_print(root, scratch);
                 printf(TEXT_F TEXT_F, TEXT_ARG(header), TEXT_ARG(rows));
                 rest.list[1] = arena_text(arena, json_text(json_get(piece, TEXT("next")))); /* the first option wins */
         }

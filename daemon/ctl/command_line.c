@@ -13,8 +13,21 @@ static bool option_reject(Request *q, Text name)
                                               suggestion_text(&nearest, q->arena)));
 }
 
+/* Sets an option. If its value is wrong, but the command may turn out not to use it, *unused takes the error. */
+static bool option_set(Request *q, const Parameter *p, Text value, const Parameter **unused)
+{
+        if (arguments_set(q, p, value) || !p->unused_with)
+                return q->error == 0;
+        memset(arguments_value(q, p), 0, p->size);
+        *unused = p;
+        q->warning = q->reason;
+        q->reason = TEXT_NONE;
+        q->error = ERROR_NONE;
+        return true;
+}
+
 /* "--name VALUE", "--name=VALUE" or "--flag" at words[*at]. */
-static bool option_read(Request *q, const Text *words, size_t count, size_t *at)
+static bool option_read(Request *q, const Text *words, size_t count, size_t *at, const Parameter **unused)
 {
         Text name = TEXT(""), value = text_from_offset(words[*at], words[*at].data[1] == '-' ? 2 : 1);
         (void)text_split(&value, '=', &name);
@@ -25,8 +38,8 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at)
                 return request_misused(q,
                                        arena_textf(q->arena, "option \"--" TEXT_F "\" takes no value", TEXT_ARG(name)));
         if (parameter_is_flag(p) || value.data)
-                return arguments_set(q, p, value);
-        return ++*at < count ? arguments_set(q, p, words[*at])
+                return option_set(q, p, value, unused);
+        return ++*at < count ? option_set(q, p, words[*at], unused)
                              : request_misused(q, arena_textf(q->arena, "option \"--" TEXT_F "\" needs a value",
                                                               TEXT_ARG(name)));
 }
@@ -40,17 +53,23 @@ bool command_line_read(Request *q, const Text *words, size_t count)
         if (!c)
                 return request_fail(q, ERROR_USAGE, "%s", help_unknown(first, q->arena).data);
         (void)arguments_begin(q, c);
-        const Parameter *operand = c->parameters;
+        const Parameter *operand = c->parameters, *unused = NULL;
         for (size_t i = sub ? 2 : 1; i < count && !q->error; i++) {
                 while (operand->member && !operand->is_operand)
                         operand++;
                 const bool is_short = words[i].len == 2 && words[i].data[0] == '-' &&
                                       arguments_option(q, text_from_offset(words[i], 1));
                 if (is_short || text_starts(words[i], TEXT("--")))
-                        (void)option_read(q, words, count, &i);
+                        (void)option_read(q, words, count, &i, &unused);
                 else
                         (void)(operand->member ? arguments_set(q, operand++, words[i]) : request_misused(q, TEXT("")));
         }
+        const Text fault = q->warning;
+        q->warning = TEXT_NONE;
+        if (unused && !q->error && !arguments_have_any(q, unused->unused_with))
+                return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(fault));
+        if (unused && !q->error)
+                q->warning = arena_join(q->arena, TEXT("warning: "), fault, TEXT("; it is ignored"));
         return q->error == 0;
 }
 
@@ -59,7 +78,7 @@ Text command_line_reply(const Request *q, const Config *config)
         Buffer b = buffer_in(q->arena);
         JsonWriter w = json_writer(&b);
         const bool has_page = config && q->command && q->command->html;
-        json_object(&w, J_INTEGER("exit", q->error), J_TEXT("reason", q->reason),
+        json_object(&w, J_INTEGER("exit", q->error), J_TEXT("reason", q->reason), J_TEXT("warning", q->warning),
                     J_TEXT("usage", q->is_misused ? command_usage(q->command, true, q->arena) : TEXT_NONE),
                     J_TEXT("zone", config ? config->zone->name : TEXT_NONE),
                     J_RAW("brand", has_page ? brand_json(&config->brand, q->arena) : TEXT_NONE),

@@ -238,6 +238,17 @@ int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr)
 {
         /* As JSONPath, JSON pointers and templates begin. A key that really does stands in quotes. */
         static const char *const others[] = { "$.", "$[", "/", "{", "${" };
+        for (size_t i = 0; i < COUNT_OF(others); i++)
+                if (text_starts(text, text_from(others[i]))) {
+                        *reterr = (TextFault){ .message = TEXT("a path begins with its first key, as in customer.id; "
+                                                               "leave this out") };
+                        return -EINVAL;
+                }
+        return path_parse_literally(arena, text, ret, reterr);
+}
+
+int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr)
+{
         _Static_assert(PATH_BYTES_MAX == 1024 && PATH_SEGMENTS_MAX == 32 && PATH_INDEX_MAX == 65535,
                        "the texts say so");
         PathReader p = { .arena = arena, .text = arena_text(arena, text) };
@@ -246,9 +257,6 @@ int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr)
                 path_fault(&p, p.at + PATH_BYTES_MAX, "a path has at most 1024 bytes");
         if (!text_is_utf8(text))
                 path_fault(&p, p.at, "not UTF-8");
-        for (size_t i = 0; i < COUNT_OF(others); i++)
-                if (text_starts(text, text_from(others[i])))
-                        path_fault(&p, p.at, "a path begins with its first key, as in customer.id; leave this out");
         do
                 path_segment(&p);
         while (!p.fault.message.data && p.at < p.text.data + p.text.len);

@@ -18,6 +18,7 @@
  * A .view names a template in daemon/commands/views.h; without one, closedloopctl prints JSON. */
 #pragma once
 
+#define KAFKA_ONLY .unused_with = "number|reason|all" /* of replay */
 #define ARG_CASE ARG(CASE, number, "NUMBER", OPERAND, REQUIRED)
 #define ARG_BY ARG(ACTOR, by, "PERSON", .about = "who did it; default: the token's person, or the administrator")
 #define ARG_BY_REQUIRED ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who did it", .about = "who did it")
@@ -172,7 +173,7 @@
           ARG(TEXT, who, "WHO", OPERAND, EXPECTED, .about = "a case number, name, email address, phone number, customer ID or response ID") \
           ARG_LIMIT ARG_SKIP ARG(TEXT, response, "ID", OR, EXPECTED, .about = "only the survey response with this ID") \
           ARG(TEXT, customer, "ID", OR, EXPECTED, .about = "a customer, also by an ID that looks like a case number") \
-          ARG(SINCE, since, "TIME", .about = "search Kafka from this time, or so long ago; default: 7d"), \
+          ARG(SINCE, since, "TIME", .unused_with = "who", .about = "search Kafka from this time, or so long ago; default: 7d"), \
           "explain why a customer has not been called. WHO is a case number, name, email address, phone number or ID. " \
           "A case is shown with every rule and route that was tried", .view = WHY, .example = "\"Marta Reis\" --since 30d") \
         X(WHEN, "when", FIND, CLI, READ_CASES, READ, command_when, WhenArgs, ARG_CASE, \
@@ -317,10 +318,10 @@
           ARG(FLAG, all, NULL, OR, EXPECTED, .about = "all dead letters") \
           ARG(TEXT, source, "NAME", OR, EXPECTED, .about = "read this source's topic again") \
           ARG(TEXT, topic, "TOPIC", OR, EXPECTED, .about = "read this topic again") \
-          ARG(SINCE, since, "TIME", .about = "start at this time, or so long ago") \
-          ARG(OFFSET, partition, "NUMBER", .max = INT32_MAX, .about = "only this partition") \
-          ARG(OFFSET, from, "OFFSET", .about = "the first offset") \
-          ARG(OFFSET, to, "OFFSET", .about = "stop before this offset"), \
+          ARG(SINCE, since, "TIME", KAFKA_ONLY, .about = "start at this time, or so long ago") \
+          ARG(OFFSET, partition, "NUMBER", KAFKA_ONLY, .max = INT32_MAX, .about = "only this partition") \
+          ARG(OFFSET, from, "OFFSET", KAFKA_ONLY, .about = "the first offset") \
+          ARG(OFFSET, to, "OFFSET", KAFKA_ONLY, .about = "stop before this offset"), \
           "process dead letters or Kafka records again", .view = REPLAY, .progress = "Replaying", \
           .example = "--source survey --since 2d") \
         X(AUDIT, "audit", OPERATIONS, CLI, ADMINISTER, TASK, command_audit, AuditArgs, \

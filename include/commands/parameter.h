@@ -45,6 +45,7 @@ typedef struct Parameter {
         const char *choices;         /* "a|b" */
         const char *missing;         /* follows the name in the error for a required one; NULL: "is required" */
         const char *about;           /* for help, the man page and OpenAPI */
+        const char *unused_with;     /* "a|b": with one of these members, a wrong value is only a warning */
         int64_t max;                 /* 0: none */
         unsigned excluded;           /* Interface bits that may not set it */
         bool is_operand, is_required, is_expected, is_alternative;
@@ -92,5 +93,6 @@ void *arguments_value(const Request *q, const Parameter *p);
 void *arguments_find(const Request *q, ParameterType type); /* the first of that type; NULL: the command has none */
 bool arguments_set(Request *q, const Parameter *p, Text value);
 bool arguments_parse(Request *q, const void *member, Text value); /* the same, by its member; an empty value is skipped */
+bool arguments_have_any(const Request *q, const char *members); /* "a|b" */
 bool arguments_check(Request *q);        /* required parameters and choices */
 bool arguments_are_storable(Request *q); /* all texts are UTF-8 and short enough */

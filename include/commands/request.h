@@ -56,6 +56,7 @@ struct Request {
 
         RequestError error;
         Text reason;     /* of an error without data */
+        Text warning;    /* for closedloopctl's standard error */
         bool is_misused; /* the usage should be shown */
         Buffer data;     /* JSON; empty: null */
         Buffer about;    /* a JSON object about a list as a whole; empty: null */

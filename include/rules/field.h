@@ -122,6 +122,8 @@ enum {
 
 /* 0, or -EINVAL with *reterr filled. The path is built in the arena. */
 int path_parse(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
+/* The same, but a start that looks like JSONPath or a JSON pointer is part of the first key. */
+int path_parse_literally(Arena *arena, Text text, Path *ret, TextFault *reterr) MUST_CHECK;
 const JsonValue *path_find(const Path *path, const JsonValue *root); /* NULL: not there */
 
 /* The same from what the path's first part, which is always a key, has found. */

@@ -80,7 +80,7 @@ def test_a_bad_filter_is_named(env: Env) -> None:
             assert page.status == 400 and message in page.text and page.follow("Clear filters").customers() == [JOSE]
             assert all(control.value == "<nope>" for control in page.controls(name))
         refused = api.ask(f"cases?search=x&{name}=%3Cnope%3E")
-        assert refused.status == 422 and message in refused.said["detail"]
+        assert (refused.status, refused.said) == (200, []) if name == "owner" else refused.status == 422 and message in refused.said["detail"]
     for query in ("stat=open", "page=0", "search=%ff", "from=2026-02-02&until=2026-02-01", "state=nope&export"):
         assert company.page("joe", "cases", query).status == 400, query
     page = company.page("joe", "cases").submit(("from", day(0)), until=day(-1), search="invoice")
