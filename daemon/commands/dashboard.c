@@ -5,7 +5,6 @@
 
 #include "commands/improvements.h"
 #include "config/taxonomy.h"
-#include "query/case_list.h"
 #include "report/scores.h"
 #include "stats/shifts.h"
 
@@ -64,7 +63,7 @@ static void row_open(const Dashboard *d, const char *filter, Text name, Text lab
         json_open(d->w, '{');
         json_members(d->w, J_WORD("filter", filter), J_TEXT("name", name), J_TEXT("label", label),
                      J_INTEGER("count", count), J_INTEGER("bar", share > 0 ? lround(ceil(100 * fmin(share, 1))) : 0));
-        for (size_t i = 0; i < d->improvement_count; i++) {
+        for (size_t i = 0; name.data && i < d->improvement_count; i++) {
                 const Improvement *m = &d->improvements[i];
                 if (text_equal(strcmp(filter, "cause") == 0 ? m->cause : m->topic, name)) {
                         json_field_open(d->w, "improvement", '{');
@@ -80,35 +79,41 @@ static double cost_of(const Figures *f)
         return f->of[FIGURE_COST].is_enough ? f->of[FIGURE_COST].estimate.value : NAN;
 }
 
-static void causes_write(const Dashboard *d, FigureGroups causes)
+static void cause_write(const Dashboard *d, const Figures *f, bool has_costs, double longest)
 {
-        const Figures *top = causes.items;
-        const bool has_costs = causes.count > 0 && cost_of(top) > 0;
-        json_field_bool(d->w, "has_costs", has_costs);
-        json_field_open(d->w, "top_causes", '[');
-        for (size_t i = 0; i < MIN_OF(causes.count, (size_t)RANKED_MAX); i++) {
-                const Figures *f = &causes.items[i];
-                row_open(d, "cause", f->name, cause_label(d->view->config, f->name, d->view->eyes.language), f->cases,
-                         has_costs ? cost_of(f) / cost_of(top)
-                                   : (double)f->cases / (double)MAX_OF(top->cases, INT64_C(1)));
-                json_field_number(d->w, "cost", cost_of(f));
-                json_field_bool(d->w, "has_cost", !isnan(cost_of(f)));
-                json_close(d->w, '}');
-        }
-        json_close(d->w, ']');
+        const Language *language = d->view->eyes.language;
+        row_open(d, "cause", f->name,
+                 f->name.data ? cause_label(d->view->config, f->name, language)
+                              : text_from(phrase(language, PHRASE("No cause yet"))),
+                 f->cases, (has_costs ? cost_of(f) : (double)f->cases) / longest);
+        json_field_number(d->w, "cost", cost_of(f));
+        json_field_bool(d->w, "has_cost", !isnan(cost_of(f)));
+        json_close(d->w, '}');
 }
 
-/* Counts as the feedback page does, to which the rows link. Like all figures, the counts include cases that the reader
- * cannot open. */
-static int topics_count(const Dashboard *d, Arena *arena, CaseResults *ret)
+/* The ranking, and then the cases without a cause. */
+static int causes_write(const Dashboard *d, const Summary *summary)
 {
-        const FigureQuery *q = d->query;
-        CaseQuery list = { PRINCIPAL_OF_ADMINISTRATOR,
-                           d->view->config,
-                           { .from = q->from, .until = q->until, .limit = 1 },
-                           .lists_comments = true };
-        const int r = figures_cases(d->request->store, list.config, q, SUBSET_CASES, arena, &list.filter.numbers);
-        return r < 0 ? r : case_list(d->request->store, &list, arena, ret);
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        const Figures *top = summary->causes.items, *rest = summary->no_cause;
+        const size_t count = MIN_OF(summary->causes.count, (size_t)RANKED_MAX);
+        const bool has_costs = count > 0 && cost_of(top) > 0;
+        double longest = count == 0 ? 1 : has_costs ? cost_of(top) : (double)top->cases;
+        if (rest)
+                longest = fmax(longest, has_costs ? cost_of(rest) : (double)rest->cases);
+        json_field_bool(d->w, "has_costs", has_costs);
+        json_field_open(d->w, "top_causes", '[');
+        for (size_t i = 0; i < count; i++)
+                cause_write(d, &top[i], has_costs, longest);
+        if (count > 0 && rest)
+                cause_write(d, rest, has_costs, longest);
+        json_close(d->w, ']');
+        CaseResults found = { 0 };
+        const int r = count > 0 && d->request->reach.has_comments
+                              ? reach_comments(d->request->store, d->view->config, d->query, top->name, scratch, &found)
+                              : 0;
+        json_field_bool(d->w, "has_cause_comments", found.comments > 0);
+        return r;
 }
 
 static int top_topics_write(const Dashboard *d)
@@ -119,7 +124,7 @@ static int top_topics_write(const Dashboard *d)
         int64_t most = 0;
         if (taxonomy->topic_count == 0)
                 return 0;
-        const int r = topics_count(d, scratch, &found);
+        const int r = reach_comments(d->request->store, d->view->config, d->query, TEXT_NONE, scratch, &found);
         if (r < 0)
                 return r;
         json_field_bool(d->w, "is_estimate", found.sample_step > 1);
@@ -152,12 +157,20 @@ static void units_write(const Dashboard *d)
         json_close(d->w, ']');
 }
 
+static bool reps_have_pages(const Dashboard *d, FigureGroups reps)
+{
+        bool has_pages = d->request->reach.has_cases && d->query->by[0] == BY_REP;
+        for (size_t i = 0; i < reps.count && has_pages; i++)
+                has_pages = access_decide(&d->view->principal, OPERATION_READ_CASES,
+                                          &(Case){ .owner = reps.items[i].name }) != ACCESS_NONE;
+        return has_pages;
+}
+
 int dashboard_write(const PageView *view, const ReportRequest *request, const Summary *summary)
 {
         const FigureQuery *query = &summary->query;
         Dashboard d = { view, request, query, request->json, query->scope == BY_UNIT ? query->name : TEXT_NONE };
         const Text scope = text_from(grouping_text(query->scope));
-        const Figure *in_time = &summary->table.all.of[FIGURE_IN_TIME];
         ScoreSelection selection = { .name = query->name };
         int r = improvements_load(&d);
         if (r >= 0)
@@ -166,10 +179,11 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
                 return r;
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
-                     J_INTEGER("missed", in_time->is_enough ? in_time->moments.n - (int64_t)in_time->moments.sum : 0));
+                     J_BOOL("has_rep_pages", reps_have_pages(&d, summary->table.by[0])),
+                     J_INTEGER("missed", summary_missed(&summary->table.all)));
         units_write(&d);
-        causes_write(&d, summary->causes);
-        if (!query->scope || score_grouping_parse(scope, &selection.scope))
+        r = causes_write(&d, summary);
+        if (r >= 0 && (!query->scope || score_grouping_parse(scope, &selection.scope)))
                 r = scores_cards_write(request, &selection);
         return r < 0 ? r : top_topics_write(&d);
 }

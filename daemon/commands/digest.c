@@ -18,9 +18,12 @@ static int digest_prepare(Digesting *g)
         const AccessLevel level = access_decide(&reader, OPERATION_READ_REPORTS, NULL);
         g->has_board = level != ACCESS_NONE;
         g->sees_all = level == ACCESS_FULL;
-        g->has_cases = principal_has_team(&reader);
-        g->has_comments = access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
-        return digest_choose(g);
+        const int r = digest_choose(g);
+        if (r < 0 || !wall_is_set(g->links_until))
+                return r;
+        FigureQuery shown = g->query; /* the bars go back further than the numbers */
+        shown.from = zone_day_begins(g->reader->zone, g->days[DIGEST_PERIODS]);
+        return reach_find(session_store(g->session), &reader, &shown, &g->reach);
 }
 
 /* tapped: what its reader is about to say of it. */

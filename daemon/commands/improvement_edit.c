@@ -147,7 +147,7 @@ static int add_once(Txn *tx, Improvement *m)
                         *m = rows[i];
                         return 0;
                 }
-        return count < 0 ? count : improvement_save(tx, &(Improvement){ 0 }, m);
+        return count < 0 ? count : improvement_save(tx, m->created_by, &(Improvement){ 0 }, m);
 }
 
 static bool edit_begin(const PageView *p, int64_t number, Improvement *m)
@@ -173,7 +173,7 @@ static int edit_apply(const PageView *p, Txn *tx, const ImprovementEdit *edit, I
                                    PHRASE("somebody has changed this improvement; check it and save again"));
                 return 0;
         }
-        return m->number == 0 ? add_once(tx, m) : improvement_save(tx, &before, m);
+        return m->number == 0 ? add_once(tx, m) : improvement_save(tx, p->principal.person, &before, m);
 }
 
 static void edit_run(Request *q, const ImprovementEdit *edit, Session *session, WallTime now)

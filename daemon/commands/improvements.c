@@ -35,6 +35,11 @@ bool improvement_allows(const Improvement *m, const Principal *principal, Operat
                 access_decide(principal, operation, &(Case){ .owner = m->created_by }) != ACCESS_NONE);
 }
 
+bool improvement_is_own(const Improvement *m, const Principal *principal)
+{
+        return principal->kind == PRINCIPAL_PERSON && text_equal(m->owner, principal->person);
+}
+
 bool improvement_find(const PageView *p, int64_t number, Improvement *ret)
 {
         const int r = store_improvement_load(session_store(p->session), number, p->q->arena, ret);
@@ -77,7 +82,8 @@ void improvement_write(const PageView *p, const Improvement *m)
                 J_TEXT("owner_name", page_name(p, m->owner)), J_TEXT("department", m->department),
                 J_TEXT("cause", m->cause), J_TEXT("topic", m->topic), J_TEXT("label", label),
                 J_BOOL("is_topic_missing", m->topic.data && !topic), J_TEXT("unit", m->unit), J_TEXT("notes", m->notes),
-                J_TEXT("created_by", m->created_by), J_TIME("created_at", m->created_at),
+                J_TEXT("created_by", m->created_by), J_TEXT("created_by_name", page_name(p, m->created_by)),
+                J_TIME("created_at", m->created_at),
                 J_BOOL("is_overdue", m->state == IMPROVEMENT_OPEN && m->due_day < zone_day(p->config->zone, p->now)));
         day_write(p, "due", m->due_day);
         day_write(p, "done_on", m->done_day);
@@ -145,7 +151,9 @@ static bool effect_write(const PageView *p, const Improvement *m)
 static bool cost_write(const PageView *p, const Improvement *m)
 {
         JsonWriter *w = &p->q->json;
-        const AccessLevel level = access_decide(&p->principal, OPERATION_READ_REPORTS, NULL);
+        const AccessLevel level = improvement_is_own(m, &p->principal)
+                                          ? ACCESS_FULL
+                                          : access_decide(&p->principal, OPERATION_READ_REPORTS, NULL);
         const FigureQuery query = { .from = zone_day_begins(p->eyes.zone, improvement_first_day(p, m)),
                                     .now = p->now,
                                     .under = level == ACCESS_FULL ? TEXT_NONE : p->principal.person };

@@ -98,6 +98,7 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
 {
         Spreadsheet s = { .out = out, .language = l->view.eyes.language };
         *ret = (ListExport){ .lists_comments = l->query.lists_comments,
+                             .has_counted_cases = l->view.principal.has_counted_cases,
                              .hits = l->results.hits,
                              .count = l->results.count };
         labels_collect(l->view.config, l->view.q->arena, ret);

@@ -3,6 +3,7 @@
 #include "commands/lists.h"
 #include "config/taxonomy.h"
 #include "report/period.h"
+#include "report/reach.h"
 #include "report/summary.h"
 
 enum {
@@ -10,7 +11,12 @@ enum {
 };
 
 /* These three are in the order of their enums. */
-static const FilterChoice SCOPES[] = { { "mine", PHRASE("My cases") }, { "team", PHRASE("Team") }, { 0 } };
+static const FilterChoice SCOPES[] = {
+        { "mine", PHRASE("My cases") },
+        { "team", PHRASE("Team") },
+        { "all", PHRASE("All") },
+        { 0 },
+};
 static const FilterChoice STATES[] = {
         { "open", PHRASE("Open") },       { "waiting", PHRASE("Waiting for a call") },
         { "overdue", PHRASE("Overdue") }, { "contacted", PHRASE("Contacted") },
@@ -237,32 +243,67 @@ static bool names_exist(const Listing *l)
                 name_exists(l, FILTER_CAUSE, (CaseFilter){ .cause = cause }));
 }
 
+static bool fact_is_listed(const Fact *f, const void *userdata)
+{
+        const CaseQuery *query = userdata;
+        const Text unit = query->filter.unit;
+        return (!unit.data || text_equal(unit, f->unit.data ? f->unit : TEXT(FILTER_UNSET))) &&
+               reach_includes(&query->principal, query->lists_comments ? OPERATION_READ_COMMENTS : OPERATION_READ_CASES,
+                              f);
+}
+
+/* Without access to reports, the filter must say nothing new about a colleague's performance. */
+static bool is_figure_allowed(const Listing *l, const FigureQuery *query, Subset subset)
+{
+        const Principal *p = &l->view.principal;
+        return access_decide(p, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE || p->is_case_reader ||
+               (l->query.lists_comments && subset == SUBSET_CASES) ||
+               (query->scope == BY_REP && text_equal(query->name, p->person)) ||
+               request_fail(l->view.q, ERROR_FORBIDDEN, "this filter needs access to reports");
+}
+
 /* The report's own code selects the cases, so the list cannot disagree with it. */
 static bool figure_read(Listing *l)
 {
         const PageView *p = &l->view;
         CaseFilter *filter = &l->query.filter;
         const Text key = l->values[FILTER_FIGURE];
-        FigureQuery query = { filter->from, filter->until, p->now, .zone = p->eyes.zone,
-                              .name = l->values[FILTER_GROUP] };
+        const bool is_of_comments = text_is(key, FIGURE_OF_COMMENTS);
+        FigureQuery query = { is_of_comments ? WALL_NONE : filter->from,
+                              filter->until,
+                              p->now,
+                              .zone = p->eyes.zone,
+                              .name = l->values[FILTER_GROUP],
+                              .includes = fact_is_listed,
+                              .userdata = &l->query };
         Subset subset = SUBSET_CASES;
         Text grouping = TEXT_NONE;
         if (!key.data && !query.name.data)
                 return true;
-        const AccessLevel level = access_decide(&p->principal, OPERATION_READ_REPORTS, NULL);
-        if (level == ACCESS_NONE)
-                return request_fail(p->q, ERROR_FORBIDDEN, "this filter needs access to reports");
-        if (key.data && !subset_parse(key, &subset))
+        if (key.data && !is_of_comments && !subset_parse(key, &subset))
                 return reject(l, FILTER_FIGURE, TEXT_NONE);
         if (text_split(&query.name, '=', &grouping) &&
             (grouping.len == l->values[FILTER_GROUP].len || !summary_grouping_parse(p->config, grouping, &query.scope)))
                 return reject(l, FILTER_GROUP, TEXT("unit=South"));
-        query.under = level == ACCESS_FULL ? TEXT_NONE : p->principal.person;
+        if (l->query.scope == SCOPE_FILTER_TEAM ||
+            (l->query.scope != SCOPE_FILTER_ALL &&
+             access_decide(&p->principal, OPERATION_READ_REPORTS, NULL) == ACCESS_PARTIAL))
+                query.under = p->principal.person;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
+        if (!is_figure_allowed(l, &query, subset) ||
+            !store_answered(
+                    p->q, p->session,
+                    figures_cases(session_store(p->session), p->config, &query, subset, p->q->arena, &filter->numbers)))
+                return false;
+        /* The figure has applied team, unit and period in its own way. Responses are still selected by their dates. */
         l->query.reads_fields = query.scope == BY_FIELD;
-        return store_answered(
-                p->q, p->session,
-                figures_cases(session_store(p->session), p->config, &query, subset, p->q->arena, &filter->numbers));
+        l->query.principal.has_counted_cases = l->view.principal.has_counted_cases =
+                l->query.scope != SCOPE_FILTER_MINE;
+        l->query.scope = l->query.scope == SCOPE_FILTER_MINE ? SCOPE_FILTER_MINE : SCOPE_FILTER_ANY;
+        filter->unit = TEXT_NONE;
+        if (!l->query.lists_comments && !l->query.topic)
+                filter->from = filter->until = WALL_NONE;
+        return true;
 }
 
 bool listing_run(Listing *l)

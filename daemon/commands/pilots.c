@@ -20,7 +20,10 @@ static bool pilot_take(Request *q, OptionalInteger first, OptionalInteger last, 
                 return request_fail(q, ERROR_CONFIG,
                                     "no customer is followed until closedloopd.conf says: pilot = { };");
         s->notation = reader.notation;
-        s->has_links = reader.has_links;
+        Reach reach;
+        if (!sheet_reach(q, session, &(FigureQuery){ from, until, now }, &reach))
+                return false;
+        s->has_links = reach.has_cases;
         return store_answered(q, session,
                               pilot_make(session_store(session), config,
                                          wall_is_set(from) ? zone_day(config->zone, from) : 0,

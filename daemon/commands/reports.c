@@ -42,7 +42,7 @@ static bool request_take(Request *q, Session *session, WallTime now, ReportReque
                 .under = reader.under,
                 .zone = reader.zone,
                 .notation = reader.notation,
-                .has_links = reader.has_links,
+                .has_signed_days = q->has_signed_days,
         };
         return true;
 }
@@ -80,18 +80,47 @@ static bool is_scope_allowed(Request *q, const ReportRequest *request, const Fig
                request_fail(q, ERROR_USAGE, "this page is not for you: go back to your digest, or to your board");
 }
 
+static bool reach_take(Request *q, Session *session, FigureQuery *query, ReportRequest *request)
+{
+        query->from = report_day_begins(request->zone, request->period.from);
+        query->until = zone_day_begins(request->zone, request->period.until);
+        query->now = request->now;
+        query->zone = request->zone;
+        query->under = request->under;
+        return sheet_reach(q, session, query, &request->reach);
+}
+
+/* Two reports that are one day apart reveal that day's few cases. So a reader who cannot open the cases compares reps over
+ * whole months only. Returns whether the period has changed. */
+static bool period_widen(const Request *q, const FigureQuery *query, ReportRequest *request)
+{
+        const ReportPeriod given = request->period;
+        if (q->interface != INTERFACE_PAGE || query->by[0] != BY_REP || request->reach.has_cases ||
+            request->period_name.data || request->has_signed_days)
+                return false;
+        const Civil first = civil_from_days(given.from), last = civil_from_days(given.until - 1);
+        request->period = report_period_of(civil_days(first.year, first.month, 1),
+                                           civil_days(last.year + last.month / 12, last.month % 12 + 1, 1),
+                                           zone_day(request->zone, request->now));
+        request->reach = (Reach){ 0 };
+        return request->period.from != given.from || request->period.until != given.until;
+}
+
 void command_report(Request *q, const ReportArgs *a, Session *session, WallTime now)
 {
         ReportRequest request;
-        FigureQuery query = { .by = { BY_UNIT } };
+        FigureQuery query = { .with_all_waiting = true, .by = { BY_UNIT } };
         Text scope;
         if (!request_take(q, session, now, &request) || !only_take(q, a->only, &scope, &query.name) ||
             !period_take(q, a->period, a->from, a->until, &request) ||
             !grouping_take(q, request.config, a->by, &query, &query.by[0]) ||
-            !grouping_take(q, request.config, scope, &query, &query.scope) || !is_scope_allowed(q, &request, &query))
+            !grouping_take(q, request.config, scope, &query, &query.scope) || !is_scope_allowed(q, &request, &query) ||
+            !reach_take(q, session, &query, &request))
                 return;
         Summary summary;
         json_open(&q->json, '{');
+        if (period_widen(q, &query, &request))
+                json_field_bool(&q->json, "is_widened", true);
         int r = summary_write(&request, &query, &summary);
         if (r >= 0 && (a->html || q->interface == INTERFACE_PAGE)) {
                 const PageView view = page_view(q, session, now);
@@ -122,9 +151,15 @@ void command_scores(Request *q, const ScoresArgs *a, Session *session, WallTime 
         if (!request_take(q, session, now, &request))
                 return;
         request.zone = request.config->zone; /* the histograms are by the company's days */
-        if (period_take(q, a->period, a->from, a->until, &request) && only_take(q, a->only, &scope, &selection.name) &&
-            score_grouping_take(q, a->by, &selection.by) && score_grouping_take(q, scope, &selection.scope))
-                (void)!store_answered(q, session, scores_write(&request, &selection));
+        if (!period_take(q, a->period, a->from, a->until, &request) ||
+            !only_take(q, a->only, &scope, &selection.name) || !score_grouping_take(q, a->by, &selection.by) ||
+            !score_grouping_take(q, scope, &selection.scope))
+                return;
+        FigureQuery cases = { .name = selection.name };
+        if ((!scope.data || grouping_parse(scope, &cases.scope)) && !reach_take(q, session, &cases, &request))
+                return;
+        request.reach.has_cases = request.reach.has_cases && reach_has_any(request.store, request.config, &cases) > 0;
+        (void)!store_answered(q, session, scores_write(&request, &selection));
 }
 
 void command_topics(Request *q, const TopicsArgs *a, Session *session, WallTime now)

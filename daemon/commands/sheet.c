@@ -48,10 +48,16 @@ bool sheet_reader(Request *q, const Config *config, WallTime now, SheetReader *r
         *ret = (SheetReader){ person,
                               level == ACCESS_FULL ? TEXT_NONE : q->principal.person,
                               person ? person->zone : config->zone,
-                              { person ? language_find(person->language) : NULL, config->reports.currency },
-                              q->interface == INTERFACE_PAGE && principal_has_team(&q->principal) };
+                              { person ? language_find(person->language) : NULL, config->reports.currency } };
         return level != ACCESS_NONE ||
                request_fail(q, ERROR_NOT_FOUND, "they manage nobody, and are not among reports.readers");
+}
+
+bool sheet_reach(Request *q, Session *session, const FigureQuery *query, Reach *ret)
+{
+        *ret = (Reach){ 0 };
+        return q->interface != INTERFACE_PAGE ||
+               store_answered(q, session, reach_find(session_store(session), &q->principal, query, ret));
 }
 
 bool sheet_period(Request *q, OptionalInteger first, OptionalInteger last, const Zone *zone, WallTime *from,
@@ -61,6 +67,13 @@ bool sheet_period(Request *q, OptionalInteger first, OptionalInteger last, const
                 *from = zone_day_begins(zone, MAX_OF(first.value, INT64_C(1)));
         if (last.is_given)
                 *until = zone_day_begins(zone, MAX_OF(last.value + 1, INT64_C(1)));
-        return !wall_is_set(*until) || wall_before(*from, *until) ||
-               request_fail(q, ERROR_USAGE, "the period ends before it begins");
+        if (!wall_is_set(*until) || wall_before(*from, *until))
+                return true;
+        const Person *reader = q->interface == INTERFACE_PAGE
+                                       ? roster_person(&q->principal.config->roster, q->caller, q->principal.now)
+                                       : NULL;
+        return request_fail(
+                q, ERROR_USAGE, "%s",
+                reader ? phrase(language_find(reader->language), PHRASE("The period ends before it begins."))
+                       : "the period ends before it begins");
 }

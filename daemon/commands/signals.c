@@ -81,8 +81,11 @@ static void chart_write(Charting *k, Text cause, Text from, const char *kind, in
         JsonWriter *w = &k->q->json;
         const Notation *notation = &k->reader.notation;
         int64_t beyond = 0;
-        for (size_t i = 0; i < plot->count; i++)
+        bool has_cases = false;
+        for (size_t i = 0; i < plot->count; i++) {
                 beyond += plot->points[i].is_marked;
+                has_cases |= plot->points[i].value > 0;
+        }
         k->with_limits += kind != NULL;
         k->unusual += beyond > 0;
         const Text rate = phrase_with(k->q->arena, notation->language, PHRASE("less than one false alarm in %n% days"),
@@ -90,8 +93,8 @@ static void chart_write(Charting *k, Text cause, Text from, const char *kind, in
         json_open(w, '{');
         json_members(w, J_TEXT("cause", cause), J_WORD("kind", kind), J_BOOL("has_line", kind != NULL),
                      J_TEXT("usually", quantity_text(plot->quantity, kind ? plot->centre : NAN, notation, k->q->arena)),
-                     J_INTEGER("beyond", beyond), J_TEXT("false_alarms", rate),
-                     J_TEXT("from", from));
+                     J_INTEGER("beyond", beyond), J_TEXT("false_alarms", rate), J_TEXT("from", from),
+                     J_BOOL("has_cases", has_cases));
         json_key(w, "plot");
         plot_write(w, plot, notation);
         json_close(w, '}');
@@ -213,8 +216,13 @@ void command_chart(Request *q, const ChartArgs *a, Session *session, WallTime no
         json_close(&q->json, ']');
         if (!store_answered(q, session, r < 0 ? r : shifts_write(&k)))
                 return;
+        const FigureQuery cases = { zone_day_begins(config->zone, k.today - INT64_C(7) * WEEKS), .now = now,
+                                    .scope = BY_UNIT, .name = k.unit };
+        Reach reach;
+        if (!sheet_reach(q, session, &cases, &reach))
+                return;
         json_members(&q->json, J_INTEGER("with_limits", k.with_limits), J_INTEGER("unusual", k.unusual),
-                     J_BOOL("has_links", k.reader.has_links));
+                     J_BOOL("has_links", reach.has_cases && reach_has_any(session_store(session), config, &cases) > 0));
         points_write(q, &chart, a->limit > 0 ? (size_t)a->limit : SIZE_MAX);
         json_close(&q->json, '}');
 }

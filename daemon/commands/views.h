@@ -271,7 +271,8 @@ static const char REPORT[] =
         "{?all.sampled}\nContacts claimed: {all.claimed}. Customers asked: {all.sampled}.\n{by:17}claimed  asked  answered     confirmed\n"
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
         "{?causes}\ncause              cases          cost\n"
-        "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}{/}{/}";
+        "{*causes}{<17}{name:name=17}{/}{cases:>7}" CELL("cost") "\n{/}"
+        "{*no_cause}{<17}(no cause yet){/}{cases:>7}" CELL("cost") "\n{/}{?cause_coverage}{~0}{cause_coverage}{/}\n{/}{/}{/}";
 
 #define SCORE_LINE(title, key) \
         "{?" key "_responses}" title "{" key "_text:>15} {" key "_responses:>10}  {" key "_range:17}{previous." key "_text}\n{/}"

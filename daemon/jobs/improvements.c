@@ -1,16 +1,41 @@
 /* improvements.c - notifies the owner of an improvement when it becomes theirs, and once more when it is due. */
 #include <errno.h>
 
+#include "config/taxonomy.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
 #include "text/grapheme.h"
 #include "txn/scheduler.h"
 
-static int person_notify(Txn *tx, const Improvement *m, const Person *reader, const char *headline, const char *body)
+/* Who asks, and about which complaints. by absent: the administrator or a token. */
+static Text request_text(const Txn *tx, const Improvement *m, Text by, const Language *language)
+{
+        const Person *asker = roster_person(&tx->config->roster, by, tx->now);
+        const Category *topic = m->topic.data ? topic_find(tx->config, m->topic) : NULL;
+        Text subject = m->cause.data ? cause_label(tx->config, m->cause, language)
+                       : topic       ? topic_label(topic, language)
+                                     : m->topic;
+        if (m->unit.data)
+                subject = arena_join(tx->arena, subject, TEXT(" ("), m->unit, TEXT(")"));
+        return phrase_with(tx->arena, language,
+                           asker ? PHRASE("%who% asks you to reduce complaints about: %subject%.")
+                                 : PHRASE("An administrator asks you to reduce complaints about: %subject%."),
+                           { "who", grapheme_isolate(tx->arena, asker ? party_name((Party){ asker }) : TEXT("")) },
+                           { "subject", grapheme_isolate(tx->arena, subject) });
+}
+
+static int person_notify(Txn *tx, const Improvement *m, const Person *reader, const char *headline, Text request,
+                         const char *body)
 {
         const Language *language = language_find(reader->language);
         const Text title = grapheme_isolate(tx->arena, m->title),
                    due = wording_full_date(tx->arena, language, m->due_day);
+        Text text = phrase_with(tx->arena, language, body, { "day", due });
+        if (request.data)
+                text = arena_join(tx->arena, request, TEXT(" "), text);
+        if (m->notes.data) /* last, since a long text is cut */
+                text = arena_join(tx->arena, text, TEXT(" "),
+                                  phrase_with(tx->arena, language, PHRASE("Notes: %notes%"), { "notes", m->notes }));
         Delivery row = {
                 .sequence = (int32_t)m->number,
                 .recipient = reader->id,
@@ -18,12 +43,12 @@ static int person_notify(Txn *tx, const Improvement *m, const Person *reader, co
                 .message = MESSAGE_IMPROVEMENT,
                 .due_at = hours_next_open(&reader->hours, reader->zone, tx->now),
                 .note = arena_join(tx->arena, phrase_with(tx->arena, language, headline, { "title", title }),
-                                   TEXT("\n"), phrase_with(tx->arena, language, body, { "day", due })),
+                                   TEXT("\n"), text),
         };
         return outbox_enqueue_plain(tx, &row);
 }
 
-int improvement_save(Txn *tx, const Improvement *before, Improvement *m)
+int improvement_save(Txn *tx, Text by, const Improvement *before, Improvement *m)
 {
         const Person *owner = roster_person(&tx->config->roster, m->owner, tx->now);
         const bool is_open = m->state == IMPROVEMENT_OPEN;
@@ -41,6 +66,7 @@ int improvement_save(Txn *tx, const Improvement *before, Improvement *m)
         if (r < 0 || !is_assigned || !owner)
                 return r;
         return person_notify(tx, m, owner, PHRASE("Improvement assigned to you: %title%"),
+                             request_text(tx, m, by, language_find(owner->language)),
                              PHRASE("Due date: %day%. Mark it as done when the change is in place."));
 }
 
@@ -48,7 +74,7 @@ static int reminder_send(Txn *tx, const Improvement *m)
 {
         const Person *owner = roster_person(&tx->config->roster, m->owner, tx->now);
         if (owner)
-                return person_notify(tx, m, owner, PHRASE("Improvement due: %title%"),
+                return person_notify(tx, m, owner, PHRASE("Improvement due: %title%"), TEXT_NONE,
                                      PHRASE("Due date: %day%. Mark it as done, or set a new date."));
         return outbox_notify_operators(
                 tx, arena_textf(tx->arena,

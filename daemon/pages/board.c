@@ -1,14 +1,17 @@
-/* board.c - how it goes, for those above the reps: what waits, what was kept, and who waits longest. */
+/* board.c - the team page: what needs action, each owner's workload, and the recent results. */
 #include <errno.h>
 
 #include "commands/sheet.h"
+#include "math/tally.h"
 #include "page_parts.h"
+#include "report/summary.h"
 #include "store/cases.h"
 #include "team.h"
 
 enum {
         OLDEST_MAX = 10,
-        BROKEN_MAX = 16, /* channels */
+        BROKEN_MAX = 16,  /* channels */
+        DAYS_MAX = 90, /* of the results: each day's cases are read */
 };
 
 static void line_write(JsonWriter *w, const Figures *f, const Notation *notation)
@@ -18,8 +21,12 @@ static void line_write(JsonWriter *w, const Figures *f, const Notation *notation
         figure_write(w, f, FIGURE_IN_TIME, notation);
 }
 
-static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, const Notation *notation)
+/* The rows, and beside them what part-team-groups.html needs to know about their table. */
+static void groups_write(JsonWriter *w, const char *key, const char *about, Grouping by, FigureGroups groups,
+                         const Notation *notation)
 {
+        json_key(w, about);
+        json_object(w, J_WORD("table", key), J_WORD("by", grouping_text(by)));
         json_field_open(w, key, '[');
         for (size_t i = 0; i < groups.count; i++) {
                 json_open(w, '{');
@@ -29,19 +36,17 @@ static void groups_write(JsonWriter *w, const char *key, FigureGroups groups, co
         json_close(w, ']');
 }
 
-/* The workload of each owner, and the waiting cases with the earliest deadlines. */
-static int open_cases_write(const PageView *p, const SheetReader *reader)
+/* The workload of each owner, and the most urgent waiting cases. */
+static int open_cases_write(const PageView *p, CaseFilter filter)
 {
         JsonWriter *w = &p->q->json;
-        const CaseFilter urgent = { .state = STATE_FILTER_WAITING, .is_urgent_first = true, .limit = OLDEST_MAX };
-        const CaseQuery query = { p->principal, p->config, urgent, SCOPE_FILTER_TEAM };
         Case *oldest = NULL;
-        /* The counts of a report reader include cases that they may not list. */
-        json_members(w, J_BOOL("has_team", principal_has_team(&p->principal)),
-                     J_BOOL("has_lists", p->principal.is_operator || reader->under.data));
-        const CaseFilter filter = case_list_filter(&query, p->q->arena);
-        const int count = store_cases(session_store(p->session), &filter, p->q->arena, &oldest);
-        int r = count < 0 ? count : team_workload_write(p);
+        int r = team_workload_write(p, &filter);
+        filter.state = STATE_FILTER_WAITING;
+        filter.is_urgent_first = true;
+        filter.limit = OLDEST_MAX;
+        const int count = r < 0 ? r : store_cases(session_store(p->session), &filter, p->q->arena, &oldest);
+        r = MIN_OF(count, 0);
         json_field_open(w, "oldest", '{');
         json_field_open(w, "items", '[');
         for (int i = 0; i < count && r >= 0; i++) {
@@ -68,29 +73,57 @@ static int broken_write(const PageView *p)
         return r;
 }
 
-static int weeks_write(const PageView *p, const SheetReader *reader)
+typedef struct ResultPeriod {
+        WallTime from, earliest; /* the latter is its limit */
+        int64_t older;           /* overdue cases beyond that */
+} ResultPeriod;
+
+static int overdue_include(const void *row, void *userdata)
+{
+        const CaseKey *key = row;
+        ResultPeriod *period = userdata;
+        period->older += wall_before(key->asked_at, period->earliest);
+        period->from = wall_later(wall_earlier(period->from, key->asked_at), period->earliest);
+        return 0;
+}
+
+/* It reaches back to the oldest overdue case, so that the headline cannot be spotless beside one. */
+static int period_choose(const PageView *p, CaseFilter overdue, ResultPeriod *ret)
+{
+        const int64_t tomorrow = zone_day(p->eyes.zone, p->now) + 1;
+        *ret = (ResultPeriod){ zone_day_begins(p->eyes.zone, tomorrow - RECENT_DAYS),
+                               zone_day_begins(p->eyes.zone, tomorrow - DAYS_MAX) };
+        overdue.state = STATE_FILTER_OVERDUE;
+        overdue.until = ret->from;
+        return store_scan_cases(session_store(p->session), &overdue, overdue_include, ret);
+}
+
+static int results_write(const PageView *p, const SheetReader *reader, const CaseFilter *team)
 {
         JsonWriter *w = &p->q->json;
-        FigureTable week, before;
-        const int64_t monday = zone_day(reader->zone, p->now) - zone_local(reader->zone, p->now).weekday;
-        const FigureQuery this = { .from = zone_day_begins(reader->zone, monday),
-                                   .now = p->now,
-                                   .zone = reader->zone,
-                                   .under = reader->under,
-                                   .with_all_waiting = true,
-                                   .by = { BY_TERRITORY, BY_UNIT } };
-        const FigureQuery last = { zone_day_begins(reader->zone, monday - 7), this.from, p->now,
-                                   .under = reader->under };
-        int r = figures_make(session_store(p->session), p->config, &this, p->q->arena, &week);
+        ResultPeriod period;
+        FigureTable table;
+        Reach reach;
+        int r = period_choose(p, reader->under.data ? *team : (CaseFilter){ .now = p->now }, &period);
+        const int64_t first = zone_day(reader->zone, period.from);
+        const FigureQuery query = { .from = zone_day_begins(reader->zone, first),
+                                    .now = p->now,
+                                    .zone = reader->zone,
+                                    .under = reader->under,
+                                    .with_all_waiting = true,
+                                    .by = { BY_TERRITORY, BY_UNIT } };
         if (r >= 0)
-                r = figures_make(session_store(p->session), p->config, &last, p->q->arena, &before);
+                r = figures_make(session_store(p->session), p->config, &query, p->q->arena, &table);
+        if (r >= 0)
+                r = reach_find(session_store(p->session), &p->principal, &query, &reach);
         if (r < 0)
                 return r;
-        figures_write(w, &week.all, &reader->notation);
-        json_key(w, "before");
-        figure_write(w, &before.all, FIGURE_IN_TIME, &reader->notation);
-        groups_write(w, "territories", week.by[0], &reader->notation);
-        groups_write(w, "units", week.by[1], &reader->notation);
+        figures_write(w, &table.all, &reader->notation);
+        json_members(w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first), J_TEXT("from", tally_day_text(p->q->arena, first)),
+                     J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
+                     J_BOOL("is_of_company", !reader->under.data), J_BOOL("has_links", reach.has_cases));
+        groups_write(w, "territories", "by_territory", BY_TERRITORY, table.by[0], &reader->notation);
+        groups_write(w, "units", "by_unit", BY_UNIT, table.by[1], &reader->notation);
         return 0;
 }
 
@@ -100,11 +133,16 @@ int board_page(const PageView *p)
         SheetReader reader;
         if (!sheet_reader(q, p->config, p->now, &reader))
                 return -ENOENT;
+        const bool has_team = principal_has_team(&p->principal);
+        const CaseQuery open = {
+                p->principal, p->config, { STATE_FILTER_OPEN, p->now }, has_team ? SCOPE_FILTER_TEAM : SCOPE_FILTER_ANY
+        };
+        const CaseFilter filter = case_list_filter(&open, q->arena);
         json_open(&q->json, '{');
-        json_field_text(&q->json, "reader", p->reader->name);
-        int r = weeks_write(p, &reader);
-        if (r >= 0)
-                r = open_cases_write(p, &reader);
+        json_field_text(&q->json, "scope", has_team ? TEXT("scope=team&") : TEXT_NONE);
+        int r = results_write(p, &reader, &filter);
+        if (r >= 0 && (has_team || p->principal.is_case_reader))
+                r = open_cases_write(p, filter);
         if (r >= 0)
                 r = broken_write(p);
         json_close(&q->json, '}');

@@ -19,6 +19,7 @@ static void piece_read(Request *q, Session *session, WallTime now)
 {
         ListDownload *d = q->userdata;
         q->principal = principal_of_person(session_config(session), d->visit->link.person, now);
+        q->principal.has_counted_cases = d->export.has_counted_cases;
         const PageView p = page_view(q, session, now);
         (void)store_answered(q, session,
                              p.reader ? list_export_rows(&p, &d->export, ROWS_PER_PIECE, &q->data) : -ENOENT);

@@ -9,7 +9,8 @@
 #include "visit.h"
 
 enum {
-        ROWS_SHOWN = 5 /* cases, and comments */
+        ROWS_SHOWN = 5,        /* cases, and comments */
+        OWNER_ROWS_SHOWN = 20, /* comments for an owner who has no list of them */
 };
 
 static Text parameter(const PageView *p, const char *name)
@@ -116,14 +117,14 @@ static void form_write(const PageView *p, const Improvement *m)
 }
 
 /* The latest matching cases or comments that the reader may see. */
-static bool matches_write(const PageView *p, const Improvement *m, bool lists_comments)
+static bool matches_write(const PageView *p, const Improvement *m, const char *key, bool lists_comments)
 {
         Request *q = p->q;
         const Category *topic = m->topic.data ? topic_find(p->config, m->topic) : NULL;
         const CaseFilter filter = { .now = p->now,
                                     .unit = m->unit,
                                     .cause = m->cause,
-                                    .limit = ROWS_SHOWN,
+                                    .limit = p->principal.has_counted_cases ? OWNER_ROWS_SHOWN : ROWS_SHOWN,
                                     .from = zone_day_begins(p->eyes.zone, improvement_first_day(p, m)) };
         const CaseQuery query = { p->principal,
                                   p->config,
@@ -136,7 +137,7 @@ static bool matches_write(const PageView *p, const Improvement *m, bool lists_co
             (lists_comments && access_decide(&p->principal, OPERATION_READ_COMMENTS, NULL) == ACCESS_NONE))
                 return true;
         int r = case_list(session_store(p->session), &query, q->arena, &found);
-        json_field_open(&q->json, lists_comments ? "comments" : "case_list", '{');
+        json_field_open(&q->json, key, '{');
         json_field_integer(&q->json, "total", found.total);
         json_field_open(&q->json, "rows", '[');
         for (size_t i = 0; i < found.count && r >= 0; i++) {
@@ -164,7 +165,10 @@ static bool one_write(const PageView *p, int64_t number)
                                        sink_url(arena, m.cause.data ? m.cause : m.topic),
                                        m.unit.data ? TEXT("&unit=") : TEXT(""), sink_url(arena, m.unit));
         json_field_text(&p->q->json, "filter", filter);
-        return matches_write(p, &m, false) && matches_write(p, &m, true);
+        PageView owner = *p;
+        owner.principal.has_counted_cases = true;
+        return matches_write(p, &m, "case_list", false) && matches_write(p, &m, "comments", true) &&
+               (!improvement_is_own(&m, &p->principal) || matches_write(&owner, &m, "all_comments", true));
 }
 
 static bool all_write(const PageView *p)
@@ -183,6 +187,23 @@ static bool all_write(const PageView *p)
         json_field_bool(&p->q->json, "may_start", may_start);
         json_key(&p->q->json, "improvements");
         return improvements_write(p, is_starting ? TEXT("open") : TEXT_NONE);
+}
+
+int page_improvements_write(const PageView *p)
+{
+        const Visit *v = p->q->userdata;
+        Improvement *rows = NULL;
+        const int count =
+                v->improvements_owned > 0 ? store_improvements(session_store(p->session), p->q->arena, &rows) : 0;
+        json_field_open(&p->q->json, "improvements", '[');
+        for (int i = 0; i < count; i++)
+                if (rows[i].state == IMPROVEMENT_OPEN && improvement_is_own(&rows[i], &p->principal)) {
+                        json_open(&p->q->json, '{');
+                        improvement_write(p, &rows[i]);
+                        json_close(&p->q->json, '}');
+                }
+        json_close(&p->q->json, ']');
+        return MIN_OF(count, 0);
 }
 
 int improvements_page(const PageView *p)

@@ -4,7 +4,7 @@
 
 #include "commands/reassign.h"
 #include "config/taxonomy.h"
-#include "stats/figures.h"
+#include "report/reach.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
 #include "visit.h"
@@ -82,6 +82,8 @@ static Text value_label(const Listing *l, FilterId id, Text value)
         Text grouping;
         if (id == FILTER_FIGURE && subset_parse(value, &subset))
                 return translated(l, subset_title(subset));
+        if (id == FILTER_FIGURE && text_is(value, FIGURE_OF_COMMENTS))
+                return translated(l, PHRASE("Comments"));
         if (id == FILTER_GROUP && text_split(&value, '=', &grouping))
                 return value.len == 0             ? translated(l, PHRASE("none"))
                        : text_is(grouping, "rep") ? page_name(&l->view, value)
@@ -162,7 +164,9 @@ static int filters_write(const Listing *l)
 {
         JsonWriter *w = &l->view.q->json;
         Arena *arena = l->view.q->arena;
-        const CaseFilter filter = { .visible = case_list_filter(&l->query, arena).visible };
+        CaseQuery own = l->query;
+        own.principal.has_counted_cases = false;
+        const CaseFilter filter = { .visible = case_list_filter(&own, arena).visible };
         CaseFacets *facets = NULL;
         const int count = store_case_facets(session_store(l->view.session), &filter, arena, &facets);
         if (count < 0)
@@ -247,12 +251,18 @@ static bool listing_write(Listing *l)
         for (size_t i = 0; i < l->results.count; i++) {
                 ListRow row;
                 arena_reset(scratch);
-                if (!store_answered(q, l->view.session, list_row_load(&l->view, &l->results.hits[i], scratch, &row)))
+                const int r = list_row_load(&l->view, &l->results.hits[i], scratch, &row);
+                if (r == -ENOENT) {
+                        json_object(&q->json, J_INTEGER("moved", l->results.hits[i].number));
+                        continue;
+                }
+                if (!store_answered(q, l->view.session, r))
                         return false;
                 json_open(&q->json, '{');
                 list_row_write(&l->view, &row, l->query.lists_comments, scratch);
                 json_close(&q->json, '}');
                 l->shows_open_case |= is_reassignable(&l->view, &row.c);
+                l->shows_case |= !row.is_masked;
         }
         json_close(&q->json, ']');
         return true;
@@ -286,7 +296,8 @@ static int all_open_write(const Listing *l)
         CaseQuery query = l->query;
         CaseResults open = { 0 };
         query.is_counted = false;
-        query.principal.is_case_reader = false; /* only cases that they may act on */
+        query.principal.is_case_reader = query.principal.has_counted_cases =
+                false; /* only cases that they may act on */
         query.filter.state = query.filter.state == STATE_FILTER_ANY ? STATE_FILTER_OPEN : query.filter.state;
         query.filter.skip = 0;
         query.filter.limit = REASSIGN_CASES_MAX;
@@ -375,8 +386,7 @@ int feedback_page(const PageView *p)
         json_members(
                 &q->json, J_TEXT("period", l.values[FILTER_PERIOD]),
                 J_BOOL("has_previous", wall_is_set(l.query.previous_until)),
-                J_BOOL("is_estimate", l.results.sample_step > 1),
-                J_BOOL("has_cases", principal_has_team(&l.view.principal)),
+                J_BOOL("is_estimate", l.results.sample_step > 1), J_BOOL("has_cases", l.shows_case),
                 J_TEXT("any_topic", query_string(&l, 1U << FILTER_TOPIC)),
                 J_TEXT("any_period", query_string(&l, 1U << FILTER_PERIOD | 1U << FILTER_FROM | 1U << FILTER_UNTIL)));
         json_close(&q->json, '}');

@@ -35,6 +35,9 @@ int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST
 void page_facts_write(const PageView *p, const CaseSight *s);       /* severity, account value and attempts */
 int page_next_write(const PageView *p, int64_t current) MUST_CHECK; /* the reader's next due item in another case */
 
+/* improvement_page.c */
+int page_improvements_write(const PageView *p) MUST_CHECK; /* the reader's own open ones */
+
 /* page_contact.c */
 void page_contact_write(const PageView *p, const CaseSight *s, Response *response, const EventRow *newest, int count);
 void page_correctable_write(const PageView *p, Response *response);

@@ -148,6 +148,8 @@ int own_page(const PageView *p)
         json_key(w, "absences");
         absences_write(p->q, p->session, p->reader->id, p->eyes.language, p->now);
         r = next_write(p, queue, 0);
+        if (r >= 0)
+                r = page_improvements_write(p);
         json_field_open(w, "sections", '[');
         for (size_t i = 0; i < queue->count && r >= 0; i += queue->counts[queue->items[i].section])
                 r = section_write(p, &queue->items[i], queue->counts[queue->items[i].section]);

@@ -71,22 +71,39 @@ static void sheet_show(Visit *v)
         v->kind = kind;
         visit_request_init(v, &v->q, visit_render);
         (void)arguments_begin(&v->q, c);
+        v->q.has_signed_days = is_of_digest;
         int64_t day = first;
         for (const Parameter *p = c->parameters; p->member; p++) {
                 const Text value = visit_parameter(v, parameter_name(p, '-', arena).data);
                 if (is_of_digest && p->type == PARAMETER_DAY) { /* the first and then the last, from the signed link */
                         *(OptionalInteger *)arguments_value(&v->q, p) = (OptionalInteger){ day, true };
                         day += days - 1;
-                }
-                if (value.len > 0 && !p->is_operand && !(p->excluded & INTERFACE_PAGE) &&
-                    !(is_of_digest && text_is(value, "digest")))
+                } else if (value.len > 0 && !p->is_operand && !(p->excluded & INTERFACE_PAGE) &&
+                           !(is_of_digest && text_is(value, "digest"))) {
                         (void)arguments_set(&v->q, p, value);
+                }
         }
         visit_command_run(v, &v->q);
 }
 
+static int lists_probe(Visit *v, Session *session, WallTime now)
+{
+        CaseQuery query = { principal_of_person(v->config, v->link.person, now), v->config,
+                            .scope = SCOPE_FILTER_MINE };
+        CaseFilter filter = case_list_filter(&query, v->q.arena);
+        int r = store_case_exists(session_store(session), &filter);
+        v->has_own_cases = r > 0;
+        if (r == 0) {
+                query.scope = SCOPE_FILTER_ANY;
+                filter = case_list_filter(&query, v->q.arena);
+                r = store_case_exists(session_store(session), &filter);
+        }
+        v->has_cases = r > 0;
+        return r;
+}
+
 /* After a restore, the numbers in a link or in a form that was already open may mean something else. */
-static void resolve_run(Request *q, Session *session, WallTime now UNUSED)
+static void resolve_run(Request *q, Session *session, WallTime now)
 {
         Visit *v = q->userdata;
         Discontinuity restore;
@@ -97,6 +114,8 @@ static void resolve_run(Request *q, Session *session, WallTime now UNUSED)
                 r = -ESTALE;
         if (r >= 0)
                 r = store_improvements_owned(session_store(session), v->link.person, &v->improvements_owned);
+        if (r >= 0)
+                r = lists_probe(v, session, now);
         if (r >= 0 && v->kind->resolve)
                 r = v->kind->resolve(session_store(session), &v->link, q->arena);
         q->error = r == -ESTALE ? ERROR_REFUSED : r < 0 ? ERROR_IO : 0;
@@ -218,10 +237,13 @@ const WebRoute PAGE_ROUTES[] = {
         PAGE("/story/", true, story_page, PAGE_STORY_HTML, .resolve = link_resolve_digest),
         PAGE("/board/", true, board_page, PAGE_BOARD_HTML, "team", .name = "team", .rows = "territories"),
         PAGE("/queue/", false, team_queue_page, PAGE_QUEUE_HTML, "team"),
+        PAGE("/rep/", false, rep_page, PAGE_REP_HTML),
         PAGE("/absence/", true, absence_page, PAGE_ABSENCE_HTML, "absence", .post = absence_form_post),
-        PAGE("/cases/", true, cases_page, PAGE_CASES_HTML, "cases", .name = "cases", .get = list_get, .post = list_post),
+        PAGE("/cases/", true, cases_page, PAGE_CASES_HTML, "cases", .name = "cases", .get = list_get,
+             .post = list_post),
         PAGE("/feedback/", false, feedback_page, PAGE_FEEDBACK_HTML, "feedback", .name = "feedback", .get = list_get),
-        PAGE("/improvements/", true, improvements_page, PAGE_IMPROVEMENTS_HTML, "improvements", .post = improvement_form_post),
+        PAGE("/improvements/", true, improvements_page, PAGE_IMPROVEMENTS_HTML, "improvements",
+             .post = improvement_form_post),
         PAGE("/report/", true, .get = sheet_show),
         { "/page.css", false, on_style },
         { "/logo", false, on_logo },

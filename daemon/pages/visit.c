@@ -78,11 +78,14 @@ static void navigation_write(const Visit *v, JsonWriter *w)
         const Person *person = roster_person(&v->config->roster, v->link.person, reader.now);
         const Link link = { .person = v->link.person, .until = v->link.until };
         json_key(w, "nav");
-        json_object(w, J_TEXT("token", link_token(v->config->web.key.value, &link, v->request->arena)),
-                    J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
-                    J_BOOL("owns_improvements", v->improvements_owned > 0),
-                    J_BOOL("has_feedback", access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE),
-                    J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
+        json_object(
+                w, J_TEXT("token", link_token(v->config->web.key.value, &link, v->request->arena)),
+                J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
+                J_BOOL("owns_improvements", v->improvements_owned > 0), J_BOOL("has_own_cases", v->has_own_cases),
+                J_BOOL("has_cases", v->has_cases),
+                J_BOOL("has_feedback", (v->has_cases || reader.is_feedback_reader) &&
+                                               access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE),
+                J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
 }
 
 /* A page without data. what: the section of link.html. */

@@ -30,6 +30,7 @@ struct Visit {
         bool is_signed_in;    /* the link is valid */
         WallTime restored_at; /* of the last restore. Forms that contain numbers send it back. */
         int64_t improvements_owned; /* by the reader, for the navigation bar */
+        bool has_own_cases, has_cases; /* likewise: their lists are not empty */
         const Language *language;
         Request q;
         PageData work;      /* see visit_run() */

@@ -97,10 +97,11 @@ static int page_select(Store *store, const CaseQuery *query, CaseFilter filter, 
 
 int case_list(Store *store, const CaseQuery *query, Arena *arena, CaseResults *ret)
 {
-        const CaseFilter filter = case_list_filter(query, arena);
-        const int r = query->search.data || query->topic || query->lists_comments
-                              ? page_search(store, query, filter, arena, ret)
-                              : page_select(store, query, filter, arena, ret);
+        const bool is_search = query->search.data || query->topic || query->lists_comments;
+        CaseFilter filter = case_list_filter(query, arena);
+        if (query->principal.has_counted_cases && !is_search && !query->reads_fields)
+                filter.visible.owners = TEXT_NONE; /* also those that have moved on, whose rows stay blank */
+        const int r = (is_search ? page_search : page_select)(store, query, filter, arena, ret);
         if (r < 0)
                 return r;
         ret->has_more = filter.limit > 0 && ret->count > filter.limit;

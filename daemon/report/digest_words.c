@@ -79,26 +79,39 @@ static Text filter_text(const Digesting *g, const char *name, Text value)
         return value.data ? arena_join(g->arena, text_from(name), TEXT("="), sink_url(g->arena, value)) : TEXT_NONE;
 }
 
-/* A list of the digest's unit or department. period: 0 its own days, 1 those before, and so on. */
-static Text list_url(const Digesting *g, const char *page, int period, bool is_of_team, Text filter)
+/* The list behind a figure, in the digest's scope. period: 0 its own days, 1 those before, and so on. */
+static Text list_url(const Digesting *g, const char *page, int period, const char *figure, Text filter)
 {
-        const Text scope =
-                is_of_team ? TEXT("scope=team") : filter_text(g, grouping_text(g->query.scope), g->query.name);
+        const Text scope = g->query.under.data ? TEXT("scope=team") : g->sees_all ? TEXT_NONE : TEXT("scope=all");
         const Text days = arena_join(g->arena, TEXT("?from="), tally_day_text(g->arena, g->days[period + 1]),
                                      TEXT("&until="), tally_day_text(g->arena, g->days[period] - 1));
-        return url_with(g, page, 0, (CaseId){ 0 }, both(g, days, "&", both(g, scope, "&", filter)));
+        const Text whose = both(g, scope, "&", filter_text(g, grouping_text(g->query.scope), g->query.name));
+        const Text what = both(g, filter, "&", filter_text(g, "figure", text_from(figure)));
+        return url_with(g, page, 0, (CaseId){ 0 }, both(g, days, "&", both(g, whose, "&", what)));
 }
 
-/* The filter "figure" itself limits the list to the reader's teams, unless they see all reports. */
 static Text cases_url(const Digesting *g, int period, const char *figure, Text cause)
 {
-        const Text filter = both(g, filter_text(g, "cause", cause), "&", filter_text(g, "figure", text_from(figure)));
-        return g->has_cases ? list_url(g, "/cases/", period, g->query.under.data && g->sees_all, filter) : TEXT_NONE;
+        return g->reach.has_cases ? list_url(g, "/cases/", period, figure, filter_text(g, "cause", cause)) : TEXT_NONE;
 }
 
-static Text comments_url(const Digesting *g, Text filter)
+/* figures: of all cases or of one cause. Absent: the list would be empty. */
+static Text figure_url(const Digesting *g, int period, const Figures *figures, FigureId id)
 {
-        return g->has_comments ? list_url(g, "/feedback/", 0, g->query.under.data != NULL, filter) : TEXT_NONE;
+        const Moments *m = &figures->of[id].moments;
+        const bool has_cases = FIGURE_KINDS[id].quantity == QUANTITY_MONEY ? fabs(m->sum) > 0 : m->n > 0;
+        return has_cases ? cases_url(g, period, FIGURE_KINDS[id].key, figures->name) : TEXT_NONE;
+}
+
+static Text cause_comments_url(const Digesting *g, Text cause)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        CaseResults found;
+        if (!g->reach.has_comments ||
+            reach_comments(session_store(g->session), g->config, &g->query, cause, scratch, &found) < 0 ||
+            found.comments == 0)
+                return TEXT_NONE;
+        return list_url(g, "/feedback/", 0, "cases", filter_text(g, "cause", cause));
 }
 
 static Text improvement_url(const Digesting *g, const Improvement *m)
@@ -121,12 +134,12 @@ static const char *const BEFORE[DIGEST_KIND_MAX] = { PHRASE("week before: %figur
                                                      PHRASE("year before: %figure%") };
 
 static void number_write(const Digesting *g, const char *key, Text name, Text text, Text before, bool is_number,
-                         Text cause)
+                         Text url)
 {
         const bool has_before = g->digest.kind != DIGEST_FIRST || g->tables[1].all.cases > 0;
         json_object(
                 g->json, J_WORD("key", key), J_TEXT("name", name), J_TEXT("text", text), J_BOOL("is_number", is_number),
-                J_TEXT("url", cases_url(g, 0, cause.data ? "cases" : key, cause)),
+                J_TEXT("url", url),
                 J_TEXT("before", has_before ? say_with(g, BEFORE[g->digest.kind], { "figure", before }) : TEXT_NONE));
 }
 
@@ -154,7 +167,7 @@ static void cause_number_write(const Digesting *g, const Figures *cause)
                 if (text_equal(before.items[i].name, cause->name))
                         cases = before.items[i].cases;
         number_write(g, "cause", say_with(g, PHRASE("cases about %cause%"), { "cause", cause_text(g, cause->name) }),
-                     count_text(g, cause->cases), count_text(g, cases), true, cause->name);
+                     count_text(g, cause->cases), count_text(g, cases), true, cases_url(g, 0, "cases", cause->name));
 }
 
 static void numbers_write(const Digesting *g)
@@ -179,7 +192,8 @@ static void numbers_write(const Digesting *g)
                 else
                         number_write(g, FIGURE_KINDS[id].key, say(g, FIGURE_KINDS[id].title), figure_text(g, now, id),
                                      figure_text(g, before, id),
-                                     now->of[id].is_enough && isfinite(now->of[id].estimate.value), TEXT_NONE);
+                                     now->of[id].is_enough && isfinite(now->of[id].estimate.value),
+                                     figure_url(g, 0, now, id));
         }
         json_close(g->json, ']');
 }
@@ -200,19 +214,26 @@ static void bars_write(const Digesting *g)
         /* The programme's has more notes, and as little room. */
         const bool has_course = !is_of_causes && g->role != ROLE_PROGRAMME && g->tables[2].all.cases > 0;
         const FigureGroups causes = causes_of(g);
+        const FigureGroups all = g->tables[0].by[DIGEST_BY_CAUSE];
+        const Figures *rest = causes.count > 0 ? &all.items[all.count - 1] : NULL;
+        const bool has_rest =
+                rest && !rest->name.data && rest->of[FIGURE_COST].is_enough && rest->of[FIGURE_COST].moments.sum > 0;
+        const double longest = fmax(fmax(1, rest ? causes.items->of[FIGURE_COST].estimate.value : 0),
+                                    has_rest ? rest->of[FIGURE_COST].estimate.value : 0);
         json_field_text(g->json, "bars_title",
                         say(g, is_of_causes ? PHRASE("What the causes cost") : PHRASE("Contacted on time")));
         json_field_open(g->json, "bars", '[');
         for (size_t i = 0; is_of_causes && i < MIN_OF(causes.count, (size_t)BARS_MAX); i++)
-                bar_write(g, cause_text(g, causes.items[i].name), &causes.items[i], FIGURE_COST,
-                          fmax(1, causes.items[0].of[FIGURE_COST].estimate.value),
-                          cases_url(g, 0, "cost", causes.items[i].name));
+                bar_write(g, cause_text(g, causes.items[i].name), &causes.items[i], FIGURE_COST, longest,
+                          figure_url(g, 0, &causes.items[i], FIGURE_COST));
+        if (is_of_causes && has_rest)
+                bar_write(g, say(g, PHRASE("No cause yet")), rest, FIGURE_COST, longest,
+                          g->reach.has_cases ? list_url(g, "/cases/", 0, "cost", TEXT("group=cause%3D")) : TEXT_NONE);
         for (int i = DIGEST_PERIODS - 1; has_course && i >= 0; i--)
                 bar_write(g,
                           say_with(g, PHRASE("from %day%"),
                                    { "day", day_text(g, zone_day_begins(g->reader->zone, g->days[i + 1])) }),
-                          &g->tables[i].all, FIGURE_IN_TIME, 1,
-                          cases_url(g, i, FIGURE_KINDS[FIGURE_IN_TIME].key, TEXT_NONE));
+                          &g->tables[i].all, FIGURE_IN_TIME, 1, figure_url(g, i, &g->tables[i].all, FIGURE_IN_TIME));
         json_close(g->json, ']');
 }
 
@@ -246,8 +267,8 @@ static void topic_write(const Digesting *g)
         const Text share = say_with(g, PHRASE("Comments about it: %n% of %all%"), { "n", count_text(g, top->count) },
                                     { "all", count_text(g, g->topics.comments) });
         const Text before = say_with(g, BEFORE[g->digest.kind], { "figure", count_text(g, top->previous) });
-        json_object(g->json, J_TEXT("topic", top->topic->name),
-                    J_TEXT("url", comments_url(g, filter_text(g, "topic", top->topic->name))),
+        const Text url = list_url(g, "/feedback/", 0, FIGURE_OF_COMMENTS, filter_text(g, "topic", top->topic->name));
+        json_object(g->json, J_TEXT("topic", top->topic->name), J_TEXT("url", g->reach.has_comments ? url : TEXT_NONE),
                     J_TEXT("words", say_with(g, PHRASE("Top topic: %topic%"), { "topic", label })),
                     J_TEXT("who", both(g, share, "; ", before)));
 }
@@ -378,7 +399,7 @@ static DigestNote cause_note(const Digesting *g, Text cause, Text question)
         DigestNote note = { .text = question,
                             .actions = {
                                     { PHRASE("Show the cases"), cases_url(g, 0, "cases", cause) },
-                                    { PHRASE("Read the comments"), comments_url(g, filter) },
+                                    { PHRASE("Read the comments"), cause_comments_url(g, cause) },
                                     { PHRASE("Start an improvement"),
                                       leaders_url(g, "/improvements/", both(g, TEXT("?"), "", start)) },
                             } };
@@ -416,7 +437,9 @@ static DigestNote cause_question(const Digesting *g)
                         : PHRASE("The most frequent cause is %cause%: %n% cases. Who takes it on?"),
                 { "cause", cause_text(g, cause->name) }, { "n", count_text(g, cause->cases) },
                 { "cost", figure_text(g, cause, FIGURE_COST) });
-        return cause_note(g, cause->name, question);
+        const Text coverage =
+                summary_cause_coverage(&g->tables[0].all, g->tables[0].by[DIGEST_BY_CAUSE], &g->notation, g->arena);
+        return cause_note(g, cause->name, both(g, question, " ", coverage));
 }
 
 static Text promise_question(const Digesting *g)
@@ -435,7 +458,8 @@ static Text promise_question(const Digesting *g)
 static void decision_write(const Digesting *g)
 {
         const DigestNote cause = cause_question(g);
-        const DigestNote promise = { .text = promise_question(g), .url = leaders_url(g, "/board/", TEXT("")) };
+        const DigestNote promise = { .text = promise_question(g),
+                                     .url = g->reach.has_cases ? leaders_url(g, "/board/", TEXT("")) : TEXT_NONE };
         const bool is_promise =
                 promise.text.data && (!cause.text.data || g->role == ROLE_MANAGER || g->role == ROLE_SERVICE);
         const Figures *all = &g->tables[0].all;

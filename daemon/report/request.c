@@ -13,6 +13,16 @@ Text report_scope_query(Text grouping, Text name, Arena *arena)
         return name.data ? arena_join(arena, TEXT("&only="), grouping, TEXT("%3D"), sink_url(arena, name)) : TEXT_NONE;
 }
 
+/* "period=month", or "from=...&until=..." */
+static Text days_query(const ReportRequest *request)
+{
+        Arena *arena = request->arena;
+        return request->period_name.data
+                       ? arena_join(arena, TEXT("period="), request->period_name)
+                       : arena_join(arena, TEXT("from="), report_day_text(arena, request->period.from), TEXT("&until="),
+                                    report_day_text(arena, request->period.until - 1));
+}
+
 void report_head_write(const ReportRequest *request)
 {
         Arena *arena = request->arena;
@@ -25,7 +35,7 @@ void report_head_write(const ReportRequest *request)
                      J_WORD("language", language_tag(request->notation.language)),
                      J_INTEGER("at_least", request->config->reports.at_least),
                      J_TEXT("currency", request->notation.currency),
-                     J_TEXT("same_days", arena_join(arena, TEXT("period="), name.data ? name : TEXT("digest"))));
+                     J_TEXT("same_days", request->has_signed_days ? TEXT("period=digest") : days_query(request)));
 }
 
 void report_links_write(const ReportRequest *request, Text grouping, Text name)
@@ -37,10 +47,7 @@ void report_links_write(const ReportRequest *request, Text grouping, Text name)
                                    ? TEXT("")
                                    : arena_join(arena, is_filter ? TEXT("") : TEXT("group="), grouping,
                                                 is_filter ? TEXT("=") : TEXT("%3D"), sink_url(arena, name), TEXT("&"));
-        const Text days = request->period_name.data
-                                  ? arena_join(arena, TEXT("period="), request->period_name)
-                                  : arena_join(arena, TEXT("from="), report_day_text(arena, request->period.from),
-                                               TEXT("&until="), report_day_text(arena, request->period.until - 1));
-        json_members(request->json, J_TEXT("list", arena_join(arena, days, TEXT("&"), scope)),
-                     J_TEXT("list_scope", scope), J_BOOL("has_links", request->has_links));
+        json_members(request->json, J_TEXT("list", arena_join(arena, days_query(request), TEXT("&"), scope)),
+                     J_TEXT("list_scope", scope), J_BOOL("has_links", request->reach.has_cases),
+                     J_BOOL("has_comment_links", request->reach.has_comments));
 }

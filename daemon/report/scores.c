@@ -211,7 +211,7 @@ int scores_write(const ReportRequest *request, const ScoreSelection *selection)
         report_head_write(request);
         json_members(w, J_TEXT("previous_from", report_day_text(arena, request->period.previous_from)),
                      J_TEXT("previous_until", report_day_text(arena, request->period.from - 1)), J_TEXT("by", by),
-                     J_TEXT("only", selection->name),
+                     J_TEXT("only", selection->name), J_TEXT("only_by", selection->name.data ? scope : TEXT_NONE),
                      J_TEXT("same_scope", report_scope_query(scope, selection->name, arena)));
         if (selection->scope != SCORES_BY_DAY && selection->scope != SCORES_BY_QUARTER) /* cases have no such groups */
                 report_links_write(request, scope, selection->name);

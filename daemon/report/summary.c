@@ -145,7 +145,30 @@ static void groups_plot(const Reporting *p, const char *key, PlotKind kind, cons
         plot_write(p->request->json, &plot, &p->request->notation);
 }
 
-static void answer_write(const Reporting *p, FigureGroups causes)
+int64_t summary_missed(const Figures *figures)
+{
+        const Figure *in_time = &figures->of[FIGURE_IN_TIME];
+        return in_time->is_enough ? in_time->moments.n - (int64_t)in_time->moments.sum : 0;
+}
+
+Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notation *notation, Arena *arena)
+{
+        const Figures *rest = causes.count > 1 ? &causes.items[causes.count - 1] : NULL;
+        if (!rest || rest->name.data || rest->cases == 0)
+                return TEXT_NONE;
+        const Figure *cost = &all->of[FIGURE_COST], *unexplained = &rest->of[FIGURE_COST];
+        const bool has_cost = cost->is_enough && unexplained->is_enough && cost->moments.sum > 0;
+        const double share = has_cost ? 1 - unexplained->moments.sum / cost->moments.sum : NAN;
+        return phrase_with(arena, notation->language,
+                           has_cost ? PHRASE("Causes are known for %n% of %all% cases, and for %share% of the revenue "
+                                             "lost or at risk.")
+                                    : PHRASE("Causes are known for %n% of %all% cases."),
+                           { "n", quantity_text(QUANTITY_COUNT, (double)(all->cases - rest->cases), notation, arena) },
+                           { "all", quantity_text(QUANTITY_COUNT, (double)all->cases, notation, arena) },
+                           { "share", quantity_text(QUANTITY_SHARE, share, notation, arena) });
+}
+
+static void answer_write(const Reporting *p, FigureGroups causes, const Figures *no_cause)
 {
         JsonWriter *w = p->request->json;
         const FigureQuery *query = &p->query;
@@ -155,6 +178,7 @@ static void answer_write(const Reporting *p, FigureGroups causes)
         FigureGroups groups = p->table.by[OF_GROUPS];
         report_head_write(p->request);
         json_members(w, J_TEXT("by", grouping_name(query, query->by[OF_GROUPS])), J_TEXT("only", query->name),
+                     J_TEXT("only_by", query->scope ? grouping_name(query, query->scope) : TEXT_NONE),
                      J_TEXT("same_scope", summary_scope_query(query, p->request->arena)),
                      J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
                      J_INTEGER("untold", p->table.all.untold), J_TEXT("added", p->added));
@@ -163,12 +187,18 @@ static void answer_write(const Reporting *p, FigureGroups causes)
         object_write(p, "all", &p->table.all);
         list_write(p, "groups", groups, query->by[OF_GROUPS]);
         list_write(p, "causes", causes, BY_CAUSE);
+        if (no_cause)
+                object_write(p, "no_cause", no_cause);
+        json_field_text(w, "cause_coverage",
+                        summary_cause_coverage(&p->table.all, p->table.by[OF_CAUSES], &p->request->notation,
+                                               p->request->arena));
         causes.count = MIN_OF(causes.count, (size_t)CAUSES_PLOTTED_MAX);
         groups_plot(p, "costs", PLOT_BARS, PHRASE("What the causes cost"), causes, FIGURE_COST);
-        groups_plot(p, "course", PLOT_LINE,
-                    query->by[OF_TIME] == BY_WEEK ? PHRASE("Contacted on time, by week")
-                                                  : PHRASE("Contacted on time, by month"),
-                    p->table.by[OF_TIME], FIGURE_IN_TIME);
+        const char *course = query->by[OF_TIME] == BY_WEEK ? PHRASE("Contacted on time, by week")
+                                                           : PHRASE("Contacted on time, by month");
+        groups_plot(p, "course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME);
+        if (query->scope == BY_REP)
+                groups_plot(p, "own_course", PLOT_LINE, course, p->table.by[OF_TIME], FIGURE_IN_TIME_OWN);
         definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
 }
 
@@ -202,8 +232,9 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
         if (r < 0)
                 return r;
         FigureGroups causes = p.table.by[OF_CAUSES];
-        causes.count -= causes.count > 0 && !causes.items[causes.count - 1].name.data;
-        answer_write(&p, causes);
-        *ret = (Summary){ p.query, p.table, causes };
+        const Figures *rest =
+                causes.count > 0 && !causes.items[causes.count - 1].name.data ? &causes.items[--causes.count] : NULL;
+        *ret = (Summary){ p.query, p.table, causes, rest && rest->cases > 0 ? rest : NULL };
+        answer_write(&p, causes, ret->no_cause);
         return 0;
 }

@@ -205,6 +205,17 @@ int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret)
         return number_find(store->db, &statement, s.values, 0, ret);
 }
 
+int store_case_exists(Store *store, const CaseFilter *filter)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Select s = { .sql = buffer_in(scratch) };
+        int64_t found;
+        select_put(&s, "SELECT 1", filter, 0);
+        const Statement statement = select_end(store, &s, " LIMIT 1", NULL);
+        const int r = number_find(store->db, &statement, s.values, 0, &found);
+        return r < 0 ? r : (int)found;
+}
+
 ROW_TYPE(OWNER_LOAD, "owner_load", OwnerLoad, { OF(OwnerLoad, owner) }, { AS("sum(n)", OwnerLoad, cases) },
          { AS("sum(n) FILTER (WHERE mode = 0)", OwnerLoad, live) }, { AS("sum(waiting)", OwnerLoad, waiting) },
          { AS("sum(overdue)", OwnerLoad, overdue) });

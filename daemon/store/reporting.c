@@ -153,6 +153,23 @@ int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind,
         return r;
 }
 
+#define IS_ACT "kind NOT IN (0, 1, 16)"
+STATEMENT(SQL_ACTS_INVOLVING, SCAN,
+          "SELECT {case_event} FROM case_event WHERE " IS_ACT " AND case_number" AMONG(
+                  "SELECT DISTINCT case_number FROM case_event WHERE case_number BETWEEN ?1 AND ?2 AND " IS_ACT
+                  " AND (" MEMBER("detail", "by") " = ?3 OR " MEMBER("detail", "keeper") " = ?3)")
+          " ORDER BY case_number, sequence DESC");
+
+int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows)
+{
+        NumberRange range;
+        const int r = range_find(store, from, until, &range);
+        return r < 0 ? r
+                     : rows_find(store->db, &SQL_ACTS_INVOLVING,
+                                 VALUES(V_INTEGER(range.first), V_INTEGER(range.last), V_TEXT(person)), arena,
+                                 ret_rows);
+}
+
 STATEMENT(SQL_CONTACT_SAMPLE, KEYED, "UPDATE cases SET sampled_at = ?, confirmation = 1 WHERE number = ?");
 
 int store_contact_sample(Store *store, int64_t number, WallTime now)

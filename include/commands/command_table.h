@@ -33,8 +33,7 @@
 #define ARG_HTML ARG(HTML, html, NULL, NO_PAGE, .about = "print a self-contained HTML page")
 #define ARG_SHEET ARG(TEXT, sheet, "NAME", .about = "the sheet of an .xlsx workbook, by name or number")
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
-/* Pages take no days: two reports that are one day apart would reveal that day's few cases. */
-#define ARG_DAYS ARG(DAY, from, "DAY", NO_PAGE, .about = "first day") ARG(DAY, until, "DAY", NO_PAGE, .about = "last day")
+#define ARG_DAYS ARG(DAY, from, "DAY", .about = "first day") ARG(DAY, until, "DAY", .about = "last day")
 #define OUTCOME_NAMES "recovered|partly|lost|declined|wrong-person|already-handled|duplicate|not-a-complaint|unreachable"
 #define PERIOD_NAMES "30-days|week|month|last-month|quarter|last-quarter|year|last-year|all"
 #define ARG_PERIOD ARG(CHOICE, period, "PERIOD", .choices = PERIOD_NAMES, .about = "default: 30-days") ARG_DAYS

@@ -7,6 +7,8 @@
 
 bool improvement_may_start(const Principal *principal);
 bool improvement_allows(const Improvement *m, const Principal *principal, Operation operation);
+/* Its owner sees the count, the cost and the latest masked comments of all matching cases. */
+bool improvement_is_own(const Improvement *m, const Principal *principal);
 bool improvement_find(const PageView *p, int64_t number, Improvement *ret);
 /* The first day of the matching cases that are shown with it. */
 int64_t improvement_first_day(const PageView *p, const Improvement *m);

@@ -41,7 +41,7 @@ typedef struct Listing {
         Text values[FILTER_MAX]; /* absent: not filtered by */
         CaseQuery query;
         CaseResults results;
-        bool shows_open_case; /* on the page that was written */
+        bool shows_case, shows_open_case; /* on the page that was written */
         bool is_period_reversed;
 } Listing;
 
@@ -68,7 +68,7 @@ TextList list_row_topics(const PageView *p, ListRow *row, Arena *arena); /* thei
 
 /* list_export.c. An export selects its rows once and then reads them in short transactions, so other readers do not wait for it. */
 typedef struct ListExport {
-        bool lists_comments;
+        bool lists_comments, has_counted_cases; /* the latter as in Principal */
         const CaseHit *hits; /* in the arena of the first request */
         size_t count, written;
         Text *labels; /* of the extra fields' columns, which a reload must not change */

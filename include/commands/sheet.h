@@ -5,7 +5,7 @@
 #pragma once
 
 #include "commands/parameter.h"
-#include "stats/figures.h"
+#include "report/reach.h"
 
 /* A template between head.html and foot.html, with the header of nav.html. Unless root.is_served, the style is inline. */
 void sheet_put_framed(Buffer *b, const char *view, const JsonValue *root, const Language *language);
@@ -17,10 +17,11 @@ typedef struct SheetReader {
         Text under;           /* they see only what is under this person; absent: all */
         const Zone *zone;
         Notation notation;
-        bool has_links; /* to cases: the page is served, and they have a team */
 } SheetReader;
 
 /* Operators and reports.readers see all, managers what is under them. False: the request has failed, they lead nobody. */
 bool sheet_reader(Request *q, const Config *config, WallTime now, SheetReader *ret);
+/* Which links to lists the query's figures get: none unless the page is served. False: the request has failed. */
+bool sheet_reach(Request *q, Session *session, const FigureQuery *query, Reach *ret);
 /* --from DAY and --until DAY, the last one; what is not given stays as it is. False: the request has failed. */
 bool sheet_period(Request *q, OptionalInteger first, OptionalInteger last, const Zone *zone, WallTime *from, WallTime *until);

@@ -8,8 +8,8 @@
 int digest_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 int drill_on_record(Txn *tx, const DeadLetterRow *record) MUST_CHECK;
 void drill_on_produced(Session *session, int64_t drill); /* by another instance */
-/* Stores an edit, notifies a new owner and schedules the reminder. before: all zeros for a new improvement. */
-int improvement_save(Txn *tx, const Improvement *before, Improvement *m) MUST_CHECK;
+/* Stores an edit, notifies a new owner and schedules the reminder. by: the editor; before: all zeros for a new improvement. */
+int improvement_save(Txn *tx, Text by, const Improvement *before, Improvement *m) MUST_CHECK;
 /* Removes erased bytes from the files, outside a transaction. Returns when to try again. */
 WallTime retention_wipe(Session *session, WallTime now);
 

@@ -13,6 +13,7 @@ typedef enum ScopeFilter {
         SCOPE_FILTER_ANY,
         SCOPE_FILTER_MINE,
         SCOPE_FILTER_TEAM,
+        SCOPE_FILTER_ALL, /* like ANY; and a manager's figure is not limited to their teams */
         SCOPE_FILTER_MAX,
 } ScopeFilter;
 

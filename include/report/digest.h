@@ -57,7 +57,7 @@ typedef struct Digesting {
         Digest digest;
         WallTime links_until; /* unset: it has no links */
         bool has_board, sees_all; /* the reader may open the reports; of the whole company */
-        bool has_cases, has_comments; /* likewise the cases of a team; the feedback page */
+        Reach reach;
 
         /* by digest_choose() */
         const Config *config;

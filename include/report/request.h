@@ -3,6 +3,7 @@
 
 #include "config/config.h"
 #include "report/period.h"
+#include "report/reach.h"
 #include "stats/quantity.h"
 #include "store/connection.h"
 
@@ -18,7 +19,8 @@ typedef struct ReportRequest {
         Notation notation;
         Text period_name; /* absent: given by its days */
         ReportPeriod period;
-        bool has_links; /* it is served to somebody who can open their team's cases */
+        bool has_signed_days; /* they come from a digest's link */
+        Reach reach;
 } ReportRequest;
 
 /* The members that all reports share: time, period, reader, language, and the query that keeps the period in links. */
@@ -26,5 +28,5 @@ void report_head_write(const ReportRequest *request);
 Text report_day_text(Arena *arena, int64_t day);                 /* "2026-11-20"; absent up to day 0 */
 Text report_scope_query(Text grouping, Text name, Arena *arena); /* "&only=unit%3DSouth"; absent without a name */
 /* For links to the case list: "list" has the filters for period and scope, "list_scope" those for the scope alone. Each ends
- * with "&". Also writes "has_links". */
+ * with "&". Also writes "has_links" and "has_comment_links". */
 void report_links_write(const ReportRequest *request, Text grouping, Text name);

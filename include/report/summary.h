@@ -9,6 +9,7 @@ typedef struct Summary {
         FigureQuery query;
         FigureTable table;
         FigureGroups causes; /* the named ones, costliest first */
+        const Figures *no_cause; /* NULL: there is no such case */
 } Summary;
 
 /* Writes members of an open object. Of `selection` only by[0], scope, name and field are used. */
@@ -19,4 +20,7 @@ bool summary_grouping_parse(const Config *config, Text name, Grouping *ret); /* 
  * Absent for all others, and for those that identify the customer. */
 Text summary_field_label(const Config *config, FieldId field);
 
+int64_t summary_missed(const Figures *figures); /* deadlines; 0 if there are too few to say */
+/* A sentence on how much a ranking of causes rests on. Absent: every case has a cause, or none has. */
+Text summary_cause_coverage(const Figures *all, FigureGroups causes, const Notation *notation, Arena *arena);
 Text summary_scope_query(const FigureQuery *query, Arena *arena); /* see report_scope_query() */

@@ -74,6 +74,7 @@ int store_cases_visit(Store *store, CaseFilter filter, ScanVisitor visit_case, v
 
 /* These ignore skip and limit. */
 int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret) MUST_CHECK;
+int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1 or 0 */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK; /* by owner */
 int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK; /* unsorted */
 /* The distinct values among the 5,000 most urgent open cases and the newest 5,000. */

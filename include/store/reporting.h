@@ -3,7 +3,7 @@
 #pragma once
 
 #include "case/case.h"
-#include "store/connection.h"
+#include "store/events.h"
 
 /* "Did we get in touch?" Stored. */
 typedef enum Confirmation {
@@ -52,6 +52,8 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
  * those with `may_quote`. */
 typedef int (*ActVisit)(int64_t case_number, Text by, void *userdata);
 int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind, ActVisit visit, void *userdata) MUST_CHECK;
+/* All actions in those cases of about this time in which the person has acted or was given a task: by case, the newest first. */
+int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Those of any time about which somebody is still to be asked: see FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
 /* Those from any other time that wait for a call. */

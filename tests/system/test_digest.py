@@ -81,7 +81,7 @@ def test_mail_page_and_report_agree_and_only_a_button_rates(env: Env) -> None:
     by_rep = html.unescape(re.findall(r'href="([^"]+by=rep)[#"]', fetched(figures))[0])
     assert by_rep.startswith("?period=digest") and shown["from"] in fetched(figures.partition("?")[0] + by_rep), "the same days, by rep"
     assert KEPT in fetched(figures.partition("?")[0] + by_rep)
-    assert KEPT in fetched(figures + "&until=2020-01-01&from=2020-01-01"), "a leader does not choose days"
+    assert KEPT in fetched(figures + "&until=2020-01-01&from=2020-01-01"), "the days of a digest are fixed"
     bens = re.findall(r"/digest/([-\w]+)", mails()["ben"].get_body(("plain",)).get_content())[0]
     assert fetched(re.sub(r"(?<=/story/)[-\w]+", bens, story)) == fetched(story.partition("?")[0] + "?1") == "404"
     assert phone.send(rating="so-so").status == 400

@@ -98,7 +98,7 @@ def test_the_board_lists_the_earliest_deadlines_and_its_counts_lead_to_their_cas
     by_urgency = [f"Client {age}" for age in reversed(range(90)) if age % 3 < 2]
     assert board.customers() == by_urgency[:10]
     counts = [link for link in board.links if link.text.isdigit() and "state=" in link.attributes["href"]]
-    assert len(counts) == 13
+    assert len(counts) == 8
     for link in counts:
         assert f"Results: {link.text} " in board.open(link).text, link
     first = board.follow("60")
@@ -107,7 +107,7 @@ def test_the_board_lists_the_earliest_deadlines_and_its_counts_lead_to_their_cas
 
 def test_bulk_reassignment_reports_what_changed_meanwhile(env: Env) -> None:
     company = Company(env).start(*(complaint(f"Client {i}", "ana") for i in range(1, 6)), complaint(TOM, "dan"))
-    page = company.page("joe", "board").follow("Ana Lima")
+    page = company.page("joe", "board").follow("Ana Lima").follow("5")
     boxes = [("case", box.value) for box in page.controls("case")]
     incomplete = page.submit(*boxes[:2], note="She is ill.")
     assert incomplete.status == 422 and incomplete.body.count(" checked") == 2 and "She is ill." in incomplete.text

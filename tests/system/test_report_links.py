@@ -102,3 +102,28 @@ def test_an_improvement_starts_from_the_report_and_appears_on_it(env: Env) -> No
     assert (page.text.count("In progress"), page.text.count("Completed")) == (2, 2), "in the ranking and in the table"
     assert "Did it work?" in page.follow("Fix topic=delivery").text
     assert "Fix " not in company.page("ines", "report", "only=unit%3DSouth").text
+
+
+def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
+    company = worked(env)
+    report, page = company.ctl("report"), company.page("ines", "report")
+    assert (report["no_cause"]["cases"], report["no_cause"]["cost"]["value"]) == (8, 100 * sum(range(30, 37)))
+    share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
+    coverage = f"Causes are known for 28 of 36 cases, and for {share} % of the revenue lost or at risk."
+    assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "(no cause yet)" in company.output("report")
+    assert numbers(page.follow("No cause yet")) == list(range(29, 37))
+
+
+def test_report_pages_take_a_date_range(env: Env) -> None:
+    company = worked(env)
+    dates = {"from": day(-10), "until": day(-8)}
+    page = company.page("joe", "report", "by=rep&only=unit%3DNorth").submit(*dates.items())
+    report = company.ctl("report", "--for", "joe", "--by", "rep", "--only", "unit=North", "--from", day(-10), "--until", day(-8))
+    assert report["all"]["cases"] == 6 and check_links(page, report) >= {"cases", "missed", "group"}
+    for other in (page.follow("Territory"), company.page("joe", "report", "page=scores").submit(*dates.items())):
+        assert {name: other.controls(name)[0].value for name in dates} == dates
+    assert "The period ends before it begins." in page.submit(until=day(-11)).text and page.submit(until="soon").status == 400
+    by_unit = company.page("rita", "report").submit(*dates.items())
+    by_rep = by_unit.follow("Rep")
+    assert "Cases: 9" in by_unit.text and "whole months" not in by_unit.text + page.text
+    assert "whole months" in by_rep.text and by_rep.controls("from")[0].value == day(-10)[:8] + "01"

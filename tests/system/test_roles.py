@@ -6,7 +6,7 @@ import re
 
 from company import Company, complaint, day
 from forms import Page
-from harness import Env
+from harness import Env, eventually
 
 
 def test_a_case_reader_reads_every_case_and_changes_none(env: Env) -> None:
@@ -51,3 +51,22 @@ def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
         text = re.sub(r"How the working time is counted.*", "", page.text)
         assert re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+ \d\d:\d\d", text), text
         assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d:\d\d", text), text
+
+
+def test_an_improvements_owner_sees_count_cost_and_masked_comments(env: Env) -> None:
+    company = Company(env)
+    company.people["fay"] = company.people["pam"] | {"id": "fay", "name": "Fay Lund", "email": "fay@example.com"}
+    company.start(*(complaint(f"Norma Vance{i}", "ana", f"Norma Vance{i} was charged twice.") for i in range(5)), complaint("Sully", "dan", "smelly"))
+    for number in range(1, 7):
+        company.ctl("contact", number, "--by", "ines")
+        company.ctl("close", number, "--by", "ines", "--outcome", "lost", "--cause", "billing" if number < 6 else "delivery", "--amount", 100)
+    company.page("ines", "improvements", "cause=billing").submit(title="Clearer invoices", owner="fay", due=day(9), notes="Five left over it")
+    told = eventually(lambda: [r["body"] for r in company.receivers.records("http") if "Clearer invoices" in r["body"]], "she is notified")[0]
+    assert all(words in told for words in ("Ines Roth asks you", "billing", "Five left over it")), told
+    start = company.page("fay")
+    page = start.follow("Clearer invoices")
+    assert re.search(r"Cases ?5 lost or at risk ?500", page.text) and "Started by Ines Roth" in page.text, page.text
+    assert page.text.count("was charged twice") == 5 and "Norma" not in page.body and "smelly" not in page.body and not page.customers()
+    assert company.page("fay", "feedback").status == 404 and "Nothing to do" not in start.text
+    page.submit(action="done")
+    assert "Clearer invoices" not in company.page("fay").text

@@ -43,7 +43,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     assert ana == {"Owner": "Ana Lima", "Open": "4", "Waiting": "3", "Overdue": "0", "To do now": "2", "Later": "5",
                    "Outcomes to record": "1", "Attempts": "1", "Overdue commitments": "1"}
     assert [row["Owner"] for row in others] == ["Ben Okoye", "Cleo Marin"]
-    assert company.page("joe", "board").follow("5").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
+    assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
     preview = company.page("joe", "absence").follow("Ana Lima").submit(until=day(4), to="ben", preview="1").text
     _, moves, covered, stays = re.split("Moves · 4|Covered during the absence · 3|Does not move · 1", preview)
@@ -128,3 +128,57 @@ def test_the_absence_form_checks_input_and_access(env: Env) -> None:
     assert planned.text.count("Cancel absence") == 2 and owners(company) == {1: "ana"}
     planned.submit(back=planned.controls("back")[0].value)
     assert [absence["from"][:10] for absence in company.ctl("away")] == [day(15)]
+
+
+def test_what_needs_action_comes_first_and_idle_reps_are_folded_away(env: Env) -> None:
+    company = Company(env)
+    company.people["finn"]["name"] = "Abe Shaw"
+    company.start(complaint("Fresh", "ana"), complaint("Late", "eva", hours_ago=30), *(complaint(f"New {i}", "finn") for i in range(2)))
+    board = company.page("ines", "board")
+
+    def reps(page: Page) -> list[str]:
+        return re.findall(r'<th scope="row"><a[^>]*><bdi>(\w+)', page.body.partition("Nothing open")[0])
+
+    assert board.text.index("Late") < board.text.index("Sort by") and reps(board) == ["Eva", "Abe", "Ana"]
+    assert reps(board.follow("Name")) == ["Abe", "Ana", "Eva"]
+    assert re.search(r"<details><summary>Nothing open · 6</summary>.*Ben Okoye", board.body, re.DOTALL)
+
+
+def test_the_headline_covers_the_overdue_cases_and_each_number_opens_what_it_counts(env: Env) -> None:
+    company = Company(env).start(*(complaint(f"Quick {i}", "ana") for i in range(6)), complaint("Old", "ben", hours_ago=40 * 24),
+                                 complaint("Older", "ben", hours_ago=95 * 24), complaint("Undecided", "ana"))
+    for number in range(1, 7):
+        company.ctl("contact", number, "--by", "ana")
+    company.ctl("assign", 1, "--to", "dan")
+    board = company.page("joe", "board")
+    assert re.search(r"86 % Last 90 days Missed deadlines: 1 Overdue from before then: 1", board.text), board.text
+    decided = board.open(next(link for link in board.links if "ANA&figure=in_time" in link.attributes["href"] and link.text == "6"))
+    assert "Results: 6" in decided.text and len(decided.customers()) == 5 and "#1: somebody else has it now" in decided.text
+    assert "Quick 0" not in decided.body and "Dan" not in decided.body
+
+
+def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
+    company = Company(env)
+    company.start(*(complaint(f"Client {i}", "ana", hours_ago=30 * (i == 0)) for i in range(5)), complaint("South", "dan"))
+    for number in range(1, 6):
+        company.ctl("contact", number, "--by", "ana", "--note", f"Note {number}")
+    for number, ending in ((1, ("kept",)), (2, ("decline", "--note", "No stock")), (3, ("kept",))):
+        company.ctl("commit", number, "--by", "ana", "--what", "Refund", "--due", f"{day(2)} 12:00")
+        company.ctl(ending[0], number, "--by", "ana", *ending[1:])
+    company.ctl("undo", 3, "--by", "ana")
+    company.ctl("refer", 6, "--by", "dan", "--to", "ana", "--what", "Check the meter", "--due", f"{day(2)} 12:00")
+    company.ctl("kept", 6, "--by", "ana")
+    company.ctl("assign", 5, "--to", "dan")
+    own, managers = company.page("ana").follow("My results"), company.page("joe", "report", "by=rep").follow("Ana Lima")
+    for page in (own, managers):
+        assert re.search(r"Kept on time ?2 Kept late ?0 Declined ?1", page.text) and "Cases: 5" in page.text, page.text
+        assert re.findall(r"Note \d|No stock", page.text) == ["No stock", "Note 4", "Note 3", "Note 2", "Note 1"]
+        assert "Results: 5" in page.follow("5").text
+    figure = company.ctl("report", "--only", "rep=ana")["all"]["in_time_own"]
+    assert (figure["text"] or "too few to say") in own.text
+    earlier = own.submit(("from", day(-60)), until=day(-30))
+    assert "Cases: 0" in earlier.text and "Note 1" not in earlier.text
+    assert [own.submit(("from", first), until=day(0)).status for first in ("soon", day(1))] == [400, 400]
+    assert "Note 1" not in company.page("otto", "rep", "person=ana").text
+    assert [company.page(who, "rep", "person=ana").status for who in ("ben", "mia", "rita", "ines")] == [404, 404, 404, 200]
+    assert company.page("otto", "rep", "person=nobody").status == company.page("ana", "cases", "figure=missed&group=rep%3Dben").status == 404

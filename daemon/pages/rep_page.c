@@ -1,0 +1,207 @@
+/* rep_page.c - one owner's open work, trend, commitments and notes: for a talk between them and their manager. */
+#include <errno.h>
+#include <stdlib.h>
+
+#include "calendar/date.h"
+#include "page_parts.h"
+#include "report/summary.h"
+#include "team.h"
+#include "text/grapheme.h"
+#include "text/mask.h"
+#include "web/web.h"
+
+enum {
+        MONTHS = 6,         /* of the default period, with the current one */
+        CASE_AGE_DAYS = 90, /* actions are also looked for in cases that are so much older than the period */
+        NOTES_MAX = 10,
+        NOTE_CHARACTERS = 400
+};
+
+typedef struct RepHistory {
+        const PageView *view;
+        Text id;
+        WallTime from, until;
+        int64_t kept_in_time, kept_late, declined;
+        EventRow *notes;
+        size_t note_count, note_capacity;
+} RepHistory;
+
+/* ---- commitments and notes --------------------------------------------------------------------------------------- */
+
+/* Follows the commitment of newest[made] to its end. It counts for its last keeper, against its last due time. */
+static void commitment_count(RepHistory *h, const EventRow *newest, int made)
+{
+        const int32_t number = newest[made].sequence;
+        Text keeper = newest[made].event.keeper;
+        WallTime due = newest[made].event.due_at;
+        for (int i = made - 1; i >= 0; i--) {
+                const CaseEvent *e = &newest[i].event;
+                const FollowUp *changed = follow_up_find(e->follow_ups, number);
+                if (events_is_undone(newest, i))
+                        continue;
+                if (e->keeps == number && (e->kind == EVENT_KEPT || e->kind == EVENT_DECLINE)) {
+                        const WallTime done = case_event_done_at(e);
+                        if (text_equal(keeper, h->id) && !wall_before(done, h->from) && wall_before(done, h->until))
+                                ++*(e->kind == EVENT_DECLINE ? &h->declined
+                                    : wall_before(due, done) ? &h->kept_late
+                                                             : &h->kept_in_time);
+                        return;
+                }
+                if (changed && wall_is_set(changed->due_at)) {
+                        keeper = changed->who;
+                        due = changed->due_at;
+                }
+        }
+}
+
+static void case_read(RepHistory *h, const EventRow *newest, int count)
+{
+        for (int i = 0; i < count; i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (e->kind == EVENT_UNDO || events_is_undone(newest, i))
+                        continue;
+                if (e->kind == EVENT_COMMIT || e->kind == EVENT_REFER) {
+                        commitment_count(h, newest, i);
+                } else if (text_equal(e->by, h->id) && e->note.len > 0 && !text_is(e->note, WORDS_ERASED) &&
+                           !wall_before(e->at, h->from) && wall_before(e->at, h->until)) {
+                        h->notes = arena_grow(h->view->q->arena, h->notes, h->note_count, &h->note_capacity,
+                                              sizeof(EventRow));
+                        h->notes[h->note_count++] = newest[i];
+                }
+        }
+}
+
+static int note_order(const void *a, const void *b)
+{
+        const EventRow *x = a, *y = b;
+        return (x->event.at.us < y->event.at.us) - (x->event.at.us > y->event.at.us);
+}
+
+/* Notes quote the customer, so they need full access to their case. Returns 1 if it was written. */
+static int note_write(const PageView *p, const EventRow *note)
+{
+        Arena *arena = p->q->arena;
+        ListRow row;
+        const int r = list_row_load(p, &(CaseHit){ .number = note->case_number }, arena, &row);
+        if (r < 0 || !row.is_full)
+                return r == -ENOENT ? 0 : r;
+        json_open(&p->q->json, '{');
+        json_members(&p->q->json, J_TEXT("at", page_time(p, note->event.at)),
+                     J_TEXT("note", grapheme_excerpt(arena, note->event.note, NOTE_CHARACTERS)));
+        list_row_write(p, &row, false, arena);
+        json_close(&p->q->json, '}');
+        return 1;
+}
+
+static int history_write(const PageView *p, const FigureQuery *query)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 16);
+        RepHistory h = { p, query->name, query->from, query->until };
+        EventRow *acts = NULL;
+        const int count =
+                store_acts_involving(session_store(p->session), h.id,
+                                     wall_sub(h.from, (Span){ CASE_AGE_DAYS * SPAN_DAY.us }), h.until, scratch, &acts);
+        for (int first = 0, end = 0; first < count; first = end) {
+                while (end < count && acts[end].case_number == acts[first].case_number)
+                        end++;
+                case_read(&h, acts + first, end - first);
+        }
+        json_members(&p->q->json, J_INTEGER("kept_in_time", h.kept_in_time), J_INTEGER("kept_late", h.kept_late),
+                     J_INTEGER("declined", h.declined));
+        if (h.note_count > 1)
+                qsort(h.notes, h.note_count, sizeof(EventRow), note_order);
+        int r = MIN_OF(count, 0);
+        json_field_open(&p->q->json, "notes", '[');
+        for (size_t i = 0, shown = 0; i < h.note_count && shown < NOTES_MAX && r >= 0; i++) {
+                r = note_write(p, &h.notes[i]);
+                shown += r > 0;
+        }
+        json_close(&p->q->json, ']');
+        return r;
+}
+
+/* ---- the page ---------------------------------------------------------------------------------------------------- */
+
+static int open_work_write(const PageView *p, Text id)
+{
+        const CaseQuery query = { p->principal, p->config, { STATE_FILTER_OPEN, p->now, .owner = id } };
+        const CaseFilter filter = case_list_filter(&query, p->q->arena);
+        OwnerLoad *load = NULL;
+        TeamTasks tasks;
+        const int count = store_owner_loads(session_store(p->session), &filter, p->q->arena, &load);
+        const int r = count < 0 ? count : team_tasks_find(p, p->principal.is_case_reader, &tasks);
+        if (r < 0)
+                return r;
+        WorkQueue own = { .items = tasks.commitments.items };
+        for (size_t i = 0; i < tasks.commitments.count; i++)
+                if (text_equal(tasks.commitments.items[i].who, id))
+                        own.items[own.count++] = tasks.commitments.items[i];
+        team_load_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
+        return team_tasks_write(p, "commitments", &own);
+}
+
+static bool day_read(const PageView *p, const char *name, int64_t *day)
+{
+        const Text value = web_parameter(p->q->arena, p->query, name);
+        return value.len == 0 || (!date_parse(value, p->q->arena, day) && *day > 0) ||
+               listing_reject(&(Listing){ *p }, text_from(name), value);
+}
+
+static bool period_read(const PageView *p, ReportPeriod *ret)
+{
+        int64_t last = zone_day(p->eyes.zone, p->now);
+        if (!day_read(p, "until", &last))
+                return false;
+        const Civil end = civil_from_days(last);
+        const int month = end.year * 12 + end.month - MONTHS;
+        int64_t first = civil_days(month / 12, month % 12 + 1, 1);
+        if (!day_read(p, "from", &first))
+                return false;
+        *ret = (ReportPeriod){ first, last + 1, first, first }; /* the months are the comparison */
+        return first <= last || request_fail(p->q, ERROR_USAGE, "%s",
+                                             phrase(p->eyes.language, PHRASE("The period ends before it begins.")));
+}
+
+/* A leaver's row may have been removed from the roster. */
+static bool owner_is_known(const PageView *p, Text id)
+{
+        const Roster *roster = &p->config->roster;
+        return roster_person_last(roster, id, WALL_NEVER) || roster_group(roster, id) ||
+               team_has_cases(p, id, STATE_FILTER_ANY) > 0;
+}
+
+int rep_page(const PageView *p)
+{
+        JsonWriter *w = &p->q->json;
+        const Text given = web_parameter(p->q->arena, p->query, "person"), id = given.len > 0 ? given : p->reader->id;
+        ReportRequest request = { session_store(p->session),
+                                  p->config,
+                                  p->q->arena,
+                                  w,
+                                  p->now,
+                                  p->reader,
+                                  .zone = p->eyes.zone,
+                                  .notation = { p->eyes.language, p->config->reports.currency } };
+        Summary summary;
+        if (access_decide(&p->principal, OPERATION_READ_CASES, &(Case){ .owner = id }) == ACCESS_NONE ||
+            !owner_is_known(p, id))
+                return -ENOENT;
+        if (!period_read(p, &request.period))
+                return -EINVAL;
+        request.reach.has_cases =
+                text_equal(id, p->reader->id) || p->principal.is_case_reader || principal_has_team(&p->principal);
+        json_open(w, '{');
+        team_member_write(p, id);
+        json_members(w, J_BOOL("is_own", text_equal(id, p->reader->id)), J_BOOL("is_person", team_manages(p, id)));
+        int r = open_work_write(p, id);
+        json_field_open(w, "report", '{');
+        if (r >= 0)
+                r = summary_write(&request, &(FigureQuery){ .scope = BY_REP, .name = id, .by = { BY_MONTH } },
+                                  &summary);
+        report_links_write(&request, TEXT("rep"), id);
+        json_close(w, '}');
+        if (r >= 0)
+                r = history_write(p, &summary.query);
+        json_close(w, '}');
+        return r;
+}

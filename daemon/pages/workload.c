@@ -1,0 +1,234 @@
+/* workload.c - each owner's open work, counted by the database. Only the export reads the members' queues. */
+#include <stdlib.h>
+
+#include "page_parts.h"
+#include "team.h"
+#include "web/web.h"
+
+enum {
+        UNFOLDED_MAX = 15, /* rows, when they are sorted by need */
+        PROBED_MAX = 100   /* idle owners, each of whom costs a query */
+};
+
+typedef enum Fold {
+        FOLD_FIRST,
+        FOLD_MORE,
+        FOLD_IDLE,
+        FOLD_MAX,
+} Fold;
+
+static const char *const FOLD_NAMES[FOLD_MAX] = { "first", "more", "idle" };
+
+typedef struct OwnerRow {
+        OwnerLoad load; /* first, and it begins with the id, so text_order() compares rows */
+        Text name;
+        int64_t commitments;
+} OwnerRow;
+
+typedef struct OwnerRows {
+        OwnerRow *items;
+        size_t count;
+} OwnerRows;
+
+/* ---- tasks ------------------------------------------------------------------------------------------------------- */
+
+static int item_order_by_due(const void *a, const void *b)
+{
+        const WorkItem *x = a, *y = b;
+        if (x->due.us != y->due.us)
+                return x->due.us < y->due.us ? -1 : 1;
+        return (x->case_number > y->case_number) - (x->case_number < y->case_number);
+}
+
+static void item_add(const PageView *p, WorkQueue *list, WorkItem item)
+{
+        list->items = arena_grow(p->q->arena, list->items, list->count, &list->capacity, sizeof(WorkItem));
+        list->items[list->count++] = item;
+}
+
+static void task_offer(const PageView *p, const Case *c, FollowUp *f, bool is_of_company, TeamTasks *tasks)
+{
+        const Case with_only_this = { .owner = c->owner, .follow_ups = { f, 1 } };
+        if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(f->due_at, p->now) &&
+            (is_of_company || access_decide(&p->principal, OPERATION_SETTLE, &with_only_this) != ACCESS_NONE))
+                item_add(p, &tasks->commitments,
+                         (WorkItem){ c->number, WORK_COMMITMENT, .due = f->due_at, .is_overdue = true, .who = f->who,
+                                     .what = f->what });
+}
+
+int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
+{
+        Case *cases = NULL;
+        const int count = store_work_with_follow_ups(session_store(p->session), p->q->arena, &cases);
+        *ret = (TeamTasks){ 0 };
+        for (int i = 0; i < count; i++)
+                for (size_t j = 0; j < cases[i].follow_ups.count; j++)
+                        task_offer(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
+        if (ret->commitments.count > 1)
+                qsort(ret->commitments.items, ret->commitments.count, sizeof(WorkItem), item_order_by_due);
+        return MIN_OF(count, 0);
+}
+
+int team_tasks_write(const PageView *p, const char *key, const WorkQueue *tasks)
+{
+        enum {
+                ROWS = 5,
+                EXPANDED_ROWS = 200
+        };
+        JsonWriter *w = &p->q->json;
+        const bool is_expanded = web_parameter(p->q->arena, p->query, key).data != NULL;
+        const size_t shown = MIN_OF(tasks->count, (size_t)(is_expanded ? EXPANDED_ROWS : ROWS));
+        int r = 0;
+        json_field_open(w, key, '{');
+        json_members(w, J_INTEGER("count", tasks->count), J_INTEGER("omitted", tasks->count - shown),
+                     J_BOOL("can_expand", !is_expanded && shown < tasks->count));
+        json_field_open(w, "items", '[');
+        for (size_t i = 0; i < shown && r >= 0; i++)
+                r = team_item_write(p, &tasks->items[i], tasks->items[i].who);
+        json_close(w, ']');
+        json_close(w, '}');
+        return r;
+}
+
+/* ---- owners ------------------------------------------------------------------------------------------------------ */
+
+static OwnerRow *row_find(OwnerRows by_id, Text id)
+{
+        return bsearch(&id, by_id.items, by_id.count, sizeof(OwnerRow), text_order);
+}
+
+/* The members, and the groups and leavers that have open cases. */
+static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t load_count, const TeamTasks *tasks)
+{
+        const TextList ids = team_members(p);
+        const OwnerRows members = { arena_array(p->q->arena, OwnerRow, ids.count + load_count + 1), ids.count };
+        OwnerRows rows = members;
+        for (size_t i = 0; i < ids.count; i++)
+                rows.items[i].load.owner = ids.texts[i];
+        for (size_t i = 0; i < load_count; i++)
+                (row_find(members, loads[i].owner) ?: &rows.items[rows.count++])->load = loads[i];
+        qsort(rows.items, rows.count, sizeof(OwnerRow), text_order);
+        for (size_t i = 0; i < tasks->commitments.count; i++) {
+                OwnerRow *keeper = row_find(rows, tasks->commitments.items[i].who);
+                if (keeper)
+                        keeper->commitments++;
+        }
+        for (size_t i = 0; i < rows.count; i++)
+                rows.items[i].name = page_name(p, rows.items[i].load.owner);
+        return rows;
+}
+
+static int64_t need_of(const OwnerRow *row)
+{
+        return row->load.overdue + row->commitments;
+}
+
+static int row_order_by_name(const void *a, const void *b)
+{
+        const OwnerRow *x = a, *y = b;
+        return text_compare(x->name, y->name) ?: text_order(a, b);
+}
+
+static int row_order_by_need(const void *a, const void *b)
+{
+        const OwnerRow *x = a, *y = b;
+        const int64_t more = (need_of(y) - need_of(x)) ?: y->load.waiting - x->load.waiting;
+        return more != 0 ? (more > 0 ? 1 : -1) : row_order_by_name(a, b);
+}
+
+static bool row_is_idle(const OwnerRow *row)
+{
+        return row->load.cases == 0 && need_of(row) == 0;
+}
+
+static void queue_counts_write(JsonWriter *w, const WorkQueue *queue, Text owner)
+{
+        int64_t attempts = 0;
+        for (size_t i = 0; i < queue->count; i++)
+                if (queue->items[i].kind != WORK_COMMITMENT && text_equal(queue->items[i].who, owner))
+                        attempts += queue->items[i].attempts;
+        json_members(w, J_INTEGER("now", queue->counts[WORK_NOW]), J_INTEGER("later", queue->counts[WORK_LATER]),
+                     J_INTEGER("outcomes", queue->counts[WORK_OUTCOME]), J_INTEGER("attempts", attempts));
+}
+
+/* queue: may be NULL. */
+static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool has_page, const WorkQueue *queue)
+{
+        JsonWriter *w = &p->q->json;
+        const Text id = row->load.owner;
+        const bool is_person = team_manages(p, id);
+        json_open(w, '{');
+        team_member_write(p, id);
+        team_load_write(w, &row->load);
+        json_members(w, J_INTEGER("overdue_commitments", row->commitments), J_WORD("fold", FOLD_NAMES[fold]),
+                     J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
+                     J_BOOL("is_away", absence_at(session_absences(p->session), id, p->now) != NULL));
+        if (queue && is_person)
+                queue_counts_write(w, queue, id);
+        json_close(w, '}');
+}
+
+/* *ret stays NULL unless the table is exported. */
+static int queues_load(const PageView *p, OwnerRows rows, WorkQueue **ret)
+{
+        const Text export = web_parameter(p->q->arena, p->query, "export");
+        if (!export.data || (export.len > 0 && !text_is(export, "owners")))
+                return 0;
+        const TextList ids = { arena_array(p->q->arena, Text, rows.count), rows.count };
+        for (size_t i = 0; i < rows.count; i++)
+                ids.texts[i] = rows.items[i].load.owner;
+        return work_queues(p->session, ids, p->now, p->q->arena, ret);
+}
+
+static int rows_write(const PageView *p, OwnerRows rows)
+{
+        JsonWriter *w = &p->q->json;
+        const bool is_by_name = text_is(web_parameter(p->q->arena, p->query, "sort"), "name");
+        WorkQueue *queues = NULL;
+        int64_t sizes[FOLD_MAX] = { 0 };
+        qsort(rows.items, rows.count, sizeof(OwnerRow), is_by_name ? row_order_by_name : row_order_by_need);
+        int r = queues_load(p, rows, &queues);
+        json_field_bool(w, "is_by_name", is_by_name);
+        json_field_open(w, "owners", '[');
+        for (size_t i = 0; i < rows.count && r >= 0; i++) {
+                const OwnerRow *row = &rows.items[i];
+                const Fold fold = row_is_idle(row)                                 ? FOLD_IDLE
+                                  : is_by_name || sizes[FOLD_FIRST] < UNFOLDED_MAX ? FOLD_FIRST
+                                                                                   : FOLD_MORE;
+                const bool is_probed = ++sizes[fold] <= PROBED_MAX && fold == FOLD_IDLE;
+                r = is_probed ? team_has_cases(p, row->load.owner, STATE_FILTER_ANY) : 1;
+                row_write(p, row, fold, r > 0, queues ? &queues[i] : NULL);
+        }
+        json_close(w, ']');
+        json_field_open(w, "folds", '[');
+        for (Fold fold = 0; fold < FOLD_MAX; fold++)
+                json_object(w, J_WORD("shown_fold", FOLD_NAMES[fold]), J_INTEGER("size", sizes[fold]));
+        json_close(w, ']');
+        return r;
+}
+
+void team_load_write(JsonWriter *w, const OwnerLoad *load)
+{
+        json_members(w, J_INTEGER("open", load->cases), J_INTEGER("waiting", load->waiting),
+                     J_INTEGER("overdue", load->overdue));
+}
+
+int team_workload_write(const PageView *p, const CaseFilter *open)
+{
+        OwnerLoad *loads = NULL, total = { 0 };
+        TeamTasks tasks;
+        const int count = store_owner_loads(session_store(p->session), open, p->q->arena, &loads);
+        int r = count < 0 ? count : team_tasks_find(p, !principal_has_team(&p->principal), &tasks);
+        if (r < 0)
+                return r;
+        for (int i = 0; i < count; i++) {
+                total.cases += loads[i].cases;
+                total.waiting += loads[i].waiting;
+                total.overdue += loads[i].overdue;
+        }
+        json_field_open(&p->q->json, "total", '{');
+        team_load_write(&p->q->json, &total);
+        json_close(&p->q->json, '}');
+        r = rows_write(p, rows_make(p, loads, (size_t)count, &tasks));
+        return r < 0 ? r : team_tasks_write(p, "commitments", &tasks.commitments);
+}

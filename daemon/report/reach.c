@@ -1,0 +1,79 @@
+#include "report/reach.h"
+
+typedef struct ReachScan {
+        const Principal *reader;
+        bool reads_fields;
+        Reach *found;
+} ReachScan;
+
+static AccessLevel owner_access(const Principal *reader, Operation operation, Text owner)
+{
+        return access_decide(reader, operation, &(Case){ .owner = owner });
+}
+
+bool reach_includes(const Principal *reader, Operation operation, const Fact *f)
+{
+        return owner_access(reader, operation, f->owner) != ACCESS_NONE ||
+               owner_access(reader, operation, f->rep) != ACCESS_NONE;
+}
+
+/* A list by response field has only the cases whose response the reader sees. */
+static Reach fact_reach(const ReachScan *scan, const Fact *f)
+{
+        if (scan->reads_fields && owner_access(scan->reader, OPERATION_READ_CASES, f->owner) != ACCESS_FULL)
+                return (Reach){ 0 };
+        return (Reach){ reach_includes(scan->reader, OPERATION_READ_CASES, f),
+                        reach_includes(scan->reader, OPERATION_READ_COMMENTS, f) };
+}
+
+/* Selects nothing: it only looks at the cases in the query's scope. */
+static bool fact_inspect(const Fact *f, const void *userdata)
+{
+        const ReachScan *scan = userdata;
+        if (fact_was_promised(f) && (scan->found->has_cases || scan->found->has_comments)) {
+                const Reach one = fact_reach(scan, f);
+                scan->found->has_cases &= one.has_cases;
+                scan->found->has_comments &= one.has_comments;
+        }
+        return false;
+}
+
+int reach_find(Store *store, const Principal *reader, const FigureQuery *query, Reach *ret)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(256);
+        const ReachScan scan = { reader, query->field.data != NULL, ret };
+        const bool has_feedback = access_decide(reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE;
+        *ret = fact_reach(&scan, &(Fact){ .owner = TEXT(""), .rep = TEXT("") }); /* of a stranger, and so of anybody */
+        if (!principal_has_team(reader) || (ret->has_cases && ret->has_comments == has_feedback))
+                return 0;
+        *ret = (Reach){ true, has_feedback };
+        if (text_equal(query->under, reader->person) && reader->is_manager && !scan.reads_fields)
+                return 0;
+        FigureQuery inspection = *query;
+        Text none;
+        inspection.includes = fact_inspect;
+        inspection.userdata = &scan;
+        const int r = figures_cases(store, reader->config, &inspection, SUBSET_CASES, scratch, &none);
+        return r < 0 || !query->with_all_waiting
+                       ? r
+                       : figures_cases(store, reader->config, &inspection, SUBSET_WAITING, scratch, &none);
+}
+
+int reach_has_any(Store *store, const Config *config, const FigureQuery *query)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Text numbers;
+        const int r = figures_cases(store, config, query, SUBSET_CASES, scratch, &numbers);
+        return r < 0 ? r : !text_is(numbers, "[]");
+}
+
+int reach_comments(Store *store, const Config *config, const FigureQuery *query, Text cause, Arena *arena,
+                   CaseResults *ret)
+{
+        CaseQuery list = { PRINCIPAL_OF_ADMINISTRATOR,
+                           config,
+                           { .cause = cause, .from = query->from, .until = query->until, .limit = 1 },
+                           .lists_comments = true };
+        const int r = figures_cases(store, config, query, SUBSET_CASES, arena, &list.filter.numbers);
+        return r < 0 ? r : case_list(store, &list, arena, ret);
+}

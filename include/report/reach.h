@@ -1,0 +1,23 @@
+/* reach.h - whether a reader can list everything that some figures count. Only then are the figures links.
+ * Errors:  those of the store.
+ * Called:  on a reader connection. */
+#pragma once
+
+#include "query/case_list.h"
+#include "stats/figures.h"
+
+#define FIGURE_OF_COMMENTS "comments" /* a list's figure: the comments of a period, also those that joined an older case */
+
+typedef struct Reach {
+        bool has_cases, has_comments;
+} Reach;
+
+/* The reader may open the case, or could when its rep had it. Then a list shows it, masked if it has moved on. */
+bool reach_includes(const Principal *reader, Operation operation, const Fact *f);
+int reach_find(Store *store, const Principal *reader, const FigureQuery *query, Reach *ret) MUST_CHECK;
+
+/* 1 if the query has any case, else 0. */
+int reach_has_any(Store *store, const Config *config, const FigureQuery *query) MUST_CHECK;
+/* Counts the comments of the query's cases as the feedback page does. cause absent: any. */
+int reach_comments(Store *store, const Config *config, const FigureQuery *query, Text cause, Arena *arena,
+                   CaseResults *ret) MUST_CHECK;
