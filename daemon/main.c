@@ -233,7 +233,7 @@ static int backup_say(int r, Text message)
 static int backup_verify(const char *backup)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        Text message = TEXT("the backup is whole");
+        Text message = TEXT("the backup passed the integrity check");
         (void)!nice(10); /* a daemon beside it has alerts to send */
         int r = store_verify(backup, arena, &message);
         int code = backup_say(r, message);

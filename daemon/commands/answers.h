@@ -20,5 +20,5 @@ void story_write(Request *q, Session *session, WallTime now, int64_t number, Fac
 /* rows.c */
 void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now); /* absent: left out */
 void event_write(JsonWriter *w, int32_t sequence, const CaseEvent *event);
-void delivery_write(JsonWriter *w, const Delivery *row);
+void delivery_write(JsonWriter *w, const Delivery *row, WallTime deadline); /* of its case; may be unset */
 void place_write(JsonWriter *w, const ResponseRow *row); /* members: which answer it is, and where it stands in Kafka */

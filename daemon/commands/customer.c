@@ -139,7 +139,7 @@ static int deliveries_find(Inquiry *n, const char *key, Delivery *newest, int co
         if (n->is_export) {
                 json_field_open(&n->q->json, key, '[');
                 while (count-- > 0)
-                        delivery_write(&n->q->json, &newest[count]);
+                        delivery_write(&n->q->json, &newest[count], WALL_NONE);
                 json_close(&n->q->json, ']');
                 return r;
         }

@@ -71,7 +71,10 @@ static int deliveries_write(Request *q, Session *session, const DeliveryFilter *
                 if (rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
                     store_delivery_load(session_store(session), rows[i].list, q->arena, &list) >= 0)
                         rows[i].next_at = list.next_at;
-                delivery_write(&q->json, &rows[i]);
+                Case c = { 0 };
+                if (rows[i].message == MESSAGE_WINDOW_MISSED)
+                        (void)!store_case_load(session_store(session), rows[i].case_number, q->arena, &c);
+                delivery_write(&q->json, &rows[i], c.window_ends_at);
         }
         json_close(&q->json, ']');
         return count;

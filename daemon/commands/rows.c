@@ -84,7 +84,7 @@ void event_write(JsonWriter *w, int32_t sequence, const CaseEvent *e)
         json_close(w, '}');
 }
 
-void delivery_write(JsonWriter *w, const Delivery *row)
+void delivery_write(JsonWriter *w, const Delivery *row, WallTime deadline)
 {
         json_object(w, J_INTEGER("delivery", row->row), J_INTEGER("case", row->case_number),
                     J_WORD("message", message_text(row->message)), J_TEXT("recipient", row->recipient),
@@ -96,6 +96,7 @@ void delivery_write(JsonWriter *w, const Delivery *row)
                     J_TIME("ended_at", row->ended_at), J_INTEGER("code", row->fate.code), J_TEXT("detail", row->detail),
                     J_INTEGER("late_seconds", row->late.us / 1000000), J_WORD("held", hold_text(row->hold)),
                     J_INTEGER("list", row->list),
+                    J_BOOL("early", row->message == MESSAGE_WINDOW_MISSED && wall_before(row->due_at, deadline)),
                     J_INTEGER("delay_seconds", row->state == DELIVERY_ACCEPTED
                                                        ? wall_since(row->ended_at, row->due_at).us / SPAN_SECOND.us
                                                        : 0));

@@ -17,8 +17,12 @@
 #define LINKED_LINES \
         "{*linked}  linked       case {number}, same {same}: {owner}, {?reached_at}reached {reached_at:time}{;}still to call{/}\n{/}"
 
+/* "claimed" also announces a reassignment, and "window-missed" is brought forward if the owner cannot be alerted. */
+#define MESSAGE_LABEL(is_early) \
+        "{?message=claimed}owner-changed{;}{?message=window-missed}{?" is_early "}escalation{;}{message}{/}{;}{message}{/}{/}"
+
 #define DELIVERY_LINE \
-        "  {delivery:>5} {due_at:time} {message:14} {recipient:10} {channel:12} {state}{?case} #{case}{/}" \
+        "  {delivery:>5} {due_at:time} {<14}" MESSAGE_LABEL("early") "{/} {recipient:10} {channel:12} {state}{?case} #{case}{/}" \
         "{?list}, on list {list}{/}{?held!=no}, held ({held}){/}{?delay_seconds>59}, after {delay_seconds:clock}{/}" \
         "{?attempts>1}, {attempts} tries{/}{?state!=accepted}{?detail}, {detail}{/}{/}{?next_at}, next {next_at:time}{/}\n"
 
@@ -32,7 +36,7 @@
         "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
-                "{?said}{*said}{message} to {recipient}{,}{/}{;}rescheduled{/}{/}{/}" \
+                "{?said}{*said}" MESSAGE_LABEL("alert_given_up") " to {recipient}{,}{/}{;}rescheduled{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
         "{?kind=close}outcome {detail.outcome}{/}" \

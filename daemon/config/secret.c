@@ -33,9 +33,18 @@ static const char *credential_path(Loader *l, const Setting *where, Text name, c
         }
         const char *path = arena_textf(l->scratch, "%s/" TEXT_F, folder, TEXT_ARG(name)).data;
         /* How systemd names what it loads from a folder, see the unit. */
-        return access(path, F_OK) == 0
-                       ? path
-                       : arena_textf(l->scratch, "%s/%s_" TEXT_F, folder, UNIT_PREFIX, TEXT_ARG(name)).data;
+        const char *prefixed = arena_textf(l->scratch, "%s/%s_" TEXT_F, folder, UNIT_PREFIX, TEXT_ARG(name)).data;
+        return access(path, F_OK) < 0 && access(prefixed, F_OK) == 0 ? prefixed : path;
+}
+
+/* A running service sees only the copies that systemd made when it started. */
+static const char *restart_hint(const Loader *l, const char *path, const Secret *secret, int error)
+{
+        const Text original = loader_path(l, arena_join(l->scratch, TEXT("credentials/"), secret->name));
+        if (secret->kind != SECRET_CREDENTIAL || error != -ENOENT || text_is(original, path))
+                return "";
+        return arena_textf(l->scratch, "; under systemd, a new credential in %s needs systemctl restart closedloopd",
+                           loader_path(l, TEXT("credentials")).data).data;
 }
 
 static bool value_read(Loader *l, const Setting *where, const char *key, Secret *secret)
@@ -55,8 +64,8 @@ static bool value_read(Loader *l, const Setting *where, const char *key, Secret 
                                                        : credential_path(l, where, secret->name, what);
         int r = path ? file_read(l->arena, path, SECRET_BYTES_MAX, &secret->value) : 0;
         if (r < 0)
-                return fail(l, where, "%s could not be read: %s", what,
-                            file_error_text(l->scratch, r, SECRET_BYTES_MAX));
+                return fail(l, where, "%s could not be read: %s: %s%s", what, path,
+                            file_error_text(l->scratch, r, SECRET_BYTES_MAX), restart_hint(l, path, secret, r));
         if (path && secret->kind == SECRET_FILE && file_is_public(path))
                 setting_warning(l, where, "%s can be read by everybody on this machine", what);
         if (path)
@@ -122,11 +131,12 @@ bool secret_read(Loader *l, const Setting *group, const char *name, Secret *ret)
                 if (!(is_needed ? value_read(l, where, key, &secret)
                                 : trial_read(l, where, &secret) && text_trim(secret.value).len > 0))
                         return false;
+                const Text place = secret.path.data ? arena_textf(l->scratch, " (%s)", secret.path.data) : TEXT("");
                 secret.value = secret_line(l, group, secret.value);
                 if (text_is_empty(secret.value))
-                        return fail(l, where, "%s: the secret is empty", key);
+                        return fail(l, where, "%s: the secret is empty%s", key, place.data);
                 if (text_has_control(secret.value))
-                        return fail(l, where, "%s: the secret holds control characters; it must be one line", key);
+                        return fail(l, where, "%s: the secret holds control characters; it must be one line%s", key, place.data);
                 secret.value = arena_text(l->arena, secret.value);
                 Config *c = l->config;
                 c->secrets = arena_grow(l->arena, c->secrets, c->secret_count, &c->secret_capacity, sizeof(Secret));

@@ -169,7 +169,11 @@ static const char *advice(int error)
 {
         if (error == ENOENT || error == ECONNREFUSED)
                 return ". Is it running? systemctl status closedloopd";
-        return error == EACCES ? ". It is open to root and the members of control.group" : "";
+        if (error == ETIMEDOUT)
+                return ". It hangs or is suspended, and may still carry out the command; see systemctl status closedloopd";
+        return error == EACCES ? ". It is open to root and the members of control.group, normally " PEER_GROUP
+                                 ": use sudo, or join that group and log in again"
+                               : "";
 }
 
 /* Times are shown as TZ or the machine's clock says. That of a server which shows UTC says nothing of its readers: then
@@ -283,12 +287,12 @@ static int daemon_exchange(const ClientOptions *o, const Words *words, Arena *ar
                 progress_begin_file("Backing up", arena_join(arena, words->list[1], TEXT(".part")).data);
         else if (c->progress)
                 progress_begin(c->progress, "records");
-        r = peer_ask(fd, request, arena, ret_answer);
+        r = peer_ask(path, fd, request, arena, ret_answer);
         progress_end();
         (void)close(fd);
         if (r >= 0)
                 return 0;
-        fprintf(stderr, "closedloopctl: the daemon did not reply: %s\n", strerror(-r));
+        fprintf(stderr, "closedloopctl: the daemon did not reply: %s%s\n", strerror(-r), advice(-r));
         return EX_UNAVAILABLE;
 }
 

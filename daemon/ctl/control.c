@@ -268,7 +268,9 @@ static void peer_take(Control *control, int fd)
         uid_t user;
         if (!peer_may(control, fd, &user))
                 refuse(fd, TEXT("{\"exit\":77,\"reason\":\"you may not use this socket: it is open to root and to the "
-                                "members of control.group\",\"data\":null}\n"));
+                                "members of control.group. To admit the group " PEER_GROUP ", add this line to "
+                                "closedloopd.conf and restart the service:\\n  control = { group = \\\"" PEER_GROUP
+                                "\\\"; };\",\"data\":null}\n"));
         else if (control->exchange_count >= EXCHANGES_MAX)
                 refuse(fd, TEXT("{\"exit\":75,\"reason\":\"too many requests are waiting for a reply (limit: 64): "
                                 "try again "

@@ -30,7 +30,6 @@
 #include "store/file.h"
 
 #define SERVICE_USER "closedloop"
-#define SERVICE_GROUP "closedloop-admin"
 #define UNIT_PATH "/org/freedesktop/systemd1/unit/closedloopd_2eservice"
 #define UNIT "org.freedesktop.systemd1.Unit"
 #define UNIT_SERVICE "org.freedesktop.systemd1.Service"
@@ -61,6 +60,7 @@ typedef struct Doctor {
         int group_count;
         sd_bus *bus; /* to systemd; NULL: it does not run here */
         const char *socket;
+        bool lacks_secrets; /* only root may read them */
 } Doctor;
 
 /* advice: NULL: there is nothing to do. */
@@ -80,6 +80,17 @@ static void PRINTF_LIKE(5, 6)
         if (advice)
                 json_field_text(&d->json, "advice", text_from(advice));
         json_close(&d->json, '}');
+}
+
+/* This user may see less than the service does. */
+static bool is_unprivileged(const Doctor *d)
+{
+        return d->user && geteuid() != 0 && geteuid() != d->user->pw_uid;
+}
+
+static void root_note(Doctor *d, const char *check, const char *what)
+{
+        find(d, LEVEL_NOTE, check, "Run sudo closedloopctl doctor.", "not checked without root: %s", what);
 }
 
 /* ---- what systemd knows of the unit ----------------------------------------------------------------------------- */
@@ -110,7 +121,7 @@ static void groups_find(Doctor *d)
         if (unit_text(d, UNIT_SERVICE, "Group", &name))
                 (void)sd_bus_get_property_strv(d->bus, "org.freedesktop.systemd1", UNIT_PATH, UNIT_SERVICE,
                                                "SupplementaryGroups", NULL, &more);
-        const struct group *group = getgrnam(name.len > 0 ? name.data : SERVICE_GROUP);
+        const struct group *group = getgrnam(name.len > 0 ? name.data : PEER_GROUP);
         d->group_count = GROUPS_MAX / 2;
         if (getgrouplist(SERVICE_USER, group ? group->gr_gid : d->user->pw_gid, d->groups, &d->group_count) < 0)
                 d->group_count = GROUPS_MAX / 2;
@@ -146,6 +157,12 @@ static bool configuration_look(Doctor *d, const char *path)
                 return false;
         }
         int r = config_load(path, clock_wall(), report, &d->config);
+        d->lacks_secrets = r < 0 && is_unprivileged(d);
+        if (d->lacks_secrets) {
+                (void)report_free(report);
+                report = report_new();
+                r = config_load_trial(path, clock_wall(), report, &d->config);
+        }
         Buffer b = buffer_in(d->arena);
         report_write(report, &b);
         Text words = text_trim(buffer_text(&b));
@@ -204,7 +221,9 @@ static void secrets_look(Doctor *d)
         int faults = d->counts[LEVEL_FAULT];
         for (size_t i = 0; i < d->config->secret_count; i++)
                 secret_look(d, &d->config->secrets[i], &good);
-        if (faults == d->counts[LEVEL_FAULT])
+        if (d->lacks_secrets)
+                root_note(d, "secrets", "the secrets, and the logins to Kafka, PostgreSQL, the channels and the inbox");
+        else if (faults == d->counts[LEVEL_FAULT])
                 find(d, LEVEL_OK, "secrets", NULL, "%zu found, the service can read them", good);
 }
 
@@ -281,6 +300,10 @@ static void store_place_look(Doctor *d)
         const char *path = arena_text(d->arena, d->config->sqlite_path).data, *slash = strrchr(path, '/');
         const char *folder =
                 slash && slash > path ? arena_text(d->arena, (Text){ path, (size_t)(slash - path) }).data : "/";
+        if (is_unprivileged(d) && (d->config->postgresql.conninfo.data ? d->lacks_secrets : access(path, R_OK) < 0)) {
+                root_note(d, "store", "the database");
+                return;
+        }
         if (stat(folder, &st) < 0) {
                 find(d, LEVEL_FAULT, "store",
                      "The unit's StateDirectory= creates /var/lib/closedloop. Create any other directory yourself, "
@@ -526,16 +549,20 @@ static void daemon_look(Doctor *d)
         Text answer = TEXT_NONE;
         const JsonValue *root;
         int fd = peer_connect(arena_text(d->arena, socket).data);
-        int r = fd < 0 ? fd : peer_ask(fd, TEXT("{\"args\":[\"status\"]}\n"), d->arena, &answer);
+        int r = fd < 0 ? fd : peer_ask(arena_text(d->arena, socket).data, fd, TEXT("{\"args\":[\"status\"]}\n"), d->arena, &answer);
         if (fd >= 0)
                 (void)close(fd);
         if (r < 0 || json_read_in(d->arena, answer, &root) != JSON_FAULT_NONE) {
-                find(d, LEVEL_WARNING, "daemon", "systemctl status closedloopd; journalctl -u closedloopd -x -n 50",
+                find(d, r == -ETIMEDOUT ? LEVEL_FAULT : LEVEL_WARNING, "daemon", "systemctl status closedloopd; journalctl -u closedloopd -x -n 50",
                      "not responding on \"" TEXT_F "\": %s", TEXT_ARG(socket), strerror(r < 0 ? -r : EPROTO));
                 return;
         }
         const JsonValue *status = json_get(root, TEXT("data"));
-        if (!json_get(status, TEXT("well")))
+        int64_t code = 0;
+        if (json_integer(json_get(root, TEXT("exit")), &code) && code == EX_NOPERM)
+                find(d, LEVEL_NOTE, "daemon", NULL, "running, but not checked: " TEXT_F,
+                     TEXT_ARG(json_text(json_get(root, TEXT("reason")))));
+        else if (!json_get(status, TEXT("well")))
                 find(d, LEVEL_FAULT, "daemon", "closedloopctl status shows the error.",
                      "running, but it refuses the status request");
         else if (json_is_true(json_get(status, TEXT("well"))))
@@ -578,7 +605,7 @@ static void all_look(Doctor *d, const char *path)
         clock_look(d);
         unit_look(d);
         memory_look(d);
-        if (is_good) {
+        if (is_good && !d->lacks_secrets) {
                 libraries_look(d);
                 kafka_look(d);
                 channels_look(d);

@@ -132,7 +132,7 @@ static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
                             next.data ? ",\"" : "", TEXT_ARG(next), next.data ? "\"" : "");
         const JsonValue *root = NULL;
         Text reply = TEXT_NONE;
-        const int fd = peer_connect(socket), r = fd < 0 ? fd : peer_ask(fd, request, q->arena, &reply);
+        const int fd = peer_connect(socket), r = fd < 0 ? fd : peer_ask(socket, fd, request, q->arena, &reply);
         if (fd >= 0)
                 (void)close(fd);
         if (r >= 0 && json_read_in(q->arena, reply, &root) == JSON_FAULT_NONE &&

@@ -1,12 +1,18 @@
 #include "peer.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
 
 #include "base/buffer.h"
 #include "progress.h"
+
+enum {
+        SILENCE_MS = 5000,  /* after which the daemon is asked whether it is still there */
+        PATIENCE_MS = 15000, /* for that answer, and for connecting and sending */
+};
 
 int peer_address(const char *path, struct sockaddr_un *ret)
 {
@@ -26,9 +32,11 @@ int peer_connect(const char *path)
         int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
         if (fd < 0)
                 return -errno;
-        if (connect(fd, (const struct sockaddr *)&address, sizeof(address)) == 0)
+        const struct timeval patience = { PATIENCE_MS / 1000 };
+        if (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof(patience)) == 0 &&
+            connect(fd, (const struct sockaddr *)&address, sizeof(address)) == 0)
                 return fd;
-        r = -errno;
+        r = errno == EAGAIN ? -ETIMEDOUT : -errno;
         (void)close(fd);
         return r;
 }
@@ -47,23 +55,43 @@ static size_t counts_take(Text received)
         return taken;
 }
 
-int peer_ask(int fd, Text request, Arena *arena, Text *ret)
+/* A command may take minutes, so no time limit fits. But a daemon that works rejects an empty request at once. */
+static int readable_await(const char *path, int fd)
+{
+        struct pollfd fds[] = { { fd, POLLIN }, { -1, POLLIN } };
+        while (poll(fds, 1, SILENCE_MS) == 0) {
+                fds[1].fd = peer_connect(path);
+                if (fds[1].fd == -ETIMEDOUT)
+                        return -ETIMEDOUT;
+                if (fds[1].fd < 0) /* it is shutting down, which also ends this connection */
+                        continue;
+                (void)send(fds[1].fd, "{}\n", 3, MSG_NOSIGNAL);
+                const int ready = poll(fds, COUNT_OF(fds), PATIENCE_MS);
+                (void)close(fds[1].fd);
+                if (ready == 0)
+                        return -ETIMEDOUT;
+        }
+        return 0;
+}
+
+int peer_ask(const char *path, int fd, Text request, Arena *arena, Text *ret)
 {
         for (size_t sent = 0; sent < request.len;) {
                 ssize_t n = send(fd, request.data + sent, request.len - sent, MSG_NOSIGNAL);
                 if (n < 0 && (errno == EPIPE || errno == ECONNRESET))
                         break; /* refused unheard: why is there to be read */
                 if (n < 0)
-                        return -errno;
+                        return errno == EAGAIN ? -ETIMEDOUT : -errno;
                 sent += (size_t)n;
         }
         Buffer b = buffer_in(arena);
         size_t start = 0;
-        ssize_t n;
-        while ((n = read(fd, buffer_room(&b, 65536), 65536)) > 0) {
+        ssize_t n = 0;
+        int r;
+        while ((r = readable_await(path, fd)) >= 0 && (n = read(fd, buffer_room(&b, 65536), 65536)) > 0) {
                 b.len += (size_t)n;
                 start += counts_take(text_from_offset(buffer_text(&b), start));
         }
         *ret = text_from_offset(buffer_text(&b), start);
-        return ret->len > 0 ? 0 : n < 0 ? -errno : -EPIPE;
+        return r < 0 ? r : ret->len > 0 ? 0 : n < 0 ? -errno : -EPIPE;
 }

@@ -227,6 +227,16 @@ static int target_prepare(Backup *b, const Config *config, WallTime now)
         return r;
 }
 
+static Text sandbox_advice(const Config *config, Arena *arena)
+{
+        const Text path = config->sqlite_path;
+        const char *slash = memrchr(path.data, '/', path.len);
+        return arena_textf(arena,
+                           ". The service writes the copy as its own user, in a sandbox. Name a file in %.*s and move it "
+                           "from there; or give the service the directory, and add it to the unit's ReadWritePaths=",
+                           (int)(slash ? slash - path.data : 1), slash ? path.data : ".");
+}
+
 static void step_run(void *userdata, Session *session, WallTime now)
 {
         Backup *b = userdata;
@@ -238,7 +248,11 @@ static void step_run(void *userdata, Session *session, WallTime now)
                 r = store_copy_step(b->copy, &b->percent_found);
         if (r >= 0)
                 return;
-        backup_fail(b, r, text_from(store_error(store)));
+        const bool is_denied = !b->copy && (r == -EACCES || r == -EROFS || r == -ENOENT || r == -EPERM);
+        backup_fail(b, r,
+                    is_denied ? arena_textf(b->arena, "cannot create %s: %s%s", b->file, strerror(-r),
+                                            sandbox_advice(session_config(session), b->arena).data)
+                              : text_from(store_error(store)));
 }
 
 static void step_done(void *userdata)

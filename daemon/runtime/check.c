@@ -21,7 +21,7 @@ static void check_done(void *userdata)
                 notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING,
                            "not here, it is too large for that: closedloopctl backup checks its copy");
         else
-                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables are sound", m->check.checked);
+                notice_log(NOTICE_STORE_CHECKED, ABOUT_NOTHING, "%d tables passed the check", m->check.checked);
 }
 
 void maintenance_tick(Maintenance *m)

@@ -42,7 +42,8 @@
         X(RELOAD_REFUSED, ERR, "6243f23e9d4f4086948c2ac01e505288", \
           "reload failed; keeping the previous configuration", \
           "The new configuration has errors, each listed with file and line.", \
-          "Fix the errors, check with closedloopd -t, then run closedloopctl reload.") \
+          "Fix the errors, check with closedloopd -t, then run closedloopctl reload. A new credential needs " \
+          "systemctl restart closedloopd instead.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \

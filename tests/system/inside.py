@@ -30,6 +30,8 @@ from machine import Machine, Unavailable
 # Tests by file, or one by one, that are not run inside the unit, and why.
 OUTSIDE = {
     "test_unit": "they look at the installed unit itself, in a machine of their own",
+    "test_admin": "they suspend and restore by hand, or use the machine of test_unit",
+    "test_compose": "in a container the daemon runs without systemd",
     "test_three_machines": "they boot machines of their own",
     "test_inside_unit": "they look at what the other tests run in",
     "test_receivers": "they try out the tests' own receivers and broker, and start no daemon",

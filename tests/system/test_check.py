@@ -37,6 +37,7 @@ def test_the_program_says_all_that_is_wrong_and_nothing_else(env: Env):
         said = checked(env, folder.name, "-t")
         # Only -t warns of channels and tables that are of no use, as some in the base configuration are.
         loading = re.split(r"(?m)^.*: warning: (?:.*people cannot respond|no route|nothing uses channel)", said.stderr)[0]
+        loading = loading.replace(str(env.folder / folder.name), "DIR")
         assert loading == wanted, f"{folder.name}: expected\n{wanted}but it said\n{said.stderr}"
         is_wrong = any(": warning: " not in line and not line.startswith(" ") for line in wanted.splitlines())
         assert said.returncode == (78 if is_wrong else 0), f"{folder.name}: exit code {said.returncode}"

@@ -51,7 +51,13 @@ static Text report_of(const char *folder, Arena *arena)
         config_unref(config);
         Buffer b = buffer_in(arena);
         report_write(report, &b);
-        return buffer_text(&b);
+        Buffer said = buffer_in(arena);
+        for (Text rest = buffer_text(&b); rest.len > 0;) {
+                const bool is_folder = text_starts(rest, text_from(folder));
+                buffer_put(&said, is_folder ? TEXT("DIR") : (Text){ rest.data, 1 });
+                rest = text_from_offset(rest, is_folder ? strlen(folder) : 1);
+        }
+        return buffer_text(&said);
 }
 
 static void expect(const char *name, Text said)

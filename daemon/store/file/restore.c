@@ -180,8 +180,8 @@ int store_restore(const char *path, const char *backup, WallTime now, Arena *are
                 return r;
         }
         *ret_message = arena_textf(arena,
-                                   "the database \"%s\" is now what \"%s\" was; the one before is kept as \"%s\". What "
-                                   "Kafka has had since the backup is read again and opens the same cases",
+                                   "restored the database \"%s\" from \"%s\"; the previous database is kept as \"%s\". "
+                                   "Responses since the backup will be read from Kafka again",
                                    path, backup, o.aside);
         return 0;
 }
