@@ -11,9 +11,10 @@ RUN --mount=type=bind,target=/mnt set -e; \
         systemd-standalone-sysusers systemd-standalone-tmpfiles /mnt/closedloopd_*.deb; \
     apt-get clean; rm -rf /var/lib/apt/lists/*; \
     install -d -o 10001 -g 10001 -m 0700 /var/lib/closedloop /run/closedloop; \
+    rm -rf /etc/closedloop/credentials; chown 10001:10001 /etc/closedloop; \
     install -d /usr/share/closedloop; mv /etc/closedloop/holidays /usr/share/closedloop/
 
-ENV CREDENTIALS_DIRECTORY=/run/secrets
+ENV CREDENTIALS_DIRECTORY=/run/secrets CLOSEDLOOP_CONTAINER=1
 USER 10001:10001
 EXPOSE 8080 8081 9464
 CMD ["closedloopd"]

@@ -46,7 +46,7 @@ install: all ## install programs, units, manual and a sample configuration (DEST
 	@# Pages of an earlier version would otherwise stay.
 	@rm -f $(DOCS)/docs/*.md $(DOCS)/docs/*.png $(DOCS)/docs/*.svg
 	install -D -m 0644 -t $(DOCS) README.md
-	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/examples conf/kubernetes conf/presets)) $(SAMPLE),,$(DOCS))
+	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets)) $(SAMPLE),,$(DOCS))
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials
 	@[ -d $(CONF)/holidays ] || { install -D -m 0644 -t $(CONF)/holidays conf/holidays/* && chmod 0755 $(CONF)/holidays/make; }
@@ -80,12 +80,15 @@ deb: ## build the Debian package, build/closedloopd_VERSION_ARCH.deb
 # The package runs only on the release that built it.
 BASE_IMAGE ?= $(shell . /etc/os-release; echo $$ID:$$VERSION_ID$$([ $$ID = debian ] && echo -slim))
 IMAGE := build/closedloopd_$(VERSION).oci.tar
+DOCKER_IMAGE := build/closedloopd.docker.tar
 
 image: deb ## build a container image from the package, build/closedloopd_VERSION.oci.tar (BASE_IMAGE)
 	@tests/deps image
-	rm -rf build/image $(IMAGE)
+	rm -rf build/image $(IMAGE) $(DOCKER_IMAGE)
 	mkdir build/image && cp build/closedloopd_$(VERSION)_*.deb build/image/
 	buildah build --disable-compression=false --build-arg BASE_IMAGE=$(BASE_IMAGE) --file Containerfile \
 	        --tag oci-archive:$(IMAGE):closedloopd:$(VERSION) build/image
+	@# Docker cannot load an OCI archive unless it uses containerd's image store.
+	id=$$(buildah pull --quiet oci-archive:$(IMAGE)) && buildah push $$id docker-archive:$(DOCKER_IMAGE):closedloopd:latest
 
 .PHONY: install uninstall deb image

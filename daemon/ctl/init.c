@@ -2,6 +2,7 @@
 #include <limits.h>
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "base/base64.h"
@@ -64,6 +65,17 @@ static bool is_flag(Text text)
         return flag_parse(text, &(bool){ false });
 }
 
+static bool is_hours(Text text)
+{
+        return text_is(text, "always") || (!memchr(text.data, '"', text.len) &&
+                                           hours_parse(text, &(Hours){ 0 }, &(size_t){ 0 }, &(const char *){ NULL }));
+}
+
+static bool is_signature(Text text)
+{
+        return choices_have(WEBHOOK_SIGNATURES "|none", text);
+}
+
 static const char AN_ADDRESS[] = "an address such as \"Ana Lima <ana@example.com>\"";
 static const InitQuestion BROKERS = { "brokers", "Kafka brokers", brokers_are_good,
                                       "HOST:PORT, or several with commas" };
@@ -76,7 +88,26 @@ static const InitQuestion SENDER = { "from", "Sender address", is_mailbox, AN_AD
 static const InitQuestion TIME_ZONE = { "time-zone", "Time zone", is_zone, "a time zone such as Europe/Berlin" };
 static const InitQuestion PAGE_URL = { "url", "Public URL of the web pages, if you have one", is_page_url,
                                        "an https:// URL" };
+static const InitQuestion HOURS = { "hours", "Working hours, in which reminders are sent", is_hours,
+                                    "hours such as \"Mo-Fr 09:00-17:00\", or always" };
+static const InitQuestion WEBHOOK = { "webhook", "Webhook of the survey platform (" WEBHOOK_SIGNATURES "|none)",
+                                      is_signature, "one of " WEBHOOK_SIGNATURES "|none" };
+static const InitQuestion RECENT = { "alert-recent",
+                                     "Also alert for the recent responses that are already in the topic?", is_flag,
+                                     "yes or no" };
 static const InitQuestion CONFIRM = { "yes", "Write the configuration?", is_flag, "yes or no" };
+
+static Text secret_make(Arena *arena, bool is_base64)
+{
+        unsigned char bytes[24];
+        Buffer b = buffer_in(arena);
+        must(getentropy(bytes, sizeof(bytes)) == 0);
+        if (is_base64)
+                base64_put(&b, (Text){ (const char *)bytes, sizeof(bytes) });
+        for (size_t i = 0; i < sizeof(bytes) && !is_base64; i++)
+                buffer_putf(&b, "%02x", bytes[i]);
+        return buffer_text(&b);
+}
 
 static bool password_read(InitRun *x, Text path, Text *ret)
 {
@@ -162,7 +193,7 @@ static bool notifications_ask(InitRun *x)
 {
         InitAnswers *a = &x->answers;
         Text name, domain, local;
-        char key[24];
+        a->hours = x->prompt.is_interactive ? TEXT("Mo-Fr 09:00-17:00") : TEXT("always");
         if (!prompt_ask(&x->prompt, &REP, x->args->rep, &a->rep) ||
             !prompt_ask(&x->prompt, &MANAGER, x->args->manager, &a->manager) ||
             !prompt_ask(&x->prompt, &SMTP, x->args->smtp, &a->smtp))
@@ -179,14 +210,30 @@ static bool notifications_ask(InitRun *x)
                 return request_fail(x->q, ERROR_USAGE, "--smtp-user and --smtp-password-file go together");
         if (!prompt_ask(&x->prompt, &SENDER, x->args->from, &a->from) ||
             !prompt_ask(&x->prompt, &TIME_ZONE, x->args->time_zone, &a->time_zone) ||
+            !prompt_ask(&x->prompt, &HOURS, x->args->hours, &a->hours) ||
             !prompt_ask(&x->prompt, &PAGE_URL, x->args->url, &a->url))
                 return false;
-        if (a->url.len > 0) {
-                Buffer b = buffer_in(x->q->arena);
-                must(getentropy(key, sizeof(key)) == 0);
-                base64_put(&b, (Text){ key, sizeof(key) });
-                a->link_key = buffer_text(&b);
-        }
+        a->hours = text_is(a->hours, "always") ? TEXT_NONE : a->hours;
+        a->link_key = a->url.len > 0 ? secret_make(x->q->arena, true) : TEXT_NONE;
+        return true;
+}
+
+/* Asked only where nothing has filled the topic yet. */
+static bool webhook_ask(InitRun *x)
+{
+        Arena *arena = x->q->arena;
+        Text signature = x->args->webhook.data ? x->args->webhook : TEXT("none");
+        if (!x->args->webhook.data && x->prompt.is_interactive &&
+            (x->answers.is_container || x->input.sample.count == 0) &&
+            !prompt_ask(&x->prompt, &WEBHOOK, TEXT_NONE, &signature))
+                return false;
+        if (text_is(signature, "none"))
+                return true;
+        x->answers.webhook_secret = text_is(signature, "standard")
+                                            ? arena_join(arena, TEXT("whsec_"), secret_make(arena, true))
+                                            : secret_make(arena, false);
+        x->source.webhook = arena_textf(arena, "signature = \"%s\"; secret = %s;", signature.data,
+                                        init_secret_text(arena, &x->answers, "webhook"));
         return true;
 }
 
@@ -242,6 +289,10 @@ static void notes_print(InitRun *x)
                 fprintf(x->prompt.out, "No time of the response was found (--time), so Kafka's timestamp is used.\n");
         if (!x->config->sources->place_of[FIELD_COMMENT])
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
+        if (x->answers.is_container && strstr(x->answers.smtp.data, "//localhost"))
+                fprintf(x->prompt.out, "Warning: in a container, localhost is not your mail server; use --smtp.\n");
+        if (x->answers.hours.len == 0)
+                fprintf(x->prompt.out, "Without working hours (--hours), reminders are also sent at night.\n");
         if (x->answers.url.len == 0)
                 fprintf(x->prompt.out,
                         "Without --url, alerts have no link; record calls with closedloopctl contact.\n");
@@ -253,12 +304,33 @@ static void notes_print(InitRun *x)
                         buffer_text(&x->prompt.defaults).data);
 }
 
+/* Starts at a time, not at "earliest": older responses would only become cases that are too old to alert. */
+static bool recent_ask(InitRun *x)
+{
+        const size_t count = x->args->sample.data ? 0 : x->preview.alerted;
+        bool alerts = x->args->alert_recent;
+        Text answer = TEXT("no");
+        char iso[ISO8601_BYTES];
+        if (!alerts && count > 0 && x->prompt.is_interactive &&
+            !(prompt_ask(&x->prompt, &RECENT, TEXT_NONE, &answer) && flag_parse(answer, &alerts)))
+                return false;
+        if (alerts) {
+                x->source.start =
+                        arena_text(x->q->arena, wall_format(wall_sub(clock_wall(), x->config->sources->max_age), iso));
+                fprintf(x->prompt.out, "Responses of the last three days will alert as soon as the service starts.\n");
+        } else if (!x->source.webhook.data) {
+                fprintf(x->prompt.out, "Only new responses will alert, not %s; see --alert-recent.\n",
+                        count > 0 ? "the recent ones above" : "those that are already in the topic");
+        }
+        return !alerts || config_refresh(x);
+}
+
 static bool preview_confirm(InitRun *x)
 {
         const InitAnswers *a = &x->answers;
         Text answer = TEXT("yes");
         bool is_confirmed = true;
-        if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview(x)))
+        if (!config_refresh(x) || (x->input.sample.count > 0 && !sample_preview(x)) || !recent_ask(x))
                 return false;
         fprintf(x->prompt.out, "Alerts go to %s.\nAfter %s without contact, a case escalates to %s.\n\n", a->rep.data,
                 a->window.data, a->manager.data);
@@ -269,6 +341,33 @@ static bool preview_confirm(InitRun *x)
         return is_confirmed || request_fail(x->q, ERROR_NOT_FOUND, "cancelled; nothing was written");
 }
 
+static Text webhook_url(const InitRun *x)
+{
+        Text base = x->answers.url.len > 0 ? x->answers.url : TEXT("https://YOUR_HOST");
+        base.len -= text_ends(base, TEXT("/"));
+        return x->answers.webhook_secret.data ? arena_join(x->q->arena, base, TEXT("/intake/"), x->answers.source_name)
+                                              : TEXT_NONE;
+}
+
+static void next_steps_print(const InitRun *x)
+{
+        const Text directory = x->args->directory;
+        if (x->answers.webhook_secret.data)
+                fprintf(x->prompt.out,
+                        "\nIn the survey platform, set up a webhook:\n  URL     %s\n  Secret  the content of "
+                        "%s/credentials/webhook\n"
+                        "Forward that URL with an HTTPS reverse proxy to port %s.\n\n",
+                        webhook_url(x).data, directory.data,
+                        strrchr(init_webhook_listen(x->q->arena, &x->answers), ':') + 1);
+        if (x->answers.is_container)
+                fprintf(x->prompt.out, "Next: start the container with this directory at /etc/closedloop, as by docker "
+                                       "compose up -d\n");
+        else if (text_is(directory, "/etc/closedloop") || text_is(directory, "/etc/closedloop/"))
+                fprintf(x->prompt.out, "Next: systemctl enable --now closedloopd\n");
+        else
+                fprintf(x->prompt.out, "Next: copy them to /etc/closedloop, then systemctl enable --now closedloopd\n");
+}
+
 static void result_print(InitRun *x, Text files)
 {
         JsonWriter *w = &x->q->json;
@@ -277,7 +376,8 @@ static void result_print(InitRun *x, Text files)
         json_members(w, J_TEXT("source", x->answers.source_name), J_TEXT("rule", x->answers.rule),
                      J_INTEGER("sampled", x->input.sample.count), J_INTEGER("flagged", p->flagged),
                      J_INTEGER("alerted", p->alerted), J_INTEGER("too_old", p->too_old),
-                     J_INTEGER("anonymous", p->anonymous), J_INTEGER("ignored", p->ignored));
+                     J_INTEGER("anonymous", p->anonymous), J_INTEGER("ignored", p->ignored),
+                     J_BOOL("alerts_recent", x->source.start.data != NULL), J_TEXT("webhook_url", webhook_url(x)));
         json_field_open(w, "warnings", '[');
         for (Text rest = text_trim(buffer_text(&p->warnings)), line; rest.len > 0 && text_split(&rest, '\n', &line);)
                 json_put_text(w, line);
@@ -290,21 +390,19 @@ static void result_print(InitRun *x, Text files)
         }
         json_close(w, ']');
         json_close(w, '}');
-        fprintf(x->prompt.out, "Responses that are already in the topic are read only with start = \"earliest\".\n");
-        if (text_is(x->args->directory, "/etc/closedloop") || text_is(x->args->directory, "/etc/closedloop/"))
-                fprintf(x->prompt.out, "Next: systemctl enable --now closedloopd\n");
-        else
-                fprintf(x->prompt.out, "Next: copy them to /etc/closedloop, then systemctl enable --now closedloopd\n");
+        next_steps_print(x);
 }
 
 void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
 {
         Arena *arena = q->arena;
+        const bool is_container = a->container || getenv("CLOSEDLOOP_CONTAINER");
         InitRun x = {
                 q, a,
                 .prompt = { q, a, isatty(STDIN_FILENO) && !a->yes, options->wants_json ? stderr : stdout, buffer_in(arena) },
                 .answers = {
-                        .brokers = TEXT("localhost:9092"),
+                        .is_container = is_container,
+                        .brokers = is_container ? TEXT("kafka:9092") : TEXT("localhost:9092"),
                         .rep = TEXT("rep@localhost"),
                         .manager = TEXT("manager@localhost"),
                         .smtp = TEXT("smtp://localhost:25"),
@@ -317,7 +415,7 @@ void command_init(Request *q, const InitArgs *a, const ClientOptions *options)
         };
         Text files;
         if (init_directory_is_free(q, a->directory) && kafka_ask(&x) && source_ask(&x) && notifications_ask(&x) &&
-            preview_confirm(&x) && init_files_write(q, &x.answers, a->directory, &files))
+            webhook_ask(&x) && preview_confirm(&x) && init_files_write(q, &x.answers, a->directory, &files))
                 result_print(&x, files);
         (void)fflush(x.prompt.out);
         (void)config_unref(x.config);

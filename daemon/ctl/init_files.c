@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <grp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -9,7 +10,12 @@
 
 #include "base/clock.h"
 #include "config/syntax.h"
+#include "peer.h"
 #include "setup/source_plan.h"
+
+enum {
+        IMAGE_USER = 10001
+}; /* see the Containerfile */
 
 /* ---- Contents ---- */
 
@@ -24,6 +30,29 @@ static bool is_loopback(Text url)
         Text rest = url_authority(url), host;
         return text_starts(rest, TEXT("[::1]")) ||
                (text_split(&rest, ':', &host) && (text_is(host, "localhost") || text_is(host, "127.0.0.1")));
+}
+
+/* Without systemd nobody copies credentials for the service, so it reads the files itself. */
+const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name)
+{
+        return arena_textf(arena, a->is_container ? "{ file = \"credentials/%s\" }" : "{ credential = \"%s\" }", name)
+                .data;
+}
+
+static Text web_listen(const InitAnswers *a)
+{
+        if (a->is_container)
+                return TEXT("0.0.0.0:8080");
+        const bool is_direct =
+                text_starts(a->url, TEXT("http:")) && is_loopback(a->url) && listen_is_good(url_authority(a->url));
+        return is_direct ? url_authority(a->url) : TEXT("127.0.0.1:8080");
+}
+
+const char *init_webhook_listen(Arena *arena, const InitAnswers *a)
+{
+        return a->url.len > 0    ? arena_text(arena, web_listen(a)).data
+               : a->is_container ? "0.0.0.0:8081"
+                                 : "127.0.0.1:8081";
 }
 
 /* The local part of the address, unless it cannot serve as an id. */
@@ -49,22 +78,23 @@ static Text manager_id(Arena *arena, const InitAnswers *a)
         return text_equal(id, rep_id(arena, a)) ? TEXT("team-lead") : id;
 }
 
-static void person_put(Buffer *b, Text id, Text mailbox, Text manager)
+static void person_put(Buffer *b, Text id, Text mailbox, Text manager, Text hours)
 {
         Text name, address, part;
         must(mailbox_parse(mailbox, &name, &address));
         buffer_putf(b, TEXT_F ",", TEXT_ARG(id));
         while (text_split(&name, '"', &part))
                 buffer_putf(b, "\"" TEXT_F "\"", TEXT_ARG(part));
-        buffer_putf(b, "," TEXT_F ",mail," TEXT_F ",,\n", TEXT_ARG(address), TEXT_ARG(manager));
+        buffer_putf(b, "," TEXT_F ",mail," TEXT_F ",,", TEXT_ARG(address), TEXT_ARG(manager));
+        buffer_putf(b, hours.len > 0 ? "\"%s\"\n" : "\n", hours.data);
 }
 
 static Text people_text(Arena *arena, const InitAnswers *a)
 {
         Buffer b = buffer_in(arena);
         buffer_put_literal(&b, "id,name,email,channels,manager,time_zone,hours\n");
-        person_put(&b, rep_id(arena, a), a->rep, manager_id(arena, a));
-        person_put(&b, manager_id(arena, a), a->manager, TEXT_NONE);
+        person_put(&b, rep_id(arena, a), a->rep, manager_id(arena, a), a->hours);
+        person_put(&b, manager_id(arena, a), a->manager, TEXT_NONE, a->hours);
         return buffer_text(&b);
 }
 
@@ -75,11 +105,11 @@ static void connections_put(Buffer *b, const InitAnswers *a)
         if (a->kafka_properties.len > 0)
                 buffer_putf(b, "  properties = [ " TEXT_F " ];\n", TEXT_ARG(a->kafka_properties));
         if (a->kafka_password.data)
-                buffer_put_literal(b, "  password = { credential = \"kafka\" };\n");
+                buffer_putf(b, "  password = %s;\n", init_secret_text(arena, a, "kafka"));
         if (a->registry_user.data)
-                buffer_putf(b,
-                            "  schema_registry = { url = %s; user = %s; password = { credential = \"registry\" }; };\n",
-                            conf_quote(arena, a->registry), conf_quote(arena, a->registry_user));
+                buffer_putf(b, "  schema_registry = { url = %s; user = %s; password = %s; };\n",
+                            conf_quote(arena, a->registry), conf_quote(arena, a->registry_user),
+                            init_secret_text(arena, a, "registry"));
         else if (a->registry.data)
                 buffer_putf(b, "  schema_registry = { url = %s; };\n", conf_quote(arena, a->registry));
         buffer_putf(b,
@@ -87,17 +117,28 @@ static void connections_put(Buffer *b, const InitAnswers *a)
                     "channels = ( {\n  name = \"mail\";\n  type = \"email\";\n  smtp = %s;\n  from = %s;\n",
                     conf_quote(arena, a->smtp), conf_quote(arena, a->from));
         if (a->smtp_user.len > 0)
-                buffer_putf(b, "  user = %s;\n  password = { credential = \"smtp\" };\n",
-                            conf_quote(arena, a->smtp_user));
+                buffer_putf(b, "  user = %s;\n  password = %s;\n", conf_quote(arena, a->smtp_user),
+                            init_secret_text(arena, a, "smtp"));
         else if (is_loopback(a->smtp) && text_starts(a->smtp, TEXT("smtp:")))
                 buffer_put_literal(b, "  tls = \"none\";    # only for a mail server on this host\n");
         buffer_put_literal(b, "} );\n\n# The pages on which reps record their calls. Point an HTTPS reverse proxy at "
                               "the listen address.\n");
-        Text url = a->url.len > 0 ? a->url : TEXT("https://followup.example.com");
-        bool is_direct = text_starts(url, TEXT("http:")) && is_loopback(url) && listen_is_good(url_authority(url));
-        buffer_putf(b, "%sweb = { url = %s; listen = %s; key = { credential = \"link-key\" }; };\n\n",
-                    a->url.len > 0 ? "" : "# ", conf_quote(arena, url),
-                    conf_quote(arena, is_direct ? url_authority(url) : TEXT("127.0.0.1:8080")));
+        buffer_putf(b, "%sweb = { url = %s; listen = %s; key = %s; };\n\n", a->url.len > 0 ? "" : "# ",
+                    conf_quote(arena, a->url.len > 0 ? a->url : TEXT("https://followup.example.com")),
+                    conf_quote(arena, web_listen(a)), init_secret_text(arena, a, "link-key"));
+}
+
+static void service_put(Buffer *b, const InitAnswers *a)
+{
+        if (a->webhook_secret.data && a->url.len == 0)
+                buffer_putf(b, "# Receives the survey webhook.\nintake = { listen = \"%s\"; };\n\n",
+                            init_webhook_listen(b->arena, a));
+        if (a->is_container)
+                buffer_put_literal(b,
+                                   "backup = { every = \"1 day\"; };\nmetrics = { listen = \"0.0.0.0:9464\"; };\n\n");
+        else if (getgrnam(PEER_GROUP))
+                buffer_put_literal(b, "# Its members may use closedloopctl.\ncontrol = { group = \"" PEER_GROUP
+                                      "\"; };\n\n");
 }
 
 static void policy_put(Buffer *b, Text window)
@@ -125,6 +166,7 @@ static Text main_text(Arena *arena, const InitAnswers *a)
                     "operators = [ %s ];    # notified of problems with the service\n\n",
                     conf_quote(arena, a->time_zone), conf_quote(arena, manager_id(arena, a)));
         connections_put(&b, a);
+        service_put(&b, a);
         buffer_putf(&b, "# Which responses open a case.\nrules = (\n  { name = \"dissatisfied\"; when = %s; }",
                     conf_quote(arena, a->rule));
         if (a->threat_rule.data)
@@ -201,6 +243,17 @@ static bool file_put(FileWriter *w, Text name, Text content, mode_t mode)
                request_fail(w->q, ERROR_CANNOT_CREATE, "could not create \"%s\": %s", path.data, strerror(-r));
 }
 
+/* In a container the service reads the secrets itself, also if root has run init. */
+static bool files_hand_over(FileWriter *w, const InitAnswers *a)
+{
+        for (size_t i = 0; i < w->count && a->is_container && geteuid() == 0; i++)
+                if (text_starts(w->created[i], arena_join(w->q->arena, w->directory, TEXT("/credentials"))) &&
+                    chown(w->created[i].data, IMAGE_USER, IMAGE_USER) < 0)
+                        return request_fail(w->q, ERROR_CANNOT_CREATE, "could not give \"%s\" to user %d: %s",
+                                            w->created[i].data, IMAGE_USER, strerror(errno));
+        return true;
+}
+
 static Config *write_and_load(FileWriter *w, const InitAnswers *a)
 {
         Arena *arena = w->q->arena;
@@ -213,7 +266,8 @@ static Config *write_and_load(FileWriter *w, const InitAnswers *a)
             !file_put(w, TEXT("credentials/kafka"), a->kafka_password, 0400) ||
             !file_put(w, TEXT("credentials/registry"), a->registry_password, 0400) ||
             !file_put(w, TEXT("credentials/smtp"), a->smtp_password, 0400) ||
-            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400))
+            !file_put(w, TEXT("credentials/link-key"), a->link_key, 0400) ||
+            !file_put(w, TEXT("credentials/webhook"), a->webhook_secret, 0400) || !files_hand_over(w, a))
                 return NULL;
         (void)setenv("CREDENTIALS_DIRECTORY", arena_join(arena, w->directory, TEXT("/credentials")).data, 1);
         if (config_load(arena_join(arena, w->directory, TEXT("/closedloopd.conf")).data, clock_wall(), report,

@@ -12,9 +12,14 @@ typedef struct InitAnswers {
         Text threat_rule; /* absent: no comment is mapped */
         Text rep, manager; /* "Name <address>" */
         Text smtp, smtp_user, smtp_password, from;
-        Text time_zone, window;
+        Text time_zone, window, hours;
         Text url, link_key;
+        Text webhook_secret; /* absent: no webhook */
+        bool is_container;
 } InitAnswers;
+
+const char *init_secret_text(Arena *arena, const InitAnswers *a, const char *name); /* { credential = "NAME" } */
+const char *init_webhook_listen(Arena *arena, const InitAnswers *a);
 
 /* Fails if the directory already has a configuration. */
 bool init_directory_is_free(Request *q, Text directory);

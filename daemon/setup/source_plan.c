@@ -206,7 +206,10 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
                         "  anonymous = \"case\";    # no customer id is mapped, so each response opens its own case\n");
         if (s->is_debezium)
                 buffer_put_literal(b, "  tombstones = \"ignore\";    # Debezium writes one after each deleted row\n");
-        buffer_put_literal(b, "  start = \"latest\";    # \"earliest\" also reads what is already in the topic\n");
+        if (plan->webhook.data)
+                buffer_putf(b, "  webhook = { %s };\n", plan->webhook.data);
+        buffer_putf(b, "  start = \"%s\";    # \"earliest\" reads all that is already in the topic\n",
+                    plan->start.data ? plan->start.data : "latest");
 }
 
 static bool line_is_kept(const SourcePlan *plan, const ResponseSample *s, Text line)

@@ -35,6 +35,7 @@
 #define ARG_FORMATS ARG_HTML ARG(CSV, csv, NULL, OR, NO_PAGE, .about = "print the main table as CSV")
 #define ARG_DAYS ARG(DAY, from, "DAY", .about = "first day") ARG(DAY, until, "DAY", .about = "last day")
 #define OUTCOME_NAMES "recovered|partly|lost|declined|wrong-person|already-handled|duplicate|not-a-complaint|unreachable"
+#define WEBHOOK_SIGNATURES "typeform|tally|standard|token"
 #define PERIOD_NAMES "30-days|week|month|last-month|quarter|last-quarter|year|last-year|all"
 #define ARG_PERIOD ARG(CHOICE, period, "PERIOD", .choices = PERIOD_NAMES, .about = "default: 30-days") ARG_DAYS
 #define ARG_GROUPING \
@@ -364,7 +365,8 @@
           ARG(FLAG, yes, NULL, OR, .about = "confirm a change that removes many people, territories or rules"), \
           "check and activate the configuration files. --plan only shows the changes and their effects; --yes " \
           "confirms a large change", .view = RELOAD, .example = "--plan") \
-        X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, ARG(TEXT, file, "FILE", OPERAND), \
+        X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, \
+          ARG(TEXT, file, "FILE", OPERAND, .about = "in a directory that the service may write to, such as /var/lib/closedloop"), \
           "make and verify an online backup of the database; without FILE, a rotated one", .view = BACKUP, \
           .example = "/var/lib/closedloop/before-upgrade.db") \
         X(ASSESS, "assess", SETUP, LOCAL, ADMINISTER, CLIENT, command_assess, AssessArgs, \
@@ -412,7 +414,12 @@
           ARG(TEXT, smtp_password_file, "FILE", .about = "a file with the mail server's password") \
           ARG(TEXT, time_zone, "ZONE", .about = "such as Europe/Berlin; default: this machine's") \
           ARG(TEXT, window, "TIME", .about = "the response deadline; default: 24h") \
-          ARG(TEXT, url, "URL", .about = "the public URL of the web pages"), \
+          ARG(TEXT, hours, "HOURS", .about = "when reminders may be sent, such as \"Mo-Fr 09:00-17:00\"; default: always") \
+          ARG(FLAG, alert_recent, .about = "also alert for the last three days' responses that are already in the topic") \
+          ARG(CHOICE, webhook, "SIGNATURE", .choices = WEBHOOK_SIGNATURES, \
+              .about = "accept the survey platform's webhook, and print its URL") \
+          ARG(FLAG, container, .about = "write settings for a container; the default in our image") \
+          ARG(TEXT, url, "URL", .about = "the public URL of the web pages and the webhook"), \
           "create a first configuration from sample responses. Reads the topic, or a file, proposes the " \
           "field mapping and shows who would be alerted. Asks for missing values on a terminal; otherwise, or with " \
           "--yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, medallia, qualtrics, " \

@@ -17,6 +17,8 @@ typedef struct SourcePreset {
 typedef struct SourcePlan {
         const SourcePreset *preset;
         Text topic;
+        Text start;   /* absent: "latest" */
+        Text webhook; /* the settings of that group; absent: none */
         Text split; /* absent: a record is one response */
         const SampleLeaf *chosen[FIELD_KNOWN_MAX]; /* by the user; a leaf without a path unmaps the field */
         ScoreChoice scores[2];                     /* without a leaf in the first: the preset's */

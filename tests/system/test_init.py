@@ -107,14 +107,12 @@ def test_init_samples_the_topic_and_its_configuration_alerts_and_escalates(env: 
                                                    "answers": [{"key": "nps", "value": score}]}).encode())
                               for i, (name, score) in enumerate((("Li Wei", 9), ("Marta Reis", 2)))])
     done = init(etc, "--brokers", kafka.bootstrap, "--topic", topic, "--rep", '"Lima, Ana" <ana@example.com>', "--manager", "joe@example.com",
-                "--smtp", f"smtp://127.0.0.1:{receivers.ports['smtp']}", "--window", "2 seconds")
+                "--smtp", f"smtp://127.0.0.1:{receivers.ports['smtp']}", "--window", "2 seconds", "--alert-recent")
     assert "1 of 2" in done.stdout and "Marta Reis" in done.stdout and "ana@example.com" in done.stdout, done
     settings = {"store": {"sqlite": str(env.folder / "closedloop.db")}, "control": {"socket": str(env.folder / "control.sock")},
                 "metrics": {"listen": f"127.0.0.1:{free_port()}"}}
     with open(etc / "closedloopd.conf", "a") as main:
         main.write(libconfig(settings))
-    source = etc / "sources.d" / "survey.conf"
-    source.write_text(source.read_text().replace('"latest"', '"earliest"'))
     env.daemon(settings).start()
     eventually(lambda: {envelope["to"][0] for envelope, mail in receivers.mails() if "#1" in mail["Subject"]}
                == {"ana@example.com", "joe@example.com"}, "the rep and the manager are notified")
@@ -127,10 +125,35 @@ def test_init_asks_when_two_fields_could_be_the_score(env: Env) -> None:
     terminal = Terminal(env, "init", etc, "--sample", file)
     for prompt, answer in (("brokers", ""), ("Topic", "surveys"), ("Which is", "7"), ("Which is", "2"), ("[1-5]", ""), ("[2]", ""),
                            ("the rep", "ana"), ("the rep", "ana@example.com"), ("manager", "ana@example.org"), ("Mail server", ""),
-                           ("User name", ""), ("Sender", ""), ("Time zone", "europe/berlin"), ("URL", ""), ("Write", "y")):
+                           ("User name", ""), ("Sender", ""), ("Time zone", "europe/berlin"), ("Working hours", "9 to 5"),
+                           ("Working hours", ""), ("URL", ""), ("Write", "y")):
         terminal.expect(prompt, answer)
     assert terminal.process.wait(60) == 0
     assert ctl("map", "test", "-c", etc, "survey", file)["owner"] == "ana"
+    assert (etc / "people.csv").read_text().count("Mo-Fr 09:00-17:00") == 2
+
+
+def test_init_shows_the_score_first_and_asks_whether_recent_responses_alert(env: Env) -> None:
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    kafka.produce_raw(topic, [raw_line(json.dumps(response).encode()) for response in responses()])
+    terminal = Terminal(env, "init", env.folder / "etc", "--brokers", kafka.bootstrap, "--topic", topic)
+    terminal.expect("The score is read from")
+    terminal.expect("nps")
+    for prompt in "[0-10]", "[6]", "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "Working hours", "URL":
+        terminal.expect(prompt, "")
+    terminal.expect("Also alert for the recent responses", "")
+    terminal.expect("Only new responses will alert")
+    terminal.expect("Write", "y")
+    assert terminal.process.wait(60) == 0 and 'start = "latest"' in (env.folder / "etc/sources.d/survey.conf").read_text()
+
+
+def test_init_sets_up_each_kind_of_webhook(env: Env) -> None:
+    for signature in "typeform", "tally", "standard", "token":
+        etc = env.folder / signature
+        done = init(etc, "--preset", "typeform", "--webhook", signature)
+        assert "https://YOUR_HOST/intake/typeform" in done.stdout and "port 8081" in done.stdout, done
+        assert (etc / "credentials/webhook").read_text().strip() not in done.stdout
 
 
 def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> None:
@@ -254,7 +277,7 @@ def test_init_asks_for_ids_that_it_cannot_find(env: Env) -> None:
     terminal = Terminal(env, "init", etc, "--sample", file, "--brokers", "127.0.0.1:1", "--topic", "t", "--scale", "0-10", "--threshold", "6")
     terminal.expect("Which is the response id", "1")
     terminal.expect("Which is the customer id", "顧客")
-    for prompt in "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "URL", question:
+    for prompt in "the rep", "manager", "Mail server", "User name", "Sender", "Time zone", "Working hours", "URL", question:
         terminal.expect(prompt, "")
     assert terminal.process.wait(60) == 0
     assert values(ctl("map", "test", "-c", etc, "survey", file)) == {"id": "r-1", "customer": "c-1", "nps": 2}
