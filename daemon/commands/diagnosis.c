@@ -18,23 +18,23 @@ enum {
         NAME_CHARACTERS = 40
 };
 
-typedef struct Inquiry {
+typedef struct Diagnoser {
         const Config *config;
         Store *store;
         WallTime now;
         Arena *arena;
         CallDiagnosis *d;
-} Inquiry;
+} Diagnoser;
 
 #define conclude(x, name, ...) ((x)->d->code = (name), (x)->d->reason = arena_textf((x)->arena, __VA_ARGS__))
 #define advise(x, text, ...) ((x)->d->advice = text_from(text), (x)->d->command = arena_textf((x)->arena, __VA_ARGS__))
 
-static const char *time_of(const Inquiry *x, WallTime t)
+static const char *time_of(const Diagnoser *x, WallTime t)
 {
         return wording_time(x->arena, &(Reader){ x->config->zone, NULL, true }, x->now, t, DAY_NEAR).data;
 }
 
-static const char *shell_word(const Inquiry *x, Text word)
+static const char *shell_word(const Diagnoser *x, Text word)
 {
         Buffer b = buffer_in(x->arena);
         buffer_put_shell_word(&b, word);
@@ -63,7 +63,7 @@ int case_response_load(Session *session, const Case *c, bool is_corrected, Arena
         return is_corrected ? contact_details_complete(session_store(session), c, ret) : 0;
 }
 
-static void closed_explain(const Inquiry *x, const Case *c)
+static void closed_explain(const Diagnoser *x, const Case *c)
 {
         const bool is_cooldown = text_is(c->outcome, outcome_text(OUTCOME_REACHED_BEFORE));
         x->d->is_settled = !is_cooldown;
@@ -87,7 +87,7 @@ static void closed_explain(const Inquiry *x, const Case *c)
         advise(x, "To have them called anyway:", "reopen %lld --note WHY", (long long)c->number);
 }
 
-static void mode_explain(const Inquiry *x, const Case *c)
+static void mode_explain(const Diagnoser *x, const Case *c)
 {
         if (c->mode == MODE_UNIT) {
                 conclude(x, "unit", "the case is about a unit's scores, and has no customer to call");
@@ -105,7 +105,7 @@ static void mode_explain(const Inquiry *x, const Case *c)
                "contact %lld --by %s", (long long)c->number, c->owner_is_group ? "PERSON" : shell_word(x, c->owner));
 }
 
-static void delivery_explain(const Inquiry *x, const Case *c, const Delivery *alert, const Delivery *carrier)
+static void delivery_explain(const Diagnoser *x, const Case *c, const Delivery *alert, const Delivery *carrier)
 {
         const char *to = alert->recipient.data, *detail = sink_log(x->arena, carrier->detail).data;
         if (carrier->state == DELIVERY_FAILED && carrier->channel.len == 0) {
@@ -131,7 +131,7 @@ static void delivery_explain(const Inquiry *x, const Case *c, const Delivery *al
 }
 
 /* The newest alert that is still tried, or else the newest that failed. 0: there is none. */
-static int alert_explain(const Inquiry *x, const Case *c)
+static int alert_explain(const Diagnoser *x, const Case *c)
 {
         Delivery *rows = NULL, *lists = NULL;
         const Delivery *alert = NULL;
@@ -150,7 +150,7 @@ static int alert_explain(const Inquiry *x, const Case *c)
         return list_count < 0 ? list_count : 1;
 }
 
-static int unalerted_explain(const Inquiry *x, const CaseOutlook *o)
+static int unalerted_explain(const Diagnoser *x, const CaseOutlook *o)
 {
         const Case *c = &o->c;
         const int r = alert_explain(x, c);
@@ -175,7 +175,7 @@ static int unalerted_explain(const Inquiry *x, const CaseOutlook *o)
         return 0;
 }
 
-static void alerted_explain(const Inquiry *x, const CaseOutlook *o)
+static void alerted_explain(const Diagnoser *x, const CaseOutlook *o)
 {
         const Case *c = &o->c;
         const FollowUp *plan = NULL;
@@ -202,7 +202,7 @@ static void alerted_explain(const Inquiry *x, const CaseOutlook *o)
 
 int diagnose_case(Session *session, int64_t number, WallTime now, Arena *arena, CallDiagnosis *ret)
 {
-        const Inquiry x = { session_config(session), session_store(session), now, arena, ret };
+        const Diagnoser x = { session_config(session), session_store(session), now, arena, ret };
         CaseOutlook o;
         Response response;
         int r = query_forecast(session, number, now, 1, arena, &o);
@@ -226,7 +226,7 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
 {
         CallDiagnosis d = { .who = arena_join(arena, TEXT("response "), sink_log(arena, row->id)),
                             .at = row->submitted_at };
-        const Inquiry x = { session_config(session), NULL, now, arena, &d };
+        const Diagnoser x = { session_config(session), NULL, now, arena, &d };
         conclude(&x, "settling", "the response waits for further parts until %s (source.settle, source.complete)",
                  time_of(&x, row->settles_at));
         return d;
@@ -234,7 +234,7 @@ CallDiagnosis diagnose_waiting(const Session *session, const ResponseRow *row, W
 
 /* ---- A record without a case ---- */
 
-static void replay_advise(const Inquiry *x, const Source *source, const Place *place, const char *first)
+static void replay_advise(const Diagnoser *x, const Source *source, const Place *place, const char *first)
 {
         const bool is_too_old = wall_since(x->now, x->d->at).us > source->max_age.us;
         advise(x,
@@ -245,7 +245,7 @@ static void replay_advise(const Inquiry *x, const Source *source, const Place *p
 }
 
 /* "nps = 9", or for the missing ones "nps: not in the message at answers.nps". */
-static const char *scores_text(const Inquiry *x, Response *r, bool are_missing)
+static const char *scores_text(const Diagnoser *x, Response *r, bool are_missing)
 {
         Buffer b = buffer_in(x->arena);
         for (size_t i = 0; i < r->fields->count; i++) {
@@ -263,7 +263,7 @@ static const char *scores_text(const Inquiry *x, Response *r, bool are_missing)
         return buffer_text(&b).data;
 }
 
-static void unflagged_explain(const Inquiry *x, AuditOutcome outcome, Response *r)
+static void unflagged_explain(const Diagnoser *x, AuditOutcome outcome, Response *r)
 {
         x->d->is_settled = outcome != AUDIT_UNCLASSIFIED;
         if (outcome == AUDIT_IGNORED) {
@@ -279,7 +279,7 @@ static void unflagged_explain(const Inquiry *x, AuditOutcome outcome, Response *
         }
 }
 
-static void anonymous_explain(const Inquiry *x, Response *r)
+static void anonymous_explain(const Diagnoser *x, Response *r)
 {
         conclude(x, "anonymous", "the response is flagged, but was only counted because it has no customer ID (%s)",
                  r->source->place_of[FIELD_CUSTOMER] ? response_explain_unknown(r, FIELD_CUSTOMER, x->arena).data
@@ -289,7 +289,7 @@ static void anonymous_explain(const Inquiry *x, Response *r)
                       "replay it");
 }
 
-static void unstored_explain(const Inquiry *x, const AuditItem *item, Response *r)
+static void unstored_explain(const Diagnoser *x, const AuditItem *item, Response *r)
 {
         const char *advice = "To open its case";
         if (item->outcome == AUDIT_BEFORE_START)
@@ -313,7 +313,7 @@ static void unstored_explain(const Inquiry *x, const AuditItem *item, Response *
                 replay_advise(x, r->source, &r->place, advice);
 }
 
-static int item_explain(const Inquiry *x, Session *session, const AuditItem *item, Response *r)
+static int item_explain(const Diagnoser *x, Session *session, const AuditItem *item, Response *r)
 {
         ResponseRow row;
         if (item->outcome == AUDIT_ERASED) {
@@ -341,7 +341,7 @@ static int item_explain(const Inquiry *x, Session *session, const AuditItem *ite
         return 0;
 }
 
-static int response_explain(const Inquiry *x, Session *session, Response *r, Text json)
+static int response_explain(const Diagnoser *x, Session *session, Response *r, Text json)
 {
         CLEANUP(judge_freep) Judge *judge = judge_new();
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
@@ -360,7 +360,7 @@ static int response_explain(const Inquiry *x, Session *session, Response *r, Tex
 int diagnose_record(Session *session, const Source *source, const Place *place, Text json, const char *error,
                     WallTime now, Arena *arena, CallDiagnosis *ret)
 {
-        const Inquiry x = { session_config(session), session_store(session), now, arena, ret };
+        const Diagnoser x = { session_config(session), session_store(session), now, arena, ret };
         const JsonValue *root = NULL;
         Response r;
         *ret = (CallDiagnosis){ .at = place->record_time };

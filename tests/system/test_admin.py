@@ -8,7 +8,7 @@ import signal
 import subprocess
 from pathlib import Path
 
-from harness import CTL, DAEMON, Env, answers, eventually
+from harness import DAEMON, Env, answers, eventually
 from test_plan import ctl
 from test_unit import CREDENTIAL, UNIT, machine, set_option, started
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from harness import CTL, DAEMON, PEOPLE, Env, answers, eventually, instant_text, person
 
@@ -32,7 +32,7 @@ def started(env: Env, base: dict, *given: tuple[int, str]):
         return env.config(kafka, topic, receivers, base | edits | {MAIN: port | base.get(MAIN, {}) | edits.get(MAIN, {})})
 
     daemon = env.daemon(configure({})).start()
-    submitted = instant_text(datetime.now(timezone.utc) - timedelta(days=2))
+    submitted = instant_text(datetime.now(UTC) - timedelta(days=2))
     kafka.produce(topic, [made | {"answers": {"nps": nps, "reason": "Late"}, "customer": {"id": f"c-{i}"}, "submitted_at": submitted,
                                   "account": {"territory": territory}}
                           for i, (made, (nps, territory)) in enumerate(zip(answers(len(given)), given))])

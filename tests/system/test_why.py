@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import shlex
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from harness import CTL, Env, eventually, instant_text, raw_line
 
@@ -15,7 +15,7 @@ FIELDS = {"source.fields.email": "customer.email", "source.fields.phone": "custo
 
 def response(name: str, nps: int | None = 2, territory: str = "UKI", **customer: str | None) -> dict:
     first = name.split()[0].lower()
-    return {"response_id": f"r-{first}", "submitted_at": instant_text(datetime.now(timezone.utc)), "answers": {"nps": nps},
+    return {"response_id": f"r-{first}", "submitted_at": instant_text(datetime.now(UTC)), "answers": {"nps": nps},
             "customer": {"id": f"c-{first}", "name": name, "email": f"{first}@example.org"} | customer, "account": {"territory": territory}}
 
 
@@ -41,7 +41,7 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
     kafka, receivers = env.kafka(), env.receivers()
     topic = env.topic(kafka)
     early = json.dumps(response("Eva Early")).encode()
-    kafka.produce_raw(topic, [raw_line(early, at_ms=int((datetime.now(timezone.utc) - timedelta(hours=2)).timestamp() * 1000))])
+    kafka.produce_raw(topic, [raw_line(early, at_ms=int((datetime.now(UTC) - timedelta(hours=2)).timestamp() * 1000))])
     daemon = env.daemon(env.config(kafka, topic, receivers, {SOURCE: FIELDS})).start()
     kafka.produce(topic, [response("Zoë Content", 7, phone="+49 30 901820", fax="+44 20 7946 0000"), response("Noa Nameless", id=None),
                           response("Sam Scoreless", None) | {"answers": {"rating": 1}}, response("Diana Evans"),
