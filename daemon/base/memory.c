@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "base/must.h"
@@ -69,12 +70,19 @@ int64_t memory_limit_of(const char *groups_file, const char *trees)
         return least;
 }
 
+static int64_t resource_limit(__rlimit_resource_t resource)
+{
+        struct rlimit limit;
+        return getrlimit(resource, &limit) == 0 && limit.rlim_cur < INT64_MAX ? (int64_t)limit.rlim_cur : INT64_MAX;
+}
+
 int64_t memory_limit(void)
 {
         static _Atomic int64_t limit;
         if (limit == 0) {
                 int64_t machine = (int64_t)sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
-                limit = MIN_OF(machine, memory_limit_of("/proc/self/cgroup", "/sys/fs/cgroup"));
+                int64_t process = MIN_OF(resource_limit(RLIMIT_DATA), resource_limit(RLIMIT_AS));
+                limit = MIN_OF(MIN_OF(machine, process), memory_limit_of("/proc/self/cgroup", "/sys/fs/cgroup"));
         }
         return limit;
 }

@@ -571,16 +571,23 @@ static const char DRILL[] = "drill {data.drill} is on its way; closedloopctl dri
 static const char BACKUP[] = "{*data}{?made}made and checked: {words}{;}no backup was made: {words}{/}\n{/}";
 
 #define BURDEN "{per_week.text:>9}{most:>9}{stood_in:>9}{reminders:>11}{escalations:>10}{off_hours:>9}\n"
+#define SCORE_VALUES(key, title) "{?" key "}  {<18}" title "{/}{~}{*" key "}{value:log} ({count_text}){,}{/}{/}\n{/}"
 static const char ASSESS[] =
-        "{*data}{~0}{finding}.{/}\n{responses:+response}{?from_text}, {from_text} to {until_text}{/}\n\n"
+        "{*data}How the file was read{?sheet} (sheet {sheet:log}){/}, with the count of each value:\n"
+        "{*scores}  {~}\"{question}\": {title}{/}\n" SCORE_VALUES("dissatisfied", "dissatisfied")
+        SCORE_VALUES("others", "not dissatisfied") SCORE_VALUES("not_counted", "not counted") "{/}"
+        "\nColumns used:\n{*columns}  --{role:10}{column}{?is_guess} (a guess){/}\n{/}"
+        "{?not_comments}Not used as comments (praise, choices or unrelated):\n{/}{*not_comments}  {.}\n{/}"
+        "{?guesses}\nGuesses:\n{/}{*guesses}  {~}{text} (--{option}){/}\n{/}"
+        "{*warnings}\n{~2}Warning: {.}{/}\n{/}"
+        "\n{~0}{finding}.{/}\n{responses:+response}{?from_text}, {from_text} to {until_text}{/}\n\n"
         "{*figures}{title:18}{text:>12}  {note}\n{/}{?change}{score_name}: {change}.\n{/}"
         "{?top_units}\n{<30}Unit{/}dissatisfied   share{score_name:>7}\n{/}"
         "{*top_units}{<30}{name:name=28}{/}{count_text:>12}{share_text:>8}{score_text:>7}\n{/}"
         "{?topics}\nTopics of {comments:+comment} by the dissatisfied:\n{/}{*topics}{count_text:>8}  {name}\n{/}"
         "\n{*workload}{~0}A 24-hour policy would take {calls:+call}, of {minutes} minutes each (--minutes).{/}\n{/}"
-        "{*pilot}{~0}To detect that {gain} more of 100 stay, a pilot needs {customers_text} dissatisfied customers"
-        "{?weeks_text} ({weeks_text} weeks){/}.{/}\n{/}"
-        "\nColumns used:\n{*columns}  --{role:10}{column:log}{?role=score}: {title}{/}{?is_guess} (a guess){/}\n{/}"
+        "{?pilot_advice}{~0}{pilot_advice}{/}\n{;}{*pilot}{~0}To detect that {gain} more of 100 stay, a pilot needs {customers_text} dissatisfied customers"
+        "{?weeks_text} ({weeks_text} weeks){/}.{/}\n{/}{/}"
         "{?left_out}\nLeft out:\n{/}{*left_out}  {~}{text}{?option} (--{option}){/}{/}\n{/}"
         "\nWith --html, this is one page with charts, quotes and the method.\n{/}";
 

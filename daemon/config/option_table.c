@@ -93,10 +93,12 @@ const Option OPTIONS[] = {
           .also = "grouping" },
         { "quiet.at_most", OPTION_TEXT,
           .sentence = "rate limit per recipient, such as \"6 an hour\" or \"20 a day\"; further notifications wait and "
-                      "are sent as a list", .also = "rate_limit|limit" },
+                      "are sent as a list",
+          .also = "rate_limit|limit" },
         { "quiet.quarantine", OPTION_SPAN, .min = 0, .max = 366 * 86400,
           .sentence = "contact cooldown: how long a contacted customer is not called again, across all sources, unless "
-                      "the new response is more severe", .also = "cooldown" },
+                      "the new response is more severe",
+          .also = "cooldown" },
         { "quiet.links", OPTION_FLAG,
           .sentence = "whether alerts name colleagues who are in touch with the same customer or account; on by "
                       "default with several sources or a cooldown" },
@@ -149,10 +151,12 @@ const Option OPTIONS[] = {
           .sentence = "file with the test response, in the source's format", .also = "response" },
         { "drill.at", OPTION_TEXTS,
           .sentence = "schedule, in time_zone: 09:00 for daily, Mon 09:00 for weekly; without it only closedloopctl "
-                      "drill runs a check", .also = "schedule" },
+                      "drill runs a check",
+          .also = "schedule" },
         { "drill.within", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"15 minutes\"",
           .sentence = "deadline for delivering the owner's alert, after which operators are notified; the test case is "
-                      "then closed", .also = "deadline" },
+                      "then closed",
+          .also = "deadline" },
 
         { "metrics", OPTION_GROUP, .needs_restart = true, .sentence = "Prometheus metrics and health checks",
           .also = "prometheus|monitoring" },
@@ -368,8 +372,8 @@ const Option OPTIONS[] = {
         { "topics.label", OPTION_TEXT_OR_GROUP, .sentence = "display name, or a group with one per language" },
         { "topics.label.*", OPTION_TEXT, .sentence = "display name in this language, such as en or de" },
 
-        { "channel", OPTION_GROUPS, "channel",
-          .sentence = "notification channel to a person, a chat room or a system", .also = "notifications" },
+        { "channel", OPTION_GROUPS, "channel", .sentence = "notification channel to a person, a chat room or a system",
+          .also = "notifications" },
         { "channel.name", OPTION_TEXT, .is_required = true, .sentence = "name used in people.csv and policies" },
         { "channel.type", OPTION_CHOICE, .fallback = "\"webhook\"", .sentence = "protocol or service" },
         { "channel.url", OPTION_TEXT_OR_SECRET, .is_required = true, .only = ONLY_BY_DRIVER,
@@ -446,8 +450,7 @@ const Option OPTIONS[] = {
         { "channel.timeout", OPTION_SPAN, .min = 1, .max = 300, .fallback = "\"15 seconds\"",
           .sentence = "timeout of one delivery attempt" },
         { "channel.patience", OPTION_SPAN, .min = 1, .max = 7 * 86400, .fallback = "\"10 minutes\"",
-          .sentence = "how long a delivery may fail before the recipient's next channel is tried",
-          .also = "fallback" },
+          .sentence = "how long a delivery may fail before the recipient's next channel is tried", .also = "fallback" },
         { "channel.give_up", OPTION_SPAN, .min = 60, .max = 30 * 86400, .fallback = "\"24 hours\"",
           .sentence = "how long a delivery is retried in total" },
 
@@ -486,7 +489,8 @@ const Option OPTIONS[] = {
           .also = "delay" },
         { "policy.ladder.tell", OPTION_TEXTS, .is_required = true,
           .sentence = "recipients: owner, manager, director, delegate, inform, group:ID, person:ID, field:NAME, "
-                      "channel:NAME", .also = "notify|recipients|to" },
+                      "channel:NAME",
+          .also = "notify|recipients|to" },
         { "policy.ladder.message", OPTION_CHOICE, "alert|reminder|help-needed|window-missed|waiting-list",
           .is_required = true, .sentence = "notification to send", .also = "notification" },
         { "policy.ladder.at", OPTION_CHOICE, "any time|working hours", .fallback = "\"working hours\"",
@@ -543,6 +547,8 @@ const Option OPTIONS[] = {
         { "source.fields.*.type", OPTION_CHOICE, "text|number|flag|list", .sentence = "value type; text by default" },
         { "source.fields.*.scale", OPTION_NUMBERS,
           .sentence = "minimum and maximum; values outside are treated as unknown" },
+        { "source.fields.*.reversed", OPTION_FLAG, .fallback = "false",
+          .sentence = "the scale's minimum is the best score; rules, alerts and reports get mirrored values" },
         { "source.fields.*.label", OPTION_TEXT,
           .sentence = "show the field with this caption on the case page, in exports and to message templates" },
         { "source.fields.*.unit", OPTION_TEXT, .sentence = "unit for display, such as EUR" },
@@ -599,8 +605,8 @@ const Option OPTIONS[] = {
         { "rule.overrides", OPTION_FLAG, .fallback = "false",
           .sentence = "take precedence over rules without this flag" },
 
-        { "route", OPTION_GROUPS, "route",
-          .sentence = "routing rule that selects a case's owner; the first match wins", .also = "routing" },
+        { "route", OPTION_GROUPS, "route", .sentence = "routing rule that selects a case's owner; the first match wins",
+          .also = "routing" },
         { "route.when", OPTION_EXPRESSION, .sentence = "condition; a route without one always matches",
           .also = "condition|if" },
         { "route.owner", OPTION_TEXT, .is_required = true,

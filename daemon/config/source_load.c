@@ -52,6 +52,9 @@ static void paths_read(Loader *l, const Setting *s, FieldPlace *place)
 static void scale_read(Loader *l, const Setting *s, FieldType type, FieldPlace *place)
 {
         const Setting *scale = setting_get(s, "scale");
+        place->is_reversed = setting_flag(s, "reversed");
+        if (place->is_reversed && !setting_child(s, "scale"))
+                setting_error(l, s, "field %s: reversed needs a scale", quoted(l, s->name));
         if (!scale) {
                 /* The one score whose scale is part of its name. */
                 place->has_scale = place->field == FIELD_NPS;

@@ -54,10 +54,12 @@ static bool file_assess(Request *q, const AssessArgs *a, ResponseFile *file)
         const char *fault = assessment_make(file, &columns, config, simulated, clock_wall(), &assessment);
         if (fault)
                 return request_fail(q, ERROR_REFUSED, "cannot assess \"%s\": %s", a->file.data, fault);
+        assessment.omits_quotes = a->no_quotes;
         json_open(&q->json, '{');
         assessment_write(&q->json, &assessment, a->minutes > 0 ? a->minutes : CASE_MINUTES, language_find(a->language));
         json_members(&q->json, J_WORD("file", text_is(a->file, "-") ? NULL : basename(a->file.data)));
         json_close(&q->json, '}');
+        file->warnings.count = 0; /* the result has them */
         return true;
 }
 

@@ -1,6 +1,7 @@
 #include "init_mapping.h"
 
 #include "base/clock.h"
+#include "setup/score_direction.h"
 
 typedef struct MappingDialog {
         Request *q;
@@ -22,6 +23,7 @@ static bool is_number(Text text)
 }
 
 static const InitQuestion SCALE = { "scale", "Scale of the score", is_scale, SCALE_FORMS };
+static const InitQuestion REVERSED_THRESHOLD = { "threshold", "Lowest score that needs a call", is_number, "a number" };
 static const InitQuestion THRESHOLD = { "threshold", "Highest score that needs a call", is_number, "a number" };
 
 static bool path_option_read(MappingDialog *x, const char *option, Text given, const SampleLeaf **ret)
@@ -78,7 +80,11 @@ static bool missing_field_ask(MappingDialog *x, FieldId field, const char *name)
 /* A wrong scale alerts for everybody or nobody, so one that the sample speaks against needs --yes. */
 static bool scale_ask(MappingDialog *x, ScoreChoice *score)
 {
-        Text scale = arena_textf(x->q->arena, "%lld-%lld", (long long)score->min, (long long)score->max);
+        const LeafList comments = source_plan_comments(x->source, x->q->arena);
+        const ScoreChoice detected = *score;
+        score_direction_check(x->sample, comments, NULL, score);
+        const Text proposed = score_scale_text(score, x->q->arena);
+        Text scale = proposed;
         const bool is_answered = x->prompt->is_interactive || x->prompt->args->scale.data;
         const char *doubt = x->sample->count > 0 ? score->doubt : NULL;
         if (doubt && score->needs_answer && !is_answered && !x->prompt->args->yes)
@@ -88,7 +94,11 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
                 fprintf(stderr, "The scale is uncertain: %s.\n", doubt);
         if (!prompt_ask(x->prompt, &SCALE, x->prompt->args->scale, &scale))
                 return false;
-        must(score_scale_set(score, scale));
+        if (x->prompt->args->scale.data || !text_equal(scale, proposed)) {
+                *score = detected;
+                must(score_scale_set(score, scale));
+                score_direction_check(x->sample, comments, NULL, score);
+        }
         score->doubt = is_answered ? NULL : doubt;
         return true;
 }
@@ -100,13 +110,17 @@ static bool rule_ask(MappingDialog *x, const SampleLeaf *leaf)
         *score = score_detect(x->sample, leaf);
         if (!scale_ask(x, score))
                 return false;
-        Text threshold = number_written((double)score_threshold(score), x->q->arena);
-        if (!prompt_ask(x->prompt, &THRESHOLD, x->prompt->args->threshold, &threshold))
+        Text threshold = number_written(score_mirror(score, (double)score_threshold(score)), x->q->arena);
+        if (!prompt_ask(x->prompt, score->is_reversed ? &REVERSED_THRESHOLD : &THRESHOLD, x->prompt->args->threshold,
+                        &threshold))
                 return false;
-        x->rule = arena_join(x->q->arena, text_from(field_known(score->field)->name), TEXT(" <= "), threshold);
-        return (text_number(threshold, &highest) && highest >= (double)score->min && highest < (double)score->max) ||
-               request_fail(x->q, ERROR_USAGE, "the threshold must be on the scale %lld-%lld and below its end",
-                            (long long)score->min, (long long)score->max);
+        must(text_number(threshold, &highest));
+        highest = score_mirror(score, highest);
+        x->rule = arena_join(x->q->arena, text_from(field_known(score->field)->name), TEXT(" <= "),
+                             number_written(highest, x->q->arena));
+        return (highest >= (double)score->min && highest < (double)score->max) ||
+               request_fail(x->q, ERROR_USAGE, "the threshold must be on the scale %s and below its end",
+                            score_scale_text(score, x->q->arena).data);
 }
 
 static bool preset_rule_take(MappingDialog *x)
@@ -127,7 +141,8 @@ static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
         const ScoreChoice score = score_detect(x->sample, leaf);
         if (x->source->preset->score_words || leaf->filled == 0)
                 return true;
-        return score.field == FIELD_NPS && (!score.doubt || (leaf->filled < 3 && leaf->about.len == 0));
+        return score.field == FIELD_NPS && !score.is_reversed &&
+               (!score.doubt || (leaf->filled < 3 && leaf->about.len == 0));
 }
 
 static bool mapping_ask(MappingDialog *x)

@@ -49,7 +49,7 @@ static bool columns_collect(Request *q, const ModelTrainArgs *a, ResponseFile *f
                 return false;
         if (!a->label.data && !comments.leaves[COMMENT_SCORE])
                 return request_misused(q, TEXT("name the column of the scores with --score"));
-        return input_file_check(q, a->file, comment_file_examples(&comments, max_score, examples));
+        return input_file_check(q, a->file, comment_file_examples(&comments, a->scale, max_score, examples));
 }
 
 static bool file_collect(Request *q, const ModelTrainArgs *a, double max_score, Examples *examples)
@@ -173,7 +173,7 @@ static bool causes_collect(Request *q, const char *socket, Examples *examples)
 
 static bool examples_collect(Request *q, const ModelTrainArgs *a, const ClientOptions *options, Examples *examples)
 {
-        const bool has_columns = a->text.data || a->label.data || a->score.data;
+        const bool has_columns = a->text.data || a->label.data || a->score.data || a->scale.data;
         double max_score = NAN;
         if (a->max_score.data && !text_number(a->max_score, &max_score))
                 return request_misused(q, TEXT("--max-score takes a number"));

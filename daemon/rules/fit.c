@@ -336,7 +336,7 @@ uint64_t fit_mapping(const Source *source, const RuleSet *rules)
                 for (size_t j = 0; j < place->label_count; j++)
                         hash = mix_number(mix(hash, text_hash(place->labels[j].label)), place->labels[j].number);
                 if (place->has_scale)
-                        hash = mix_number(mix_number(hash, place->scale_min), place->scale_max);
+                        hash = mix_number(mix_number(hash, place->scale_min), place->scale_max) + place->is_reversed;
         }
         for (size_t i = 0; i < rules->count; i++)
                 hash = mix(hash, text_hash(rules->rules[i].when_text) + rules->rules[i].then +

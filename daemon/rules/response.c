@@ -192,6 +192,8 @@ static void number_read(const FieldPlace *place, const JsonValue *value, Arena *
         if (ret->type == VALUE_NUMBER && place && place->has_scale &&
             !(ret->number >= place->scale_min && ret->number <= place->scale_max))
                 *ret = value_unknown(WHY_OFF_SCALE);
+        if (ret->type == VALUE_NUMBER && place && place->is_reversed)
+                ret->number = place->scale_min + place->scale_max - ret->number;
 }
 
 Text number_written(double number, Arena *arena)
@@ -424,7 +426,8 @@ const Text *response_folded(Response *r, FieldId field, size_t *ret_count)
                 return known;
         Text *items = arena_array(r->arena, Text, *ret_count);
         for (size_t i = 0; i < *ret_count; i++)
-                items[i] = text_fold(r->arena, typography_normalize(r->arena, is_text ? value->text : value->list.items[i]));
+                items[i] = text_fold(r->arena,
+                                     typography_normalize(r->arena, is_text ? value->text : value->list.items[i]));
         response_remember(r, value, items);
         return items;
 }

@@ -4,6 +4,7 @@
 
 #include "rules/response.h"
 #include "rules/timestamp.h"
+#include "setup/score_direction.h"
 #include "values/number.h"
 
 /* ---- Scores ---- */
@@ -47,8 +48,27 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
                         .data;
         *ret = is_pair ? others.items[0] : found.leaves.items[0];
         c->plan.is_score_guessed = !found.is_named;
-        if (is_pair && !score_detect(s, second).doubt)
+        if (is_pair)
                 c->plan.scores[1] = score_detect(s, second);
+        return NULL;
+}
+
+static const char *rule_make(AssessColumns *c, Text threshold)
+{
+        Arena *arena = c->sample.arena;
+        const ScoreChoice *scores = c->plan.scores;
+        double given = NAN;
+        for (size_t i = 0; i < COUNT_OF(c->thresholds); i++)
+                c->thresholds[i] = (double)score_threshold(&scores[i]);
+        if (threshold.data)
+                c->thresholds[0] = text_number(threshold, &given) ? score_mirror(scores, given) : INFINITY;
+        if (c->thresholds[0] < (double)scores->min || c->thresholds[0] >= (double)scores->max)
+                return "--threshold takes a number that is on the scale and below its end";
+        Buffer rule = buffer_in(arena);
+        for (size_t i = 0; i < COUNT_OF(c->thresholds) && scores[i].leaf; i++)
+                buffer_putf(&rule, "%s%s <= %s", i > 0 ? " or " : "", field_known(scores[i].field)->name,
+                            number_written(c->thresholds[i], arena).data);
+        c->rule = buffer_text(&rule);
         return NULL;
 }
 
@@ -63,23 +83,21 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         scores[0] = score_detect(&c->sample, leaf);
         if (o->scale.data && !score_scale_set(scores, o->scale))
                 return "--scale takes " SCALE_FORMS;
+        c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE);
+        score_direction_check(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
         if (scores[0].doubt)
-                return arena_textf(arena, "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS, leaf->path.data,
-                                   scores[0].doubt)
+                return arena_textf(arena,
+                                   "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS
+                                   "; the best guess is --scale %s",
+                                   leaf->path.data, scores[0].doubt, score_scale_text(scores, arena).data)
                         .data;
-        if (scores[0].field != FIELD_NPS)
+        if (scores[1].leaf)
+                score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
+        if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]))) {
+                c->unused_score = scores[1].leaf;
                 scores[1].leaf = NULL;
-        for (size_t i = 0; i < COUNT_OF(c->thresholds); i++)
-                c->thresholds[i] = (double)score_threshold(&scores[i]);
-        if (o->threshold.data && (!text_number(o->threshold, c->thresholds) || c->thresholds[0] < (double)scores->min ||
-                                  c->thresholds[0] >= (double)scores->max))
-                return "--threshold takes a number that is on the scale and below its end";
-        Buffer rule = buffer_in(arena);
-        for (size_t i = 0; i < COUNT_OF(c->thresholds) && scores[i].leaf; i++)
-                buffer_putf(&rule, "%s%s <= %s", i > 0 ? " or " : "", field_known(scores[i].field)->name,
-                            number_written(c->thresholds[i], arena).data);
-        c->rule = buffer_text(&rule);
-        return NULL;
+        }
+        return rule_make(c, o->threshold);
 }
 
 /* ---- Units and values ---- */
@@ -91,15 +109,34 @@ static bool is_free(const AssessColumns *c, const SampleLeaf *leaf)
                leaf != source_plan_leaf(&c->plan, FIELD_CUSTOMER) && !score_is_named(&c->sample, leaf);
 }
 
+static bool holds_ratings(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const ScoreChoice scale = { leaf, .max = 10 };
+        size_t count = 0;
+        for (size_t i = 0; i < s->count; i++)
+                count += isnan(score_value(&scale, leaf->values[i])) ? 0 : 1;
+        return count == leaf->filled && leaf->distinct > 2;
+}
+
+/* "Service" or "Location" may be one of several things that were rated. */
+static bool is_rated_subject(const AssessColumns *c, const SampleLeaf *subject)
+{
+        const ResponseSample *s = &c->sample;
+        size_t ratings = 0;
+        for (const SampleLeaf *leaf = s->leaves; holds_ratings(s, subject) && leaf < s->leaves + s->leaf_count; leaf++)
+                ratings += holds_ratings(s, leaf);
+        return ratings > 2;
+}
+
 static const SampleLeaf *unit_detect(const AssessColumns *c)
 {
         static const char *const NAMES[] = {
                 "unit|einheit|unite|unidad|unidade",
                 "branch|ward|clinic|hotel|dealer|store|shop|site|location|office|filiale|standort|niederlassung|agence|"
                 "magasin|sucursal|tienda|"
-                "loja",
-                "department|division|team|abteilung|bereich|service|departement|equipe|departamento",
-                "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona",
+                "loja|فرع|الفرع",
+                "department|division|team|abteilung|bereich|service|departement|equipe|departamento|القسم",
+                "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona|المنطقه",
         };
         const ResponseSample *s = &c->sample;
         for (size_t i = 0; i < COUNT_OF(NAMES); i++) {
@@ -107,10 +144,11 @@ static const SampleLeaf *unit_detect(const AssessColumns *c)
                 for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                         const bool has_suffix = words_have(words_last(leaf->words), "name|id|code|no|nr|number");
                         const Text name = has_suffix ? words_without_last(leaf->words) : leaf->words;
-                        if (is_free(c, leaf) && leaf->distinct > 1 && leaf->filled * 2 > s->count &&
+                        if (is_free(c, leaf) && leaf->distinct + (leaf->na_count > 0) > 1 &&
+                            (leaf->filled + leaf->na_count) * 2 > s->count &&
                             words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
                                        NAMES[i]) &&
-                            (!found || words_have(leaf->words, "name")))
+                            (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)))
                                 found = leaf;
                 }
                 if (found)
@@ -119,28 +157,84 @@ static const SampleLeaf *unit_detect(const AssessColumns *c)
         return NULL;
 }
 
-static bool holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
+static Text currency_of(Arena *arena, const SampleLeaf *leaf)
 {
-        size_t count = 0;
-        for (size_t i = 0; i < s->count; i++)
-                count += number_parse(leaf->values[i], &(Number){ 0 }) || text_number(leaf->values[i], &(double){ 0 });
-        return leaf_is_mostly(leaf, count);
+        static const char *const CURRENCIES[][2] = { { "€", "EUR" }, { "£", "GBP" }, { "$", "USD" }, { "CHF", "CHF" } };
+        const Text seen = arena_join(arena, leaf->name, TEXT(" "), leaf->example);
+        for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++)
+                if (strstr(seen.data, CURRENCIES[i][0]))
+                        return text_from(CURRENCIES[i][0]);
+                else if (words_have(words_from(arena, seen), arena_lower(arena, text_from(CURRENCIES[i][1])).data))
+                        return text_from(CURRENCIES[i][1]);
+        return TEXT_NONE;
 }
 
-static const SampleLeaf *value_detect(const AssessColumns *c)
+/* Not counts, ratings or years. */
+static bool holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        static const char *const NAMES[] = {
-                "arr|acv|revenue|turnover|*umsatz|chiffre|ca|ingresos|facturacion|receita|faturamento",
-                "mrr|ltv|clv|spend|value|*wert|valeur|valor",
-                "amount|sales|*betrag|montant|importe",
-        };
+        size_t count = 0, small = 0, years = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                Number n;
+                if (!number_parse(leaf->values[i], &n) && !text_number(leaf->values[i], &n.grouped))
+                        continue;
+                count++;
+                small += n.grouped == floor(n.grouped) && n.grouped <= 10;
+                years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
+        }
+        return leaf_is_mostly(leaf, count) &&
+               (currency_of(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
+}
+
+#define REVENUE_WORDS "revenue*|*umsatz|affaires|facturacion|faturamento|*ايرادات"
+#define AMOUNT_WORDS                                                                                                   \
+        "arr|acv|mrr|ltv|clv|turnover|ca|ingresos|receita|spend|spent|value|wert|kundenwert|auftragswert|bestellwert|" \
+        "vertragswert|valeur|valor|amount|*betrag|montant|importe|sales|ventes|ventas|vendas|*مبلغ|*قيمه|*مبيعات"
+#define SUBJECT_WORDS                                                                                           \
+        "order|invoice|contract|deal|purchase|transaction|booking|basket|subscription|customer|account|client|" \
+        "cliente|pedido|compra|contrato|factura|fatura|commande|contrat|facture|achat|الطلب|العقد|الفاتوره"
+
+/* Words such as "sales" and "amount" are also used for people and counts, so every word beside them must fit money. */
+static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        Text words = leaf->words;
+        while (words.len > 1 && (char_is_digit(words_last(words).data[1]) ||
+                                 words_have(words_last(words), "€|£|eur|usd|gbp|chf|in|en|em")))
+                words = words_without_last(words);
+        if (words_have(words,
+                       "id|no|nr|nº|n°|number|num|nummer|numero|code|count|rank|band|tier|range|class|growth|change|"
+                       "share|pct|percent*|custom|money|rep|رقم|عدد") ||
+            words_have(words_last(words), "year|month|quarter|date|jahr") >
+                    words_have(words, "last|per|prior|previous|this") ||
+            memchr(leaf->name.data, '%', leaf->name.len))
+                return 0;
+        if (words_have(words, REVENUE_WORDS))
+                return 3;
+        if (!words_have(words, AMOUNT_WORDS) ||
+            (words_have(words, "sales") && words_have(words_last(words), SUBJECT_WORDS)))
+                return 0;
+        const bool fits = words_are_all(
+                words, AMOUNT_WORDS
+                "|" SUBJECT_WORDS "|annual*|anual*|annuel*|yearly|monthly|mensu*|mensal|lifetime|total*|net|gross|paid|"
+                "ytd|last|per|this|year|month|of|de|del|du|do|da|la|السنوي*|اجمالي");
+        return !fits && !currency_of(s->arena, leaf).data          ? 0
+               : words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2
+                                                                   : 1;
+}
+
+static const SampleLeaf *value_detect(AssessColumns *c)
+{
         const ResponseSample *s = &c->sample;
-        for (size_t i = 0; i < COUNT_OF(NAMES); i++)
-                for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
-                        if (is_free(c, leaf) && words_have(leaf->words, NAMES[i]) && holds_amounts(s, leaf) &&
-                            !words_have(leaf->words, "id|custom|money|rep|band|tier"))
-                                return leaf;
-        return NULL;
+        const SampleLeaf *found = NULL;
+        int best = 0;
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                const int rank = is_free(c, leaf) ? money_rank(s, leaf) : 0;
+                if (rank == 0 || rank < best || !holds_amounts(s, leaf))
+                        continue;
+                c->is_value_guessed = rank == best || (rank == 1 && !currency_of(s->arena, leaf).data);
+                found = rank > best ? leaf : found;
+                best = rank;
+        }
+        return found;
 }
 
 static char last_separator(Text text)
@@ -154,14 +248,6 @@ static char last_separator(Text text)
 /* "12,5" or "1.200,50" shows how to read "1.200" in the same column. */
 static void amounts_study(AssessColumns *c)
 {
-        static const char *const CURRENCIES[][2] = { { "€", "EUR" }, { "£", "GBP" }, { "$", "USD" }, { "CHF", "CHF" } };
-        const Text seen = arena_join(c->sample.arena, c->value->name, TEXT(" "), c->value->example);
-        for (size_t i = 0; i < COUNT_OF(CURRENCIES) && !c->currency.data; i++)
-                if (strstr(seen.data, CURRENCIES[i][0]))
-                        c->currency = text_from(CURRENCIES[i][0]);
-                else if (words_have(words_from(c->sample.arena, seen),
-                                    arena_lower(c->sample.arena, text_from(CURRENCIES[i][1])).data))
-                        c->currency = text_from(CURRENCIES[i][1]);
         for (size_t i = 0; i < c->sample.count && !c->decimal_mark; i++) {
                 Number n;
                 if (number_parse(c->value->values[i], &n) && n.decimal == n.grouped && n.decimal != floor(n.decimal))
@@ -265,15 +351,15 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
                 { "value", o->value, &c->value },
         };
         c->plan = (SourcePlan){ &PRESET_GENERIC, TEXT("export") };
-        const char *fault = scores_choose(c, o);
+        const char *fault = NULL;
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)
                 fault = option_read(c, columns[i].option, columns[i].given, columns[i].leaf);
+        fault = fault ? fault : scores_choose(c, o);
         if (fault)
                 return fault;
-        c->plan.detected = fields_detect(&c->sample, c->plan.scores[0].leaf, WALL_NONE);
         c->unit = !c->unit ? unit_detect(c) : c->unit->path.data ? c->unit : NULL;
         c->value = !c->value ? value_detect(c) : c->value->path.data ? c->value : NULL;
-        c->currency = o->currency;
+        c->currency = o->currency.data || !c->value ? o->currency : currency_of(c->sample.arena, c->value);
         if (c->value)
                 amounts_study(c);
         return date_order_choose(file, o->date_order, c);

@@ -1,7 +1,10 @@
 #include "setup/assessment.h"
 
+#include <math.h>
+
 #include "base/number_set.h"
 #include "rehearsal/rehearsal.h"
+#include "setup/tone.h"
 #include "text/mask.h"
 #include "text/name_index.h"
 #include "values/customer_id.h"
@@ -11,6 +14,9 @@ enum {
         UNIT_BYTES_MAX = 80,
         EXCERPT_BYTES_BEST = 90,
         EXCERPT_BYTES_MAX = 200,
+        OFFERS_MAX = 1000, /* for each topic; weighing a comment is slow */
+        ON_SCALE_MAX = 2001,
+        OFF_SCALE_MAX = 50,
 };
 
 const char ASSESS_SIMULATED_SOURCE[] =
@@ -27,8 +33,8 @@ typedef struct Counter {
         const Config *config;
         Arena *arena, *scratch;
         WallTime now;
-        Path time, unit, value, *names;
-        size_t name_count;
+        Path time, unit, value, scores[2], *names, *comments;
+        size_t name_count, comment_count;
         NumberSet ids, customers;
         char (*quotes)[EXCERPT_BYTES_MAX];
         /* All complaints of the customers whose hash ends with these zero bits. */
@@ -88,7 +94,8 @@ static GroupCount *group_find(Arena *arena, GroupList *list, int64_t key)
 /* "Nord" and "NORD " are one unit. */
 static GroupCount *unit_find(Counter *x, Response *r)
 {
-        const Text name = text_cut(cell_text(x, &x->unit, r), UNIT_BYTES_MAX);
+        const bool is_na = x->unit.count > 0 && sample_is_na(path_find(&x->unit, r->root));
+        const Text name = is_na ? TEXT("NA") : text_cut(cell_text(x, &x->unit, r), UNIT_BYTES_MAX);
         GroupCount *unit =
                 name.len > 0 ? group_find(x->arena, &x->a.units, (int64_t)hash_of(name_key(x->scratch, name))) : NULL;
         if (unit && !unit->name.data)
@@ -122,17 +129,27 @@ static void complaint_keep(Counter *x, Complaint c)
                 x->complaints[x->complaint_count++] = c;
 }
 
-static size_t quote_misfit(Text text)
+/* Lower is better: a plain complaint of medium length. SIZE_MAX: it praises something, or is private. */
+static size_t quote_misfit(Counter *x, Text text)
 {
-        return text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len;
+        const Tone tone = tone_of(text, x->scratch);
+        if (tone.praise > 0 || words_are_private(words_from(x->scratch, text)))
+                return SIZE_MAX;
+        return (text.len > EXCERPT_BYTES_BEST ? text.len - EXCERPT_BYTES_BEST : EXCERPT_BYTES_BEST - text.len) +
+               (tone.complaint > 0   ? 0U
+                : tone.negations > 0 ? 1U
+                                     : 2U) *
+                       EXCERPT_BYTES_MAX;
 }
 
-/* Quotes are chosen by length alone, not for their effect. False if this one is no better. */
+/* False if this comment is no better than the topic's quote. */
 static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
 {
         AssessedTopic *t = &x->a.topics[topic];
         Mask mask = { 0 };
-        if (comment.len > EXCERPT_BYTES_MAX || (t->quote.data && quote_misfit(comment) >= quote_misfit(t->quote)))
+        const size_t misfit =
+                comment.len > EXCERPT_BYTES_MAX || t->offers++ > OFFERS_MAX ? SIZE_MAX : quote_misfit(x, comment);
+        if (misfit >= (t->quote.data ? t->misfit : SIZE_MAX))
                 return false;
         for (size_t i = 0; i < x->name_count; i++) {
                 Text name = cell_text(x, &x->names[i], r), local;
@@ -144,12 +161,27 @@ static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
                         return true;
         if (masked.len > 0)
                 t->quote = (Text){ memcpy(x->quotes[topic], masked.data, masked.len), masked.len };
+        t->misfit = misfit;
         return true;
+}
+
+/* Replaces the response's comment, in which a source would keep "NA" and the like. */
+static Text comment_join(Counter *x, Response *r)
+{
+        Text all = TEXT_NONE;
+        for (size_t i = 0; i < x->comment_count; i++) {
+                const Text part = cell_text(x, &x->comments[i], r);
+                if (part.len > 0 && !text_equal(part, all))
+                        all = all.data ? arena_join(x->scratch, all, TEXT(" / "), part) : arena_text(x->scratch, part);
+        }
+        r->values[FIELD_COMMENT] = (Value){ .type = VALUE_TEXT, .text = all };
+        r->read |= UINT64_C(1) << FIELD_COMMENT;
+        return all;
 }
 
 static void topics_count(Counter *x, Response *r)
 {
-        const Text comment = response_text(r, FIELD_COMMENT);
+        const Text comment = comment_join(x, r);
         bool is_matched = false, is_quoted = false;
         if (!comment.data)
                 return;
@@ -190,6 +222,38 @@ static void score_count_in(ScoreHistogram *h, Response *r, const ScoreChoice *sc
         const Value *value = score->leaf ? response_value(r, score->field) : NULL;
         if (value && value->type == VALUE_NUMBER)
                 score_add(h, value->number, (double)score->min, (double)score->max);
+}
+
+static void tally_add(Counter *x, Response *r, size_t index)
+{
+        const ScoreChoice *score = &x->a.columns->plan.scores[index];
+        const Text cell = text_cut(cell_text(x, &x->scores[index], r), UNIT_BYTES_MAX);
+        ScoreTally *t = &x->a.tallies[index];
+        if (cell.len == 0)
+                return;
+        const Value *value = response_value(r, score->field);
+        const bool is_scored = value->type == VALUE_NUMBER;
+        GroupCount *g = is_scored ? group_find(x->arena, &t->on_scale, llround(1000 * value->number))
+                                  : group_find(x->arena, &t->off_scale, (int64_t)hash_of(cell));
+        /* Beyond the limit, a fraction counts with the next whole score. */
+        g = g || !is_scored ? g : group_find(x->arena, &t->on_scale, 1000 * llround(ceil(value->number)));
+        double number;
+        t->exceeds_scale |= !is_scored && text_number(cell, &number) && number == (double)score->max + 1;
+        t->off_scale_count += !is_scored;
+        t->unknown_count += !is_scored && value->why != WHY_NULL;
+        if (g && g->scored++ == 0)
+                g->name = arena_text(x->arena, cell);
+}
+
+/* Every whole score is listed, also if nobody gave it. */
+static void tally_begin(Counter *x, size_t index)
+{
+        const ScoreChoice *score = &x->a.columns->plan.scores[index];
+        ScoreTally *t = &x->a.tallies[index];
+        *t = (ScoreTally){ .on_scale.limit = ON_SCALE_MAX, .off_scale.limit = OFF_SCALE_MAX };
+        x->scores[index] = leaf_path(x->arena, score->leaf);
+        for (int64_t point = score->min; score->leaf && point <= score->max; point++)
+                (void)group_find(x->arena, &t->on_scale, 1000 * point);
 }
 
 static void scored_count(Counter *x, Response *r, Text customer, bool is_flagged)
@@ -238,6 +302,8 @@ static void row_count(void *userdata, Text json)
                 return;
         }
         x->a.responses++;
+        for (size_t i = 0; i < COUNT_OF(x->scores); i++)
+                tally_add(x, &r, i);
         rules_judge(&x->config->rules, &r, x->scratch, &verdict);
         if (verdict.kind != VERDICT_UNJUDGEABLE)
                 scored_count(x, &r, customer, verdict.kind == VERDICT_CALL);
@@ -279,8 +345,10 @@ static void names_find(Counter *x, const AssessColumns *c)
                         words_are_question(leaf->words) ? REFERENT_UNKNOWN : words_referent(words_last(leaf->words));
                 const bool is_name = words_have(leaf->words, "*name|nom|prenom|nombre|apellido*|nome|sobrenome") &&
                                      leaf_referent(leaf) < REFERENT_SURVEY && leaf != c->unit && leaf->sentences == 0;
-                if (is_name || leaf->addresses > 0 || referent == REFERENT_STAFF || leaf == d->first_name ||
-                    leaf == d->last_name || leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] ||
+                const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
+                if (is_name || (leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses)) ||
+                    (referent == REFERENT_STAFF && !is_answer) || leaf == d->first_name || leaf == d->last_name ||
+                    leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] ||
                     leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER))
                         x->names[x->name_count++] = leaf_path(x->arena, leaf);
         }
@@ -295,7 +363,7 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         const Taxonomy *taxonomy = config->reports.taxonomy;
         Arena *arena = file->arena;
         Counter x = {
-                .a = { columns, .days.limit = SIZE_MAX, .units.limit = ASSESS_UNITS_MAX,
+                .a = { file, columns, .days.limit = SIZE_MAX, .units.limit = ASSESS_UNITS_MAX,
                        .topics = arena_array(arena, AssessedTopic, taxonomy->topic_count + 1),
                        .topic_count = taxonomy->topic_count },
                 .config = config,
@@ -311,6 +379,12 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         for (size_t i = 0; i < taxonomy->topic_count; i++)
                 x.a.topics[i].topic = &taxonomy->topics[i];
         names_find(&x, columns);
+        const LeafList comments = source_plan_comments(&columns->plan, arena);
+        x.comments = arena_array(arena, Path, comments.count + 1);
+        for (; x.comment_count < comments.count; x.comment_count++)
+                x.comments[x.comment_count] = leaf_path(arena, comments.items[x.comment_count]);
+        for (size_t i = 0; i < COUNT_OF(x.scores); i++)
+                tally_begin(&x, i);
         const char *fault = response_file_read(file, row_count, &x);
         number_set_done(&x.ids);
         number_set_done(&x.customers);

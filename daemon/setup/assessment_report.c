@@ -1,10 +1,9 @@
-#include "setup/assessment.h"
+#include "assessment_writer.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "message/wording.h"
-#include "report/plot.h"
 #include "stats/pilot.h"
 #include "text/localize.h"
 
@@ -13,32 +12,12 @@ enum {
         UNITS_SHOWN = 8,
         QUOTES_SHOWN = 3,
         PAUSE_DAYS = 35,
+        PILOT_WEEKS_MAX = 52,
 };
-
-typedef struct Writer {
-        JsonWriter *w;
-        Arena *arena;
-        const Assessment *a;
-        const SourcePlan *plan;
-        Notation notation;
-        double weeks; /* NAN without dates */
-} Writer;
-
-#define say(x, english, ...) phrase_with((x)->arena, (x)->notation.language, english, __VA_ARGS__)
-
-static Text words(const Writer *x, const char *english)
-{
-        return text_from(phrase(x->notation.language, english));
-}
 
 static Text amount(const Writer *x, Quantity quantity, double value)
 {
         return quantity_text(quantity, value, &x->notation, x->arena);
-}
-
-static Text count(const Writer *x, int64_t n)
-{
-        return amount(x, QUANTITY_COUNT, (double)n);
 }
 
 /* Estimates get no more digits than they deserve. */
@@ -86,11 +65,15 @@ static const struct {
 } MEASURES[] = { { "NPS", QUANTITY_POINTS }, { "CSAT", QUANTITY_PERCENT }, { "CES", QUANTITY_SCORE } };
 #define MEASURE(score) (MEASURES[(score)->field - FIELD_NPS])
 
+/* A mean is in the numbers of the file. */
 static Estimate measure_of(const ScoreChoice *score, const ScoreHistogram *h)
 {
-        return score->field == FIELD_NPS    ? score_nps(h)
-               : score->field == FIELD_CSAT ? score_satisfied(h)
-                                            : score_mean(h, (double)score->min, (double)score->max);
+        if (score->field != FIELD_CES)
+                return score->field == FIELD_NPS ? score_nps(h) : score_satisfied(h);
+        const Estimate e = score_mean(h, (double)score->min, (double)score->max);
+        return score->is_reversed ? (Estimate){ e.n, score_mirror(score, e.value), score_mirror(score, e.high),
+                                                score_mirror(score, e.low) }
+                                  : e;
 }
 
 static void measures_write(const Writer *x)
@@ -231,6 +214,7 @@ static void pilot_write(const Writer *x)
 {
         static const Moments ASSUMED = { 100000, 80000, 80000 }; /* four in five stay anyway */
         static const int GAINS[] = { 10, 5 };
+        bool is_feasible = false;
         json_field_open(x->w, "pilot", '[');
         for (size_t i = 0; i < COUNT_OF(GAINS); i++) {
                 const double customers =
@@ -240,11 +224,21 @@ static void pilot_write(const Writer *x)
                 json_open(x->w, '{');
                 json_members(x->w, J_INTEGER("gain", GAINS[i]), J_INTEGER("customers", customers),
                              J_TEXT("customers_text", rounded(x, customers, 2)),
-                             J_TEXT("weeks_text", rounded(x, weeks, 2)));
+                             J_TEXT("weeks_text", weeks > PILOT_WEEKS_MAX
+                                                          ? arena_join(x->arena, TEXT("> "), count(x, PILOT_WEEKS_MAX))
+                                                          : rounded(x, weeks, 2)));
                 json_field_number(x->w, "weeks", weeks);
                 json_close(x->w, '}');
+                is_feasible |= isnan(x->weeks) || weeks <= PILOT_WEEKS_MAX;
         }
         json_close(x->w, ']');
+        json_field_text(
+                x->w, "pilot_advice",
+                is_feasible
+                        ? TEXT_NONE
+                        : words(x,
+                                PHRASE("The volume is too low to measure retention within a year. Measure instead how "
+                                       "many are contacted on time, and whether their next score rises.")));
 }
 
 /* ---- The finding ---- */
@@ -368,86 +362,9 @@ static void topics_write(const Writer *x)
                 rank_members(x, arena_capital(x->arena, topic_label(topics[i].topic, x->notation.language)),
                              topics[i].count, topics->count);
                 json_members(x->w, J_TEXT("topic", topics[i].topic->name), J_INTEGER("count", topics[i].count),
-                             J_TEXT("quote", i < QUOTES_SHOWN ? topics[i].quote : TEXT_NONE));
+                             J_TEXT("quote", i < QUOTES_SHOWN && !a->omits_quotes ? topics[i].quote : TEXT_NONE));
                 json_close(x->w, '}');
         }
-        json_close(x->w, ']');
-}
-
-/* ---- What was used, and what was left out ---- */
-
-/* As the user knows it: a heading without the quotes of a path. */
-static Text column_name(const SampleLeaf *leaf)
-{
-        return leaf->holder.len == 0 && leaf->path.data[0] == '\'' ? leaf->name : leaf->path;
-}
-
-static void column_write(const Writer *x, const char *option, Text title, const SampleLeaf *leaf, bool is_guess)
-{
-        if (leaf)
-                json_object(x->w, J_WORD("role", option), J_TEXT("title", title), J_TEXT("column", column_name(leaf)),
-                            J_BOOL("is_guess", is_guess));
-}
-
-static void field_write(const Writer *x, const char *option, const char *title, FieldId field)
-{
-        column_write(x, option, words(x, title), source_plan_leaf(x->plan, field),
-                     !x->plan->chosen[field] && x->plan->detected.doubts[field]);
-}
-
-static void columns_write(const Writer *x)
-{
-        const LeafList comments = source_plan_comments(x->plan, x->arena);
-        json_field_open(x->w, "columns", '[');
-        for (size_t i = 0; i < COUNT_OF(x->plan->scores) && x->plan->scores[i].leaf; i++) {
-                const ScoreChoice *score = &x->plan->scores[i];
-                const Text title = say(x, PHRASE("%score% (%min% to %max%, dissatisfied up to %threshold%)"),
-                                       { "score", text_from(MEASURE(score).name) }, { "min", count(x, score->min) },
-                                       { "max", count(x, score->max) },
-                                       { "threshold", number_written(x->a->columns->thresholds[i], x->arena) });
-                column_write(x, "score", title, score->leaf, x->plan->is_score_guessed);
-        }
-        field_write(x, "id", PHRASE("Response ID"), FIELD_ID);
-        field_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
-        field_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
-        column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, false);
-        column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value, false);
-        for (size_t i = 0; i < comments.count; i++)
-                column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i], false);
-        json_close(x->w, ']');
-}
-
-static void omissions_write(const Writer *x)
-{
-        const Assessment *a = x->a;
-        const struct {
-                int64_t count;
-                const char *option, *text;
-        } omissions[] = {
-                { !source_plan_leaf(x->plan, FIELD_SUBMITTED), "time",
-                  PHRASE("No date column, so no trend and no figures per week.") },
-                { !source_plan_leaf(x->plan, FIELD_CUSTOMER), "customer",
-                  PHRASE("No customer column, so each response counts as another customer.") },
-                { !a->columns->unit, "unit", PHRASE("No unit column, so units are not compared.") },
-                { source_plan_comments(x->plan, x->arena).count == 0, "comment",
-                  PHRASE("No comment column, so no topics.") },
-                { !a->columns->value, "value", PHRASE("No value column, so no revenue at risk.") },
-                { !source_plan_leaf(x->plan, FIELD_ID), "id",
-                  PHRASE("No response ID, so duplicate rows are not detected.") },
-                { a->responses - a->all.scored, "scale", PHRASE("Responses without a score on the scale: %n%.") },
-                { a->undated, "time", PHRASE("Responses without a plausible date, missing from the trend: %n%.") },
-                { a->anonymous, "customer", PHRASE("Dissatisfied but anonymous, so not called: %n%.") },
-                { a->duplicates, "id", PHRASE("Rows that repeat a response ID, not counted: %n%.") },
-                { a->ignored, NULL, PHRASE("Previews and tests, not counted: %n%.") },
-                { a->unreadable, NULL, PHRASE("Unreadable rows, not counted: %n%.") },
-                { a->has_forgotten ? ASSESS_REMEMBERED_MAX : 0, NULL,
-                  PHRASE("IDs were compared in batches of %n%, so some repeats may count twice.") },
-        };
-        json_field_open(x->w, "left_out", '[');
-        for (size_t i = 0; i < COUNT_OF(omissions); i++)
-                if (omissions[i].count > 0)
-                        json_object(x->w, J_WORD("option", omissions[i].option),
-                                    J_TEXT("text", say(x, omissions[i].text, { "n", count(x, omissions[i].count) })));
         json_close(x->w, ']');
 }
 
@@ -476,6 +393,5 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const
         pilot_write(&x);
         units_write(&x);
         topics_write(&x);
-        columns_write(&x);
-        omissions_write(&x);
+        reading_write(&x);
 }

@@ -3,12 +3,14 @@
 #include "files/csv_scan.h"
 #include "files/field_guess.h"
 #include "setup/score_detect.h"
+#include "setup/tone.h"
 #include "values/spelling.h"
 
 enum {
         TIER = 100000, /* a rank is a multiple of this, plus what breaks ties */
         STEP = 200,
         RECENT_DAYS = 30,
+        SAMPLE_TELLING = 20, /* responses that show what a question gets */
 };
 
 static const char ID_WORDS[] = "id|uuid|guid|uid|oid|token|ref|reference|key|no|nr|number|nummer|numero|n°|nº|codigo";
@@ -28,7 +30,8 @@ static const SampleLeaf *best_leaf(const Detector *d, LeafRank *rank_of, FieldId
         const SampleLeaf *found = NULL;
         *ret_rank = 0;
         for (const SampleLeaf *leaf = d->sample->leaves; leaf < d->sample->leaves + d->sample->leaf_count; leaf++) {
-                int rank = leaf->is_label || leaf->filled == 0 || leaf == d->score ? 0 : rank_of(d, leaf, field);
+                const size_t filled = leaf->filled + (field == FIELD_TERRITORY ? leaf->na_count : 0);
+                int rank = leaf->is_label || filled == 0 || leaf == d->score ? 0 : rank_of(d, leaf, field);
                 /* What all responses of a record share is the last resort. */
                 if (rank > 0 && leaf_is_in_envelope(leaf))
                         rank = 1 + rank / TIER;
@@ -295,11 +298,87 @@ static bool is_mapped(const Detector *d, const SampleLeaf *leaf)
         return leaf == d->score || leaf == d->found.first_name || leaf == d->found.last_name;
 }
 
+#define COMMENT_WORDS \
+        "comment*|*kommentar*|coment*|verbatim|remark*|anmerkung*|bemerkung*|freitext|opmerking*|*تعليق*|*ملاحظ*"
+#define OPEN_WORDS                                                                                                \
+        "why|improve*|suggestion*|anything else|tell us|begrundung|warum|verbesser*|mejorar|sugerencia*|por que|" \
+        "remarque*|pourquoi|ameliorer|melhorar|sugest*|toelichting|لماذا|تحسين*|*اقتراح*"
+
+/* Hardly any response has a part of its own; several choices are separated by commas or semicolons. */
+static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        enum {
+                FILLED_MIN = 8
+        };
+        size_t unique = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                bool is_unique = false;
+                for (Text rest = leaf->values[i]; rest.len > 0 && !is_unique;) {
+                        const Text part = { rest.data, strcspn(rest.data, ",;|") };
+                        size_t uses = 0;
+                        for (size_t j = 0; j < s->count && uses < 2; j++)
+                                uses += memmem(leaf->values[j].data, leaf->values[j].len, part.data, part.len) != NULL;
+                        is_unique = uses < 2;
+                        rest = text_trim(text_from_offset(rest, MIN_OF(part.len + 1, rest.len)));
+                }
+                unique += is_unique;
+        }
+        return leaf->filled >= FILLED_MIN && unique * 10 < leaf->filled;
+}
+
+/* A column that is called a comment is believed, and so is one that asks openly and gets a few recurring sentences. */
+static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text words)
+{
+        enum {
+                COMBINATIONS_MIN = 20
+        };
+        const bool is_open =
+                words_have(words, OPEN_WORDS) || words_are_all(leaf->words, "reason|feedback|text|customer");
+        const bool is_coding = words_have(words_last(leaf->words), "insight|label|category|theme|tags");
+        if (!is_coding && (words_have(words, COMMENT_WORDS) ||
+                           (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN)))
+                return false;
+        return has_only_choices(d->sample, leaf);
+}
+
+static const char COMMENT_NAMES[] = COMMENT_WORDS "|" OPEN_WORDS "|reason|reasons|feedback|complaint|motivo";
+
+/* Beside a question that asks for comments, other free text needs complaints in it to count. */
+static bool holds_complaints(const Detector *d, const SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        size_t complaints = 0;
+        for (size_t i = 0; i < d->sample->count; i++) {
+                const Tone tone = tone_of(leaf->values[i], scratch);
+                complaints += tone.complaint + tone.negations > 0;
+        }
+        return complaints * 5 >= leaf->filled;
+}
+
+static void comments_sort(Detector *d, LeafList texts)
+{
+        bool has_named = false;
+        for (int is_named = 1; is_named >= 0; is_named--) {
+                for (const SampleLeaf **leaf = texts.items; leaf < texts.items + texts.count; leaf++) {
+                        const Text words = arena_join(d->arena, (*leaf)->words, (*leaf)->about);
+                        if (words_have(words, COMMENT_NAMES) != is_named)
+                                continue;
+                        const bool is_other = words_ask_for_praise(words) || is_closed_question(d, *leaf, words) ||
+                                              (!is_named && has_named && d->sample->count >= SAMPLE_TELLING &&
+                                               (words_have(words, "other|sonstige*|otro|otra|autre|outro|اخري") ||
+                                                !holds_complaints(d, *leaf)));
+                        has_named |= is_named && !is_other && (*leaf)->filled > 0;
+                        if (is_other)
+                                leaves_add(d->arena, &d->found.other_texts, *leaf);
+                }
+        }
+        for (const SampleLeaf **leaf = texts.items; leaf < texts.items + texts.count; leaf++)
+                if (!leaves_have(d->found.other_texts, *leaf))
+                        leaves_add(d->arena, &d->found.comments, *leaf);
+}
+
 static bool is_comment(const Detector *d, const SampleLeaf *leaf)
 {
-        static const char NAMES[] = "comment*|*kommentar*|coment*|verbatim|reason|reasons|why|improve*|feedback|"
-                                    "remark|remarks|suggestion*|complaint|anything else|tell us|anmerkung*|bemerkung*|"
-                                    "begrundung|freitext|warum|remarque*|pourquoi|motivo|opmerking*|toelichting";
         const bool is_short = !words_are_question(leaf->words);
         if (leaf->is_label || leaf_is_in_envelope(leaf) || is_mapped(d, leaf) ||
             (leaf->owner >= REFERENT_ACCOUNT && closeness(d, leaf) == 0 && !leaf->is_question) ||
@@ -313,7 +392,7 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
                 return false;
         if (sample_named(d->sample, arena_join(d->arena, leaf->name, TEXT(" id")).data)) /* chosen from a list */
                 return false;
-        if (words_have(leaf->words, NAMES) || words_have(leaf->about, NAMES) ||
+        if (words_have(leaf->words, COMMENT_NAMES) || words_have(leaf->about, COMMENT_NAMES) ||
             words_have(leaf->about, "long text|long answer|textarea|essay|open ended") ||
             (words_have(leaf->about, "qid") && words_have(leaf->about, "text")))
                 return true;
@@ -323,8 +402,9 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
         if (field_guess(FIELD_COMMENT, leaf->name) > 1 || words_have(leaf->words, "text"))
                 return true;
         return leaf->sentences > 0 && leaf->sentences * 3 >= leaf->filled && leaf->distinct * 4 > leaf->filled &&
-               !(is_short && (words_referent(leaf->words) >= REFERENT_ACCOUNT ||
-                              words_have(leaf->words, "name|title|subject|address|street|city|description")));
+               !(is_short && !words_have(leaf->words, "question|q|answer|frage|pregunta|pergunta|*سوال") &&
+                 (words_referent(leaf->words) >= REFERENT_ACCOUNT ||
+                  words_have(leaf->words, "name|title|subject|address|street|city|description")));
 }
 
 Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now)
@@ -341,9 +421,12 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
         d.found.last_name = sample_named(s, "last name|family name|surname|recipient last name|nachname|nom|last");
         d.found.test_flag = sample_named(s, "is test|is test data|test mode|is preview");
         d.found.channel = sample_named(s, "distribution channel|collection mode");
+        LeafList texts = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
                 if (is_comment(&d, leaf))
-                        leaves_add(s->arena, &d.found.comments, leaf);
+                        leaves_add(s->arena, &texts, leaf);
+        if (texts.count > 0)
+                comments_sort(&d, texts);
         return d.found;
 }
 

@@ -10,7 +10,7 @@ static const char *const REFERENT_WORDS[REFERENT_MAX] = {
         [REFERENT_EVENT] = "event|message|notification|webhook|request|trace|correlation",
         [REFERENT_PERSON] = "customer|customers|cust|client|contact|contacts|person|respondent|responder|user|member|"
                             "requester|recipient|visitor|patient|guest|subscriber|consumer|participant|reviewer|"
-                            "shopper|buyer|passenger|kunde|kunden|mitglied|mitglieds|cliente|klant",
+                            "shopper|buyer|passenger|kunde|kunden|mitglied|mitglieds|cliente|klant|عميل|العميل",
         [REFERENT_ACCOUNT] = "account|company|organization|organisation|org|tenant|firma",
         [REFERENT_STAFF] =
                 "rep|agent|owner|manager|technician|employee|assignee|assigned|teammate|admin|staff|operator|"
@@ -25,6 +25,20 @@ static const char *const REFERENT_WORDS[REFERENT_MAX] = {
 static bool is_word_byte(char c)
 {
         return char_is_letter(c) || char_is_digit(c) || (c & 0x80);
+}
+
+/* With spaces for the punctuation outside ASCII. */
+static Text punctuation_remove(Arena *arena, Text name)
+{
+        Buffer b = buffer_in(arena);
+        while (name.len > 0) {
+                const Character c = text_next(&name);
+                const bool is_mark =
+                        c.code >= 0x80 && ((c.code >= 0x2010 && c.code <= 0x2027) ||
+                                           memmem("¿¡«»؟،؛", sizeof("¿¡«»؟،؛"), c.bytes.data, c.bytes.len));
+                buffer_put(&b, is_mark ? TEXT(" ") : c.bytes);
+        }
+        return buffer_text(&b);
 }
 
 static bool is_capital(char c)
@@ -63,6 +77,7 @@ Text words_from(Arena *arena, Text name)
 {
         Buffer b = buffer_in(arena);
         const bool is_valid = text_is_utf8(name);
+        name = is_valid ? punctuation_remove(arena, name) : name;
         buffer_put_char(&b, ' ');
         for (size_t start = 0, end; start < name.len && is_valid; start = MAX_OF(end, start + 1)) {
                 for (end = start; end < name.len && is_word_byte(name.data[end]);)

@@ -1,6 +1,7 @@
 #include "setup/preview.h"
 
 #include "classify/judge.h"
+#include "setup/score_direction.h"
 #include "text/sink.h"
 
 typedef struct Previewer {
@@ -144,8 +145,10 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
                 buffer_putf(b, "unsure of --score %s: its values fill a scale, but its name does not say so\n",
                             score->leaf->path.data);
         if (score->doubt)
-                buffer_putf(b, "unsure of --scale %lld-%lld: %s\n", (long long)score->min, (long long)score->max,
-                            score->doubt);
+                buffer_putf(b, "unsure of --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
+        else if (score->leaf && x->sample->count > 0 && score_warning(score))
+                buffer_putf(b, "%s\n",
+                            score_phrase(score, leaf_title(score->leaf), score_warning(score), NULL, b->arena).data);
 }
 
 Preview preview_make(const Config *config, const SourcePlan *plan, const ResponseSample *s, Text rule, WallTime now)
@@ -155,6 +158,14 @@ Preview preview_make(const Config *config, const SourcePlan *plan, const Respons
                 response_count(&x, i);
         if (x.shown.root)
                 fields_put(&x.p.text, &x.shown);
+        if (plan->scores->is_reversed)
+                buffer_putf(&x.p.text,
+                            "The scale runs %s, from worst to best. Scores are mirrored, so that higher is better.\n",
+                            score_scale_text(plan->scores, s->arena).data);
+        for (size_t i = 0; i < plan->detected.other_texts.count && !plan->chosen[FIELD_COMMENT]; i++)
+                buffer_putf(&x.p.text,
+                            "Not used as a comment (praise, choices or unrelated; see --comment): " TEXT_F "\n",
+                            TEXT_ARG(sink_terminal(s->arena, plan->detected.other_texts.items[i]->path)));
         if (x.p.judged + x.p.ignored > 0) {
                 counts_put(&x.p, s->count, rule);
                 outcome_warn(&x);

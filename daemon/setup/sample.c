@@ -44,6 +44,11 @@ static const JsonValue *value_at(Arena *arena, const JsonValue *root, Text path)
         return connect_value(path_find(&parsed, root), json_get(root, TEXT("schema")), &parsed, arena);
 }
 
+bool sample_is_na(const JsonValue *value)
+{
+        return text_is_in_any_case(text_trim(json_text(value)), "na");
+}
+
 Text sample_value_text(Arena *arena, const JsonValue *value)
 {
         char digits[INTEGER_BYTES];
@@ -55,7 +60,8 @@ Text sample_value_text(Arena *arena, const JsonValue *value)
         if (json_type(value) == JSON_INTEGER)
                 return arena_text(arena, integer_text(value, digits));
         const Text text = json_number(value, &number) ? number_written(number, arena) : text_trim(json_text(value));
-        return text.len == 0 || text_means_null(text) || placeholder_is_value(text) ? TEXT("") : text;
+        return text.len == 0 || sample_is_na(value) || text_means_null(text) || placeholder_is_value(text) ? TEXT("")
+                                                                                                           : text;
 }
 
 Text path_member(Arena *arena, Text path, Text key)
@@ -324,6 +330,7 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
                 const Text text = leaf->values[i] = arena_text(s->arena, sample_value_text(scratch, value));
                 double number;
                 int64_t day;
+                leaf->na_count += sample_is_na(value);
                 if (text_is_empty(text))
                         continue;
                 if (leaf->filled++ == 0)
@@ -387,6 +394,11 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path)
         return leaf;
 }
 
+Text sample_question(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return json_text(json_at(json_get(s->questions, leaf->name), 0));
+}
+
 /* NULL if none fits, or several. */
 static const SampleLeaf *leaf_meant(const ResponseSample *s, Text given)
 {
@@ -394,7 +406,7 @@ static const SampleLeaf *leaf_meant(const ResponseSample *s, Text given)
         int64_t number;
         const bool is_number = text_integer(given, &number) && number > 0;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                const Text question = json_text(json_at(json_get(s->questions, leaf->name), 0));
+                const Text question = sample_question(s, leaf);
                 if (is_number ? leaf->number != (size_t)number
                               : !csv_heading_equal(leaf->name, given) &&
                                         !(question.data && csv_heading_equal(question, given)))
@@ -455,6 +467,11 @@ const char *sample_example_text(Arena *arena, Text value)
                 .data;
 }
 
+Text leaf_title(const SampleLeaf *leaf)
+{
+        return leaf->holder.len == 0 && leaf->path.data[0] == '\'' ? leaf->name : leaf->path;
+}
+
 Path leaf_path(Arena *arena, const SampleLeaf *leaf)
 {
         Path path = { 0 };
@@ -487,6 +504,13 @@ void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf)
 {
         list->items = arena_grow(arena, list->items, list->count, &list->capacity, sizeof(const SampleLeaf *));
         list->items[list->count++] = leaf;
+}
+
+bool leaves_have(LeafList list, const SampleLeaf *leaf)
+{
+        while (list.count > 0 && list.items[list.count - 1] != leaf)
+                list.count--;
+        return list.count > 0;
 }
 
 const char *leaves_text(Arena *arena, LeafList list)

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "files/field_guess.h"
+#include "setup/scale_wording.h"
 #include "text/name_index.h"
 #include "values/number.h"
 #include "values/spelling.h"
@@ -31,6 +32,8 @@ static const struct {
           true },
         { "muy insatisfecho|insatisfecho|neutral,indiferente|satisfecho|muy satisfecho", true },
         { "muito insatisfeito|insatisfeito|neutro,indiferente|satisfeito|muito satisfeito", true },
+        { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا|غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
+          true },
         { "very unhappy|unhappy|neutral|happy|very happy" },
         { "bad,not good,negative|okay,ok,neutral|good,great,positive" },
 };
@@ -78,13 +81,25 @@ static bool fills_scale(const SampleLeaf *leaf, const ScoreValues *v)
                values_between(v, top == 5, top) == v->count && values_between(v, top / 2 + 1, top) * 2 > v->count;
 }
 
-static bool label_is_in(Text value, const char *labels)
+/* A spreadsheet's column for computing NPS: 1, 0 and -1, or 100, 0 and -100, or the groups 1 to 3. */
+static bool holds_nps_groups(const SampleLeaf *leaf, const ScoreValues *v)
 {
-        for (Text points = text_from(labels), point; text_split(&points, '|', &point);)
+        if (leaf->distinct > 3 || leaf->distinct < 2 || v->fractions > 0)
+                return false;
+        return v->negative + v->above_10 + values_between(v, 0, 1) == v->count
+                       ? v->negative > 0 || v->count >= SOME_VALUES
+                       : v->count >= MANY_VALUES && values_between(v, 1, 3) == v->count;
+}
+
+/* From 1; 0 if it is none of them. */
+static int label_number(Text value, const char *labels)
+{
+        int number = 1;
+        for (Text points = text_from(labels), point; text_split(&points, '|', &point); number++)
                 for (Text label; text_split(&point, ',', &label);)
-                        if (names_match(label, value))
-                                return true;
-        return false;
+                        if (value.len > 0 && value.len < PLAIN_BYTES && names_match(label, value))
+                                return number;
+        return 0;
 }
 
 /* The verbal scale that most values are from, or -1. */
@@ -95,8 +110,7 @@ static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
         for (size_t j = 0; j < COUNT_OF(VERBAL_SCALES) && leaf->distinct <= MANY_VALUES; j++) {
                 size_t count = 0;
                 for (size_t i = 0; i < s->count; i++)
-                        count += leaf->values[i].len > 0 && leaf->values[i].len < PLAIN_BYTES &&
-                                 label_is_in(leaf->values[i], VERBAL_SCALES[j].labels);
+                        count += label_number(leaf->values[i], VERBAL_SCALES[j].labels) > 0;
                 if (count > most)
                         found = (int)j;
                 most = MAX_OF(most, count);
@@ -114,9 +128,10 @@ static FieldId kind_in(Text words)
         } KINDS[] = {
                 { FIELD_CES, "ces" },
                 { FIELD_CSAT, "csat|osat|smileys|thumbs" },
-                { FIELD_NPS, "nps|enps|ltr|net promoter|recommend*|*empfehl*|recomend*|recommand*|aanbevel*" },
-                { FIELD_CSAT, "satisf*|*zufrieden*|tevreden*|stars" },
-                { FIELD_CES, "effort" },
+                { FIELD_NPS, "nps|enps|ltr|net "
+                             "promoter|recommend*|*empfehl*|recomend*|recomiend*|recommand*|aanbevel*|توصي|التوصيه" },
+                { FIELD_CSAT, "satisf*|*zufrieden*|tevreden*|stars|رضا*|الرضا|راض" },
+                { FIELD_CES, "effort|*aufwand|esfuerzo|esforco|*جهد" },
         };
         for (size_t i = 0; i < COUNT_OF(KINDS); i++)
                 if (words_have(words, KINDS[i].words))
@@ -148,8 +163,9 @@ FieldId score_kind(const SampleLeaf *leaf)
 
 static bool is_named_score(const SampleLeaf *leaf)
 {
-        static const char WORDS[] = "*score|*rating|rate|star|stars|opinion scale|linear scale|control scale|"
-                                    "*bewertung|bewerten|note|nota|cijfer|puntuacion|calificacion|valoracion|avaliacao";
+        static const char WORDS[] = "*score|*rating|ratings|rate|star|stars|opinion scale|linear scale|control scale|"
+                                    "*bewertung|bewerten|note|nota|cijfer|puntuacion|calificacion|valoracion|avaliacao|"
+                                    "schulnote|*تقييم*";
         return words_have(leaf->words, WORDS) || words_have(leaf->about, WORDS);
 }
 
@@ -171,6 +187,12 @@ static bool is_another_score(const SampleLeaf *leaf)
                (!words_are_question(leaf->words) &&
                 words_have(leaf->words, "prev*|prior|last|avg|average|mean|total|predicted|sentiment|spam|lead|credit|"
                                         "health|risk|churn|fraud|confidence|*captcha|engagement|priority"));
+}
+
+static bool is_computed_nps(const SampleLeaf *leaf, const ScoreValues *v)
+{
+        return (!words_are_question(leaf->words) && holds_nps_groups(leaf, v)) ||
+               (v->count >= SOME_VALUES && (v->negative + v->above_10) * 2 > v->count);
 }
 
 /* ---- Candidates ---- */
@@ -195,7 +217,7 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
         const ScoreValues v = values_count(s, leaf);
         if (!is_named)
                 return values_between(&v, 0, 10) == v.count ? RANK_POSSIBLE : RANK_NONE;
-        if (is_another_score(leaf) ||
+        if (is_another_score(leaf) || (kind == FIELD_NPS && is_computed_nps(leaf, &v)) ||
             (kind == FIELD_KNOWN_MAX && (v.fractions * 2 > v.count || leaf->owner == REFERENT_PERSON)))
                 return RANK_POSSIBLE;
         return kind == FIELD_NPS && leaf->owner != REFERENT_PERSON ? RANK_NPS : RANK_NAMED;
@@ -283,26 +305,40 @@ static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, co
 {
         const FieldId kind = score_kind(leaf);
         const bool is_nps = kind != FIELD_CSAT && min == 0 && max == 10;
-        return (ScoreChoice){ leaf,           kind == FIELD_CES ? FIELD_CES : is_nps ? FIELD_NPS : FIELD_CSAT, min, max,
-                              .doubt = doubt, .needs_answer = doubt && !(doubt == TOO_FEW && max == 10) };
+        return (ScoreChoice){ leaf,
+                              kind == FIELD_CES ? FIELD_CES
+                              : is_nps          ? FIELD_NPS
+                                                : FIELD_CSAT,
+                              min,
+                              max,
+                              .doubt = doubt,
+                              .needs_answer = doubt && !(doubt == TOO_FEW && max == 10),
+                              .is_range_guessed = true };
 }
 
 static ScoreChoice labelled_scale(const SampleLeaf *leaf, const char *labels)
 {
         ScoreChoice score = scale_of(leaf, 1, 1, NULL);
         score.labels = labels;
+        score.is_range_guessed = false;
+        score.evidence = EVIDENCE_STATED;
         for (const char *c = labels; *c; c++)
                 score.max += *c == '|';
         return score;
+}
+
+static bool is_declared_nps(const SampleLeaf *leaf)
+{
+        return words_have(leaf->words, "nps|ltr") || words_have(leaf->about, "nps|enps");
 }
 
 /* No value is above 7. In doubt the widest scale is proposed, because it misses no dissatisfied customer. */
 static ScoreChoice short_scale(const SampleLeaf *leaf, const ScoreValues *v)
 {
         const FieldId kind = score_kind(leaf);
-        const bool is_declared_nps = words_have(leaf->words, "nps|ltr") || words_have(leaf->about, "nps|enps");
         const bool has_many = v->count >= MANY_VALUES, has_high = values_between(v, 6, 7) > 0;
-        if (kind == FIELD_NPS && (is_declared_nps || (v->count < SOME_VALUES && !words_have(leaf->about, "star*|5"))))
+        if (kind == FIELD_NPS &&
+            (is_declared_nps(leaf) || (v->count < SOME_VALUES && !words_have(leaf->about, "star*|5"))))
                 return scale_of(leaf, 0, 10, NULL);
         if (values_between(v, 0, 1) == v->count && v->points[0] > 0 && (has_many || words_have(leaf->about, "thumbs")))
                 return scale_of(leaf, 0, 1, has_many ? "it has only the values 0 and 1" : NULL);
@@ -316,9 +352,64 @@ static ScoreChoice short_scale(const SampleLeaf *leaf, const ScoreValues *v)
         if (has_high)
                 return has_many ? scale_of(leaf, 1, 6, "6 may be the best score, the worst, or mean no answer")
                                 : scale_of(leaf, kind == FIELD_CES, kind == FIELD_CES ? 7 : 10, TOO_FEW);
+        if (kind == FIELD_CSAT && has_many && v->points[5] == 0) {
+                ScoreChoice score = scale_of(leaf, 1, v->points[4] > 0 ? 4 : v->points[3] > 0 ? 3 : 5, NULL);
+                score.is_top_unsure = true;
+                return score;
+        }
         if (kind == FIELD_CSAT || (v->count >= SOME_VALUES && v->points[5] > 0 && (has_many || kind != FIELD_NPS)))
                 return scale_of(leaf, 1, 5, NULL);
         return kind == FIELD_CES || has_many ? scale_of(leaf, 1, 5, TOO_FEW) : scale_of(leaf, 0, 10, TOO_FEW);
+}
+
+/* Surveys code "don't know" as 8 or 9. Removes a few such values that a gap sets apart from the scores. */
+static void codes_remove(ScoreValues *v)
+{
+        size_t top = 5;
+        while (top < 7 && v->points[top + 1] > 0)
+                top++;
+        const size_t codes = values_between(v, top + 1, 10);
+        const bool is_wide_gap = top == 5 && v->points[7] == 0;
+        if (v->points[top + 1] > 0 || v->count < (is_wide_gap ? 2 * SOME_VALUES : MANY_VALUES) ||
+            codes * (v->points[10] > 0 ? 20 : 5) > v->count)
+                return;
+        memset(v->points + top + 1, 0, (10 - top) * sizeof(size_t));
+        v->count -= codes;
+}
+
+static ScoreChoice stated_scale(const ResponseSample *s, const SampleLeaf *leaf, StatedScale stated,
+                                const ScoreValues *v)
+{
+        ScoreChoice score = scale_of(leaf, stated.min, stated.max, NULL);
+        size_t within = 0;
+        for (size_t i = 0; i < s->count; i++)
+                within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
+        if (within * 3 < v->count * 2)
+                score = scale_of(leaf, stated.min, stated.max, "its values do not fit the scale in its question");
+        else if (stated.max == 10 && stated.direction >= 0) /* 1-10 has the same promoters and detractors as 0-10 */
+                score = scale_of(leaf, 0, 10, NULL);
+        score.min = stated.max == 10 && v->points[0] > 0 ? 0 : stated.min;
+        score.is_range_guessed = false;
+        return score;
+}
+
+static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
+{
+        const FieldId kind = score_kind(leaf);
+        if (kind == FIELD_NPS && is_computed_nps(leaf, &v))
+                return scale_of(leaf, 0, 10, "its values look like groups or results computed from the scores");
+        /* A few values such as -1 or 99 are codes for "no answer". */
+        if ((v.negative + v.above_10) * 4 > v.count && kind != FIELD_NPS)
+                return scale_of(leaf, 0, 100, v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
+        v.count = values_between(&v, 0, 10);
+        if (kind != FIELD_NPS && v.points[0] == 0)
+                codes_remove(&v);
+        ScoreChoice score = values_between(&v, 8, 10) > 0 ? scale_of(leaf, 0, 10, NULL) : short_scale(leaf, &v);
+        score.is_top_unsure |= score.max == 10 && v.count >= MANY_VALUES && v.points[10] == 0 && !is_declared_nps(leaf);
+        if (score.field == FIELD_NPS && kind != FIELD_NPS && v.fractions * 2 > v.count) /* means have no promoters */
+                score.field = FIELD_CSAT;
+        score.is_range_guessed = kind != FIELD_NPS || score.field != FIELD_NPS;
+        return score;
 }
 
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
@@ -328,34 +419,60 @@ ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
                 return labelled_scale(leaf, VERBAL_SCALES[verbal].labels);
         if (leaf->filled > 0 && leaf->numbers == 0)
                 return scale_of(leaf, 1, 5, "its values are not numbers");
-        ScoreValues v = values_count(s, leaf);
         if (kinds_are_mixed(leaf))
                 return scale_of(
                         leaf, 0, 10,
                         "it holds the answers to different kinds of question, of which source.ignore must leave one");
-        /* A few values such as -1 or 99 are codes for "no answer". */
-        if ((v.negative + v.above_10) * 4 > v.count && score_kind(leaf) != FIELD_NPS)
-                return scale_of(leaf, 0, 100, v.negative + v.above_100 > 0 ? "its values fit no usual scale" : NULL);
-        v.count = values_between(&v, 0, 10);
-        return values_between(&v, 8, 10) > 0 ? scale_of(leaf, 0, 10, NULL) : short_scale(leaf, &v);
+        const ScoreValues v = values_count(s, leaf);
+        const StatedScale stated = scale_stated(s, leaf);
+        ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &v) : observed_scale(leaf, v);
+        score.is_reversed = stated.direction < 0;
+        if (stated.direction != 0 || (score.field == FIELD_NPS && score_kind(leaf) == FIELD_NPS))
+                score.evidence = EVIDENCE_STATED;
+        return score;
 }
 
 bool score_scale_set(ScoreChoice *score, Text scale)
 {
         const char *dash = scale.len > 1 ? memchr(scale.data + 1, '-', scale.len - 1) : NULL;
         const size_t at = dash ? (size_t)(dash - scale.data) : 0;
-        int64_t min, max;
+        const ScoreChoice detected = *score;
+        int64_t worst, best;
         if (memchr(scale.data, '|', scale.len)) {
                 *score = labelled_scale(score->leaf, scale.data);
                 return true;
         }
-        if (!dash || !text_integer((Text){ scale.data, at }, &min) ||
-            !text_integer(text_from_offset(scale, at + 1), &max) || min >= max || min < -1000 || max > 1000)
+        if (!dash || !text_integer((Text){ scale.data, at }, &worst) ||
+            !text_integer(text_from_offset(scale, at + 1), &best) || worst == best || MIN_OF(worst, best) < -1000 ||
+            MAX_OF(worst, best) > 1000)
                 return false;
-        const char *labels = score->labels;
-        *score = scale_of(score->leaf, min, max, NULL);
-        score->labels = labels;
+        *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
+        score->labels = detected.labels;
+        score->is_reversed = worst > best;
+        score->is_range_guessed = false;
+        score->evidence = detected.evidence == EVIDENCE_STATED && detected.is_reversed != score->is_reversed
+                                  ? EVIDENCE_AGAINST
+                                  : EVIDENCE_STATED;
         return true;
+}
+
+Text score_scale_text(const ScoreChoice *score, Arena *arena)
+{
+        return arena_textf(arena, "%.0f-%.0f", score_mirror(score, (double)score->min),
+                           score_mirror(score, (double)score->max));
+}
+
+double score_mirror(const ScoreChoice *score, double value)
+{
+        return score->is_reversed ? (double)(score->min + score->max) - value : value;
+}
+
+double score_value(const ScoreChoice *score, Text cell)
+{
+        double value = score->labels ? label_number(cell, score->labels) : 0;
+        if (value == 0 && !score_parse(cell, (double)score->max, &value))
+                return NAN;
+        return value >= (double)score->min && value <= (double)score->max ? score_mirror(score, value) : NAN;
 }
 
 int64_t score_threshold(const ScoreChoice *score)

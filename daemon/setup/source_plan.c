@@ -126,6 +126,8 @@ static void score_put(Buffer *b, const ScoreChoice *score)
         buffer_putf(b, "    %-9s = { at = %s; type = \"number\"; scale = [%lld, %lld];",
                     field_known(score->field)->name, conf_quote(b->arena, score->leaf->path), (long long)score->min,
                     (long long)score->max);
+        if (score->is_reversed)
+                buffer_put_literal(b, " reversed = true;");
         for (int number = 1; text_split(&rest, '|', &labels); number++)
                 for (; text_split(&labels, ',', &label); before = ",")
                         buffer_putf(b, "%s\n      { label = %s; number = %d; }", before, conf_quote(b->arena, label),

@@ -4,7 +4,7 @@
 
 #include "files/report.h"
 #include "setup/reservoir.h"
-#include "values/number.h"
+#include "setup/score_direction.h"
 
 /* The reader puts the number of the column behind a heading that repeats. */
 static bool is_repeated(const ResponseSample *s, const SampleLeaf *leaf)
@@ -85,46 +85,17 @@ const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void 
         return fault;
 }
 
-/* NAN: it has none. */
-static double cell_score(Text cell)
-{
-        Number number;
-        double score = NAN;
-        if (text_number(cell, &score))
-                return score;
-        if (number_parse(cell, &number))
-                return number.decimal;
-        return score_parse(cell, 10, &score) || score_parse(cell, 5, &score) ? score : NAN;
-}
-
-/* The smallest scale that holds nearly all scores; the others may be codes for "no answer". NAN: there are no scores. */
-static double max_score_guess(const CommentFile *f)
-{
-        static const struct {
-                double top, max_score;
-        } scales[] = { { 1, 0 }, { 5, 3 }, { 7, 4 }, { 10, 6 }, { INFINITY, 60 } };
-        size_t within[COUNT_OF(scales)] = { 0 }, chosen = 0;
-        for (size_t i = 0; f->leaves[COMMENT_SCORE] && i < f->sample.count; i++) {
-                const double score = cell_score(f->leaves[COMMENT_SCORE]->values[i]);
-                for (size_t j = 0; j < COUNT_OF(scales); j++)
-                        within[j] += score <= scales[j].top;
-        }
-        const size_t all = within[COUNT_OF(scales) - 1];
-        while (within[chosen] * 10 < all * 9)
-                chosen++;
-        return all > 0 ? scales[chosen].max_score : NAN;
-}
-
 typedef struct Labeller {
         const CommentFile *file;
-        double max_score;
+        ScoreChoice score;
+        double max_score; /* mirrored */
         Examples *examples;
 } Labeller;
 
 static void example_add(void *userdata, const CommentRow *row)
 {
         const Labeller *l = userdata;
-        const double score = cell_score(row->cells[COMMENT_SCORE]);
+        const double score = score_value(&l->score, row->cells[COMMENT_SCORE]);
         if (!row->is_shifted)
                 examples_add(l->examples, row->cells[COMMENT_TEXT],
                              l->file->leaves[COMMENT_LABEL] ? row->cells[COMMENT_LABEL]
@@ -132,12 +103,37 @@ static void example_add(void *userdata, const CommentRow *row)
                              score <= l->max_score);
 }
 
-const char *comment_file_examples(const CommentFile *f, double max_score, Examples *examples)
+static const char *scale_choose(const CommentFile *f, Text scale, Labeller *l)
 {
-        const double guessed = max_score_guess(f);
-        Labeller l = { f, isnan(max_score) ? guessed : max_score, examples };
-        if (!isnan(guessed))
-                examples->flagged_by = arena_textf(examples->arena, TEXT_F " <= %g",
-                                                   TEXT_ARG(f->leaves[COMMENT_SCORE]->name), l.max_score);
-        return comment_file_read(f, example_add, &l);
+        const SampleLeaf *text = f->leaves[COMMENT_TEXT], *leaf = f->leaves[COMMENT_SCORE];
+        Arena *arena = f->sample.arena;
+        ScoreChoice *score = &l->score;
+        *score = score_detect(&f->sample, leaf);
+        if (scale.data && !score_scale_set(score, scale))
+                return "--scale takes " SCALE_FORMS;
+        score_direction_check(&f->sample, (LeafList){ &text, 1 }, NULL, score);
+        if (score->doubt)
+                examples_warn(l->examples, "unsure of --scale %s: %s", score_scale_text(score, arena).data,
+                              score->doubt);
+        else if (score_warning(score))
+                examples_warn(l->examples, "%s",
+                              score_phrase(score, leaf_title(leaf), score_warning(score), NULL, arena).data);
+        const bool is_given = !isnan(l->max_score);
+        l->max_score =
+                is_given ? score_mirror(score, l->max_score) : floor((double)(2 * score->min + 3 * score->max) / 5);
+        l->examples->flagged_by = arena_textf(l->examples->arena, TEXT_F " %s %g", TEXT_ARG(leaf_title(leaf)),
+                                              score->is_reversed ? ">=" : "<=", score_mirror(score, l->max_score));
+        if (score->doubt && !score->is_reversed) { /* then no number is taken for a code */
+                score->min = INT32_MIN;
+                score->max = is_given ? INT32_MAX : score->max;
+        }
+        return NULL;
+}
+
+const char *comment_file_examples(const CommentFile *f, Text scale, double max_score, Examples *examples)
+{
+        Labeller l = { f, .max_score = max_score, .examples = examples };
+        const bool has_scores = f->leaves[COMMENT_SCORE] && f->leaves[COMMENT_SCORE]->filled > 0;
+        const char *fault = has_scores ? scale_choose(f, scale, &l) : NULL;
+        return fault ? fault : comment_file_read(f, example_add, &l);
 }

@@ -3,13 +3,15 @@
 #include <stdlib.h>
 
 #include "base/buffer.h"
+#include "base/memory.h"
 #include "files/report.h"
 #include "text/grapheme.h"
 #include "text/mask.h"
 #include "values/spelling.h"
 
 enum {
-        NAMED_MAX = 6 /* labels in one message */
+        NAMED_MAX = 6,         /* labels in one message */
+        MEMORY_PER_BYTE = 128, /* of text; its features take about 70 bytes, and the libraries need room too */
 };
 
 /* One label in one cell. */
@@ -26,20 +28,44 @@ typedef struct LabelGroup {
         Text other_spelling;
 } LabelGroup;
 
+/* Bounds the time and memory of training. */
+static size_t text_bytes_max(void)
+{
+        return (size_t)memory_share(MEMORY_PER_BYTE, 64 << 10, EXAMPLES_BYTES_MAX);
+}
+
+/* Drops an eighth of the sample. It stays evenly spread, because the input may be sorted. */
+static void examples_thin(Examples *examples)
+{
+        size_t kept = 0;
+        examples->rank_limit = (examples->rank_limit > 0 ? examples->rank_limit : UINT32_MAX) / 8 * 7 + 1;
+        for (size_t i = 0; i < examples->count; i++)
+                if (examples->items[i].rank < examples->rank_limit)
+                        examples->items[kept++] = examples->items[i];
+                else
+                        examples->bytes -= examples->items[i].text.len;
+        examples->count = kept;
+}
+
 void examples_add(Examples *examples, Text text, Text cell, bool has_case)
 {
         Arena *arena = examples->arena;
         text = text_cut(text_trim(text), FEATURES_TEXT_BYTES_MAX);
-        if (text.len == 0 || text_is(text, WORDS_ERASED)) {
-                examples->without_text++;
-        } else if (text_trim(cell).len == 0) {
-                examples->without_label++;
-        } else {
-                examples->items =
-                        arena_grow(arena, examples->items, examples->count, &examples->capacity, sizeof(Example));
-                examples->items[examples->count++] =
-                        (Example){ arena_text(arena, text), arena_text(arena, cell), .has_case = has_case };
-        }
+        const bool has_text = text.len > 0 && !text_is(text, WORDS_ERASED) && !text_means_null(text) &&
+                              !text_is_in_any_case(text, "na");
+        examples->without_text += !has_text;
+        examples->without_label += has_text && text_trim(cell).len == 0;
+        if (!has_text || text_trim(cell).len == 0)
+                return;
+        const uint32_t rank = (uint32_t)(examples->seen++ * 2654435769U); /* multiples of the golden ratio */
+        if (examples->rank_limit > 0 && rank >= examples->rank_limit)
+                return;
+        examples->items = arena_grow(arena, examples->items, examples->count, &examples->capacity, sizeof(Example));
+        examples->items[examples->count++] =
+                (Example){ arena_text(arena, text), arena_text(arena, cell), .rank = rank, .has_case = has_case };
+        examples->bytes += text.len;
+        if (examples->bytes > text_bytes_max())
+                examples_thin(examples);
 }
 
 Text example_score_label(double score, double max_score)
@@ -55,23 +81,6 @@ void examples_warn(Examples *examples, const char *format, ...)
         list->texts = arena_grow(examples->arena, list->texts, list->count, &examples->warning_capacity, sizeof(Text));
         list->texts[list->count++] = arena_textv(examples->arena, format, args);
         va_end(args);
-}
-
-/* Bounds the time and memory of training. The sample is spread evenly, because the input may be sorted. */
-static void examples_thin(Examples *examples)
-{
-        size_t bytes = 0, kept = 0;
-        for (size_t i = 0; i < examples->count; i++)
-                bytes += examples->items[i].text.len;
-        if (bytes <= EXAMPLES_BYTES_MAX)
-                return;
-        const uint64_t share = ((uint64_t)EXAMPLES_BYTES_MAX << 32) / bytes;
-        for (size_t i = 0; i < examples->count; i++)
-                if ((uint32_t)(i * 2654435769U) < share) /* multiples of the golden ratio */
-                        examples->items[kept++] = examples->items[i];
-        examples_warn(examples, "using a sample of %zu of the %zu comments; training reads about %d MiB of text", kept,
-                      examples->count, EXAMPLES_BYTES_MAX >> 20);
-        examples->count = kept;
 }
 
 /* ---- labels ---- */
@@ -203,7 +212,11 @@ const char *examples_prepare(Examples *examples)
         Arena *arena = examples->arena;
         LabelGroup *groups = NULL;
         const size_t empty_cells = examples->without_label;
-        examples_thin(examples);
+        if (examples->count < examples->seen)
+                examples_warn(examples,
+                              "using a sample of %zu of the %zu comments; training reads at most %.1f MiB of text, and "
+                              "less under a memory limit",
+                              examples->count, examples->seen, (double)text_bytes_max() / (1 << 20));
         const size_t count = groups_collect(examples, &groups), labelled = examples->count;
         const size_t frequent = FIRST_INDEX(count, i, groups[i].count < EXAMPLES_PER_LABEL_MIN);
         if (frequent > MODEL_LABELS_MAX)

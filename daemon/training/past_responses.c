@@ -14,8 +14,8 @@ static Text response_label(const PastResponses *past, Response *r)
                         continue;
                 const double low = place->has_scale ? place->scale_min : field != FIELD_NPS;
                 const double high = place->has_scale ? place->scale_max : field == FIELD_NPS ? 10 : 5;
-                return example_score_label(score->number,
-                                           isnan(past->max_score) ? low + (high - low) * 3 / 5 : past->max_score);
+                const double given = place->is_reversed ? low + high - past->max_score : past->max_score;
+                return example_score_label(score->number, isnan(given) ? low + (high - low) * 3 / 5 : given);
         }
         return TEXT_NONE;
 }

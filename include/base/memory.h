@@ -11,7 +11,7 @@
 
 #define MEMORY_PLENTY (INT64_C(1) << 30)
 
-/* The smallest limit of the control groups that the process is in; asked for once. */
+/* The smallest limit of the process (ulimit -d, -v) and of the control groups that it is in; asked for once. */
 int64_t memory_limit(void);
 /* One part of so many of it, within these bounds: for what may grow. */
 int64_t memory_share(int parts, int64_t least, int64_t most);

@@ -372,7 +372,7 @@
         X(ASSESS, "assess", SETUP, LOCAL, ADMINISTER, CLIENT, command_assess, AssessArgs, \
           ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, from worst to best") \
-          ARG(TEXT, threshold, "N", .about = "the highest score that needs a call") \
+          ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
           ARG(TEXT, id, "COLUMN", .about = "the column with the response ID") \
           ARG(TEXT, time, "COLUMN", .about = "the column with the time of the response") \
           ARG(TEXT, customer, "COLUMN", .about = "the column with the customer ID") \
@@ -382,7 +382,8 @@
           ARG(TEXT, currency, "NAME", .about = "the currency of that value") \
           ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
-          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET, \
+          ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET \
+          ARG(FLAG, no_quotes, .about = "quote no comments"), \
           "summarise a survey export, and the calls it would take. Reads CSV, JSON or .xlsx, and needs no daemon or " \
           "configuration. Columns are detected; \"none\" leaves one out", .view = ASSESS, .html = PAGE_ASSESSMENT_HTML, \
           .example = "export.csv --html") \
@@ -400,8 +401,8 @@
           ARG(LIST, kafka_property, "NAME=VALUE", .about = "a librdkafka property; repeatable") \
           ARG(TEXT, kafka_password_file, "FILE", .about = "a file with the SASL password") \
           ARG(TEXT, score, "PATH", .about = "the path of the score") \
-          ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, such as 1-5 or \"bad|okay|good\"") \
-          ARG(TEXT, threshold, "N", .about = "the highest score that needs a call") \
+          ARG(TEXT, scale, "MIN-MAX", .about = "from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
+          ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
           ARG(TEXT, id, "PATH", .about = "the path of the response ID, or none") \
           ARG(TEXT, customer, "PATH", .about = "the path of the customer ID, or none") \
           ARG(TEXT, comment, "PATH", .about = "the path of the comment, or none") \
@@ -444,12 +445,12 @@
           ARG(TEXT, label, "COLUMN", .about = "the column with the labels") \
           ARG(CHOICE, from, NULL, OR, .choices = "scores|causes", .about = "take the labels from scores or from root causes") \
           ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
-          ARG(TEXT, max_score, "N", .about = "the highest score of a dissatisfied customer") ARG_CONFIG("DIR") \
+          ARG(TEXT, scale, "MIN-MAX", .about = "the scale of that column, from worst to best") \
+          ARG(TEXT, max_score, "N", .about = "the best score of a dissatisfied customer") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
           ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or so long ago"), \
           "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from the " \
-          "scores of responses in Kafka or in FILE, or from the causes of the daemon's closed cases. --max-score is the " \
-          "highest score of a dissatisfied customer", .view = MODEL_TRAIN, \
+          "scores of responses in Kafka or in FILE, or from the causes of the daemon's closed cases", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \
         X(MODEL_PREDICT, "model predict", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_predict, ModelPredictArgs, \
           ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \

@@ -156,7 +156,7 @@ typedef struct FieldPlace { /* where one source keeps one field */
         Text join; /* all that are there count, with this between them; absent: the first */
         const Text *placeholders; /* besides the built-in ones */
         size_t placeholder_count;
-        bool has_scale;
+        bool has_scale, is_reversed; /* the latter: values are mirrored, so that higher is better */
         double scale_min, scale_max;
         Text unit; /* "EUR"; for people only */
         const Label *labels;

@@ -14,9 +14,11 @@ typedef struct ColumnOptions {
 typedef struct AssessColumns {
         ResponseSample sample; /* drawn evenly from the whole file */
         SourcePlan plan;
-        double thresholds[2]; /* of the plan's scores */
+        double thresholds[2]; /* of the plan's scores, mirrored */
         Text rule;
         const SampleLeaf *unit, *value; /* NULL: there is none */
+        const SampleLeaf *unused_score; /* a second one, whose scale is in doubt */
+        bool is_value_guessed;
         Text currency;
         DateOrder date_order;
         char decimal_mark; /* of the amounts; 0: the sample does not show it */

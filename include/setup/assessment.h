@@ -31,14 +31,25 @@ typedef struct GroupList {
 typedef struct AssessedTopic {
         const Category *topic;
         int64_t count;
-        Text quote; /* masked; absent: none was suitable */
+        Text quote;         /* masked; absent: none was suitable */
+        size_t misfit, offers; /* of that quote; the comments that were weighed */
 } AssessedTopic;
 
+/* The values of a score column. `scored` is how often each occurs. */
+typedef struct ScoreTally {
+        GroupList on_scale;  /* by the mirrored score in thousandths */
+        GroupList off_scale; /* by their hashes; only the first few */
+        int64_t off_scale_count, unknown_count; /* the latter: without those that mean "no answer" */
+        bool exceeds_scale;                     /* the score after the highest occurs */
+} ScoreTally;
+
 typedef struct Assessment {
+        const ResponseFile *file;
         const AssessColumns *columns;
         int64_t responses, unreadable, ignored, duplicates, undated, anonymous;
         GroupCount all, other_units; /* the latter: without a unit, or beyond the limit */
         ScoreHistogram second_scores;
+        ScoreTally tallies[2];
         GroupList days, units; /* sorted by key */
         int64_t customers, valued; /* the dissatisfied, and those of them with a value */
         int64_t comments, unmatched; /* of dissatisfied responses */
@@ -46,6 +57,7 @@ typedef struct Assessment {
         size_t topic_count;
         double cases;       /* that the policy would open or reopen */
         bool has_forgotten; /* ASSESS_REMEMBERED_MAX was reached */
+        bool omits_quotes;  /* the caller may set it */
 } Assessment;
 
 /* The source of `simulated`, whose rule is "nps <= 6". */

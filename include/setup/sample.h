@@ -25,6 +25,7 @@ typedef struct SampleLeaf {
         Text *values; /* one for each response; empty if it has none */
         Text example;
         size_t filled, distinct;
+        size_t na_count; /* not among the filled, although NA may be North America */
         size_t numbers, times, addresses, sentences; /* values of each kind */
         double mean_day;                             /* of the times, since 1970 */
 } SampleLeaf;
@@ -56,11 +57,14 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
 const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret);
 const SampleLeaf *sample_named(const ResponseSample *s, const char *names); /* separated by '|'; NULL: none */
 LeafList sample_leaves(const ResponseSample *s);
+Text sample_question(const ResponseSample *s, const SampleLeaf *leaf); /* from a second header row; absent: none */
 
+bool sample_is_na(const JsonValue *value); /* as R writes a missing value */
 Text path_member(Arena *arena, Text path, Text key);
 Text sample_value_text(Arena *arena, const JsonValue *value); /* empty for a missing value, "N/A" and the like */
 const char *sample_example_text(Arena *arena, Text value);    /* shortened, and safe to print */
 
+Text leaf_title(const SampleLeaf *leaf); /* as the user knows it: a heading without the quotes of a path */
 Path leaf_path(Arena *arena, const SampleLeaf *leaf); /* without segments for NULL */
 bool leaf_is_in_envelope(const SampleLeaf *leaf); /* it is shared by all responses of a record */
 bool leaf_is_mostly(const SampleLeaf *leaf, size_t count);
@@ -68,4 +72,5 @@ bool leaf_is_constant(const SampleLeaf *leaf); /* in enough responses to be no a
 Referent leaf_referent(const SampleLeaf *leaf);  /* by its name, else its owner */
 
 void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
+bool leaves_have(LeafList list, const SampleLeaf *leaf);
 const char *leaves_text(Arena *arena, LeafList list); /* numbered lines with an example each */

@@ -4,6 +4,15 @@
 
 #include "setup/sample.h"
 
+/* What shows which end of a scale is the good one. */
+typedef enum DirectionEvidence {
+        EVIDENCE_NONE,
+        EVIDENCE_VALUES,   /* most are high */
+        EVIDENCE_COMMENTS, /* or another score */
+        EVIDENCE_STATED,   /* by the question, the labels or the user */
+        EVIDENCE_AGAINST,
+} DirectionEvidence;
+
 typedef struct ScoreChoice {
         const SampleLeaf *leaf;
         FieldId field;
@@ -11,6 +20,9 @@ typedef struct ScoreChoice {
         const char *labels; /* "bad,poor|fair|good": the words for each point from 1 on; NULL: it is a number */
         const char *doubt;  /* why the scale may be another; NULL: it is certain */
         bool needs_answer;  /* the doubt is more than a lack of high scores in the sample */
+        bool is_reversed;   /* min is the best score */
+        bool is_range_guessed, is_top_unsure; /* the latter: the usual highest mirrored score never occurs */
+        DirectionEvidence evidence;
 } ScoreChoice;
 
 typedef struct ScoreCandidates {
@@ -28,6 +40,11 @@ bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
 FieldId score_kind(const SampleLeaf *leaf);
 
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf);
-#define SCALE_FORMS "a range such as 0-10 or 1-5, or the answers from worst to best, such as \"bad|okay|good\""
+#define SCALE_FORMS "the scale from worst to best, such as 0-10, 1-5, 5-1 or \"bad|okay|good\""
 bool score_scale_set(ScoreChoice *score, Text scale); /* NUL-terminated; false if it has none of these forms */
+Text score_scale_text(const ScoreChoice *score, Arena *arena); /* from worst to best: "1-5" or "5-1" */
+
+/* Scores are mirrored on a reversed scale, so that higher is better. Mirroring again gives the file's number. */
+double score_mirror(const ScoreChoice *score, double value);
+double score_value(const ScoreChoice *score, Text cell); /* mirrored; NAN if it is not on the scale */
 int64_t score_threshold(const ScoreChoice *score);    /* the usual highest score of a dissatisfied customer */

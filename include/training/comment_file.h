@@ -32,5 +32,6 @@ const char *comment_file_open(ResponseFile *file, const Text headings[static COM
                               CommentFile *ret) MUST_CHECK;
 const char *comment_file_read(const CommentFile *f, CommentVisitor *visit, void *userdata) MUST_CHECK; /* also empty rows */
 
-/* Without a label column, "yes" stands for a score up to max_score. NAN: as is usual for the scale. */
-const char *comment_file_examples(const CommentFile *f, double max_score, Examples *examples) MUST_CHECK;
+/* Without a label column, "yes" stands for a score of max_score or worse; NAN: the lower 60 % of the scale.
+ * scale: as the user gave it; absent: it is detected. */
+const char *comment_file_examples(const CommentFile *f, Text scale, double max_score, Examples *examples) MUST_CHECK;

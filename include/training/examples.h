@@ -17,6 +17,7 @@ typedef struct Example {
         Text text;
         Text cell;       /* its labels as written: "a|b" */
         uint64_t labels; /* bit n: it has label n; set by examples_prepare() */
+        uint32_t rank;   /* a lower one stays longer in the sample */
         bool has_case;   /* its score or the current rules already flag it */
 } Example;
 
@@ -25,6 +26,8 @@ typedef struct Examples {
         Example *items;
         size_t count, capacity;
         size_t without_text, without_label;
+        size_t seen, bytes;  /* comments before sampling; the text of the items */
+        uint32_t rank_limit; /* of the sample; 0: all are kept */
         Text flagged_by; /* what has_case goes by: "nps <= 6"; absent: it is not known */
         Text labels[MODEL_LABELS_MAX]; /* most frequent first */
         size_t label_count;

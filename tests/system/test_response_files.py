@@ -143,7 +143,7 @@ def test_workbooks_have_the_values_of_the_csv_file(env: Env) -> None:
     for name in "libreoffice", "openpyxl", "xlsxwriter", "xlsxwriter-inline":
         assert read(WORKBOOKS / f"{name}.xlsx") == read(WORKBOOKS / "responses.csv"), name
         assert ctl("assess", WORKBOOKS / f"{name}.xlsx")["revenue_at_risk"] == sum(float(r["Revenue"]) for r in RECORDS if r["nps"] <= 6)
-    assert 'only the largest sheet, "Data"' in run(CTL, "assess", WORKBOOKS / "xlsxwriter.xlsx").stderr
+    assert 'largest sheet, "Data"' in ctl("assess", WORKBOOKS / "xlsxwriter.xlsx")["warnings"][0]
     done = run(CTL, "assess", WORKBOOKS / "uncalculated.xlsx")
     assert done.returncode != 0 and "without a saved result count as empty: 60" in done.stderr, done
 
@@ -169,5 +169,5 @@ def test_a_response_that_lists_something_is_no_page(env: Env) -> None:
         file.write_bytes(documents(*(listed | record for record in RECORDS)))
         assert ctl("assess", file)["scored"] == len(ctl("map", "test", "-c", BASE, "s", file)) == 60, listed
     file.write_bytes(b"[null, " + b",".join(LINES))
-    done = run(CTL, "--json", "assess", file)
-    assert json.loads(done.stdout)["scored"] == 60 and "truncated" in done.stderr, done
+    result = ctl("assess", file)
+    assert result["scored"] == 60 and "truncated" in result["warnings"][0], result

@@ -1,0 +1,234 @@
+#include <stdlib.h>
+
+#include "assessment_writer.h"
+#include "setup/score_direction.h"
+
+enum {
+        VALUES_SHOWN = 11,
+        OFF_SCALE_SHOWN = 3,
+};
+
+/* ---- Scores ---- */
+
+static Text score_question(const Writer *x, const SampleLeaf *leaf)
+{
+        const Text question = sample_question(&x->a->columns->sample, leaf);
+        return question.len > leaf_title(leaf).len ? question : leaf_title(leaf);
+}
+
+static Text file_number(const Writer *x, const ScoreChoice *score, double mirrored)
+{
+        return number_written(score_mirror(score, mirrored), x->arena);
+}
+
+static Text score_title(const Writer *x, size_t index)
+{
+        static const char *const NAMES[] = { "NPS", "CSAT", "CES" };
+        const ScoreChoice *score = &x->plan->scores[index];
+        return say(x,
+                   score->is_reversed ? PHRASE("%score% (%min% is best, %max% worst, dissatisfied from %threshold%)")
+                                      : PHRASE("%score% (%min% to %max%, dissatisfied up to %threshold%)"),
+                   { "score", text_from(NAMES[score->field - FIELD_NPS]) }, { "min", count(x, score->min) },
+                   { "max", count(x, score->max) },
+                   { "threshold", file_number(x, score, x->a->columns->thresholds[index]) });
+}
+
+static void value_write(const Writer *x, Text value, int64_t n)
+{
+        json_object(x->w, J_TEXT("value", value), J_INTEGER("count", n), J_TEXT("count_text", count(x, n)));
+}
+
+/* From worst to best, as the file writes them. A long scale is shown as a range. */
+static void values_write(const Writer *x, const char *key, size_t index, const GroupCount *from, const GroupCount *end)
+{
+        const ScoreChoice *score = &x->plan->scores[index];
+        const bool is_long = x->a->tallies[index].on_scale.count > VALUES_SHOWN;
+        int64_t sum = 0;
+        json_field_open(x->w, key, '[');
+        for (const GroupCount *g = from; g < end; sum += g++->scored)
+                if (!is_long && (g->name.data || !score->labels))
+                        value_write(x, g->name.data ? g->name : file_number(x, score, (double)g->key / 1000),
+                                    g->scored);
+        if (is_long && from < end)
+                value_write(x,
+                            arena_join(x->arena, file_number(x, score, (double)from->key / 1000), TEXT("–"),
+                                       file_number(x, score, (double)end[-1].key / 1000)),
+                            sum);
+        json_close(x->w, ']');
+}
+
+static int frequency_order(const void *left, const void *right)
+{
+        const GroupCount *a = left, *b = right;
+        return a->scored != b->scored ? (a->scored > b->scored ? -1 : 1) : text_compare(a->name, b->name);
+}
+
+static void score_write(const Writer *x, size_t index)
+{
+        const ScoreChoice *score = &x->plan->scores[index];
+        const ScoreTally *t = &x->a->tallies[index];
+        const GroupCount *first = t->on_scale.items, *end = first + t->on_scale.count, *middle = first;
+        int64_t rest = t->off_scale_count;
+        while (middle < end && (double)middle->key / 1000 <= x->a->columns->thresholds[index])
+                middle++;
+        json_open(x->w, '{');
+        json_members(x->w, J_TEXT("question", score_question(x, score->leaf)), J_TEXT("title", score_title(x, index)),
+                     J_TEXT("scale", score_scale_text(score, x->arena)));
+        values_write(x, "dissatisfied", index, first, middle);
+        values_write(x, "others", index, middle, end);
+        if (t->off_scale.count > 0)
+                qsort(t->off_scale.items, t->off_scale.count, sizeof(GroupCount), frequency_order);
+        json_field_open(x->w, "not_counted", '[');
+        for (size_t i = 0; i < MIN_OF(t->off_scale.count, (size_t)OFF_SCALE_SHOWN);
+             rest -= t->off_scale.items[i++].scored)
+                value_write(x, t->off_scale.items[i].name, t->off_scale.items[i].scored);
+        if (rest > 0)
+                value_write(x, TEXT("…"), rest);
+        json_close(x->w, ']');
+        json_close(x->w, '}');
+}
+
+/* ---- Guesses and warnings ---- */
+
+static void guess_write(const Writer *x, const char *option, const char *english, const ScoreChoice *score,
+                        const SampleLeaf *leaf)
+{
+        if (english)
+                json_object(
+                        x->w, J_WORD("option", option),
+                        J_TEXT("text", score_phrase(score, text_from(sample_example_text(x->arena, leaf_title(leaf))),
+                                                    english, x->notation.language, x->arena)));
+}
+
+static void guesses_write(const Writer *x)
+{
+        const LeafList others = x->plan->chosen[FIELD_COMMENT] ? (LeafList){ 0 } : x->plan->detected.other_texts;
+        const ScoreChoice *scores = x->plan->scores;
+        json_field_open(x->w, "guesses", '[');
+        for (const ScoreChoice *s = scores; s < scores + COUNT_OF(x->plan->scores) && s->leaf; s++) {
+                guess_write(x, "scale",
+                            s->is_range_guessed ? PHRASE("The scale of “%question%” is guessed from its values.")
+                                                : NULL,
+                            s, s->leaf);
+                guess_write(x, "scale",
+                            s->evidence == EVIDENCE_VALUES ? PHRASE("High scores are taken as good, as few are low.")
+                            : s->evidence == EVIDENCE_COMMENTS
+                                    ? PHRASE("High scores are taken as good, as other answers agree.")
+                                    : NULL,
+                            s, s->leaf);
+        }
+        if (x->a->columns->unused_score)
+                guess_write(x, "score", PHRASE("“%question%” is not used, as its scale is unclear."), scores,
+                            x->a->columns->unused_score);
+        json_close(x->w, ']');
+        json_field_open(x->w, "not_comments", '[');
+        for (size_t i = 0; i < others.count; i++)
+                json_put_text(x->w, leaf_title(others.items[i]));
+        json_close(x->w, ']');
+}
+
+static void warnings_write(const Writer *x)
+{
+        const Assessment *a = x->a;
+        json_field_open(x->w, "warnings", '[');
+        for (size_t i = 0; i < COUNT_OF(a->tallies) && x->plan->scores[i].leaf; i++) {
+                const ScoreChoice *score = &x->plan->scores[i];
+                const char *const phrases[] = {
+                        score_warning(score),
+                        a->tallies[i].unknown_count * 10 > a->all.scored ||
+                                        (a->tallies[i].exceeds_scale &&
+                                         (score->is_range_guessed || score->field == FIELD_NPS))
+                                ? PHRASE("Some values of “%question%” are not on the scale and are not counted; check "
+                                         "--scale")
+                                : NULL,
+                };
+                for (size_t j = 0; j < COUNT_OF(phrases); j++)
+                        if (phrases[j])
+                                json_put_text(x->w, score_phrase(score, leaf_title(score->leaf), phrases[j],
+                                                                 x->notation.language, x->arena));
+        }
+        if (a->duplicates * 10 > a->responses && !x->plan->chosen[FIELD_ID])
+                json_put_text(x->w, words(x, PHRASE("Many rows repeat a response ID and are not counted. If they are "
+                                                    "different responses, use --id none")));
+        for (size_t i = 0; i < a->file->warnings.count; i++)
+                json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
+        json_close(x->w, ']');
+}
+
+/* ---- What was used, and what was left out ---- */
+
+static void column_write(const Writer *x, const char *option, Text title, const SampleLeaf *leaf, bool is_guess)
+{
+        if (leaf)
+                json_object(x->w, J_WORD("role", option), J_TEXT("title", title), J_TEXT("column", leaf_title(leaf)),
+                            J_BOOL("is_guess", is_guess));
+}
+
+static void field_write(const Writer *x, const char *option, const char *title, FieldId field)
+{
+        column_write(x, option, words(x, title), source_plan_leaf(x->plan, field),
+                     !x->plan->chosen[field] && x->plan->detected.doubts[field]);
+}
+
+static void columns_write(const Writer *x)
+{
+        const LeafList comments = source_plan_comments(x->plan, x->arena);
+        json_field_open(x->w, "columns", '[');
+        for (size_t i = 0; i < COUNT_OF(x->plan->scores) && x->plan->scores[i].leaf; i++)
+                column_write(x, "score", score_title(x, i), x->plan->scores[i].leaf, x->plan->is_score_guessed);
+        field_write(x, "id", PHRASE("Response ID"), FIELD_ID);
+        field_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
+        field_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
+        column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, false);
+        column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value, x->a->columns->is_value_guessed);
+        for (size_t i = 0; i < comments.count; i++)
+                column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i], false);
+        json_close(x->w, ']');
+}
+
+static void omissions_write(const Writer *x)
+{
+        const Assessment *a = x->a;
+        const struct {
+                int64_t count;
+                const char *option, *text;
+        } omissions[] = {
+                { !source_plan_leaf(x->plan, FIELD_SUBMITTED), "time",
+                  PHRASE("No date column, so no trend and no figures per week.") },
+                { !source_plan_leaf(x->plan, FIELD_CUSTOMER), "customer",
+                  PHRASE("No customer column, so each response counts as another customer.") },
+                { !a->columns->unit, "unit", PHRASE("No unit column, so units are not compared.") },
+                { source_plan_comments(x->plan, x->arena).count == 0, "comment",
+                  PHRASE("No comment column, so no topics.") },
+                { !a->columns->value, "value", PHRASE("No value column, so no revenue at risk.") },
+                { !source_plan_leaf(x->plan, FIELD_ID), "id",
+                  PHRASE("No response ID, so duplicate rows are not detected.") },
+                { a->responses - a->all.scored, "scale", PHRASE("Responses without a score on the scale: %n%.") },
+                { a->undated, "time", PHRASE("Responses without a plausible date, missing from the trend: %n%.") },
+                { a->anonymous, "customer", PHRASE("Dissatisfied but anonymous, so not called: %n%.") },
+                { a->duplicates, "id", PHRASE("Rows that repeat a response ID, not counted: %n%.") },
+                { a->ignored, NULL, PHRASE("Previews and tests, not counted: %n%.") },
+                { a->unreadable, NULL, PHRASE("Unreadable rows, not counted: %n%.") },
+                { a->has_forgotten ? ASSESS_REMEMBERED_MAX : 0, NULL,
+                  PHRASE("IDs were compared in batches of %n%, so some repeats may count twice.") },
+        };
+        json_field_open(x->w, "left_out", '[');
+        for (size_t i = 0; i < COUNT_OF(omissions); i++)
+                if (omissions[i].count > 0)
+                        json_object(x->w, J_WORD("option", omissions[i].option),
+                                    J_TEXT("text", say(x, omissions[i].text, { "n", count(x, omissions[i].count) })));
+        json_close(x->w, ']');
+}
+
+void reading_write(const Writer *x)
+{
+        json_field_text(x->w, "sheet", x->a->file->sheet);
+        json_field_open(x->w, "scores", '[');
+        for (size_t i = 0; i < COUNT_OF(x->plan->scores) && x->plan->scores[i].leaf; i++)
+                score_write(x, i);
+        json_close(x->w, ']');
+        columns_write(x);
+        guesses_write(x);
+        warnings_write(x);
+        omissions_write(x);
+}
