@@ -192,7 +192,7 @@ static bool is_another_score(const SampleLeaf *leaf)
 static bool is_computed_nps(const SampleLeaf *leaf, const ScoreValues *v)
 {
         return (!words_are_question(leaf->words) && holds_nps_groups(leaf, v)) ||
-               (v->count >= SOME_VALUES && (v->negative + v->above_10) * 2 > v->count);
+               (v->count >= SOME_VALUES && (v->negative + v->above_10 + v->fractions) * 2 > v->count);
 }
 
 /* ---- Candidates ---- */
@@ -427,6 +427,7 @@ ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
         const StatedScale stated = scale_stated(s, leaf);
         ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &v) : observed_scale(leaf, v);
         score.is_reversed = stated.direction < 0;
+        score.has_fractions = v.count >= SOME_VALUES && v.fractions * 2 > v.count;
         if (stated.direction != 0 || (score.field == FIELD_NPS && score_kind(leaf) == FIELD_NPS))
                 score.evidence = EVIDENCE_STATED;
         return score;

@@ -22,6 +22,7 @@ typedef struct ScoreChoice {
         bool needs_answer;  /* the doubt is more than a lack of high scores in the sample */
         bool is_reversed;   /* min is the best score */
         bool is_range_guessed, is_top_unsure; /* the latter: the usual highest mirrored score never occurs */
+        bool has_fractions;                   /* mostly */
         DirectionEvidence evidence;
 } ScoreChoice;
 
