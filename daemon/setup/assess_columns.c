@@ -148,7 +148,8 @@ static const SampleLeaf *unit_detect(const AssessColumns *c)
                             (leaf->filled + leaf->na_count) * 2 > s->count &&
                             words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
                                        NAMES[i]) &&
-                            (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)))
+                            (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
+                            leaf->distinct < SAMPLE_RESPONSES_MAX)
                                 found = leaf;
                 }
                 if (found)

@@ -151,14 +151,17 @@ static void trend_write(const Writer *x)
         const int64_t first = step_index(step, day->key);
         const size_t steps = (size_t)(step_index(step, end[-1].key) - first + 1);
         PlotPoint *points = arena_array(x->arena, PlotPoint, steps);
+        bool has_points = false;
         for (size_t i = 0; i < steps; i++) {
                 GroupCount sum = { 0 };
                 for (; day < end && step_index(step, day->key) == first + (int64_t)i; day++)
                         group_join(&sum, day);
                 const Estimate e = measure_of(score, &sum.scores);
+                has_points |= e.n >= GROUP_MIN;
                 points[i] = (PlotPoint){ step_label(x, step, first + (int64_t)i), e.n < GROUP_MIN ? NAN : e.value,
                                          e.low, e.high, e.n };
         }
+        json_field_bool(x->w, "has_trend", has_points);
         json_key(x->w, "trend");
         plot_write(x->w,
                    &(Plot){ PLOT_LINE, say(x, step->title, { "score", text_from(MEASURE(score).name) }),

@@ -427,7 +427,8 @@ ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
         const StatedScale stated = scale_stated(s, leaf);
         ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &v) : observed_scale(leaf, v);
         score.is_reversed = stated.direction < 0;
-        score.has_fractions = v.count >= SOME_VALUES && v.fractions * 2 > v.count;
+        score.may_be_summary =
+                (v.count >= SOME_VALUES && v.fractions * 2 > v.count) || (score.max == 100 && score.is_range_guessed);
         if (stated.direction != 0 || (score.field == FIELD_NPS && score_kind(leaf) == FIELD_NPS))
                 score.evidence = EVIDENCE_STATED;
         return score;

@@ -80,9 +80,9 @@ const char *score_warning(const ScoreChoice *score)
                 return PHRASE(
                         "The wording or the comments suggest that the scale of “%question%” runs the other way. If so, "
                         "these results are wrong: use --scale %reversed%");
-        if (score->has_fractions)
-                return PHRASE("“%question%” holds fractions. If its rows are averages and not single responses, these "
-                              "results are wrong");
+        if (score->may_be_summary)
+                return PHRASE("“%question%” may hold averages or percentages. If its rows are not single responses, "
+                              "these results are wrong");
         if (score->is_top_unsure)
                 return PHRASE(
                         "The values of “%question%” do not show where its scale ends. It is read as %scale%, from "

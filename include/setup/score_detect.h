@@ -22,7 +22,7 @@ typedef struct ScoreChoice {
         bool needs_answer;  /* the doubt is more than a lack of high scores in the sample */
         bool is_reversed;   /* min is the best score */
         bool is_range_guessed, is_top_unsure; /* the latter: the usual highest mirrored score never occurs */
-        bool has_fractions;                   /* mostly */
+        bool may_be_summary;                  /* the values look like averages or percentages */
         DirectionEvidence evidence;
 } ScoreChoice;
 
