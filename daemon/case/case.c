@@ -1,5 +1,6 @@
 #include "case/case.h"
 
+#include "case/deadline.h"
 #include "case/delivery.h"
 #include "case/measure.h"
 #include "case_tbl.h"
@@ -239,13 +240,15 @@ static void ladder_climb(CaseWork *w, StepList steps)
         w->next.level += __builtin_popcount(escalated);
 }
 
-/* Whether they met and how it ended is not asked any more; what was promised is. */
+/* Whether they met and how it ended is not asked any more; what was promised is, and until the close a request for help. */
 static void questions_drop(CaseWork *w)
 {
         FollowUpList kept = { arena_array(w->arena, FollowUp, w->next.follow_ups.count), 0 };
-        for (size_t i = 0; i < w->next.follow_ups.count; i++)
-                if (w->next.follow_ups.items[i].kind == FOLLOW_UP_COMMITMENT)
-                        kept.items[kept.count++] = w->next.follow_ups.items[i];
+        for (size_t i = 0; i < w->next.follow_ups.count; i++) {
+                const FollowUp *f = &w->next.follow_ups.items[i];
+                if (f->kind == FOLLOW_UP_COMMITMENT || (f->kind == FOLLOW_UP_HELP && w->next.state != CASE_CLOSED))
+                        kept.items[kept.count++] = *f;
+        }
         w->next.follow_ups = kept;
 }
 
@@ -253,7 +256,7 @@ static void ladder_stop(CaseWork *w)
 {
         w->next.steps = (StepList){ 0 };
         w->next.is_held = false;
-        w->next.due_at = WALL_NONE;
+        w->next.due_at = w->next.agreed_until = w->next.retry_at = WALL_NONE;
         w->drops_queued = true;
         questions_drop(w);
 }
@@ -297,7 +300,8 @@ static void ladder_start(CaseWork *w)
         n->level = 0;
         n->attempts_apart = 0;
         n->told_at = n->paused_until = n->apart_until = n->last_attempt_at = n->contacted_at = n->closed_at = WALL_NONE;
-        n->news_at = WALL_NONE;
+        n->news_at = n->agreed_at = n->agreed_until = n->retry_at = WALL_NONE;
+        n->appointments = 0;
         n->last_attempt_result = n->last_attempt_channel = n->outcome = n->cause = TEXT_NONE;
         owner_change(w);
         n->cover = e->cover;
@@ -333,7 +337,7 @@ static void escalation_restart(CaseWork *w)
         n->window_ends_at = wall_earlier(n->window_ends_at, e->window_ends_at);
         n->epoch++;
         n->told_at = e->told_at;
-        n->paused_until = WALL_NONE;
+        n->paused_until = n->agreed_until = n->retry_at = WALL_NONE;
         w->drops_queued = true;
         steps_set(w, e->steps);
 }
@@ -347,6 +351,8 @@ static void verb_start(CaseWork *w)
         n->severity = w->c->state == CASE_NEW ? e->severity : MAX_OF(e->severity, n->severity);
         n->mode = e->mode;
         n->responses += e->mode != MODE_UNIT;
+        n->informs_customer = e->informs_customer;
+        n->customer_view = CUSTOMER_SILENT;
         ladder_start(w);
 }
 
@@ -464,7 +470,15 @@ static void verb_ask(CaseWork *w)
 
 static void verb_wait(CaseWork *w)
 {
-        w->next.paused_until = wall_later(w->next.paused_until, w->event->paused_until);
+        const CaseEvent *e = w->event;
+        w->next.paused_until = wall_later(w->next.paused_until, e->paused_until);
+        if (e->kind == EVENT_APPOINTMENT && e->engine >= 3) {
+                const WallTime until = wall_later(e->due_at, e->paused_until);
+                w->next.agreed_until = wall_before(w->c->window_ends_at, until) ? until : WALL_NONE;
+                if (w->next.appointments++ == 0)
+                        w->next.agreed_at = case_event_done_at(e);
+        }
+        tells_of_event(w);
         steps_replace(w);
 }
 
@@ -495,6 +509,7 @@ static void verb_pause(CaseWork *w)
                 w->drops_queued = true;
         }
         w->next.paused_until = w->event->paused_until;
+        w->next.retry_at = w->event->retry_at;
         tells_of_event(w);
         steps_replace(w);
 }
@@ -520,7 +535,7 @@ static void verb_note(CaseWork *w)
 {
         if (w->event->kind == EVENT_ATTEMPT)
                 attempt_note(w);
-        else if (w->event->kind != EVENT_CONTACT)
+        if (w->event->engine >= 3 || (w->event->kind != EVENT_ATTEMPT && w->event->kind != EVENT_CONTACT))
                 tells_of_event(w);
 }
 
@@ -528,10 +543,11 @@ static void verb_note(CaseWork *w)
 static void verb_correct(CaseWork *w)
 {
         w->next.is_corrected = true;
+        tells_of_event(w);
         if (!w->event->resets_attempts)
                 return;
         w->next.attempts_apart = 0;
-        w->next.apart_until = WALL_NONE;
+        w->next.apart_until = w->next.retry_at = WALL_NONE;
 }
 
 static void verb_take(CaseWork *w)
@@ -569,7 +585,7 @@ static void verb_give(CaseWork *w)
 
 static const char *end_refusal(const Case *c, const CaseEvent *e)
 {
-        bool is_contacted = c->state == CASE_CONTACTED;
+        bool is_contacted = wall_is_set(c->contacted_at);
         if (e->outcome <= OUTCOME_LOST && !is_contacted)
                 return "this outcome needs a contact: nobody has reached the customer yet";
         if (e->outcome == OUTCOME_UNREACHABLE && is_contacted)
@@ -588,9 +604,28 @@ static void verb_end(CaseWork *w)
         w->next.closed_at = w->event->at;
         w->next.outcome = text_from(outcome_text(w->event->outcome));
         w->next.cause = w->event->cause;
+        if (case_claims_resolution(&w->next))
+                w->next.customer_view = CUSTOMER_SILENT;
         if (w->c->is_drill) /* what was promised in it was promised to nobody */
                 w->next.follow_ups = (FollowUpList){ 0 };
         ladder_stop(w);
+        tells_of_event(w);
+}
+
+static void verb_amend(CaseWork *w)
+{
+        const Text outcome = text_from(outcome_text(w->event->outcome));
+        w->refusal = text_equal(outcome, w->c->outcome) ? NULL : end_refusal(w->c, w->event);
+        w->next.outcome = outcome;
+        w->next.cause = w->event->cause;
+        questions_drop(w);
+        tells_of_event(w);
+}
+
+static void verb_confirm(CaseWork *w)
+{
+        w->next.customer_view = CUSTOMER_CONFIRMS;
+        questions_drop(w);
         tells_of_event(w);
 }
 
@@ -626,6 +661,8 @@ static void verb_back(CaseWork *w)
         }
         ladder_stop(w);
         w->next.follow_ups = c->follow_ups;
+        w->next.agreed_until = n.agreed_until;
+        w->next.retry_at = n.retry_at;
         steps_replace(w);
         tells_of_event(w);
 }
@@ -633,6 +670,8 @@ static void verb_back(CaseWork *w)
 static void verb_go_on(CaseWork *w)
 {
         w->next.mode = w->event->mode;
+        if (w->event->kind == EVENT_REJECT || w->c->customer_view == CUSTOMER_CONFIRMS)
+                w->next.customer_view = w->event->kind == EVENT_REJECT ? CUSTOMER_REJECTS : CUSTOMER_SILENT;
         ladder_start(w);
 }
 
@@ -701,14 +740,40 @@ static void follow_ups_merge(CaseWork *w)
                 if (old.count > 0)
                         memcpy(n->follow_ups.items, old.items, old.count * sizeof(FollowUp));
         }
-        for (size_t i = 0; i < changes.count; i++)
-                follow_up_put(&n->follow_ups, &changes.items[i]);
+        for (size_t i = 0; i < changes.count; i++) /* a replay without the contact still has later events of the deadline */
+                if (changes.items[i].kind != FOLLOW_UP_RESOLUTION || n->state == CASE_CONTACTED ||
+                    !wall_is_set(changes.items[i].due_at))
+                        follow_up_put(&n->follow_ups, &changes.items[i]);
         n->ladder_at = n->follow_ups.count > 0 ? n->due_at : WALL_NONE;
         for (size_t i = 0; i < n->follow_ups.count; i++) {
                 WallTime next = n->follow_ups.items[i].next_at;
                 if (wall_is_set(next))
                         n->due_at = wall_is_set(n->due_at) ? wall_earlier(n->due_at, next) : next;
         }
+}
+
+static void resolve_by_update(CaseWork *w)
+{
+        Case *n = &w->next;
+        const FollowUp *deadline = follow_up_find(n->follow_ups, FOLLOW_UP_OF_CASE);
+        if (n->state == CASE_CLOSED)
+                return;
+        if (!deadline || wall_is_set(w->event->resolve_by_policy))
+                n->resolve_by_policy = deadline ? w->event->resolve_by_policy : WALL_NONE;
+        n->resolve_by = deadline ? deadline->due_at : WALL_NONE;
+}
+
+static void unread_note_update(CaseWork *w)
+{
+        const CaseEvent *e = w->event;
+        const bool is_note = e->kind == EVENT_NOTE || e->kind == EVENT_PREFER || e->kind == EVENT_REJECT ||
+                             (e->kind == EVENT_ASSIGN && !text_is(e->by, "roster"));
+        if (e->engine < 3 || e->kind == EVENT_UNDO)
+                return;
+        if (w->next.state == CASE_CLOSED || text_equal(e->by, w->next.owner))
+                w->next.unread_note = 0;
+        else if (is_note && e->note.data)
+                w->next.unread_note = w->next.sequence;
 }
 
 /* What must hold of every case that is about to be written. */
@@ -738,7 +803,10 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
         }
         silence_follow(&w);
         follow_ups_merge(&w);
+        resolve_by_update(&w);
+        unread_note_update(&w);
         w.next.measure = measure_step(c, event, &w.next);
+        w.next.measure.deadlines = deadlines_step(c, event, &w.next, arena);
         case_check(&w.next);
         *ret = (CaseOutcome){
                 .is_recorded = true,
@@ -772,7 +840,7 @@ const char *case_cell_text(CaseState state, EventKind kind, CaseState *ret_next)
 {
         const Cell *cell = &cells[state][kind];
         *ret_next = cell->next;
-        return cell->reason ? cell->reason : cell->verb->text;
+        return cell->verb->act ? cell->verb->text : NULL;
 }
 
 static const char *const case_state_texts[CASE_STATE_MAX] = {
@@ -795,6 +863,8 @@ static const char *const event_kind_texts[EVENT_KIND_MAX] = {
         [EVENT_REFER] = "refer",     [EVENT_KEPT] = "kept",       [EVENT_ESCALATE] = "escalate",
         [EVENT_NOTE] = "note",       [EVENT_CHANGED] = "changed", [EVENT_FORGET] = "forget",
         [EVENT_CORRECT] = "correct", [EVENT_DECLINE] = "decline", [EVENT_RESCHEDULE] = "reschedule",
+        [EVENT_AMEND] = "amend",     [EVENT_PREFER] = "prefer",   [EVENT_CONFIRM] = "confirm",
+        [EVENT_REJECT] = "reject",
 };
 DEFINE_TEXT(EventKind, event_kind)
 

@@ -1,6 +1,6 @@
 /* case_tbl.h - the whole behaviour of a case on one page: state x event -> what is done, next state.
  * Every cell is written, also the dull ones; a missing one does not compile (the count), nor does a double one
- * (-Woverride-init). The drawing stands in case.h. */
+ * (-Woverride-init). The drawing stands in case.h. A REJECT reopens a contacted case, so that it outlasts an undo of the close. */
 #pragma once
 
 #include "text/phrase.h"
@@ -8,22 +8,27 @@
 /*        verb     function      in the documentation; no function: nothing is done */
 #define CASE_VERBS(X)                                                                                          \
         X(START,   verb_start,   "start escalation")                                                           \
-        X(JOIN,    verb_join,    "join")                                                                       \
-        X(AGAIN,   verb_again,   "restart escalation; join, if the response was given before the contact")     \
+        X(JOIN,    verb_join,    "add the response")                                                           \
+        X(AGAIN,   verb_again,   "reopen, unless the response is from before the contact")                     \
         X(FOLLOW,  verb_follow,  "apply the edited response")                                                  \
         X(CLIMB,   verb_climb,   "run the next escalation step")                                               \
         X(PAUSE,   verb_pause,   "pause escalation")                                                           \
-        X(REACH,   verb_reach,   "stop escalation; restart it, if a response was given since")                 \
-        X(NOTE,    verb_note,    "note")                                                                       \
+        X(REACH,   verb_reach,   "stop escalation")                                                            \
+        X(NOTE,    verb_note,    "add to the history")                                                         \
+        X(TRACK,   verb_note,    "remind of the commitment")                                                   \
+        X(SETTLE,  verb_note,    "update the commitment")                                                      \
+        X(ENTER,   verb_note,    "ask later whether it took place")                                            \
         X(TAKE,    verb_take,    "take over")                                                                  \
         X(GIVE,    verb_give,    "hand over")                                                                  \
         X(END,     verb_end,     "close")                                                                      \
         X(BACK,    verb_back,    "revert the action")                                                          \
         X(GO_ON,   verb_go_on,   "restart escalation")                                                         \
-        X(WAIT,    verb_wait,    "defer escalation; ask whether they met")                                     \
+        X(WAIT,    verb_wait,    "defer escalation")                                                           \
         X(HELP,    verb_help,    "request help from the next level")                                           \
-        X(ASK,     verb_ask,     "ask about commitments and the outcome")                                      \
+        X(ASK,     verb_ask,     "send the reminders that are due")                                            \
         X(CORRECT, verb_correct, "use the corrected contact details")                                          \
+        X(AMEND,   verb_amend,   "correct the outcome and cause")                                              \
+        X(CONFIRM, verb_confirm, "count the recovery as confirmed")                                            \
         X(FORGET,  verb_forget,  "close permanently and erase the customer")                                   \
         X(REFUSE,  NULL,         "refuse")
 
@@ -49,6 +54,10 @@
         X(NEW,       CORRECT,     REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       RESCHEDULE,  REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       DECLINE,     REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       AMEND,       REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       PREFER,      REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       CONFIRM,     REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       REJECT,      REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       NOTE,        REFUSE, NEW,       "there is no such case")                       \
         X(OPEN,      FLAGGED,     JOIN,   OPEN,      NULL)                                          \
         X(OPEN,      CHANGED,     FOLLOW, OPEN,      NULL)                                          \
@@ -63,13 +72,17 @@
         X(OPEN,      REOPEN,      REFUSE, OPEN,      "the case is open already")                    \
         X(OPEN,      PLAN,        WAIT,   OPEN,      NULL)                                          \
         X(OPEN,      APPOINTMENT, WAIT,   OPEN,      NULL)                                          \
-        X(OPEN,      COMMIT,      NOTE,   OPEN,      NULL)                                          \
-        X(OPEN,      REFER,       NOTE,   OPEN,      NULL)                                          \
-        X(OPEN,      KEPT,        NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      COMMIT,      TRACK,  OPEN,      NULL)                                          \
+        X(OPEN,      REFER,       TRACK,  OPEN,      NULL)                                          \
+        X(OPEN,      KEPT,        SETTLE, OPEN,      NULL)                                          \
         X(OPEN,      ESCALATE,    HELP,   OPEN,      NULL)                                          \
         X(OPEN,      CORRECT,     CORRECT, OPEN,      NULL)                                         \
-        X(OPEN,      RESCHEDULE,  NOTE,   OPEN,      NULL)                                          \
-        X(OPEN,      DECLINE,     NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      RESCHEDULE,  SETTLE, OPEN,      NULL)                                          \
+        X(OPEN,      DECLINE,     SETTLE, OPEN,      NULL)                                          \
+        X(OPEN,      AMEND,       REFUSE, OPEN,      PHRASE("the case is not closed"))              \
+        X(OPEN,      PREFER,      NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      CONFIRM,     REFUSE, OPEN,      PHRASE("the case is not closed"))              \
+        X(OPEN,      REJECT,      REFUSE, OPEN,      PHRASE("the case is not closed"))              \
         X(OPEN,      NOTE,        NOTE,   OPEN,      NULL)                                          \
         X(CONTACTED, FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
         X(CONTACTED, CHANGED,     FOLLOW, CONTACTED, NULL)                                          \
@@ -82,15 +95,19 @@
         X(CONTACTED, FORGET,      FORGET, CLOSED,    NULL)                                          \
         X(CONTACTED, UNDO,        BACK,   OPEN,      NULL)                                          \
         X(CONTACTED, REOPEN,      GO_ON,  OPEN,      NULL)                                          \
-        X(CONTACTED, PLAN,        NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, APPOINTMENT, NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, COMMIT,      NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, REFER,       NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, KEPT,        NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, PLAN,        ENTER,  CONTACTED, NULL)                                          \
+        X(CONTACTED, APPOINTMENT, ENTER,  CONTACTED, NULL)                                          \
+        X(CONTACTED, COMMIT,      TRACK,  CONTACTED, NULL)                                          \
+        X(CONTACTED, REFER,       TRACK,  CONTACTED, NULL)                                          \
+        X(CONTACTED, KEPT,        SETTLE, CONTACTED, NULL)                                          \
         X(CONTACTED, ESCALATE,    HELP,   CONTACTED, NULL)                                          \
         X(CONTACTED, CORRECT,     CORRECT, CONTACTED, NULL)                                         \
-        X(CONTACTED, RESCHEDULE,  NOTE,   CONTACTED, NULL)                                          \
-        X(CONTACTED, DECLINE,     NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, RESCHEDULE,  SETTLE, CONTACTED, NULL)                                          \
+        X(CONTACTED, DECLINE,     SETTLE, CONTACTED, NULL)                                          \
+        X(CONTACTED, AMEND,       REFUSE, CONTACTED, PHRASE("the case is not closed"))              \
+        X(CONTACTED, PREFER,      REFUSE, CONTACTED, PHRASE("the customer has been reached already"))\
+        X(CONTACTED, CONFIRM,     REFUSE, CONTACTED, PHRASE("the case is not closed"))              \
+        X(CONTACTED, REJECT,      GO_ON,  OPEN,      NULL)                                          \
         X(CONTACTED, NOTE,        NOTE,   CONTACTED, NULL)                                          \
         X(CLOSED,    FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
         X(CLOSED,    CHANGED,     FOLLOW, CLOSED,    NULL)                                          \
@@ -105,11 +122,15 @@
         X(CLOSED,    REOPEN,      GO_ON,  OPEN,      NULL)                                          \
         X(CLOSED,    PLAN,        REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    APPOINTMENT, REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
-        X(CLOSED,    COMMIT,      NOTE,   CLOSED,    NULL)                                          \
-        X(CLOSED,    REFER,       NOTE,   CLOSED,    NULL)                                          \
-        X(CLOSED,    KEPT,        NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    COMMIT,      TRACK,  CLOSED,    NULL)                                          \
+        X(CLOSED,    REFER,       TRACK,  CLOSED,    NULL)                                          \
+        X(CLOSED,    KEPT,        SETTLE, CLOSED,    NULL)                                          \
         X(CLOSED,    ESCALATE,    REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    CORRECT,     CORRECT, CLOSED,    NULL)                                         \
-        X(CLOSED,    RESCHEDULE,  NOTE,   CLOSED,    NULL)                                          \
-        X(CLOSED,    DECLINE,     NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    RESCHEDULE,  SETTLE, CLOSED,    NULL)                                          \
+        X(CLOSED,    DECLINE,     SETTLE, CLOSED,    NULL)                                          \
+        X(CLOSED,    AMEND,       AMEND,  CLOSED,    NULL)                                          \
+        X(CLOSED,    PREFER,      REFUSE, CLOSED,    PHRASE("the case is closed"))                  \
+        X(CLOSED,    CONFIRM,     CONFIRM, CLOSED,    NULL)                                         \
+        X(CLOSED,    REJECT,      GO_ON,  OPEN,      NULL)                                          \
         X(CLOSED,    NOTE,        NOTE,   CLOSED,    NULL)

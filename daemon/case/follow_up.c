@@ -1,6 +1,7 @@
 #include "case/follow_up.h"
 
 #include "case/quiet.h"
+#include "case/resolution.h"
 
 enum {
         DAYS_UNTIL_OUTCOME = 2 /* working days after the contact */
@@ -30,7 +31,7 @@ static WallTime in_their_hours(Party party, WallTime t)
 /* Whoever has the case by then says how it ended. */
 static Party keeper_of(const LadderScene *scene, const FollowUp *f)
 {
-        if (f->kind == FOLLOW_UP_OUTCOME)
+        if (f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_RESOLUTION)
                 return scene->owner;
         Party keeper = roster_party(scene->roster, f->who, scene->now);
         return roster_can_tell(scene->roster, keeper, scene->now) ? keeper : scene->owner;
@@ -39,6 +40,7 @@ static Party keeper_of(const LadderScene *scene, const FollowUp *f)
 void follow_up_call(const LadderScene *scene, const Case *c, Text who, WallTime at, Arena *arena, CaseEvent *event)
 {
         FollowUp f = { .number = c->sequence + 1, .kind = FOLLOW_UP_CALL, .who = who, .due_at = at };
+        f.is_appointment = event->kind == EVENT_APPOINTMENT;
         f.next_at = in_their_hours(keeper_of(scene, &f), wall_add(at, CALL_TAKES));
         for (size_t i = 0; i < c->follow_ups.count; i++) /* it takes the place of the one before */
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL)
@@ -56,6 +58,8 @@ void follow_up_call_made(const Case *c, Arena *arena, CaseEvent *event)
 void follow_up_outcome(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event)
 {
         Party owner = scene->owner;
+        if (scene->policy->has_resolution) /* its reminder asks for the outcome */
+                return;
         for (size_t i = 0; i < c->follow_ups.count; i++) /* of who had it before */
                 if (c->follow_ups.items[i].kind == FOLLOW_UP_OUTCOME)
                         follow_up_end(&c->follow_ups.items[i], arena, event);
@@ -130,7 +134,13 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
                 moved.next_at = in_their_hours(keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
         else if (wall_before(scene->now, f->due_at))
                 moved.next_at = commitment_next(scene, keeper, f->due_at);
-        const StepList tells = ladder_tell_owner(&theirs, follow_up_message(f), arena);
+        StepList tells = ladder_tell_owner(&theirs, follow_up_message(f), arena);
+        for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
+                if (is_owner_alert(event->steps.items[i].message, event->steps.items[i].why))
+                        tells = steps_without(tells, event->steps.items[i].recipient);
+        for (size_t i = 0; i < event->tells.count; i++)
+                if (event->tells.items[i].message == MESSAGE_HANDED_OVER)
+                        tells = steps_without(tells, event->tells.items[i].recipient);
         tell(event, &(Case){ .owner = moved.who }, steps_without(tells, event->by), &moved, arena);
         follow_up_add(event, moved, arena);
 }
@@ -182,6 +192,8 @@ static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, A
         theirs.owner = keeper_of(scene, &f);
         if (f.kind == FOLLOW_UP_COMMITMENT) {
                 commitment_ask(scene, c, theirs.owner, &f, arena, event);
+        } else if (f.kind == FOLLOW_UP_RESOLUTION) {
+                resolution_ask(scene, &f, arena, event);
         } else {
                 Message message = f.kind == FOLLOW_UP_CALL ? MESSAGE_DID_YOU_MEET : MESSAGE_HOW_IT_ENDED;
                 tell(event, c, ladder_tell_owner(&theirs, message, arena), &f, arena);
@@ -192,9 +204,13 @@ static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, A
 
 void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event)
 {
-        for (size_t i = 0; i < c->follow_ups.count && !scene->holds; i++)
-                if (wall_is_set(c->follow_ups.items[i].next_at) && c->follow_ups.items[i].next_at.us <= scene->now.us)
-                        follow_up_ask(scene, c, c->follow_ups.items[i], arena, event);
+        for (int pass = 0; pass < 2; pass++) /* the resolution deadline last: it yields to the other questions */
+                for (size_t i = 0; i < c->follow_ups.count && !scene->holds; i++) {
+                        const FollowUp *f = &c->follow_ups.items[i];
+                        if (pass == (f->kind == FOLLOW_UP_RESOLUTION) && wall_is_set(f->next_at) &&
+                            f->next_at.us <= scene->now.us)
+                                follow_up_ask(scene, c, *f, arena, event);
+                }
 }
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
@@ -205,6 +221,15 @@ const FollowUp *follow_up_find(FollowUpList list, int32_t number)
         for (size_t i = 0; i < list.count && !found; i++)
                 found = list.items[i].number == number ? list.items + i : NULL;
         return found;
+}
+
+const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind)
+{
+        const FollowUp *last = NULL;
+        for (size_t i = 0; i < list.count; i++)
+                if (list.items[i].kind == kind && (!last || last->due_at.us <= list.items[i].due_at.us))
+                        last = &list.items[i];
+        return last;
 }
 
 void follow_ups_restore(FollowUpList from, FollowUpList to, Arena *arena, CaseEvent *event)

@@ -168,6 +168,7 @@ static void plan_recipient(Plan *p, const Recipient *to, Step step)
         case RECIPIENT_CHANNEL:
                 plan_channel(p, to->name, step);
                 break;
+        case RECIPIENT_CUSTOMER:
         case RECIPIENT_KIND_MAX:
         default:
                 must(false);
@@ -389,6 +390,41 @@ StepList ladder_retarget(const LadderScene *scene, const Case *c, bool with_aler
                 steps_give_notice(scene, &kept, scene->now);
         steps_settle(scene, &kept);
         return kept;
+}
+
+static bool is_sent_once(const Policy *policy, const Step *s)
+{
+        const Rung *rung = s->rung < policy->rung_count ? &policy->ladder[s->rung] : NULL;
+        return rung && !rung->repeats && s->message != MESSAGE_ALERT && s->message != MESSAGE_HELP_TOLD &&
+               s->why != RECIPIENT_INFORM && s->why != RECIPIENT_CHANNEL;
+}
+
+StepList ladder_hand_over(const LadderScene *scene, const Case *c, Arena *arena)
+{
+        const StepList kept = ladder_retarget(scene, c, true, arena), fresh = ladder_plan(scene, arena);
+        int last = -1;
+        for (size_t i = 0; i < kept.count; i++)
+                if (is_sent_once(scene->policy, &kept.items[i]))
+                        return kept;
+        for (size_t i = 0; i < fresh.count; i++)
+                if (is_sent_once(scene->policy, &fresh.items[i]) && !scene->policy->ladder[fresh.items[i].rung].reassigns)
+                        last = MAX_OF(last, (int)fresh.items[i].rung);
+
+        LadderScene before = *scene;
+        before.owner = roster_party(scene->roster, c->owner, scene->now);
+        const StepList notified = party_is_somebody(before.owner) ? ladder_plan(&before, arena) : (StepList){ 0 };
+        const WallTime alert_at = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), scene->now);
+        const WallTime at = wall_later(ladder_delay_from(scene, scene->policy->least_notice, alert_at), c->paused_until);
+        StepList list = steps_copy(kept, fresh.count, arena);
+        for (size_t i = 0; i < fresh.count && list.count < STEPS_MAX; i++) {
+                Step s = fresh.items[i];
+                if (s.rung != last || !is_sent_once(scene->policy, &s) ||
+                    (s.why != RECIPIENT_OWNER && steps_have(&notified, s.rung, s.recipient)))
+                        continue;
+                s.due_at = reader_time(scene, &s, at);
+                list.items[list.count++] = s;
+        }
+        return list;
 }
 
 WallTime ladder_pause_end(const LadderScene *scene)
@@ -636,6 +672,11 @@ static const Diversion DIVERSIONS[MESSAGE_MAX] = {
         [MESSAGE_COMMITMENT_SETTLED] = DIVERT_DROP,
         [MESSAGE_CHANGED] = DIVERT_FORWARD,
         [MESSAGE_NO_SECOND_CALL] = DIVERT_FORWARD,
+        [MESSAGE_RESOLUTION_DUE] = DIVERT_FORWARD,
+        [MESSAGE_UNRESOLVED] = DIVERT_FORWARD,
+        [MESSAGE_OUTCOME_QUESTIONED] = DIVERT_FORWARD,
+        [MESSAGE_NOTE] = DIVERT_FORWARD,
+        [MESSAGE_HANDED_OVER] = DIVERT_FORWARD,
 };
 
 Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *arena, StepList *ret_readers)

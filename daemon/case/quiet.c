@@ -35,6 +35,7 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
                 return kind_named(d->note);
         case MESSAGE_ALERT:
         case MESSAGE_REOPENED:
+        case MESSAGE_HANDED_OVER:
                 return LIST_OF_ALERTS;
         case MESSAGE_REMINDER:
         case MESSAGE_HELP_TOLD:
@@ -46,6 +47,8 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_CONTACTED:
         case MESSAGE_CLOSED:
         case MESSAGE_HOW_IT_ENDED:
+        case MESSAGE_RESOLUTION_DUE:
+        case MESSAGE_UNRESOLVED:
                 return LIST_OF_UPDATES;
         case MESSAGE_HELP_NEEDED:
                 return d->rung >= 0 ? LIST_OF_UPDATES : LIST_KIND_MAX;
@@ -71,6 +74,8 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_WIN_UNDONE:
         case MESSAGE_LINK:
         case MESSAGE_ANSWER:
+        case MESSAGE_NOTE:
+        case MESSAGE_OUTCOME_QUESTIONED:
         case MESSAGE_MAX:
         default:
                 return LIST_KIND_MAX;

@@ -161,6 +161,27 @@ static int asked_find(Txn *tx, Subject *s, const CaseEvent *event)
         return MIN_OF(count, 0);
 }
 
+/* A pause may end after the deadline; one retry is due before it, in working hours. A dead number or address leaves
+ * nothing to wait for. Unset: the retry is due when the pause ends. */
+static WallTime retry_time(const Txn *tx, const Subject *s, const CaseEvent *event)
+{
+        const Hours *hours = party_hours(s->scene.owner);
+        const Zone *zone = party_zone(s->scene.owner);
+        const WallTime tried_at = case_event_done_at(event), due_at = s->c.window_ends_at;
+        if (text_is(event->result, "bounced"))
+                return tx->now;
+        const bool was_retry = wall_is_set(s->c.retry_at) && !wall_before(tried_at, s->c.retry_at) &&
+                               !text_is(s->c.last_attempt_result, "bounced");
+        if (was_retry || s->c.appointments > 0 || !wall_before(tried_at, due_at))
+                return WALL_NONE;
+        const Span left = hours_between(hours, zone, tried_at, due_at);
+        if (left.us < MIN_OF(SPAN_HOUR.us / 2, s->policy->window.us / 4))
+                return WALL_NONE;
+        const Span wait = { left.us - MIN_OF(left.us / 2, SPAN_HOUR.us) };
+        const WallTime at = hours_next_open(hours, zone, hours_add(hours, zone, tried_at, wait));
+        return wall_before(at, ladder_pause_end(&s->scene)) ? at : WALL_NONE;
+}
+
 static int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
@@ -172,6 +193,7 @@ static int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const int r = bounce_record(tx, s, event);
         if (r < 0 || s->c.state != CASE_OPEN)
                 return r;
+        event->retry_at = retry_time(tx, s, event);
         Case waiting = s->c;
         if (takes && s->c.mode == MODE_LIVE) /* as if the steps had waited for them all along */
                 waiting.steps = ladder_retarget(&s->scene, &s->c, false, tx->arena);
@@ -266,10 +288,12 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         event_owner(event, owner);
         subject_scene(tx, s, owner);
         if (s->c.mode == MODE_LIVE && s->c.state == CASE_OPEN) {
-                event_steps(event, ladder_retarget(&s->scene, &s->c, true, tx->arena));
+                event_steps(event, ladder_hand_over(&s->scene, &s->c, tx->arena));
                 event->tells = steps_without(tells, party_id(owner));
-        } else if (act->is_bulk && s->c.mode == MODE_LIVE && s->c.state == CASE_CONTACTED) {
-                follow_up_outcome(&s->scene, &s->c, tx->arena, event);
+        } else if (s->c.mode == MODE_LIVE && s->c.state == CASE_CONTACTED) {
+                event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena), act->by);
+                if (act->is_bulk)
+                        follow_up_outcome(&s->scene, &s->c, tx->arena, event);
         } else if (s->c.mode == MODE_UNIT) {
                 s->note = act->note;
                 event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_SHIFT, tx->arena), act->by);
@@ -277,28 +301,12 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
-static bool cause_is_known(const Txn *tx, Text cause)
-{
-        return tx->config->cause_count == 0 || !cause.data ||
-               text_is_among(cause, tx->config->causes, tx->config->cause_count);
-}
-
 static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        EventRow *events = NULL;
-        int count = act->outcome == OUTCOME_UNREACHABLE ? subject_answer(tx, s) : 0;
-        if (count >= 0 && act->outcome == OUTCOME_UNREACHABLE)
-                count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
-        if (count < 0)
-                return count;
-        event->attempts_needed = contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
-        if (act->kind == EVENT_CLOSE && s->policy->requires_cause && s->c.state == CASE_CONTACTED &&
-            act->outcome <= OUTCOME_LOST && text_trim(act->cause).len == 0)
-                return act_reject(act, "cause", PHRASE("a root cause is required to close this case"));
-        if (!cause_is_known(tx, act->cause))
-                return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
-        if (s->c.mode != MODE_LIVE)
-                return 0;
+        const int r = outcome_check(tx, s, act, event);
+        if (r < 0 || act->reason || s->c.mode != MODE_LIVE)
+                return r;
+
         StepList tells = ladder_tell_channels(&s->scene, MESSAGE_CLOSED, tx->arena);
         if (s->c.state == CASE_OPEN && !s->c.is_drill) /* who was asked to call need not call any more */
                 steps_append(&tells, steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLOSED, tx->arena), act->by),
@@ -356,6 +364,8 @@ static int (*const resolvers[EVENT_KIND_MAX])(Txn *, Subject *, Act *, CaseEvent
         [EVENT_CORRECT] = resolve_correct,
         [EVENT_RESCHEDULE] = resolve_reschedule,
         [EVENT_DECLINE] = resolve_decline,
+        [EVENT_AMEND] = resolve_amend,
+        [EVENT_NOTE] = resolve_note,
 };
 
 /* The table refuses what comes too late: who was faster? */
@@ -379,6 +389,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
                 r = resolvers[event.kind](tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
+        if (r >= 0 && !act->reason)
+                r = help_answer(tx, s, &event);
         if (r < 0 || act->reason || act->is_done)
                 return r;
         CaseOutcome outcome;
@@ -388,6 +400,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         act->reason = outcome.refusal;
         if (r >= 0 && act->reason && !act->record)
                 r = settled_say(tx, &s->c, act);
+        if (act->is_done && event.kind == EVENT_CORRECT)
+                r = correction_reopen(tx, s, &event, act);
         act->is_first_contact = !wall_is_set(before.first_contact_at) && wall_is_set(s->c.first_contact_at);
         if (act->is_first_contact)
                 act->contact_took = wall_since(s->c.first_contact_at, s->c.measure.asked_at);
@@ -424,7 +438,8 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
                         return false;
         if (act->has_amount && (!known->has_amount || act->amount < known->amount || act->amount > known->amount))
                 return false;
-        return (kind == known->kind || act->kind == known->kind) && act->outcome == known->outcome;
+        return (kind == known->kind || act->kind == known->kind) &&
+               (act->omits_outcome || act->outcome == known->outcome);
 }
 
 /* Who sends an act again, because its answer was lost, gives it the same key: it is done once. */
@@ -466,7 +481,7 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
                 return act_refuse(tx->batch, act,
                                   "%s before the answer that the case is about, or before it was opened again: " TEXT_F,
                                   is_said ? "this time is" : "it was told", TEXT_ARG(time_words(tx, act, asked_at)));
-        if (!is_said && (act->kind == EVENT_CONTACT || act->kind == EVENT_ATTEMPT))
+        if (!is_said && (act->kind == EVENT_CONTACT || act->kind == EVENT_ATTEMPT || act->kind == EVENT_APPOINTMENT))
                 event->happened_at = wall_later(act->told_at, asked_at);
         return 0;
 }
@@ -563,9 +578,9 @@ static Text customer_words(const Txn *tx, const Subject *s)
 
 void act_clear(Act *act)
 {
-        act->is_done = act->is_repeated = act->is_outdated = act->is_first_contact = false;
+        act->is_done = act->is_repeated = act->is_outdated = act->is_first_contact = act->has_reopened = false;
         act->pauses_used = -1;
-        act->reason = act->invalid = act->problem = NULL;
+        act->reason = act->invalid = act->problem = act->warning = NULL;
         act->after = (Case){ 0 };
         act->next_at = WALL_NONE;
         act->customer = act->stands_by = TEXT_NONE;

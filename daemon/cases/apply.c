@@ -1,5 +1,6 @@
 /* apply.c - what case_step() decided becomes rows; nothing else writes a case. */
 #include "cases/erasure.h"
+#include "case/resolution.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "deliver/cloud_event.h"
@@ -77,6 +78,14 @@ static int owner_tally(Txn *tx, const Case *before, const CaseEvent *event, cons
                                    : store_tally_add(tx->store, &(Tally){ TALLY_OWNER, before->owner, day, .acts = 1 });
 }
 
+/* The resolution deadline depends on what the event leaves open, and belongs to the same event. */
+static void event_step(Txn *tx, const Subject *s, CaseEvent *event, CaseOutcome *ret)
+{
+        silence_step(session_silences(tx->session), &tx->config->roster, &s->c, event, tx->arena, ret);
+        if (ret->is_recorded && resolution_update(&s->scene, &ret->next, tx->arena, event))
+                case_step(&s->c, event, tx->arena, ret);
+}
+
 int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
 {
         int r = event->kind == EVENT_ASSIGN ? follow_ups_hand_over(tx, s, event) : 0;
@@ -84,7 +93,7 @@ int case_apply(Txn *tx, Subject *s, CaseEvent *event, CaseOutcome *ret)
                 r = case_measure(tx, s, event);
         if (r < 0)
                 return r;
-        silence_step(session_silences(tx->session), &tx->config->roster, &s->c, event, tx->arena, ret);
+        event_step(tx, s, event, ret);
         if (!ret->is_recorded)
                 return 0;
         bool is_new = s->c.state == CASE_NEW;

@@ -1,6 +1,7 @@
 /* cover.c - appointments and commitments move with their case. Those of somebody who is away in a case that does not move
  * stay theirs, and the delegate is notified of them. */
 #include "case/follow_up.h"
+#include "cases/events.h"
 #include "cases/owners.h"
 #include "outbox/outbox.h"
 #include "store/case_scan.h"
@@ -11,7 +12,7 @@
 static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
 {
         EventRow *row = NULL;
-        const int count = f->kind == FOLLOW_UP_OUTCOME
+        const int count = f->kind != FOLLOW_UP_CALL && f->kind != FOLLOW_UP_COMMITMENT
                                   ? 0
                                   : store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row);
         *ret = count > 0 && row->event.kind != EVENT_PLAN ? &row->event : NULL;
@@ -53,12 +54,10 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
         const Party keeper = roster_party(staff->roster, f->who, tx->now);
         if (!absence || !keeper.person || !wall_before(f->due_at, absence_back_at(staff->absences, f->who, tx->now)))
                 return 0;
-        Case c;
+        Subject s;
         const CaseEvent *origin = NULL;
-        int r = store_case_load(tx->store, number, tx->arena, &c);
-        if (r >= 0)
-                r = origin_find(tx, &c, f, &origin);
-        if (r < 0 || !origin)
+        int r = origin_find(tx, &(Case){ .number = number }, f, &origin);
+        if (r < 0 || !origin || (r = subject_load(tx, number, false, &s)) < 0)
                 return r;
         const LadderScene scene = { .roster = staff->roster,
                                     .owner = staff_stand_in(staff, keeper, TEXT_NONE, tx->arena).party,
@@ -69,31 +68,80 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
         for (size_t i = 0; i < readers.count && r >= 0; i++) {
                 Delivery row = {
                         .case_number = number,
-                        .epoch = c.epoch,
+                        .epoch = s.c.epoch,
                         .rung = RUNG_OF_COVER - (int32_t)zone_day(keeper.person->zone, absence->from),
                         .occurrence = f->number,
-                        .sequence = c.sequence,
+                        .sequence = s.c.sequence,
                         .recipient = readers.items[i].recipient,
                         .why = RECIPIENT_PERSON,
                         .message = readers.items[i].message,
                         .due_at = readers.items[i].due_at,
                         .instead_of = f->who,
                 };
-                r = outbox_enqueue_plain(tx, &row);
+                r = outbox_enqueue(tx, &s, &s.c, &row);
         }
+        subject_done(&s);
+        return r;
+}
+
+static bool is_orphan(const Txn *tx, const FollowUp *f)
+{
+        return (f->kind == FOLLOW_UP_COMMITMENT || f->is_appointment) && owner_is_gone(tx, f->who);
+}
+
+int follow_ups_heir(Txn *tx, const Case *c, Party *ret)
+{
+        Subject s;
+        bool has_orphan = false;
+        *ret = (Party){ 0 };
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                has_orphan |= is_orphan(tx, &c->follow_ups.items[i]);
+        const int r = has_orphan ? subject_load(tx, c->number, true, &s) : 0;
+        if (r < 0 || !has_orphan)
+                return r;
+        *ret = owner_is_gone(tx, s.c.owner) ? owner_successor(tx, &s) : s.scene.owner;
+        subject_done(&s);
+        return 0;
+}
+
+/* What a leaver has promised in a closed case, or in somebody else's. */
+static int orphans_hand_over(Txn *tx, const Case *listed)
+{
+        Subject s;
+        Party heir;
+        AlertState alert;
+        WallTime told_at;
+        CaseOutcome outcome;
+        int r = follow_ups_heir(tx, listed, &heir);
+        if (r < 0 || !party_is_somebody(heir) || (r = subject_load(tx, listed->number, false, &s)) < 0)
+                return r;
+        r = case_alert_state(tx, &s.c, &alert, &told_at);
+        CaseEvent event = ladder_due(&s.scene, &s.c, alert, told_at, tx->arena);
+        event.by = TEXT("roster");
+        for (size_t i = 0; i < s.c.follow_ups.count; i++) {
+                const FollowUp *f = &s.c.follow_ups.items[i];
+                if (!is_orphan(tx, f))
+                        continue;
+                event.cover = (Cover){ COVER_LEFT, f->who };
+                event.note = arena_join(tx->arena, party_id(heir), TEXT(" takes over from "), f->who);
+                follow_up_move(&s.scene, follow_up_find(event.follow_ups, f->number) ?: f, heir, tx->arena, &event);
+        }
+        if (r >= 0)
+                r = case_apply(tx, &s, &event, &outcome);
+        subject_done(&s);
         return r;
 }
 
 int follow_ups_cover(Txn *tx)
 {
-        if (session_absences(tx->session).count == 0)
-                return 0;
         const Staff staff = txn_staff(tx);
         Case *cases = NULL;
         const int count = store_work_with_follow_ups(tx->store, tx->arena, &cases);
         int r = MIN_OF(count, 0);
-        for (int i = 0; i < count; i++)
+        for (int i = 0; i < count && r >= 0; i++) {
+                r = orphans_hand_over(tx, &cases[i]);
                 for (size_t j = 0; j < cases[i].follow_ups.count && r >= 0; j++)
                         r = delegate_notify(tx, &staff, cases[i].number, &cases[i].follow_ups.items[j]);
+        }
         return r;
 }

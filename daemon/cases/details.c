@@ -1,4 +1,5 @@
 /* details.c - a person corrects the customer's name, phone number or email address. */
+#include "cases/events.h"
 #include "cases/inputs.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
@@ -82,6 +83,16 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         }
         act->is_done = act->is_repeated = is_given && !is_changed;
         return is_given ? 0 : act_refuse(tx->batch, act, "a correction needs a phone number, email address or name");
+}
+
+int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act)
+{
+        if (!event->resets_attempts || !text_is(s->c.outcome, outcome_text(OUTCOME_UNREACHABLE)))
+                return 0;
+        act->has_reopened = true;
+        s->response = NULL; /* the alert has the new details */
+        const int r = subject_answer(tx, s);
+        return r < 0 ? r : case_reopen(tx, s, event->by, tx->now);
 }
 
 bool correction_is_repeated(const Txn *tx, const Act *act, const CaseEvent *known)

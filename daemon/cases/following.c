@@ -4,6 +4,7 @@
  * A row finds its customer only through their case, so it is anonymous once they are forgotten. */
 #include <errno.h>
 
+#include "case/deadline.h"
 #include "case/measure.h"
 #include "cases/events.h"
 #include "store/events.h"
@@ -75,15 +76,17 @@ static int call_count(Txn *tx, const Case *c, const CaseEvent *call, int64_t tim
 {
         const WallTime at = case_event_done_at(call);
         Followed f;
-        int r = is_call(call) ? followed_find(tx, c->customer, at, &f) : 0;
+        const bool reaches = call->kind == EVENT_CONTACT || call->kind == EVENT_APPOINTMENT; /* see case/deadline.h */
+        int r = is_call(call) || reaches ? followed_find(tx, c->customer, at, &f) : 0;
         if (r <= 0)
                 return r;
         f.minutes += times * call->minutes;
-        f.untimed += times * (call->minutes == 0);
-        if (call->kind == EVENT_CONTACT && times > 0)
+        f.untimed += times * (is_call(call) && call->minutes == 0);
+        if (reaches && times > 0)
                 f.reached_at = wall_is_set(f.reached_at) ? wall_earlier(f.reached_at, at) : at;
-        if (call->kind == EVENT_CONTACT && times < 0 && f.reached_at.us == at.us)
-                f.reached_at = wall_before(case_reached_at(c), f.asked_at) ? WALL_NONE : case_reached_at(c);
+        const WallTime met_at = deadline_current(c).met_at;
+        if (reaches && times < 0 && f.reached_at.us == at.us)
+                f.reached_at = wall_before(met_at, f.asked_at) ? WALL_NONE : met_at;
         return store_followed_put(tx->store, &f);
 }
 

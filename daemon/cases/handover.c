@@ -2,7 +2,9 @@
  * somebody who is away goes to who stands in, and comes back if the policy says so. */
 #include "case/follow_up.h"
 #include "cases/events.h"
+#include "cases/inputs.h"
 #include "cases/owners.h"
+#include "store/events.h"
 #include "outbox/outbox.h"
 
 static Party successor_by_territory(Txn *tx, const Case *c)
@@ -30,6 +32,40 @@ bool handover_is_possible(Txn *tx, Text owner, Text away)
                staff_is_back(&staff, roster_party(staff.roster, away, tx->now));
 }
 
+/* 1 if this person has given the case away as not theirs. */
+static int has_refused(Txn *tx, const Case *c, Text id)
+{
+        EventRow *newest;
+        const int count = store_events(tx->store, c->number, PAGE_ALL, tx->arena, &newest);
+        for (int i = 0; i < count; i++) {
+                if (newest[i].event.kind != EVENT_ASSIGN || !text_equal(newest[i].event.by, id) || events_is_undone(newest, i))
+                        continue;
+                const EventRow *before = events_last_owner(newest + i + 1, count - i - 1);
+                if (before && text_equal(before->event.owner, id))
+                        return 1;
+        }
+        return MIN_OF(count, 0);
+}
+
+/* Another route or stand-in takes the place of whoever has refused it. */
+static int refuser_replace(Txn *tx, Subject *s, CaseEvent *event, Party *next)
+{
+        const Staff staff = txn_staff(tx);
+        int r = has_refused(tx, &s->c, party_id(*next));
+        if (r <= 0)
+                return r;
+        Party other = { 0 };
+        if (owner_is_gone(tx, s->c.owner))
+                r = owner_next(tx, s, &other);
+        else
+                other = staff_stand_in(&staff, s->scene.owner, party_id(*next), tx->arena).party;
+        if (party_is_somebody(other)) {
+                event->choice = arena_join(tx->arena, party_id(*next), TEXT(" has given it away before"));
+                *next = other;
+        }
+        return MIN_OF(r, 0);
+}
+
 int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret)
 {
         const Case *c = &s->c;
@@ -53,6 +89,8 @@ int handover_resolve(Txn *tx, Subject *s, CaseEvent *event, Party *ret)
                 next = owner_cover(tx, next, event);
                 event->cover.of = party_is_somebody(first) ? away : c->owner;
         }
+        if (r >= 0 && event->cover.why != COVER_BACK && !text_equal(party_id(next), c->owner))
+                r = refuser_replace(tx, s, event, &next);
         if (!text_equal(party_id(next), c->owner))
                 *ret = next;
         return r;
@@ -91,10 +129,12 @@ int case_hand_over(Txn *tx, Subject *s, bool *ret_is_done)
         if (event.cover.why == COVER_BACK)
                 event.tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), event.owner);
         subject_scene(tx, s, next);
-        if (s->c.state == CASE_OPEN)
-                event_steps(&event, ladder_retarget(&s->scene, &s->c, true, tx->arena));
-        else
+        if (s->c.state == CASE_OPEN) {
+                event_steps(&event, ladder_hand_over(&s->scene, &s->c, tx->arena));
+        } else {
+                event.tells = ladder_tell_owner(&s->scene, MESSAGE_HANDED_OVER, tx->arena);
                 follow_up_outcome(&s->scene, &s->c, tx->arena, &event);
+        }
         if (s->c.severity != SEVERITY_CRITICAL) /* leave begins at midnight */
                 ladder_delay_alert(&s->scene, event.steps, tx->now);
         CaseOutcome outcome;

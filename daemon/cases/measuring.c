@@ -1,4 +1,5 @@
 /* measuring.c - what figures will need of the roster, the calendars and the answer is written down while it is true. */
+#include "case/deadline.h"
 #include "case/measure.h"
 #include "cases/events.h"
 #include "store/reporting.h"
@@ -38,6 +39,54 @@ static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
         return 0;
 }
 
+static bool lacks_time(const Txn *tx, const Subject *s, Text owner, WallTime from, WallTime until, bool is_inherited)
+{
+        LadderScene theirs = s->scene;
+        theirs.policy = s->policy;
+        theirs.owner = roster_party(&tx->config->roster, owner, tx->now);
+        return party_is_somebody(theirs.owner) && wall_before(until, deadline_accountable_at(&theirs, from, is_inherited));
+}
+
+/* It was assumed that the owner is alerted at once. That is checked when it matters: at a miss or a hand-over. */
+static int owner_time_check(Txn *tx, const Subject *s, const Deadline *d, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        AlertState alert = event->alert;
+        WallTime told_at = event->told_at, from = wall_is_set(d->since) ? d->since : d->asked_at;
+        const int r = event->kind == EVENT_DUE ? 0 : case_alert_state(tx, c, &alert, &told_at);
+        if (c->epoch == d->epoch && c->attempts == 0)
+                from = alert == ALERT_ACCEPTED ? wall_later(from, told_at) : tx->now;
+        event->had_no_time = lacks_time(tx, s, c->owner, from, wall_earlier(tx->now, d->due_at), wall_is_set(d->since));
+        return r;
+}
+
+/* What deadlines_step() needs to know of calendars and alerts. */
+static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        const Deadline d = deadline_current(c);
+        const bool is_new = wall_is_set(event->window_ends_at) && (event->has_steps || event->changes_policy);
+        const bool changes_hands = !text_equal(owner, c->owner);
+        if (is_new && event->mode != MODE_UNIT)
+                event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, event->window_ends_at, false);
+        else if (changes_hands && wall_is_set(d.due_at))
+                event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, d.due_at, event->kind == EVENT_ASSIGN);
+        if (c->state != CASE_OPEN || !wall_is_set(d.due_at) || wall_is_set(d.met_at))
+                return 0;
+
+        const bool is_first = c->measure.deadlines.count <= 1 && !wall_is_set(d.since);
+        if (event->kind == EVENT_APPOINTMENT || (event->kind == EVENT_CONTACT && !is_first)) {
+                const Span worked = working_time(tx, d.rep, wall_later(d.since, d.asked_at), case_event_done_at(event));
+                const int64_t delay = is_first ? c->measure.our_delay.us : 0;
+                event->worked = (Real){ (double)MAX_OF(worked.us - delay, INT64_C(0)) / 1e6, true };
+        }
+        const bool is_missed = wall_before(d.due_at, case_event_done_at(event));
+        const bool is_checked = is_missed ? c->epoch == d.epoch : changes_hands;
+        return is_checked && !d.lacks_time && c->mode == MODE_LIVE && text_equal(d.rep, c->owner)
+                       ? owner_time_check(tx, s, &d, event)
+                       : 0;
+}
+
 int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const Roster *roster = &tx->config->roster;
@@ -45,14 +94,15 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
         const Text owner = event->owner.data ? event->owner : c->owner;
         const bool begins = measure_begins(c, event);
         Measure *m = &event->measure;
-        if (begins || !text_equal(owner, c->owner))
+        if (begins || !text_equal(owner, c->owner) || wall_is_set(event->window_ends_at))
                 m->unit = party_unit(roster, roster_party(roster, owner, tx->now), tx->now);
         if (begins && event->kind == EVENT_FLAGGED && s->response)
                 answer_measure(tx->config, s->response, m);
         if (begins && (event->mode == MODE_LIVE || event->mode == MODE_TOO_OLD))
                 m->our_delay = working_time(tx, owner, event->submitted_at, tx->now);
-        if (begins || !wall_is_set(c->measure.asked_at))
-                return 0;
+        const int r = event->kind == EVENT_UNDO ? 0 : deadline_measure(tx, s, owner, event);
+        if (r < 0 || begins || !wall_is_set(c->measure.asked_at))
+                return r;
         if (event->kind == EVENT_CONTACT) {
                 Span worked = working_time(tx, c->measure.rep.data ? c->measure.rep : owner, c->measure.asked_at,
                                            case_event_done_at(event));

@@ -1,4 +1,4 @@
-/* plans.c - what was planned, agreed or promised becomes an event of the case; so does a call for help, and "not mine". */
+/* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "cases/inputs.h"
 #include "store/events.h"
 
@@ -31,23 +31,17 @@ static bool due_is_ahead(const Txn *tx, Act *act, CaseEvent *event)
 
 /* ---- calls and appointments -------------------------------------------------------------------------------------- */
 
-static bool has_planned(const Case *c)
-{
-        for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL)
-                        return true;
-        return false;
-}
-
 /* Whoever means to call at three need not be reminded before; once, and not beyond the promise. */
 int resolve_plan(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (!due_is_ahead(tx, act, event) || !is_told_of(s))
                 return 0;
-        if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE && !has_planned(&s->c)) {
+        if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE && !follow_up_last(s->c.follow_ups, FOLLOW_UP_CALL)) {
                 WallTime until = wall_earlier(act->due, s->c.window_ends_at);
                 event_steps(event, ladder_hold_reminders(&s->scene, &s->c, until, tx->arena));
         }
+        if (s->c.state == CASE_OPEN && wall_before(tx->now, case_call_by(&s->c)) && wall_before(case_call_by(&s->c), act->due))
+                act->warning = PHRASE("the planned call is after the deadline");
         follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(tx, s, act)), act->due, tx->arena, event);
         return 0;
 }
@@ -67,6 +61,12 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 then.now = act->due;
                 event->paused_until = ladder_pause_end(&then);
                 event_steps(event, ladder_pause(&s->scene, &s->c, event->paused_until, tx->arena));
+                if (s->c.appointments >= s->policy->appointments_max) {
+                        event->tells = steps_without(ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, tx->arena), act->by);
+                        subject_say(s, PHRASE("Appointments without a recorded contact: %what%. The next is %when%."), act->by,
+                                    arena_textf(tx->arena, "%d", (int)s->c.appointments + 1));
+                        s->when = act->due;
+                }
         }
         follow_up_call(&s->scene, &s->c, party_id(actor_or_owner(tx, s, act)), act->due, tx->arena, event);
         return 0;
@@ -180,30 +180,12 @@ int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!f)
                 return 0;
         follow_up_end(f, tx->arena, event);
+        outcome_question(tx, s, event);
         subject_say(s, PHRASE("Declined by %who%, so it will not be done: %what%"), act->by, with_reason(tx, f, act));
         return 0;
 }
 
-/* ---- help, and "not mine" ---------------------------------------------------------------------------------------- */
-
-/* Who asks is not whom they ask: a manager's plea goes to who is above them. */
-int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event)
-{
-        if (text_trim(act->note).len == 0)
-                return act_refuse(tx->batch, act, "it takes a reason: what they can help with");
-        if (case_mode_tells_nobody(s->c.mode))
-                return act_refuse(tx->batch, act, "it is a shadow case: nobody is told of it");
-        event->tells = ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, tx->arena);
-        if (event->tells.count > 0 && text_equal(event->tells.items[0].recipient, act->by)) {
-                LadderScene theirs = s->scene;
-                theirs.owner = actor_or_owner(tx, s, act);
-                event->tells = ladder_tell_above(&theirs, MESSAGE_HELP_NEEDED, tx->arena);
-        }
-        if (event->tells.count == 0)
-                return act_refuse(tx->batch, act, PHRASE("nobody is above them who could help"));
-        subject_say(s, PHRASE("%who% asks: %what%"), act->by, act->note);
-        return 0;
-}
+/* ---- "not mine" -------------------------------------------------------------------------------------------------- */
 
 int owner_next(Txn *tx, Subject *s, Party *ret)
 {

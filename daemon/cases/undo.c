@@ -32,7 +32,7 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 
 static bool is_of_a_person(const CaseEvent *e)
 {
-        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE &&
+        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && !event_kind_is_customers(e->kind) &&
                !text_is(e->by, "roster") && !text_is(e->by, "policy");
 }
 
@@ -110,7 +110,7 @@ static FollowUpList moves_replay(const Case *c, FollowUpList stored, int32_t seq
         FollowUpList moves = { arena_array(arena, FollowUp, stored.count), 0 };
         for (size_t i = 0; i < stored.count; i++) {
                 const FollowUp *f = &stored.items[i];
-                const bool is_move = f->number != sequence && wall_is_set(f->due_at);
+                const bool is_move = f->number != sequence && f->kind != FOLLOW_UP_RESOLUTION && wall_is_set(f->due_at);
                 const FollowUp *was = is_move ? follow_up_find(c->follow_ups, f->number) : f;
                 if (was) {
                         moves.items[moves.count] = *was;
@@ -269,7 +269,9 @@ static bool is_beside_ladder(const CaseEvent *undone)
 static Message message_of_undo(const CaseEvent *undone, const Case *back)
 {
         if (is_beside_ladder(undone))
-                return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED : MESSAGE_COMMITMENT_SETTLED;
+                return undone->kind == EVENT_ESCALATE ? MESSAGE_CLAIMED
+                       : undone->kind == EVENT_NOTE   ? MESSAGE_NOTE
+                                                      : MESSAGE_COMMITMENT_SETTLED;
         return back->state == CASE_OPEN        ? MESSAGE_REOPENED
                : back->state == CASE_CONTACTED ? MESSAGE_CONTACTED
                                                : MESSAGE_CLOSED;
@@ -281,8 +283,8 @@ static StepList tells_of_undo(Txn *tx, const Subject *s, const Messages *m, cons
                               const CaseEvent *undone)
 {
         Message message = message_of_undo(undone, event->back);
-        StepList tells = { 0 }, /* the owner was notified of whatever settles a commitment */
-                 all = is_beside_ladder(undone) && undone->keeps == 0 ? tells : ladder_tell_owner(&s->scene, message, tx->arena);
+        StepList tells = { 0 }, /* the owner was notified of a note, and of whatever settles a commitment */
+                 all = is_beside_ladder(undone) && undone->keeps == 0 && message != MESSAGE_NOTE ? tells : ladder_tell_owner(&s->scene, message, tx->arena);
         for (const Delivery *row = m->rows; row < m->rows + m->count; row++)
                 if (has_heard(tx, row, event->undoes))
                         steps_append(&all, ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena),

@@ -147,7 +147,9 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
         json_field_open(w, "data", '{');
         if (about->c)
                 put_case(w, d, now, arena);
-        if ((!about->c || d->message == MESSAGE_SHIFT) && d->note.data && !is_shy && !about->list)
+        const bool has_text = !about->c || d->message == MESSAGE_SHIFT || d->message == MESSAGE_NOTE ||
+                              d->message == MESSAGE_OUTCOME_QUESTIONED;
+        if (has_text && d->note.data && !is_shy && !about->list)
                 json_field_text(w, "text", d->note);
         if (d->message == MESSAGE_LINK || d->message == MESSAGE_IMPROVEMENT)
                 json_field_text(w, "url", delivery_link(d, arena));
@@ -169,6 +171,8 @@ static void message_open(JsonWriter *w, const Delivery *d, WallTime now, Arena *
         }
         if (about->handover.data)
                 json_field_text(w, "reassignment", about->handover);
+        if (about->next_steps.data)
+                json_field_text(w, "next_steps", about->next_steps);
         if (delivery_hold(d) > HOLD_NONE) {
                 json_key(w, "held");
                 json_object(w, J_WORD("why", hold_text(delivery_hold(d))),

@@ -23,6 +23,8 @@ static void done_write(JsonWriter *w, const Act *act)
         if (act->pauses_used >= 0) {
                 json_members(w, J_BOOL("pauses", false), J_INTEGER("pauses_used", act->pauses_used));
         }
+        if (act->kind == EVENT_CORRECT)
+                json_field_bool(w, "reopened", act->has_reopened);
         json_members(w, J_TIME("next_at", is_open ? act->next_at : WALL_NONE),
                      J_BOOL("can_undo", !act->is_repeated && !is_open && act->kind != EVENT_UNDO));
         if (act->stands == 0)
@@ -32,15 +34,22 @@ static void done_write(JsonWriter *w, const Act *act)
 }
 
 /* "1.200" stays 1.2 here, because scripts may rely on it. The page reads it as 1200. */
-static void amount_warning_write(Request *q, const Act *act)
+static Text amount_warning(Request *q, const Act *act)
 {
         Text written = ((const ActionArgs *)q->arguments)->amount;
         Number n;
         if (!number_parse(written, &n) || n.decimal == n.grouped)
-                return;
-        json_field_text(&q->json, "warning",
-                        arena_textf(q->arena, "the amount \"" TEXT_F "\" was read as %.15g, not as %.15g",
-                                    TEXT_ARG(written), act->amount, act->amount == n.decimal ? n.grouped : n.decimal));
+                return TEXT_NONE;
+        return arena_textf(q->arena, "the amount \"" TEXT_F "\" was read as %.15g, not as %.15g", TEXT_ARG(written),
+                           act->amount, act->amount == n.decimal ? n.grouped : n.decimal);
+}
+
+static void warning_write(Request *q, const Act *act)
+{
+        const Text amount = amount_warning(q, act), other = text_from(act->is_done ? act->warning : NULL);
+        if (amount.data || other.data)
+                json_field_text(&q->json, "warning",
+                                arena_join(q->arena, other, amount.data && other.data ? TEXT("; ") : TEXT(""), amount));
 }
 
 static void act_answer(void *userdata, Act *act)
@@ -61,7 +70,7 @@ static void act_answer(void *userdata, Act *act)
         else
                 json_field_bool(w, "can_reopen",
                                 act->after.state == CASE_CLOSED && !can_go_on && !case_is_forgotten(&act->after));
-        amount_warning_write(q, act);
+        warning_write(q, act);
         json_field_text(w, "customer", act->customer);
         json_key(w, "case");
         if (is_known)
@@ -116,6 +125,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .may_quote = a->may_quote,
                 .omits_channel = !a->channel.data,
                 .omits_result = !a->result.data,
+                .omits_outcome = !a->outcome.data,
         };
         if (kind == EVENT_ATTEMPT || kind == EVENT_CONTACT) {
                 act->channel = a->channel.data ? a->channel : TEXT("phone");
@@ -141,6 +151,8 @@ bool command_action(Request *q, const ActionArgs *a)
                 return request_misused(q, TEXT("--to is required: the new owner"));
         if (q->command->id == COMMAND_CORRECT && !a->name.data && !a->phone.data && !a->email.data)
                 return request_misused(q, TEXT("--phone, --email or --name is required"));
+        if (q->command->id == COMMAND_AMEND && !a->outcome.data && !a->cause.data && !a->note.data)
+                return request_misused(q, TEXT("--outcome, --cause or --note is required"));
         if (!act_fill(q, a, &q->act) || q->interface == INTERFACE_KAFKA) /* intake commits that with its offset */
                 return false;
         q->is_quick = true;

@@ -20,7 +20,8 @@ static const FilterChoice SCOPES[] = {
 static const FilterChoice STATES[] = {
         { "open", PHRASE("Open") },       { "waiting", PHRASE("Waiting for a call") },
         { "overdue", PHRASE("Overdue") }, { "contacted", PHRASE("Contacted") },
-        { "closed", PHRASE("Closed") },   { 0 },
+        { "closed", PHRASE("Closed") },   { "unresolved", PHRASE("Unresolved") },
+        { 0 },
 };
 static const FilterChoice SEVERITIES[] = {
         { "low", PHRASE("low") },

@@ -179,13 +179,22 @@ static void act_failed(MessageReply *r)
                 say(r, r->refusal);
 }
 
+static void say_done(MessageReply *r, const char *words)
+{
+        const Language *language = language_find(r->person->language);
+        const char *warning = r->q.act.warning;
+        r->said = warning ? arena_textf(r->arena, "%s: %s", phrase(language, PHRASE("closed")), phrase(language, warning)).data
+                          : phrase(language, words);
+        r->done(r);
+}
+
 static void on_closed(Request *q)
 {
         MessageReply *r = q->userdata;
         if (q->error != 0)
                 act_failed(r);
         else
-                say(r, ACTS[strcmp(r->outcome, "recovered") == 0 ? REPLY_RECOVERED : REPLY_LOST].done);
+                say_done(r, ACTS[strcmp(r->outcome, "recovered") == 0 ? REPLY_RECOVERED : REPLY_LOST].done);
 }
 
 static void close_start(MessageReply *r, Text note)
@@ -203,7 +212,7 @@ static void on_act(Request *q)
         else if (r->kind == REPLY_NOTE)
                 ask_back(r);
         else
-                say(r, ACTS[r->kind].done);
+                say_done(r, ACTS[r->kind].done);
 }
 
 void message_reply_act(MessageReply *r)

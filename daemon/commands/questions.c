@@ -206,6 +206,8 @@ static Text step_reason(Request *q, const Policy *policy, const Step *s)
                 [MESSAGE_HOW_IT_ENDED] = "the customer was reached, and the case is not closed",
                 [MESSAGE_COMMITMENT] = "promised to the customer, and due a day later",
                 [MESSAGE_COMMITMENT_DUE] = "promised to the customer; each working day until it is kept",
+                [MESSAGE_RESOLUTION_DUE] = "the resolution deadline is near",
+                [MESSAGE_UNRESOLVED] = "the resolution deadline has passed; repeated until the case is closed",
         };
         if (is_of_follow_up(s->message))
                 return text_from(FOLLOW_UPS[s->message]);
@@ -250,6 +252,7 @@ void command_when(Request *q, const WhenArgs *a, Session *session, WallTime now)
         json_open(&q->json, '{');
         json_members(&q->json, J_INTEGER("case", c.number), J_WORD("state", case_state_text(c.state)),
                      J_WORD("mode", case_mode_text(c.mode)), J_TIME("window_ends_at", c.window_ends_at),
+                     J_TIME("resolve_by", c.resolve_by), J_TIME("resolve_by_policy", c.resolve_by_policy),
                      J_BOOL("held", c.is_held),
                      J_TIME("hands_over_at",
                             c.state == CASE_OPEN &&

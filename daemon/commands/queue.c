@@ -16,6 +16,9 @@ static int item_write(const PageView *p, const WorkItem *item)
         int r = store_case_load(session_store(p->session), item->case_number, scratch, &c);
         if (r >= 0)
                 r = page_response_load(p, &c, 0, scratch, &response);
+        const CaseEvent *note = NULL;
+        if (r >= 0 && item->kind != WORK_HELP && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL)
+                r = work_unread_note(session_store(p->session), &c, scratch, &note);
         if (r < 0)
                 return r;
         JsonWriter *w = &p->q->json;
@@ -30,7 +33,11 @@ static int item_write(const PageView *p, const WorkItem *item)
                      J_TEXT("owner", c.owner), J_WORD("severity", severity_text(c.severity)),
                      J_TIME("deadline", c.window_ends_at), J_INTEGER("attempts", c.attempts),
                      J_TIME("last_attempt_at", c.last_attempt_at),
-                     J_TEXT("last_attempt_result", c.last_attempt_result));
+                     J_TEXT("last_attempt_result", c.last_attempt_result), J_TIME("resolve_by", c.resolve_by));
+        if (note) {
+                json_key(w, "note");
+                json_object(w, J_TEXT("by", note->by), J_TIME("at", note->at), J_TEXT("text", note->note));
+        }
         json_close(w, '}');
         return 0;
 }

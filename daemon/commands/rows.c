@@ -1,5 +1,6 @@
 /* rows.c - cases, events, deliveries and answers as data. */
 #include "answers.h"
+#include "deliver/cloud_event.h"
 #include "store/events.h"
 #include "store/id.h"
 #include "store/responses.h"
@@ -8,6 +9,8 @@ static const char *const follow_up_texts[FOLLOW_UP_KIND_MAX] = {
         [FOLLOW_UP_CALL] = "did-you-meet",
         [FOLLOW_UP_OUTCOME] = "how-it-ended",
         [FOLLOW_UP_COMMITMENT] = "commitment",
+        [FOLLOW_UP_RESOLUTION] = "resolution",
+        [FOLLOW_UP_HELP] = "help",
 };
 
 /* What is asked about it beside the ladder. */
@@ -45,6 +48,10 @@ void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now)
                      J_TIME("contacted_at", c->contacted_at), J_TIME("closed_at", c->closed_at),
                      J_TEXT("outcome", c->outcome), J_TEXT("cause", c->cause), J_TIME("due_at", c->due_at),
                      J_TIME("forgotten_at", c->forgotten_at));
+        json_members(w, J_TIME("agreed_until", c->agreed_until), J_TIME("resolve_by", c->resolve_by),
+                     J_TIME("resolve_by_policy", c->resolve_by_policy), J_BOOL("unresolved", case_is_unresolved(c, now)),
+                     J_BOOL("outcome_questioned", case_outcome_is_questioned(c)));
+        customer_view_put_member(w, c);
         if (c->unit.data)
                 json_field_text(w, "unit", c->unit);
         if (c->is_drill)

@@ -39,7 +39,8 @@
                 "{?said}{*said}" MESSAGE_LABEL("alert_given_up") " to {recipient}{,}{/}{;}rescheduled{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
-        "{?kind=close}outcome {detail.outcome}{/}" \
+        "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}{/}" \
+        "{?kind=prefer}says when to call{/}{?kind=confirm}it is resolved{/}{?kind=reject}it is not resolved{/}" \
         "{?kind=plan,appointment}for {detail.due:time}{/}" \
         "{?kind=commit,refer}{detail.keeper}, by {detail.due:time}{/}" \
         "{?kind=kept}event {detail.keeps} is done{/}{?kind=decline}event {detail.keeps} is declined{/}" \
@@ -77,12 +78,14 @@ static const char CASES[] =
 static const char QUEUE[] =
         "{*data}{?items}section kind          case due                     customer\n"
         "{*items}{section:7} {kind:11} {case:>6} {<23}{due:time}{/} {customer_name|customer:name=20}{?overdue} OVERDUE{/}\n"
-        "{?what}        {~}{what:log} (event {event}){/}\n{/}{/}"
+        "{?what}        {~}{what:log} (event {event}){/}\n{/}{?note}        {~}{note.by}: {note.text:log}{/}\n{/}"
+        "{?resolve_by}        resolve by {resolve_by:time}\n{/}{/}"
         "{?more}({more} more; see --limit and --skip)\n{/}{;}nothing to do\n{/}{/}";
 
+#define RESOLVE_MOVED "{?resolve_by!=$resolve_by_policy}\n               moved from {resolve_by_policy:time} by a commitment or appointment{/}"
 #define SHIFT_LINES "  {~}{words}{/}\n{?cases}  {~}{case_count:+case}: {*cases}{number}{,}{/}{/}\n{/}"
 static const char CASE[] =
-        "{*data.case}case {number}: {state}, {severity}{?overdue}, OVERDUE{/}" MODE "\n"
+        "{*data.case}case {number}: {state}, {severity}{?overdue}, OVERDUE{/}{?unresolved}, UNRESOLVED{/}" MODE "\n"
         "  id           {id}\n"
         "  owner        {owner}{?owner_is_group} (a group: nobody has claimed it){/}\n"
         "{?unit}  unit         {unit}{;}  customer     {customer:log} (source {source}){/}\n"
@@ -92,15 +95,20 @@ static const char CASE[] =
         TIME_LINE("submitted   ", "submitted_at")
         TIME_LINE("opened      ", "opened_at")
         TIME_LINE("deadline    ", "window_ends_at")
+        "{?agreed_until}  agreed       an appointment: not overdue until {agreed_until:time}\n{/}"
         TIME_LINE("notified    ", "told_at")
         "{?attempts}  attempts     {attempts}, the last: {last_attempt_result}; {attempts_apart} towards unreachable"
         "{?apart_until}, the next from {apart_until:time}{/}\n{/}"
         "{?state=open}" TIME_LINE("paused until", "paused_until") "{/}"
         TIME_LINE("contacted   ", "contacted_at")
+        "{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}"
         TIME_LINE("closed      ", "closed_at")
         TIME_LINE("erased      ", "forgotten_at")
-        "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}\n{/}"
-        "{*follow_ups}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
+        "{?outcome}  outcome      {outcome}{?cause}, cause {cause}{/}"
+        "{?outcome_questioned}; in question, as a commitment was declined: closedloopctl amend {number}{/}\n{/}"
+        "{?customer_confirmed=yes}  confirmed    the customer says that it is resolved\n{/}"
+        "{?customer_confirmed=no}  confirmed    no: the customer says that it is not resolved\n{/}"
+        "{*follow_ups}{?kind=help}  help         {who} was asked (event {event})\n{/}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
         "{?kind=did-you-meet}  planned      {who}, {due_at:time}\n{/}{/}"
         TIME_LINE("next step   ", "due_at")
         "{?customer_name}  name         {customer_name:name=60}\n{/}{/}"
@@ -113,6 +121,7 @@ static const char CASE[] =
 
 static const char WHEN[] =
         "{*data}case {case}, deadline {window_ends_at:time}\n"
+        "{?state=contacted}{?resolve_by}  resolve by   {resolve_by:time}" RESOLVE_MOVED "\n{/}{/}"
         "{?awaits_alert}  the owner's alert is not accepted yet: times are as if it was accepted now\n{/}"
         "{?paused_until}  paused by an attempt until {paused_until:time}\n{/}"
         "{*silence}  {~}held by silence {number} of {author} until {until:time}: {reason:log}{/}\n{/}"
@@ -207,6 +216,7 @@ static const char ACT[] =
 "{;}{?done}{?repeated}recorded before: {/}" CASE_NOW
         "{?answered_again_at}: they have answered again since, at {answered_again_at:time}{/}"
         "{?counts_as_attempt}: \"{counts_as_attempt}\" is an attempt by its policy (reached_by){/}"
+        "{?reopened}; it was reopened, as the customer can now be reached{/}"
         "{?pauses=no}; escalation is not paused: the policy allows {pauses_used:+pause}{/}"
         "{?next_at}; escalation resumes at {next_at:time}{/}"
         "{*stands_by}. This is due to event {event}, recorded by {caller}; --event {event} undoes that too{/}"

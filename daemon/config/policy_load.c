@@ -161,7 +161,7 @@ static void reached_by_read(Loader *l, const Setting *group, Policy *policy)
 
 bool policy_read(Loader *l, Setting *group, Policy *ret)
 {
-        const Setting *attempt = setting_get(group, "attempt");
+        const Setting *attempt = setting_get(group, "attempt"), *resolution = setting_get(group, "resolution");
         Policy policy = {
                 .name = setting_text(group, "name"),
                 .version = (int)setting_integer(group, "version"),
@@ -169,6 +169,7 @@ bool policy_read(Loader *l, Setting *group, Policy *ret)
                 .window = setting_span(group, "window"),
                 .attempt_pause = setting_delay(attempt, "pause"),
                 .appointment_within = setting_delay(setting_get(group, "appointment"), "within"),
+                .appointments_max = (int)setting_integer(setting_get(group, "appointment"), "at_most"),
                 .attempts_max = (int)setting_integer(attempt, "at_most"),
                 .least_notice = setting_delay(group, "least_notice"),
                 .joins = text_is(setting_text(group, "joins"), "customer"),
@@ -176,6 +177,9 @@ bool policy_read(Loader *l, Setting *group, Policy *ret)
                 .returns = text_is(setting_text(group, "after_absence"), "return"),
                 .unreachable_after = (int)setting_integer(group, "unreachable_after"),
                 .requires_cause = setting_flag(group, "requires_cause"),
+                .has_resolution = resolution != NULL,
+                .resolve_within = setting_delay(resolution, "within"),
+                .resolve_repeat = setting_delay(resolution, "repeat"),
         };
         Buffer text = buffer_in(l->arena);
         setting_write(group, false, 0, &text);

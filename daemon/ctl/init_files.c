@@ -147,7 +147,8 @@ static void policy_put(Buffer *b, Text window)
         bool is_short = delay_parse(window, false, false, &delay) && delay.span.us <= span_times(SPAN_HOUR, 4).us;
         buffer_putf(b,
                     "# The response deadline and the escalation steps. Raise the version with every change.\n"
-                    "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n%s  ladder = (\n"
+                    "policy = {\n  name = \"default\";\n  version = 1;\n  window = %s;\n"
+                    "  resolution = { within = \"5 working days\"; };\n%s  ladder = (\n"
                     "    { after = \"0 minutes\"; tell = [ \"owner\" ]; message = \"alert\"; at = \"any time\"; },\n%s"
                     "    { after = \"window\"; tell = [ \"owner\", \"manager\" ]; message = \"window-missed\"; repeat "
                     "= \"1 working day\"; }\n"

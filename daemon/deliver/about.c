@@ -55,17 +55,22 @@ const char *delivery_type(const Delivery *d)
         case MESSAGE_REOPENED:
                 return "case.reopened";
         case MESSAGE_COMMITMENT_DUE:
+        case MESSAGE_UNRESOLVED:
+        case MESSAGE_OUTCOME_QUESTIONED:
                 return delivery_is_to_keeper(d) ? "case.reminded" : "case.escalated";
         case MESSAGE_DID_YOU_MEET:
         case MESSAGE_HOW_IT_ENDED:
         case MESSAGE_COMMITMENT:
         case MESSAGE_APPOINTMENT:
+        case MESSAGE_RESOLUTION_DUE:
                 return "case.reminded";
         case MESSAGE_WIN_UNDONE:
         case MESSAGE_ANSWER:
         case MESSAGE_JOINED:
         case MESSAGE_CLAIMED:
         case MESSAGE_COMMITMENT_SETTLED:
+        case MESSAGE_NOTE:
+        case MESSAGE_HANDED_OVER:
                 return "case.updated";
         case MESSAGE_CHANGED:
         case MESSAGE_NO_SECOND_CALL:
@@ -190,7 +195,8 @@ static const ReplyKind *mails_of(const Delivery *d, const Wording *wording)
         if (wording->asks_for_call)
                 return BY_MAIL[c->owner_is_group];
         bool is_question = d->message == MESSAGE_ANSWER || d->message == MESSAGE_HOW_IT_ENDED ||
-                           d->message == MESSAGE_DID_YOU_MEET;
+                           d->message == MESSAGE_DID_YOU_MEET || d->message == MESSAGE_RESOLUTION_DUE ||
+                           d->message == MESSAGE_UNRESOLVED;
         if (!is_question || (wording->link.data && !about->channel->driver->is_mail))
                 return DONE[false];
         bool is_owner = text_equal(c->owner, about->reader->id);
@@ -233,12 +239,22 @@ static bool shows_reply_address(const Delivery *d, const Wording *wording)
                !(channel->driver->has_mailto_links && wording->asks_for_call);
 }
 
+/* The new owner's next step is this appointment, and not a call. NULL: it is no such alert. */
+static const FollowUp *alert_appointment(const Delivery *d)
+{
+        const Case *c = d->about->c;
+        const FollowUp *f = c && d->message == MESSAGE_ALERT && d->why == RECIPIENT_OWNER
+                                    ? follow_up_last(c->follow_ups, FOLLOW_UP_CALL)
+                                    : NULL;
+        return f && f->is_appointment && wall_before(d->due_at, f->due_at) && wall_before(f->due_at, c->paused_until) ? f : NULL;
+}
+
 /* A room hears of each call in the same words. */
 static Message message_of(const Delivery *d)
 {
         if (d->about->channel->is_shared)
                 return d->message == MESSAGE_REOPENED ? MESSAGE_ALERT : d->message;
-        return is_again(d) ? MESSAGE_REOPENED : d->message;
+        return alert_appointment(d) ? MESSAGE_APPOINTMENT : is_again(d) ? MESSAGE_REOPENED : d->message;
 }
 
 static const Mustache *template_of(const Delivery *d)
@@ -298,7 +314,9 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .count = d->about->count,
                 .note = is_of_ladder(d) ? TEXT_NONE : d->note, /* what it stands for as well */
                 .follow_up =
-                        is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence) : NULL,
+                        is_of_follow_up(d->message) ? follow_up_find(d->about->c->follow_ups, d->occurrence)
+                                                    : alert_appointment(d),
+                .next_steps = d->about->next_steps,
                 .linked = d->about->linked,
                 .credit = d->about->credit,
                 .keeper_name = d->about->keeper_name,

@@ -20,6 +20,9 @@ const char *cloud_event_type(const Case *before, const CaseEvent *event, const C
                 return BECOMES[CASE_CONTACTED];
         if (c->level > before->level)
                 return "case.escalated";
+        for (size_t i = 0; i < event->tells.count; i++)
+                if (event->tells.items[i].message == MESSAGE_UNRESOLVED)
+                        return "case.escalated";
         return event->kind == EVENT_DUE && outcome->tell_count > 0 ? "case.reminded" : "case.updated";
 }
 
@@ -29,7 +32,18 @@ static bool is_late(const Case *c, WallTime now)
         WallTime until = now;
         if (c->state != CASE_OPEN)
                 until = wall_is_set(c->contacted_at) ? c->contacted_at : c->closed_at;
+        if (wall_is_set(c->agreed_at))
+                until = c->agreed_at;
         return wall_is_set(until) && c->mode != MODE_UNIT && wall_before(c->window_ends_at, until);
+}
+
+void customer_view_put_member(JsonWriter *w, const Case *c)
+{
+        json_key(w, "customer_confirmed");
+        if (c->customer_view == CUSTOMER_SILENT)
+                json_put_null(w);
+        else
+                json_put_bool(w, c->customer_view == CUSTOMER_CONFIRMS);
 }
 
 void case_put_members(JsonWriter *w, const Case *c, WallTime now)
@@ -52,6 +66,10 @@ void case_put_members(JsonWriter *w, const Case *c, WallTime now)
                 json_field_text(w, "outcome", c->outcome);
         if (c->cause.data)
                 json_field_text(w, "cause", c->cause);
+        if (wall_is_set(c->resolve_by))
+                json_field_time(w, "resolve_by", c->resolve_by);
+        if (c->customer_view != CUSTOMER_SILENT)
+                customer_view_put_member(w, c);
 }
 
 void linked_put_object(JsonWriter *w, const Linked *linked)

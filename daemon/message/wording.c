@@ -157,6 +157,7 @@ static const Asks ASKS[MESSAGE_MAX] = {
         [MESSAGE_REOPENED] = ASKS_FOR_CALL,        [MESSAGE_JOINED] = ASKS_FOR_CALL,
         [MESSAGE_TOO_OLD] = ASKS_FOR_CALL,         [MESSAGE_DID_YOU_MEET] = ASKS_HOW_IT_WENT,
         [MESSAGE_HOW_IT_ENDED] = ASKS_HOW_IT_WENT, [MESSAGE_COMMITMENT_DUE] = ASKS_HOW_IT_WENT,
+        [MESSAGE_RESOLUTION_DUE] = ASKS_HOW_IT_WENT, [MESSAGE_UNRESOLVED] = ASKS_HOW_IT_WENT,
 };
 
 /* Of a group's case there is something to decide first: who takes it. */
@@ -230,6 +231,8 @@ static void foot_put(Wording *wording, const Facts *facts, const Text *values, A
 Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
 {
         WordingPage page = { .arena = arena, .first = facts->cover };
+        if (facts->next_steps.data)
+                page.first = arena_join(arena, page.first, page.first.data ? TEXT("\n") : TEXT(""), facts->next_steps);
         Wording wording = { 0 };
         wording_values(facts, arena, page.values);
         if (template && (!facts->is_shared || wording_is_for_rooms(facts->message))) {
@@ -261,6 +264,7 @@ Text wording_line(const Facts *facts, const Mustache *template, Arena *arena)
                                is_changed ? values[WORDING_NOTE] : TEXT_NONE,
                                is_changed ? values[WORDING_OUTCOME] : TEXT_NONE,
                                values[WORDING_LINKED],
+                               facts->next_steps,
                                facts->cover };
         Buffer b = buffer_in(arena);
         Text title = wording_make(facts, template, arena).title;

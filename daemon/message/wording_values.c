@@ -71,7 +71,8 @@ static bool is_asked_to_act(const Facts *facts)
                 return true;
         bool is_question = facts->message == MESSAGE_HELP_NEEDED || facts->message == MESSAGE_WINDOW_MISSED ||
                            facts->message == MESSAGE_TOO_OLD || facts->message == MESSAGE_COMMITMENT ||
-                           facts->message == MESSAGE_COMMITMENT_DUE || facts->message == MESSAGE_APPOINTMENT;
+                           facts->message == MESSAGE_COMMITMENT_DUE || facts->message == MESSAGE_APPOINTMENT ||
+                           facts->message == MESSAGE_UNRESOLVED || facts->message == MESSAGE_OUTCOME_QUESTIONED;
         return is_question && facts->why != RECIPIENT_INFORM;
 }
 
@@ -185,17 +186,18 @@ static Text span_rounded(const Values *v, Span span)
 
 static void promise_put(Values *v)
 {
-        Text end = time_text(v, v->c->window_ends_at, false);
+        const WallTime due_at = case_call_by(v->c);
+        Text end = time_text(v, due_at, false);
         if (!end.data)
                 return;
-        if (!wall_before(v->facts->now, v->c->window_ends_at)) {
+        if (!wall_before(v->facts->now, due_at)) {
                 v->texts[WORDING_ENDED] = end;
                 v->texts[WORDING_BY] = say(v, PHRASE("as soon as you can"));
                 return;
         }
         v->texts[WORDING_ENDS] = end;
         v->texts[WORDING_BY] = say_with(v, PHRASE("by %time%"), { "time", end });
-        v->texts[WORDING_LEFT] = span_rounded(v, wall_since(v->c->window_ends_at, v->facts->now));
+        v->texts[WORDING_LEFT] = span_rounded(v, wall_since(due_at, v->facts->now));
 }
 
 static void times_put(Values *v)
@@ -204,6 +206,7 @@ static void times_put(Values *v)
         v->texts[WORDING_SINCE] = time_text(v, v->c->submitted_at, false);
         v->texts[WORDING_NEXT] = time_text(v, v->facts->next_at, true);
         v->texts[WORDING_REACHED] = time_text(v, v->c->contacted_at, false);
+        v->texts[WORDING_RESOLVE_BY] = time_text(v, v->c->resolve_by, false);
         if (wall_is_set(v->c->silenced_until) && v->c->silence == 0)
                 v->texts[WORDING_SILENCED] = say_with(v, PHRASE("It was held back on purpose until %time%."),
                                                       { "time", time_text(v, v->c->silenced_until, false) });
@@ -573,7 +576,8 @@ static void message_put(Values *v)
         bool is_ours = facts->message == MESSAGE_OPERATOR || facts->message == MESSAGE_TEST ||
                        facts->message == MESSAGE_REOPENED || facts->message == MESSAGE_HELP_NEEDED ||
                        facts->message == MESSAGE_COMMITMENT_SETTLED || facts->message == MESSAGE_ANSWER ||
-                       facts->message == MESSAGE_SHIFT || facts->message == MESSAGE_CHANGED || !facts->c;
+                       facts->message == MESSAGE_SHIFT || facts->message == MESSAGE_CHANGED ||
+                       facts->message == MESSAGE_NOTE || facts->message == MESSAGE_OUTCOME_QUESTIONED || !facts->c;
         v->texts[WORDING_READER] = inside_text(v, facts->reader_name, NAME_CHARACTERS);
         Text note = facts->note, headline;
         if ((facts->message == MESSAGE_SIGNAL || facts->message == MESSAGE_DIGEST || facts->message == MESSAGE_IMPROVEMENT) &&

@@ -97,6 +97,7 @@ static void about_add_case(const Txn *tx, const Subject *s, const Case *c, About
         about->linked = s->linked;
         about->credit = s->credit;
         about->handover = s->handover;
+        about->next_steps = s->next_steps;
         about->owner_name = party_name(s->scene.owner);
         about->manager_name = manager_name(tx, &s->scene);
         about->told_at = c->told_at;
@@ -373,8 +374,14 @@ static int news_gather(Txn *tx, Delivery *next)
         return r;
 }
 
-static Text note_of(const Txn *tx, const Subject *s, Text recipient)
+static Text note_of(const Txn *tx, const Subject *subject, const Delivery *row)
 {
+        Subject answer = *subject;
+        subject_say(&answer, subject->answer.len > 0 ? PHRASE("%who% has answered your request for help: %what%")
+                                                     : PHRASE("%who% has acted on your request for help."),
+                    subject->answered_by, subject->answer);
+        const Subject *s = row->message == MESSAGE_NOTE && subject->answered_by.data ? &answer : subject;
+        const Text recipient = row->recipient;
         const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),
                      *sayer = roster_person(&tx->config->roster, s->sayer, tx->now);
         const Language *language = reader ? language_find(reader->language) : NULL;
@@ -423,7 +430,7 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
                 row.due_at = wall_later(row.due_at, silence_end(tx, c));
         row.next_at = wall_later(row.due_at, tx->now);
         if (row.rung < 0)
-                row.note = note_of(tx, s, row.recipient);
+                row.note = note_of(tx, s, &row);
         int r = row.message == MESSAGE_JOINED || is_postscript(row.message) ? news_gather(tx, &row) : 0;
         if (r < 0)
                 return r;
@@ -466,7 +473,9 @@ static bool follow_up_is_obsolete(const Txn *tx, const Case *c, const Delivery *
         const FollowUp *f = follow_up_find(c->follow_ups, row->occurrence);
         if (!f || f->kind == FOLLOW_UP_OUTCOME)
                 return !f;
-        if (row->message == MESSAGE_COMMITMENT_DUE && f->asked == 0)
+        if (row->message == MESSAGE_RESOLUTION_DUE && f->asked > 0)
+                return true;
+        if ((row->message == MESSAGE_COMMITMENT_DUE || row->message == MESSAGE_UNRESOLVED) && f->asked == 0)
                 return true;
         if (row->rung <= RUNG_OF_COVER && !absence_at(session_absences(tx->session), f->who, tx->now))
                 return true;
@@ -488,6 +497,13 @@ bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
                 return c->state == CASE_OPEN && row->epoch != c->epoch &&
                        (!wall_is_set(c->told_at) || wall_before(row->due_at, c->told_at) ||
                         !text_equal(row->recipient, c->owner));
+        if (row->message == MESSAGE_OUTCOME_QUESTIONED)
+                return row->occurrence > 0 && !follow_up_find(c->follow_ups, row->occurrence);
+        if (row->message == MESSAGE_NOTE)
+                return false;
+        if (row->message == MESSAGE_HANDED_OVER)
+                return c->state != CASE_CONTACTED ||
+                       !(c->owner_is_group || text_equal(row->instead_of.data ? row->instead_of : row->recipient, c->owner));
         if (row->message == MESSAGE_WIN_UNDONE)
                 return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED));
         if (delivery_is_win(tx, row) && !text_equal(row->note, c->outcome))

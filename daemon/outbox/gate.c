@@ -16,6 +16,8 @@ static bool is_put_by(const Case *c, const Delivery *row)
 static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row, bool is_bulk)
 {
         ListKind kind = list_kind(row, s->policy);
+        if (is_bulk && kind == LIST_KIND_MAX) /* an appointment or commitment that is handed over */
+                kind = LIST_OF_ALERTS;
         if (row->hold != HOLD_UNASKED || row->attempts > 0 ||
             !(list_is_of_morning(kind) || is_bulk || is_put_by(c, row) || quiet_is_on(&tx->config->quiet)))
                 return LIST_KIND_MAX;

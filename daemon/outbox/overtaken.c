@@ -18,7 +18,8 @@ static bool has_moved(const Case *before, const Case *now)
 static bool is_news(Message message)
 {
         return message == MESSAGE_CLAIMED || message == MESSAGE_CONTACTED || message == MESSAGE_CLOSED ||
-               message == MESSAGE_ANSWER || message == MESSAGE_SHIFT || is_postscript(message);
+               message == MESSAGE_ANSWER || message == MESSAGE_SHIFT || message == MESSAGE_NOTE ||
+               message == MESSAGE_OUTCOME_QUESTIONED || is_postscript(message);
 }
 
 static bool asked(const Delivery *row)

@@ -1,5 +1,6 @@
 /* page_work.c - the data of "My work", and of the link that leads from one due item to the next. */
 #include "page_parts.h"
+#include "query/case_list.h"
 #include "query/work_queue.h"
 #include "stats/quantity.h"
 #include "text/grapheme.h"
@@ -31,13 +32,25 @@ void page_facts_write(const PageView *p, const CaseSight *s)
                     J_TEXT("channel", c->last_attempt_channel));
 }
 
+static int note_write(const PageView *p, const Case *c, Arena *scratch)
+{
+        const CaseEvent *note;
+        const int r = work_unread_note(session_store(p->session), c, scratch, &note);
+        if (r < 0 || !note)
+                return r;
+        json_key(&p->q->json, "note");
+        json_object(&p->q->json, J_TEXT("by", event_kind_is_customers(note->kind) ? TEXT_NONE : page_name(p, note->by)),
+                    J_TEXT("text", grapheme_excerpt(scratch, note->note, EXCERPT_CHARACTERS)));
+        return 0;
+}
+
 /* The keeper of a task may be a former owner, so only the owner's row has the comment and the attempts. */
 static int item_write(const PageView *p, const WorkItem *item)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         JsonWriter *w = &p->q->json;
         CaseSight s;
-        const int r = query_case(p->session, item->case_number, p->reader->id, p->now, scratch, &s);
+        int r = query_case(p->session, item->case_number, p->reader->id, p->now, scratch, &s);
         if (r < 0)
                 return r;
         const Case *c = &s.outlook.c;
@@ -49,14 +62,19 @@ static int item_write(const PageView *p, const WorkItem *item)
                      J_BOOL("is_late", item->is_overdue), J_BOOL("is_planned", item->event > 0),
                      J_TEXT("what", item->what),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
-        if (s.role == RECIPIENT_OWNER) {
+        json_members(w, J_TEXT("deadline", page_time(p, c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE)),
+                     J_TEXT("resolve_by", page_time(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)),
+                     J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(case_call_by(c), item->due)));
+        if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP) {
                 json_field_text(w, "comment", grapheme_excerpt(scratch, s.comment, EXCERPT_CHARACTERS));
                 page_facts_write(p, &s);
-        } else {
-                json_field_text(w, "owner", page_name(p, c->owner));
         }
+        if (s.role == RECIPIENT_OWNER)
+                r = note_write(p, c, scratch);
+        else
+                json_field_text(w, "owner", page_name(p, c->owner));
         json_close(w, '}');
-        return 0;
+        return r;
 }
 
 /* ---- the next item ----------------------------------------------------------------------------------------------- */
@@ -136,6 +154,21 @@ static int section_write(const PageView *p, const WorkItem *items, size_t count)
         return r;
 }
 
+/* A manager's own queue may be empty while their team is behind. */
+static int team_write(const PageView *p)
+{
+        const CaseQuery query = { p->principal, p->config, { .state = STATE_FILTER_OPEN, .now = p->now }, SCOPE_FILTER_TEAM };
+        const CaseFilter filter = case_list_filter(&query, p->q->arena);
+        OwnerLoad *loads = NULL, all = { 0 };
+        const int count = store_owner_loads(session_store(p->session), &filter, p->q->arena, &loads);
+        for (int i = 0; i < count; i++) {
+                all.overdue += loads[i].overdue;
+                all.unresolved += loads[i].unresolved;
+        }
+        json_members(&p->q->json, J_INTEGER("team_overdue", all.overdue), J_INTEGER("team_unresolved", all.unresolved));
+        return MIN_OF(count, 0);
+}
+
 int own_page(const PageView *p)
 {
         JsonWriter *w = &p->q->json;
@@ -150,6 +183,8 @@ int own_page(const PageView *p)
         r = next_write(p, queue, 0);
         if (r >= 0)
                 r = page_improvements_write(p);
+        if (r >= 0 && principal_has_team(&p->principal))
+                r = team_write(p);
         json_field_open(w, "sections", '[');
         for (size_t i = 0; i < queue->count && r >= 0; i += queue->counts[queue->items[i].section])
                 r = section_write(p, &queue->items[i], queue->counts[queue->items[i].section]);

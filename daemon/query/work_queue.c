@@ -10,7 +10,7 @@ enum {
         HEAD_ITEMS = 100
 };
 
-/* A commitment, plan or appointment in any case. */
+/* A commitment, plan, appointment, request for help or questioned outcome in any case. */
 typedef struct Task {
         const Case *c;
         const FollowUp *follow_up;
@@ -42,6 +42,20 @@ bool work_is_pending_call(const Case *c, const FollowUp *f)
         return f->kind == FOLLOW_UP_CALL && c->last_attempt_at.us < f->due_at.us;
 }
 
+int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent **ret)
+{
+        EventRow *row = NULL;
+        const int count = c->unread_note > 0 ? store_events_after(store, c->number, c->unread_note - 1, 1, arena, &row) : 0;
+        *ret = count > 0 ? &row->event : NULL;
+        return MIN_OF(count, 0);
+}
+
+static bool is_task(const Case *c, const FollowUp *f)
+{
+        return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || work_is_pending_call(c, f) ||
+               (f->kind == FOLLOW_UP_OUTCOME && c->state == CASE_CLOSED);
+}
+
 static int tasks_load(QueueBuild *b)
 {
         Case *cases = NULL;
@@ -49,10 +63,13 @@ static int tasks_load(QueueBuild *b)
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++) {
                         Task t = { .c = &cases[i], .follow_up = &cases[i].follow_ups.items[j] };
-                        if (t.follow_up->kind != FOLLOW_UP_COMMITMENT && !work_is_pending_call(t.c, t.follow_up))
+                        if (!is_task(t.c, t.follow_up))
                                 continue;
                         t.owner = party_or(&b->staff, t.c->owner, b->staff.catch_all);
-                        t.keeper = party_or(&b->staff, t.follow_up->who, t.owner);
+                        t.keeper = party_or(&b->staff, t.follow_up->who,
+                                            t.follow_up->kind == FOLLOW_UP_HELP
+                                                    ? party_or(&b->staff, party_manager(t.owner), b->staff.catch_all)
+                                                    : t.owner);
                         if (staff_is_away(&b->staff, t.keeper))
                                 t.stand_in = staff_stand_in(&b->staff, t.keeper, TEXT_NONE, b->scratch).party;
                         b->tasks = arena_grow(b->scratch, b->tasks, b->task_count, &b->task_capacity, sizeof(Task));
@@ -83,7 +100,7 @@ static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *
                 .kind = count > 0 && event->event.kind == EVENT_PLAN ? WORK_CALL : WORK_APPOINTMENT,
                 .section = wall_before(b->staff.now, f->due_at) ? WORK_LATER : WORK_NOW,
                 .due = f->due_at,
-                .is_overdue = case_is_overdue(c, b->staff.now),
+                .is_overdue = case_is_overdue(c, b->staff.now) || case_is_unresolved(c, b->staff.now),
                 .event = f->number,
                 .who = f->who,
         };
@@ -96,7 +113,19 @@ static int planned_call_add(const QueueBuild *b, const Case *c, const FollowUp *
 static WallTime retry_at(const Case *c)
 {
         const bool waits = wall_is_set(c->apart_until) && !wall_before(c->last_attempt_at, c->submitted_at);
-        return waits ? wall_later(c->apart_until, c->paused_until) : WALL_NONE;
+        if (!waits)
+                return WALL_NONE;
+        return wall_is_set(c->retry_at) ? c->retry_at : wall_later(c->apart_until, c->paused_until);
+}
+
+/* The outcome is not known before the last commitment is kept. */
+static WorkItem outcome_item(const Case *c, WallTime now)
+{
+        const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
+        return (WorkItem){ .kind = WORK_RESULT,
+                           .section = last ? WORK_LATER : WORK_OUTCOME,
+                           .due = last ? last->due_at : c->contacted_at,
+                           .is_overdue = case_is_unresolved(c, now) };
 }
 
 static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
@@ -108,23 +137,38 @@ static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
         const bool is_later = wall_before(b->staff.now, start);
         const WorkItem call = { .kind = c->mode == MODE_UNIT ? WORK_REVIEW : WORK_CALL,
                                 .section = is_later ? WORK_LATER : WORK_NOW,
-                                .due = is_later ? start : c->window_ends_at,
+                                .due = is_later ? start : case_call_by(c),
                                 .is_overdue = case_is_overdue(c, b->staff.now) };
-        const WorkItem outcome = { .kind = WORK_RESULT, .section = WORK_OUTCOME, .due = c->contacted_at };
-        item_add(b, c, c->state == CASE_OPEN ? call : outcome, queue);
+        item_add(b, c, c->state == CASE_OPEN ? call : outcome_item(c, b->staff.now), queue);
         return 0;
 }
 
 static int owner_add(const QueueBuild *b, Text owner, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
-        Case *cases = NULL;
-        const int count = store_work_of_owner(b->store, owner, b->limit, rows, &cases);
-        queue->is_partial |= count == b->limit;
-        int r = MIN_OF(count, 0);
-        for (int i = 0; i < count && r >= 0; i++)
-                r = case_add(b, &cases[i], queue);
+        int r = 0;
+        for (int are_critical = 0; are_critical <= 1 && r >= 0; are_critical++) { /* the limit must not hide these */
+                Case *cases = NULL;
+                const int count = store_work_of_owner(b->store, owner, are_critical, b->limit, rows, &cases);
+                queue->is_partial |= count == b->limit;
+                r = MIN_OF(count, 0);
+                for (int i = 0; i < count && r >= 0; i++)
+                        r = case_add(b, &cases[i], queue);
+        }
         return r;
+}
+
+static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
+{
+        EventRow *row = NULL;
+        const FollowUp *f = t->follow_up;
+        const int count = store_events_after(b->store, t->c->number, f->number - 1, 1, b->scratch, &row);
+        if (count > 0)
+                item_add(b, t->c,
+                         (WorkItem){ .kind = WORK_HELP, .section = WORK_NOW, .due = f->due_at, .event = f->number,
+                                     .who = row->event.by, .what = row->event.note },
+                         queue);
+        return MIN_OF(count, 0);
 }
 
 static int task_add(const QueueBuild *b, const Task *t, const Person *person, WorkQueue *queue)
@@ -134,7 +178,12 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         const bool is_keeper = party_includes(t->keeper, person) || party_includes(t->stand_in, person);
         if (f->kind == FOLLOW_UP_CALL) /* its owner has it already, as the case, unless that was left out */
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
-        if (!is_keeper && !is_owner)
+        if (f->kind == FOLLOW_UP_HELP)
+                return is_keeper ? request_add(b, t, queue) : 0;
+        if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
+                item_add(b, t->c, (WorkItem){ .kind = WORK_RESULT, .section = WORK_OUTCOME, .due = f->due_at, .event = f->number },
+                         queue);
+        if (f->kind == FOLLOW_UP_OUTCOME || (!is_keeper && !is_owner))
                 return 0;
         const bool is_due = zone_day(person->zone, f->due_at) <= zone_day(person->zone, b->staff.now);
         WorkItem item = { .kind = WORK_COMMITMENT,
@@ -164,9 +213,10 @@ static int item_order(const void *a, const void *b)
 {
         const WorkItem *x = a, *y = b;
         const int64_t keys[][2] = { { x->section, y->section },     { is_customer_waiting(y), is_customer_waiting(x) },
+                                    { y->severity == SEVERITY_CRITICAL, x->severity == SEVERITY_CRITICAL },
                                     { time_rank(x), time_rank(y) }, { y->severity, x->severity },
                                     { x->due.us, y->due.us },       { x->case_number, y->case_number },
-                                    { x->event, y->event } };
+                                    { x->kind == WORK_RESULT, y->kind == WORK_RESULT }, { x->event, y->event } };
         for (size_t i = 0; i < COUNT_OF(keys); i++)
                 if (keys[i][0] != keys[i][1])
                         return keys[i][0] < keys[i][1] ? -1 : 1;
@@ -222,7 +272,7 @@ int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, W
         }
 }
 
-static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call", "commitment", "review", "outcome" };
+static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call", "commitment", "review", "outcome", "help" };
 DEFINE_TEXT(WorkKind, work_kind)
 
 static const char *const work_section_texts[WORK_SECTION_MAX] = { "now", "later", "outcome", "referred" };

@@ -417,6 +417,8 @@ static void act_read(World *w, const StoryLine *line, Act *act)
         act->credit = option_of(line, "credit");
         act->may_quote = text_is(option_of(line, "may_quote"), "yes");
         act->cause = option_of(line, "cause");
+        if (act->kind == EVENT_AMEND)
+                act->omits_outcome = !outcome_parse(option_of(line, "outcome"), &act->outcome);
         act->has_amount = text_number(option_of(line, "amount"), &act->amount);
         act->may_quote = text_is(option_of(line, "may_quote"), "yes");
         for (ContactDetail d = 0; d < DETAIL_MAX && act->kind == EVENT_CORRECT; d++)
@@ -448,7 +450,8 @@ static bool act_match(StoryLine *line, Act *act)
         static const struct {
                 const char *words;
                 EventKind kind;
-        } plain[] = { { "* claims", EVENT_CLAIM },
+        } plain[] = { { "* amends", EVENT_AMEND },
+                      { "* claims", EVENT_CLAIM },
                       { "* undoes", EVENT_UNDO },
                       { "* reopens", EVENT_REOPEN },
                       { "* plans", EVENT_PLAN },
@@ -491,6 +494,7 @@ static bool act_try(World *w, StoryLine *line)
         world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
         w->is_repeated = act.is_repeated;
+        w->warning = act.warning;
         w->refusal_is_open = act.reason != NULL;
         if (act.is_done == (act.reason != NULL))
                 fail(w, "an action is either done or refused with a reason");
@@ -654,8 +658,11 @@ Text told_text(World *w, const Told *t)
 /* After a restart operators may hear the same again: that is not stored. */
 static bool may_be_extra(const World *w, const Told *t)
 {
+        /* A scenario may be older than these kinds, which need no option. */
+        const bool is_optional = t->message == MESSAGE_NOTE || t->message == MESSAGE_HANDED_OVER ||
+                                 t->message == MESSAGE_OUTCOME_QUESTIONED;
         if (w->venue->is_company)
-                return t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS;
+                return is_optional || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
         return w->has_crashed && t->message == MESSAGE_OPERATOR;
 }
 
@@ -797,6 +804,7 @@ static Text number_text(World *w, int64_t number)
 
 static Text case_field(World *w, const Case *c, Text name)
 {
+        static const char *const VIEWS[CUSTOMER_VIEW_MAX] = { "unknown", "no", "yes" };
         const struct {
                 const char *name;
                 Text value;
@@ -817,6 +825,9 @@ static Text case_field(World *w, const Case *c, Text name)
                        { "due", time_text(w, w->zone, c->due_at) },
                        { "paused", time_text(w, w->zone, c->paused_until) },
                        { "reached", time_text(w, w->zone, c->contacted_at) },
+                       { "resolve_by", time_text(w, w->zone, c->resolve_by) },
+                       { "overdue", case_is_overdue(c, w->stage.now) ? TEXT("yes") : TEXT("no") },
+                       { "confirmed", text_from(VIEWS[c->customer_view]) },
                        { "held", c->is_held ? TEXT("yes") : TEXT("no") } };
         for (size_t i = 0; i < COUNT_OF(fields); i++)
                 if (text_is(name, fields[i].name))
@@ -911,6 +922,12 @@ static void do_expect_repeated(World *w, StoryLine *line UNUSED)
                 fail(w, "expected the action to be known already");
 }
 
+static void do_expect_warning(World *w, StoryLine *line)
+{
+        if (!w->warning || !strstr(w->warning, arena_text(w->arena, line->stars[0]).data))
+                fail(w, "expected the warning \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]), w->warning ?: "");
+}
+
 static void do_expect_tries(World *w, StoryLine *line)
 {
         int tries = behaviour_of(w, line->stars[0])->tries;
@@ -965,6 +982,7 @@ static const StoryStatement statements[] = {
         { "expect nothing", do_expect_nothing },
         { "expect refused *", do_expect_refused },
         { "expect repeated", do_expect_repeated },
+        { "expect warning *", do_expect_warning },
         { "expect the queue of * is *", do_expect_queue },
         { "expect * cases", do_expect_cases },
         { "expect answer is *", do_expect_verdict },

@@ -280,7 +280,7 @@ static void promise_offer(Digesting *g, const Fact *f, WallTime due_at, bool is_
 
 static int call_offer(const Fact *f, void *userdata)
 {
-        if (f->mode == MODE_LIVE)
+        if (f->mode == MODE_LIVE && wall_is_set(f->waits_until))
                 promise_offer(userdata, f, f->waits_until, true);
         return 0;
 }

@@ -152,7 +152,7 @@ static const char *const recipient_kind_texts[RECIPIENT_KIND_MAX] = {
         [RECIPIENT_OWNER] = "owner",         [RECIPIENT_MANAGER] = "manager", [RECIPIENT_DIRECTOR] = "director",
         [RECIPIENT_DELEGATE] = "delegate",   [RECIPIENT_INFORM] = "inform",   [RECIPIENT_GROUP] = "group",
         [RECIPIENT_PERSON] = "person",       [RECIPIENT_FIELD] = "field",     [RECIPIENT_CHANNEL] = "channel",
-        [RECIPIENT_CATCH_ALL] = "catch-all",
+        [RECIPIENT_CATCH_ALL] = "catch-all", [RECIPIENT_CUSTOMER] = "customer",
 };
 DEFINE_TEXT(RecipientKind, recipient_kind)
 
@@ -162,6 +162,8 @@ bool recipient_parse(Text text, Recipient *ret)
         if (!text_split(&name, ':', &word))
                 return false;
         RecipientKind kind = (RecipientKind)text_index(word, recipient_kind_texts, RECIPIENT_KIND_MAX);
+        if (kind == RECIPIENT_CUSTOMER) /* a person or group may have that id */
+                kind = RECIPIENT_KIND_MAX;
         bool has_name = kind >= RECIPIENT_GROUP && kind <= RECIPIENT_CHANNEL;
         if (!name.data && (has_name || kind == RECIPIENT_KIND_MAX)) { /* a bare name, whatever it is */
                 kind = RECIPIENT_PERSON;
@@ -208,6 +210,11 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_LINK] = "link",
         [MESSAGE_HANDED_ON] = "handed-on",
         [MESSAGE_ANSWER] = "answer",
+        [MESSAGE_RESOLUTION_DUE] = "resolution-due",
+        [MESSAGE_UNRESOLVED] = "unresolved",
+        [MESSAGE_OUTCOME_QUESTIONED] = "outcome-questioned",
+        [MESSAGE_NOTE] = "note",
+        [MESSAGE_HANDED_OVER] = "handed-over",
 };
 DEFINE_TEXT(Message, message)
 DEFINE_PARSE(Message, message)

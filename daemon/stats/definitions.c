@@ -3,14 +3,16 @@
 
 #include "base/beside.h"
 #include "definitions.h"
+
+#include "case/deadline.h"
 #include "store/reporting.h"
 
 /* clang-format off */
 const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_IN_TIME] = { "in_time", QUANTITY_SHARE, PHRASE("contacted on time"),
-                PHRASE("Share contacted by the deadline, among customers who were contacted or whose deadline has passed.") },
+                PHRASE("Share of deadlines met by a contact or an agreed appointment, among those that were met or have passed. A reopened case has a new deadline.") },
         [FIGURE_IN_TIME_OWN] = { "in_time_own", QUANTITY_SHARE, PHRASE("on time, without our delays"),
-                PHRASE("The same, excluding cases where the rep was notified more than 15 working minutes late.") },
+                PHRASE("The same, without late alerts and without misses that no rep had the working time to prevent.") },
         [FIGURE_WAIT] = { "wait", QUANTITY_SECONDS, PHRASE("to the first contact"),
                 PHRASE("Half of the customers were contacted sooner, nights and weekends included. Those who still wait count too.") },
         [FIGURE_WORKING_WAIT] = { "working_wait", QUANTITY_SECONDS, PHRASE("working time to the contact"),
@@ -33,6 +35,16 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_CONFIRMED] = { "confirmed", QUANTITY_SHARE, PHRASE("confirmed by the customer"),
                 PHRASE("Share of customers who confirm the contact, among those who replied. Hidden below 20 replies."),
                 .at_least = 20 },
+        [FIGURE_RESOLUTION] = { "resolution", QUANTITY_SECONDS, PHRASE("to resolve"),
+                PHRASE("Half of the contacted cases were closed sooner, counted from the response. Those not yet closed count too.") },
+        [FIGURE_RESOLVED_IN_TIME] = { "resolved_in_time", QUANTITY_SHARE, PHRASE("resolved on time"),
+                PHRASE("Share closed by the resolution deadline, among cases that were closed or have passed it.") },
+        [FIGURE_RECOVERY_CONFIRMED] = { "recovery_confirmed", QUANTITY_SHARE, PHRASE("recovery confirmed"),
+                PHRASE("Share who say that it is resolved, among all customers who were asked. Silence is not a yes.") },
+        [FIGURE_ANSWERED] = { "answered", QUANTITY_SHARE, PHRASE("answered"),
+                PHRASE("Share of those customers who answered, with yes or no.") },
+        [FIGURE_KEPT_CONFIRMED] = { "kept_confirmed", QUANTITY_MONEY, PHRASE("revenue kept, confirmed"),
+                PHRASE("The part of the revenue kept whose customers say that it is resolved.") },
 };
 /* clang-format on */
 
@@ -41,32 +53,78 @@ bool fact_was_promised(const Fact *f)
         return f->mode == MODE_LIVE || f->mode == MODE_TOO_OLD;
 }
 
-/* To close it once the window has passed does not take the miss away. */
 bool fact_is_excused(const Fact *f)
 {
-        return !wall_is_set(f->reached_at) && wall_is_set(f->closed_at) && !wall_before(f->promised_at, f->closed_at) &&
-               f->outcome != OUTCOME_UNREACHABLE;
+        return wall_is_set(f->deadline.waived_at);
 }
 
 bool fact_is_delayed(const Fact *f)
 {
-        return f->mode == MODE_TOO_OLD || f->our_delay.us > 15 * SPAN_MINUTE.us;
+        return !f->is_reopening && (f->mode == MODE_TOO_OLD || f->our_delay.us > 15 * SPAN_MINUTE.us);
+}
+
+Fact fact_of_deadline(const Fact *f, size_t index)
+{
+        const Deadline *d = &f->deadlines.items[index];
+        const bool is_formers = deadline_spares_rep(d) && d->former.data;
+        Fact part = *f;
+        part.deadline = *d;
+        part.is_reopening = index > 0;
+        part.asked_at = d->asked_at;
+        part.rep = is_formers ? d->former : d->rep;
+        part.unit = is_formers ? d->former_unit : d->unit;
+        return part;
+}
+
+static double seconds_between(WallTime from, WallTime until)
+{
+        return (double)MAX_OF(wall_since(until, from).us / SPAN_SECOND.us, INT64_C(0));
 }
 
 static void times_value(const Fact *f, WallTime now, double *v)
 {
-        const bool is_reached = wall_is_set(f->reached_at);
-        const int64_t waited = wall_since(is_reached ? f->reached_at : now, f->asked_at).us / SPAN_SECOND.us;
-        v[FIGURE_WAIT] = (double)MAX_OF(waited, INT64_C(0));
-        if (!is_reached && !wall_before(f->promised_at, now))
+        const Deadline *d = &f->deadline;
+        const bool is_met = wall_is_set(d->met_at);
+        v[FIGURE_WAIT] = seconds_between(d->asked_at, is_met ? d->met_at : now);
+        if (!is_met && !wall_before(d->due_at, now))
                 return;
-        v[FIGURE_IN_TIME] = is_reached && !wall_before(f->promised_at, f->reached_at);
-        if (!fact_is_delayed(f))
+        const bool is_own = !fact_is_delayed(f) && (!deadline_spares_rep(d) || d->former.data);
+        v[FIGURE_IN_TIME] = deadline_is_met_in_time(d);
+        if (is_own)
                 v[FIGURE_IN_TIME_OWN] = v[FIGURE_IN_TIME];
-        if (is_reached && f->worked.is_known)
+        if (is_met && d->worked.is_known)
+                v[FIGURE_WORKING_WAIT] = d->worked.number;
+        else if (is_met && !f->is_reopening && f->worked.is_known)
                 v[FIGURE_WORKING_WAIT] = MAX_OF(f->worked.number - (double)f->our_delay.us / 1e6, 0.0);
-        else if (!is_reached && !fact_is_delayed(f))
+        else if (!is_met && is_own)
                 v[FIGURE_WORKING_WAIT] = INFINITY;
+}
+
+static void resolution_value(const Fact *f, WallTime now, double *v)
+{
+        const WallTime end = wall_is_set(f->closed_at) ? f->closed_at : now;
+        if (wall_is_set(f->reached_at))
+                v[FIGURE_RESOLUTION] = seconds_between(f->asked_at, end);
+        if (wall_is_set(f->resolve_by) && (wall_is_set(f->closed_at) || wall_before(f->resolve_by, now)))
+                v[FIGURE_RESOLVED_IN_TIME] = !wall_before(f->resolve_by, end);
+        if (!wall_is_set(f->customer_asked_at) && f->customer_view == CUSTOMER_SILENT)
+                return;
+        v[FIGURE_RECOVERY_CONFIRMED] = f->customer_view == CUSTOMER_CONFIRMS;
+        v[FIGURE_ANSWERED] = f->customer_view != CUSTOMER_SILENT;
+        if (f->worth.is_known)
+                v[FIGURE_KEPT_CONFIRMED] =
+                        f->customer_view == CUSTOMER_CONFIRMS && f->outcome == OUTCOME_RECOVERED ? f->worth.number : 0;
+}
+
+ContactAge fact_contact_age(const Fact *f, WallTime now)
+{
+        const int64_t days = wall_since(now, f->contacted_since).us / SPAN_DAY.us;
+        return days < 7 ? AGE_WEEK : days < 30 ? AGE_MONTH : AGE_OLDER;
+}
+
+bool fact_is_unresolved(const Fact *f, WallTime now)
+{
+        return wall_is_set(f->contacted_since) && wall_is_set(f->resolve_by) && wall_before(f->resolve_by, now);
 }
 
 static void money_value(Outcome outcome, double worth, double *v)
@@ -81,12 +139,15 @@ static void money_value(Outcome outcome, double worth, double *v)
         v[FIGURE_COST] = outcome == OUTCOME_RECOVERED ? 0 : worth;
 }
 
-void fact_values(const Fact *f, WallTime now, double ret[static FIGURE_MAX])
+void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX])
 {
         for (int i = 0; i < FIGURE_MAX; i++)
                 ret[i] = NAN;
-        if (!fact_is_excused(f))
+        if ((parts & PART_DEADLINE) && !fact_is_excused(f))
                 times_value(f, now, ret);
+        if (!(parts & PART_CASE))
+                return;
+        resolution_value(f, now, ret);
         if (f->outcome <= OUTCOME_LOST)
                 ret[FIGURE_RECOVERY] = f->outcome == OUTCOME_RECOVERED;
         if (f->second_score.is_known && wall_is_set(f->reached_at) && wall_before(f->reached_at, f->second_at)) {
@@ -102,7 +163,7 @@ void fact_values(const Fact *f, WallTime now, double ret[static FIGURE_MAX])
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
 {
         double values[FIGURE_MAX];
-        fact_values(fact, now, values);
+        fact_values(fact, PART_BOTH, now, values);
         *ret = values[id];
         return !isnan(*ret);
 }
@@ -116,6 +177,11 @@ static const FigureKind *subset_kind(Subset subset)
                 [SUBSET_EXCUSED] = { "excused", .title = PHRASE("No call needed") },
                 [SUBSET_WAITING] = { "waiting", .title = PHRASE("Waiting for a call") },
                 [SUBSET_OVERDUE] = { "overdue", .title = PHRASE("Overdue") },
+                [SUBSET_CONTACTED] = { "contacted", .title = PHRASE("Contacted") },
+                [SUBSET_UNRESOLVED] = { "unresolved", .title = PHRASE("Unresolved") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_WEEK] = { "contacted-week", .title = PHRASE("Contacted in the last 7 days") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
+                [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Contacted 30 or more days ago") },
         };
         return subset < SUBSET_CASES ? &FIGURE_KINDS[subset] : &COUNTS[subset];
 }
@@ -136,9 +202,21 @@ const char *subset_title(Subset subset)
         return subset_kind(subset)->title;
 }
 
+FactPart subset_part(Subset subset)
+{
+        const bool counts_deadlines = subset < SUBSET_CASES ? subset <= (Subset)FIGURE_WORKING_WAIT
+                                                            : subset >= SUBSET_MISSED && subset <= SUBSET_EXCUSED;
+        return counts_deadlines ? PART_DEADLINE : PART_CASE;
+}
+
 bool fact_is_in(const Fact *f, Subset subset, WallTime now)
 {
         double value;
+        if (subset == SUBSET_UNRESOLVED)
+                return fact_is_unresolved(f, now);
+        if (subset >= SUBSET_CONTACTED)
+                return wall_is_set(f->contacted_since) &&
+                       (subset == SUBSET_CONTACTED || subset == SUBSET_CONTACTED_BY_AGE + fact_contact_age(f, now));
         if (subset >= SUBSET_WAITING)
                 return wall_is_set(f->waits_until) && (subset == SUBSET_WAITING || wall_before(f->waits_until, now));
         if (!fact_was_promised(f))
@@ -180,6 +258,10 @@ void figures_write(JsonWriter *w, const Figures *figures, const Notation *notati
                 json_key(w, FIGURE_KINDS[id].key);
                 figure_write(w, figures, id, notation);
         }
+        json_members(w, J_INTEGER("contacted", figures->contacted), J_INTEGER("unresolved", figures->unresolved),
+                     J_INTEGER("contacted_week", figures->contacted_by_age[AGE_WEEK]),
+                     J_INTEGER("contacted_month", figures->contacted_by_age[AGE_MONTH]),
+                     J_INTEGER("contacted_older", figures->contacted_by_age[AGE_OLDER]));
 }
 
 void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation)

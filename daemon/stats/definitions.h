@@ -6,5 +6,17 @@
 
 bool fact_is_excused(const Fact *f);
 bool fact_is_delayed(const Fact *f);
-void fact_values(const Fact *f, WallTime now, double ret[static FIGURE_MAX]); /* NAN: it is not one of that figure's n */
+bool fact_is_unresolved(const Fact *f, WallTime now);
+ContactAge fact_contact_age(const Fact *f, WallTime now);
+
+/* Which figures a fact counts for. A case with a list of deadlines counts as a case, and each deadline by itself. */
+typedef enum FactPart {
+        PART_CASE = 1,
+        PART_DEADLINE = 2,
+        PART_BOTH = PART_CASE | PART_DEADLINE,
+} FactPart;
+FactPart subset_part(Subset subset);
+Fact fact_of_deadline(const Fact *f, size_t index); /* with the time, rep and unit that this deadline counts for */
+/* NAN: it is not one of that figure's n. */
+void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX]);
 bool fact_is_in(const Fact *f, Subset subset, WallTime now);

@@ -16,8 +16,10 @@
 enum {
         GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */
         SLOTS = 2 * GROUPS_MAX,
-        CLOCKS = 2 /* the figures from FIGURE_WAIT on that are medians */
+        CLOCKS = 3
 };
+
+static const FigureId MEDIANS[CLOCKS] = { FIGURE_WAIT, FIGURE_WORKING_WAIT, FIGURE_RESOLUTION };
 
 typedef struct GroupName {
         Text text;
@@ -208,7 +210,7 @@ static void outcomes_hide(Figures *group)
         const Figure *ended = &group->of[FIGURE_RECOVERY];
         if (ended->moments.n > 0 && !ended->is_enough)
                 group->of[FIGURE_KEPT].is_enough = group->of[FIGURE_LOST].is_enough = group->of[FIGURE_COST].is_enough =
-                        false;
+                        group->of[FIGURE_KEPT_CONFIRMED].is_enough = false;
 }
 
 static void group_hide(const Counting *k, Figures *group)
@@ -246,7 +248,19 @@ static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
 
 /* ---- counting --------------------------------------------------------------------------------------------------- */
 
-/* What waits is with whoever has it now. */
+static void open_add(Figures *to, const Fact *f, WallTime now)
+{
+        if (wall_is_set(f->waits_until)) {
+                to->waiting++;
+                to->overdue += wall_before(f->waits_until, now);
+                return;
+        }
+        to->contacted++;
+        to->unresolved += fact_is_unresolved(f, now);
+        to->contacted_by_age[fact_contact_age(f, now)]++;
+}
+
+/* What waits for a call or for its resolution is with whoever has it now. */
 static int waiting_count(const Fact *fact, void *userdata)
 {
         Counting *k = userdata;
@@ -255,30 +269,27 @@ static int waiting_count(const Fact *fact, void *userdata)
         k->waiting_seen++;
         if (!is_under(k, k->query->under, f.rep) || !case_name(k, &f))
                 return 0;
-        const bool is_overdue = wall_before(f.waits_until, k->query->now);
-        k->all.waiting++;
-        k->all.overdue += is_overdue;
-        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
-                group_of(k, i)->waiting++;
-                group_of(k, i)->overdue += is_overdue;
-        }
+        open_add(&k->all, &f, k->query->now);
+        for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++)
+                open_add(group_of(k, i), &f, k->query->now);
         return 0;
 }
 
 /* What a case adds to each group that it is in. */
 typedef struct Contribution {
-        bool is_claimed, is_sampled, is_excused, is_delayed;
+        bool is_case, is_claimed, is_sampled, is_excused, is_delayed;
         double values[FIGURE_MAX];
         Moments moments[FIGURE_MAX]; /* of nothing where it has no value: adding that takes less than asking */
 } Contribution;
 
-static void contribution_find(const Fact *f, WallTime now, Contribution *ret)
+static void contribution_find(const Fact *f, FactPart parts, WallTime now, Contribution *ret)
 {
-        ret->is_claimed = wall_is_set(f->reached_at);
+        ret->is_case = parts & PART_CASE;
+        ret->is_claimed = ret->is_case && wall_is_set(f->reached_at);
         ret->is_sampled = ret->is_claimed && f->confirmation != CONFIRMATION_NONE;
-        ret->is_excused = fact_is_excused(f);
-        ret->is_delayed = fact_is_delayed(f);
-        fact_values(f, now, ret->values);
+        ret->is_excused = (parts & PART_DEADLINE) && fact_is_excused(f);
+        ret->is_delayed = (parts & PART_DEADLINE) && fact_is_delayed(f);
+        fact_values(f, parts, now, ret->values);
         for (int id = 0; id < FIGURE_MAX; id++) {
                 const bool has_value = !isnan(ret->values[id]);
                 const double x = has_value ? ret->values[id] : 0;
@@ -288,7 +299,7 @@ static void contribution_find(const Fact *f, WallTime now, Contribution *ret)
 
 static void figures_add(Figures *to, const Contribution *c)
 {
-        to->cases++;
+        to->cases += c->is_case;
         to->claimed += c->is_claimed;
         to->sampled += c->is_sampled;
         to->excused += c->is_excused;
@@ -333,6 +344,14 @@ static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
         *ret = *f;
         if (wall_before(then, f->reached_at))
                 ret->reached_at = WALL_NONE;
+        if (wall_before(then, f->deadline.met_at))
+                ret->deadline.met_at = WALL_NONE;
+        if (wall_before(then, f->deadline.waived_at))
+                ret->deadline.waived_at = WALL_NONE;
+        if (wall_before(then, f->customer_asked_at)) {
+                ret->customer_asked_at = WALL_NONE;
+                ret->customer_view = CUSTOMER_SILENT;
+        }
         if (wall_before(then, f->second_at))
                 ret->second_score.is_known = false;
         if (wall_before(then, f->closed_at)) {
@@ -343,7 +362,33 @@ static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
         return ret;
 }
 
-static int fact_count(const Fact *f, void *userdata)
+typedef int (*PartVisit)(const Fact *f, FactPart parts, void *userdata);
+
+static bool is_in_period(const FigureQuery *q, WallTime t)
+{
+        return !wall_before(t, q->from) && (!wall_is_set(q->until) || wall_before(t, q->until));
+}
+
+/* The case and each of its deadlines, as far as they are in the period. */
+static int parts_visit(const Fact *f, const FigureQuery *q, PartVisit visit, void *userdata)
+{
+        if (f->deadlines.count == 0)
+                return visit(f, PART_BOTH, userdata);
+        int r = is_in_period(q, f->asked_at) ? visit(f, PART_CASE, userdata) : 0;
+        for (size_t i = 0; i < f->deadlines.count && r >= 0; i++) {
+                const Fact part = fact_of_deadline(f, i);
+                r = is_in_period(q, part.asked_at) ? visit(&part, PART_DEADLINE, userdata) : 0;
+        }
+        return r;
+}
+
+static int facts_walk(Store *store, const FigureQuery *q, FactVisit visit, void *userdata)
+{
+        const int r = (q->field.data ? store_facts_with_fields : store_facts)(store, q->from, q->until, visit, userdata);
+        return r < 0 ? r : store_facts_reopened(store, q->from, q->field.data != NULL, visit, userdata);
+}
+
+static int part_count(const Fact *f, FactPart parts, void *userdata)
 {
         Counting *k = userdata;
         const FigureQuery *q = k->query;
@@ -351,29 +396,34 @@ static int fact_count(const Fact *f, void *userdata)
         Contribution c;
         Fact earlier;
         WaitSample sample = { 0 };
-        int r = wall_is_set(f->waits_until) ? waiting_count(f, k) : 0;
+        const bool is_open = wall_is_set(f->waits_until) || wall_is_set(f->contacted_since);
+        int r = is_open && (parts & PART_CASE) ? waiting_count(f, k) : 0;
         if (!is_under(k, q->under, f->rep) || !case_name(k, f))
                 return r;
         if (!fact_was_promised(f)) {
-                k->all.untold++;
+                k->all.untold += (parts & PART_CASE) != 0;
                 return r;
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
-        contribution_find(f, then, &c);
-
+        contribution_find(f, parts, then, &c);
         figures_add(&k->all, &c);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
                 sample.groups[i] = k->numbers[q->by[i]];
                 figures_add(group_of(k, i), &c);
         }
         for (int i = 0; i < CLOCKS && r >= 0; i++)
-                if (!isnan(c.values[FIGURE_WAIT + i])) {
-                        sample.key =
-                                (uint32_t)MIN_OF(c.values[FIGURE_WAIT + i], (double)INT32_MAX) << 1 | !c.is_claimed;
+                if (!isnan(c.values[MEDIANS[i]])) {
+                        const WallTime ended_at = MEDIANS[i] == FIGURE_RESOLUTION ? f->closed_at : f->deadline.met_at;
+                        sample.key = (uint32_t)MIN_OF(c.values[MEDIANS[i]], (double)INT32_MAX) << 1 | !wall_is_set(ended_at);
                         r = wait_keep(&k->waits[i], sample);
                 }
         return r;
+}
+
+static int fact_count(const Fact *f, void *userdata)
+{
+        return parts_visit(f, ((const Counting *)userdata)->query, part_count, userdata);
 }
 
 /* ---- estimates -------------------------------------------------------------------------------------------------- */
@@ -425,7 +475,7 @@ static void waits_sort(Counting *k, WaitSample *items, size_t count, int shift)
 static void medians_find(Counting *k, int clock)
 {
         const WaitSamples *waits = &k->waits[clock];
-        const int id = FIGURE_WAIT + clock;
+        const FigureId id = MEDIANS[clock];
         Survival all = survival_of(k->all.of[id].moments.n), *curves[GROUPINGS_MAX];
         size_t groupings = 0;
         for (; groupings < GROUPINGS_MAX && k->query->by[groupings]; groupings++) {
@@ -491,7 +541,9 @@ static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping
 {
         FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
         for (size_t i = 0; i < set->count; i++) {
-                if (set->items[i].cases == 0 && (set->items[i].waiting == 0 || by >= BY_WEEK))
+                const Figures *f = &set->items[i];
+                if (f->cases + f->excused + f->of[FIGURE_WAIT].moments.n == 0 &&
+                    (f->waiting + f->contacted == 0 || by >= BY_WEEK))
                         continue;
                 groups.items[groups.count] = set->items[i];
                 groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
@@ -521,7 +573,7 @@ static int others_count(Store *store, Counting *k)
 {
         StoreCounts counts;
         int r = store_counts(store, k->query->now, &counts);
-        return r < 0 || counts.cases[CASE_OPEN] == k->waiting_seen
+        return r < 0 || counts.cases[CASE_OPEN] + counts.cases[CASE_CONTACTED] == k->waiting_seen
                        ? r
                        : store_facts_waiting(store, k->query->from, k->query->until, k->query->field.data != NULL,
                                              waiting_count, k);
@@ -554,8 +606,7 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
         CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
         Counting *k = counting_new(config, query, scratch, parsed);
-        int r = (query->field.data ? store_facts_with_fields : store_facts)(store, query->from, query->until,
-                                                                            fact_count, k);
+        int r = facts_walk(store, query, fact_count, k);
         if (r >= 0 && query->with_all_waiting)
                 r = others_count(store, k);
         if (r >= 0)
@@ -573,15 +624,23 @@ typedef struct SubsetScan {
         JsonWriter numbers;
 } SubsetScan;
 
-static int fact_select(const Fact *fact, void *userdata)
+static int part_select(const Fact *fact, FactPart parts, void *userdata)
 {
         SubsetScan *scan = userdata;
         const FigureQuery *q = scan->k->query;
         Fact f = *fact;
         f.rep = scan->subset >= SUBSET_WAITING ? f.owner : f.rep;
-        if (is_under(scan->k, q->under, f.rep) && case_name(scan->k, &f) && fact_is_in(&f, scan->subset, q->now))
+        if ((parts & subset_part(scan->subset)) && is_under(scan->k, q->under, f.rep) && case_name(scan->k, &f) &&
+            fact_is_in(&f, scan->subset, q->now))
                 json_put_integer(&scan->numbers, f.number);
         return 0;
+}
+
+static int fact_select(const Fact *fact, void *userdata)
+{
+        const SubsetScan *scan = userdata;
+        return scan->subset >= SUBSET_WAITING ? part_select(fact, PART_CASE, userdata)
+                                              : parts_visit(fact, scan->k->query, part_select, userdata);
 }
 
 int figures_cases(Store *store, const Config *config, const FigureQuery *query, Subset subset, Arena *arena, Text *ret)
@@ -594,8 +653,7 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
         json_open(&scan.numbers, '[');
         const int r = subset >= SUBSET_WAITING /* all that are outside an empty period */
                               ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)
-                              : (with_fields ? store_facts_with_fields : store_facts)(store, query->from, query->until,
-                                                                                      fact_select, &scan);
+                              : facts_walk(store, query, fact_select, &scan);
         json_close(&scan.numbers, ']');
         *ret = buffer_text(&b);
         return MIN_OF(r, 0);

@@ -66,7 +66,7 @@ static bool steps_read(Arena *arena, const JsonValue *array, StepList *ret)
         return true;
 }
 
-/* [number, kind, who, what, due, next, asked] */
+/* [number, kind, who, what, due, next, asked], and true for an appointment */
 static void follow_ups_write(FollowUpList list, JsonWriter *w)
 {
         json_open(w, '[');
@@ -79,6 +79,8 @@ static void follow_ups_write(FollowUpList list, JsonWriter *w)
                 json_put_integer(w, f->due_at.us);
                 json_put_integer(w, f->next_at.us);
                 json_put_integer(w, f->asked);
+                if (f->is_appointment)
+                        json_put_bool(w, true);
                 json_close(w, ']');
         }
         json_close(w, ']');
@@ -96,6 +98,7 @@ static bool follow_up_read(const JsonValue *array, FollowUp *ret)
         ret->who = json_text(json_at(array, 2));
         ret->what = json_text(json_at(array, 3));
         ret->asked = (int32_t)asked;
+        ret->is_appointment = json_is_true(json_at(array, 7));
         return ret->who.data != NULL;
 }
 
@@ -109,6 +112,55 @@ static bool follow_ups_read(Arena *arena, const JsonValue *array, FollowUpList *
                 if (!follow_up_read(walk.value, &ret->items[i]))
                         return false;
         return true;
+}
+
+/* [asked, due, met, waived, since, epoch, lacks_time, rep, unit, former, former_unit, worked]; v_deadline reads it, too. */
+static void deadlines_write(DeadlineList list, JsonWriter *w)
+{
+        json_open(w, '[');
+        for (size_t i = 0; i < list.count; i++) {
+                const Deadline *d = &list.items[i];
+                const int64_t numbers[] = { d->asked_at.us, d->due_at.us, d->met_at.us, d->waived_at.us,
+                                            d->since.us,    d->epoch,     d->lacks_time };
+                const Text texts[] = { d->rep, d->unit, d->former, d->former_unit };
+                json_open(w, '[');
+                for (size_t j = 0; j < COUNT_OF(numbers); j++)
+                        json_put_integer(w, numbers[j]);
+                for (size_t j = 0; j < COUNT_OF(texts); j++)
+                        json_put_text(w, texts[j]);
+                if (d->worked.is_known)
+                        json_put_number(w, d->worked.number);
+                json_close(w, ']');
+        }
+        json_close(w, ']');
+}
+
+static bool deadline_read(const JsonValue *array, Deadline *d)
+{
+        int64_t epoch, lacks_time;
+        int64_t *const numbers[] = { &d->asked_at.us, &d->due_at.us, &d->met_at.us, &d->waived_at.us,
+                                     &d->since.us,    &epoch,        &lacks_time };
+        Text *const texts[] = { &d->rep, &d->unit, &d->former, &d->former_unit };
+        size_t at = 0;
+        for (size_t i = 0; i < COUNT_OF(numbers); i++)
+                if (!json_integer(json_at(array, at++), numbers[i]))
+                        return false;
+        for (size_t i = 0; i < COUNT_OF(texts); i++)
+                *texts[i] = json_text(json_at(array, at++));
+        d->worked.is_known = json_number(json_at(array, at), &d->worked.number);
+        d->epoch = (int32_t)epoch;
+        d->lacks_time = lacks_time != 0;
+        return d->rep.data != NULL;
+}
+
+static bool deadlines_read(Arena *arena, const JsonValue *array, DeadlineList *ret)
+{
+        size_t i = 0;
+        *ret = (DeadlineList){ arena_array(arena, Deadline, json_count(array)), json_count(array) };
+        for (JsonWalk walk = json_walk(array); json_next(&walk); i++)
+                if (!deadline_read(walk.value, &ret->items[i]))
+                        return false;
+        return json_type(array) == JSON_ARRAY;
 }
 
 /* ---- members ---------------------------------------------------------------------------------------------------- */
@@ -223,6 +275,7 @@ static const EventMember MEMBERS[] = {
         { { AS("window_ends", CaseEvent, window_ends_at) }, 0 },
         { { AS("id", CaseEvent, case_id) }, IN(FLAGGED) },
         { { AS("drill", CaseEvent, is_drill) }, IN(FLAGGED) },
+        { { AS("informs_customer", CaseEvent, informs_customer) }, IN(FLAGGED) },
         { { AS("unit", CaseEvent, unit), OURS }, IN(FLAGGED) },
         { { AS("response", CaseEvent, response_id) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("source", CaseEvent, source), OURS }, IN(FLAGGED) | IN(CHANGED) },
@@ -240,10 +293,11 @@ static const EventMember MEMBERS[] = {
         { { AS("paused_until", CaseEvent, paused_until) }, ACTED | IN(APPOINTMENT) },
         { { AS("minutes", CaseEvent, minutes) }, ACTED },
         { { AS("apart_until", CaseEvent, apart_until) }, ACTED },
-        { { AS("cause", CaseEvent, cause) }, IN(CLOSE) | IN(FORGET) },
+        { { AS("retry", CaseEvent, retry_at) }, IN(ATTEMPT) },
+        { { AS("cause", CaseEvent, cause) }, IN(CLOSE) | IN(AMEND) | IN(FORGET) },
         { { AS("reference", CaseEvent, reference) }, IN(CLOSE) },
         { { AS("credit", CaseEvent, credit), OURS }, IN(CLOSE) },
-        { { AS("attempts_needed", CaseEvent, attempts_needed) }, IN(CLOSE) },
+        { { AS("attempts_needed", CaseEvent, attempts_needed) }, IN(CLOSE) | IN(AMEND) },
         { { AS("due", CaseEvent, due_at) }, AHEAD },
         { { AS("keeper", CaseEvent, keeper), OURS }, IN(COMMIT) | IN(REFER) },
         { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) | IN(RESCHEDULE) | IN(DECLINE) },
@@ -268,6 +322,10 @@ static const EventMember MEMBERS[] = {
         { { AS("our_delay", CaseEvent, measure.our_delay) }, 0 },
         { { AS("is_told", CaseEvent, measure.is_told) }, 0 },
         { { AS("worked", CaseEvent, measure.worked) }, IN(CONTACT) },
+        { { AS("lacks_time", CaseEvent, measure.lacks_time) }, 0 },
+        { { AS("had_no_time", CaseEvent, had_no_time) }, 0 },
+        { { AS("own_work", CaseEvent, worked) }, IN(CONTACT) | IN(APPOINTMENT) },
+        { { AS("resolve_by_policy", CaseEvent, resolve_by_policy) }, 0 },
 };
 
 static bool has_member(const EventMember *m, EventKind kind)
@@ -302,6 +360,10 @@ static void back_write(const Case *c, JsonWriter *w)
         for (size_t i = 0; i < cases->count; i++)
                 if (cases->columns[i].back)
                         member_write(&cases->columns[i], cases->columns[i].back, c, w);
+        if (c->measure.deadlines.count > 0) {
+                json_key(w, "deadlines");
+                deadlines_write(c->measure.deadlines, w);
+        }
         json_close(w, '}');
 }
 
@@ -315,7 +377,9 @@ static bool back_read(Arena *arena, const JsonValue *o, CaseEvent *e)
         for (size_t i = 0; i < cases->count; i++)
                 if (cases->columns[i].back && !member_read(&cases->columns[i], cases->columns[i].back, back, c))
                         return false;
-        return json_type(back) == JSON_OBJECT && c->state != CASE_NEW;
+        const JsonValue *deadlines = json_get(back, TEXT("deadlines"));
+        return json_type(back) == JSON_OBJECT && c->state != CASE_NEW &&
+               (!deadlines || deadlines_read(arena, deadlines, &c->measure.deadlines));
 }
 
 void case_event_write(const CaseEvent *e, JsonWriter *w)
@@ -324,7 +388,7 @@ void case_event_write(const CaseEvent *e, JsonWriter *w)
         for (size_t i = 0; i < COUNT_OF(MEMBERS); i++)
                 if (has_member(&MEMBERS[i], e->kind))
                         member_write(&MEMBERS[i].column, MEMBERS[i].column.name, e, w);
-        if (e->kind == EVENT_CLOSE)
+        if (e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND)
                 close_write(e, w);
         if (e->kind == EVENT_UNDO)
                 back_write(e->back, w);
@@ -404,7 +468,7 @@ bool case_event_read(Arena *arena, const JsonValue *o, EventKind kind, CaseEvent
         for (size_t i = 0; i < COUNT_OF(MEMBERS); i++)
                 if (has_member(&MEMBERS[i], kind) && !member_read(&MEMBERS[i].column, MEMBERS[i].column.name, o, &e))
                         return false;
-        if (!wall_is_set(e.at) || (kind == EVENT_CLOSE && !close_read(o, &e)) ||
+        if (!wall_is_set(e.at) || ((kind == EVENT_CLOSE || kind == EVENT_AMEND) && !close_read(o, &e)) ||
             (kind == EVENT_UNDO && !back_read(arena, o, &e)) || !lists_read(arena, o, &e))
                 return false;
         *ret = e;
@@ -451,6 +515,47 @@ static int follow_ups_column_read(Db *db, Cursor *cursor, int column, Arena *are
 }
 
 const Codec follow_ups_codec = { follow_ups_column_bind, follow_ups_column_read };
+
+/* Whether a work queue has to look at the follow-ups. It is derived from them, for an index, and not read back. */
+static int has_tasks_column_bind(Db *db UNUSED, const void *row, const void *member UNUSED, BoundValue *ret)
+{
+        const Case *c = row;
+        bool has_tasks = case_outcome_is_questioned(c);
+        for (size_t i = 0; i < c->follow_ups.count; i++)
+                has_tasks |= c->follow_ups.items[i].kind != FOLLOW_UP_OUTCOME &&
+                             c->follow_ups.items[i].kind != FOLLOW_UP_RESOLUTION;
+        *ret = (BoundValue)V_INTEGER(has_tasks);
+        return 0;
+}
+
+static int has_tasks_column_read(Db *db UNUSED, Cursor *cursor UNUSED, int column UNUSED, Arena *arena UNUSED,
+                                 void *row UNUSED, void *member UNUSED)
+{
+        return 1;
+}
+
+const Codec has_tasks_codec = { has_tasks_column_bind, has_tasks_column_read };
+
+static int deadlines_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
+{
+        const DeadlineList *value = member;
+        Buffer b = buffer_in(db->scratch);
+        JsonWriter w = json_writer(&b);
+        if (value->count > 0)
+                deadlines_write(*value, &w);
+        *ret = (BoundValue)V_TEXT(value->count == 0 ? TEXT_NONE : buffer_text(&b));
+        return 0;
+}
+
+static int deadlines_column_read(Db *db, Cursor *cursor, int column, Arena *arena, void *row UNUSED, void *member)
+{
+        const Text text = db->driver->text(cursor, column);
+        const JsonValue *json;
+        return !text.data ||
+               (json_read_in(arena, text, &json) == JSON_FAULT_NONE && deadlines_read(arena, json, member));
+}
+
+const Codec deadlines_codec = { deadlines_column_bind, deadlines_column_read };
 
 static int event_column_bind(Db *db, const void *row UNUSED, const void *member, BoundValue *ret)
 {

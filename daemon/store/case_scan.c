@@ -15,7 +15,8 @@ enum {
 /* clang-format off */
 #define URGENCY                                                                                 \
         "CASE WHEN state = 3 THEN 2000000000000000000 - number "                                \
-        "ELSE coalesce(window_ends_at, 0) / 1000000 * 4 - severity + "                          \
+        "ELSE coalesce(agreed_until, window_ends_at, 0) / 1000000 * 4 - severity - "            \
+        "CASE WHEN severity = 3 THEN 100000000000000000 ELSE 0 END + "                          \
         "CASE WHEN " IS_WAITING " THEN 0 ELSE 1000000000000000000 END END"
 /* clang-format on */
 _Static_assert(SEVERITY_MAX == 4, "in URGENCY");
@@ -75,6 +76,7 @@ static void conditions_put(Select *s, const CaseFilter *f)
                 [STATE_FILTER_ANY] = "state IN (1, 2, 3)", [STATE_FILTER_OPEN] = "state IN (1, 2)",
                 [STATE_FILTER_WAITING] = IS_WAITING,       [STATE_FILTER_OVERDUE] = IS_WAITING,
                 [STATE_FILTER_CONTACTED] = "state = 2",    [STATE_FILTER_CLOSED] = "state = 3",
+                [STATE_FILTER_UNRESOLVED] = "state = 2",
         };
         buffer_putf(&s->sql, " %s AND mode IN (0, 2, 3%s)%s", STATES[f->state], f->visible.hides_silent ? "" : ", 1, 4",
                     f->visible.hides_drills ? " AND is_drill = 0" : "");
@@ -84,7 +86,9 @@ static void conditions_put(Select *s, const CaseFilter *f)
                  f->visible.owners);
         spellings_put(s, "territory", f->visible.territory[0], f->visible.territory[1]);
         if (f->state == STATE_FILTER_OVERDUE)
-                sql_put(s, " AND window_ends_at < ?", (BoundValue)V_INTEGER(f->now.us));
+                sql_put(s, " AND window_ends_at < ? AND " CALL_BY " < ?", (BoundValue)V_INTEGER(f->now.us));
+        if (f->state == STATE_FILTER_UNRESOLVED)
+                sql_put(s, " AND resolve_by < ?", (BoundValue)V_INTEGER(f->now.us));
         text_put(s, " AND owner = ?", f->owner);
         name_put(s, UNIT, f->unit, TEXT_NONE);
         name_put(s, "territory", f->territory[0], f->territory[1]);
@@ -218,7 +222,7 @@ int store_case_exists(Store *store, const CaseFilter *filter)
 
 ROW_TYPE(OWNER_LOAD, "owner_load", OwnerLoad, { OF(OwnerLoad, owner) }, { AS("sum(n)", OwnerLoad, cases) },
          { AS("sum(n) FILTER (WHERE mode = 0)", OwnerLoad, live) }, { AS("sum(waiting)", OwnerLoad, waiting) },
-         { AS("sum(overdue)", OwnerLoad, overdue) });
+         { AS("sum(overdue)", OwnerLoad, overdue) }, { AS("sum(unresolved)", OwnerLoad, unresolved) });
 
 /* The inner groups are in the order of the index, which saves sorting the cases. */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows)
@@ -226,8 +230,9 @@ int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, Owne
         const Text head = arena_textf(
                 arena,
                 "SELECT {owner_load} FROM (SELECT owner, mode, count(*) AS n, count(*) FILTER (WHERE " IS_WAITING
-                ") AS waiting, count(*) FILTER (WHERE " IS_WAITING " AND window_ends_at < %lld) AS overdue",
-                (long long)filter->now.us);
+                ") AS waiting, count(*) FILTER (WHERE " IS_WAITING " AND " CALL_BY " < %lld) AS overdue, "
+                "count(*) FILTER (WHERE state = 2 AND resolve_by < %lld) AS unresolved",
+                (long long)filter->now.us, (long long)filter->now.us);
         Select s = { .sql = buffer_in(arena) };
         select_put(&s, head.data, filter, 0);
         const Statement statement =
@@ -283,21 +288,23 @@ ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, num
          { OF(Case, severity), .end = SEVERITY_MAX }, { OF(Case, owner) }, { OF(Case, territory) },
          { OF(Case, submitted_at) }, { OF(Case, window_ends_at) }, { OF(Case, contacted_at) }, { OF(Case, attempts) },
          { OF(Case, last_attempt_at) }, { OF(Case, apart_until) }, { OF(Case, paused_until) }, { OF(Case, silence) },
-         { OF(Case, silenced_until) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
+         { OF(Case, silenced_until) }, { OF(Case, agreed_until) }, { OF(Case, retry_at) }, { OF(Case, resolve_by) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
 STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
-          " AND state IN (1, 2) AND mode IN (0, 2, 3) AND owner = ? AND is_drill = 0"
+          " AND state IN (1, 2) AND mode IN (0, 2, 3) AND owner = ? AND is_drill = 0 AND severity / 3 = ?"
           " AND (mode <> 2 OR state = 2 OR attempts > 0 OR follow_ups IS NOT NULL)"
           " ORDER BY state, mode, window_ends_at LIMIT ?", .rows = &CASE_WORK);
+_Static_assert(SEVERITY_CRITICAL == 3, "in SQL_WORK_OF_OWNER and URGENCY");
 
-int store_work_of_owner(Store *store, Text owner, int64_t limit, Arena *arena, Case **ret_rows)
+int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena, Case **ret_rows)
 {
-        return rows_find(store->db, &SQL_WORK_OF_OWNER, VALUES(V_TEXT(owner), V_INTEGER(limit)), arena, ret_rows);
+        return rows_find(store->db, &SQL_WORK_OF_OWNER, VALUES(V_TEXT(owner), V_INTEGER(are_critical), V_INTEGER(limit)),
+                         arena, ret_rows);
 }
 
 STATEMENT(SQL_WORK_WITH_FOLLOW_UPS, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_follow_up", "")
-          " WHERE due_at IS NOT NULL AND follow_ups IS NOT NULL AND mode IN (0, 2, 3) AND is_drill = 0", .rows = &CASE_WORK);
+          " WHERE has_tasks = 1 AND mode IN (0, 2, 3) AND is_drill = 0", .rows = &CASE_WORK);
 
 int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows)
 {

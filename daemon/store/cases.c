@@ -36,6 +36,7 @@ static int case_change(Store *store, const Case *before, const Case *c)
                            before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
                            text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
                            before->is_corrected == c->is_corrected &&
+                           before->agreed_until.us == c->agreed_until.us && before->resolve_by.us == c->resolve_by.us &&
                            is_stored_alike(before->measure.unit, c->measure.unit) &&
                            is_stored_alike(before->cause, c->cause);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
@@ -190,6 +191,19 @@ int store_cases_of_units(Store *store, Text owner, size_t limit, Arena *arena, C
         return rows_find(store->db, &SQL_CASES_OF_UNITS, VALUES(V_TEXT(owner), V_LIMIT(limit)), arena, ret_rows);
 }
 
+static DeadlineList deadlines_copy(Arena *arena, DeadlineList list)
+{
+        const DeadlineList copy = { arena_array(arena, Deadline, list.count), list.count };
+        for (size_t i = 0; i < list.count; i++) {
+                Deadline *d = &copy.items[i];
+                *d = list.items[i];
+                Text *const texts[] = { &d->rep, &d->unit, &d->former, &d->former_unit };
+                for (size_t j = 0; j < COUNT_OF(texts); j++)
+                        *texts[j] = arena_text(arena, *texts[j]);
+        }
+        return copy;
+}
+
 Case case_copy(Arena *arena, const Case *c)
 {
         Case copy = *c;
@@ -210,6 +224,7 @@ Case case_copy(Arena *arena, const Case *c)
                 copy.follow_ups.items[i].who = arena_text(arena, c->follow_ups.items[i].who);
                 copy.follow_ups.items[i].what = arena_text(arena, c->follow_ups.items[i].what);
         }
+        copy.measure.deadlines = deadlines_copy(arena, c->measure.deadlines);
         return copy;
 }
 

@@ -1,6 +1,8 @@
 /* Reports have no index of their own. A case id starts with the time of its first response, so the index of ids gives the
  * range of case numbers that a period covers. */
 #include "store/reporting.h"
+
+#include "case/deadline.h"
 #include "store/internal.h"
 
 #include <errno.h>
@@ -44,7 +46,10 @@ static const Codec outcome_codec = { .read = outcome_read };
 ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX },
          { OF(Fact, asked_at) }, { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) },
          { OF(Fact, closed_at) },
-         { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN window_ends_at END", Fact, waits_until) },
+         { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN " CALL_BY " END", Fact, waits_until) },
+         { AS("CASE WHEN state = 2 AND mode IN (0, 2) THEN contacted_at END", Fact, contacted_since) },
+         { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },
+         { AS("lacks_time", Fact, deadline.lacks_time) }, { CODED(deadlines_codec, "deadlines", Fact, deadlines) },
          { OF(Fact, owner) }, { OF(Fact, rep) }, { AS("rep_unit", Fact, unit) }, { OF(Fact, department) },
          { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
          { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, cause) },
@@ -61,6 +66,22 @@ typedef struct FactWalk {
         void *userdata;
 } FactWalk;
 
+static Deadline fact_deadline(const Fact *f)
+{
+        if (f->deadlines.count > 0)
+                return f->deadlines.items[0];
+        const Case c = { .state = wall_is_set(f->closed_at) ? CASE_CLOSED : CASE_OPEN,
+                         .owner = f->rep,
+                         .first_contact_at = f->reached_at,
+                         .closed_at = f->closed_at,
+                         .outcome = text_from(f->outcome < OUTCOME_MAX ? outcome_text(f->outcome) : NULL),
+                         .measure = { .asked_at = f->asked_at,
+                                      .promised_at = f->promised_at,
+                                      .unit = f->unit,
+                                      .lacks_time = f->deadline.lacks_time } };
+        return deadline_implied(&c);
+}
+
 static int fact_visit(const void *row, void *userdata)
 {
         const FactWalk *walk = userdata;
@@ -70,6 +91,7 @@ static int fact_visit(const void *row, void *userdata)
                 if (names[i]->len == 0)
                         *names[i] = TEXT_NONE;
         f.rep = f.rep.data ? f.rep : f.owner;
+        f.deadline = fact_deadline(&f);
         return walk->visit(&f, walk->userdata);
 }
 
@@ -101,13 +123,24 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
         return facts_visit(store, from, until, true, visit, userdata);
 }
 
-STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state = 1 AND mode IN (0, 2) AND NOT " IS_ASKED,
+STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state IN (1, 2) AND mode IN (0, 2) AND NOT " IS_ASKED,
           .rows = &FACT);
 
 int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit, void *userdata)
 {
         return rows_visit(store->db, &SQL_FACTS_WAITING, VALUES(V_PERIOD(from, until), V_INTEGER(with_fields)),
                           fact_visit, &(FactWalk){ visit, userdata });
+}
+
+STATEMENT(SQL_FACTS_REOPENED, SCAN,
+          FACTS_WHERE "deadlines IS NOT NULL AND submitted_at BETWEEN ?1 AND ?2 AND " NOT_BY("asked_at") " < ?1", .rows = &FACT);
+
+int store_facts_reopened(Store *store, WallTime from, bool with_fields, FactVisit visit, void *userdata)
+{
+        return from.us <= 0 ? 0
+                            : rows_visit(store->db, &SQL_FACTS_REOPENED,
+                                         VALUES(V_PERIOD(from, WALL_NONE), V_INTEGER(with_fields)), fact_visit,
+                                         &(FactWalk){ visit, userdata });
 }
 
 STATEMENT(SQL_FACTS_FOLLOWED_UP, SCAN, FACTS_WHERE "due_at BETWEEN ?1 AND ?2 AND follow_ups IS NOT NULL",

@@ -64,11 +64,12 @@ static const char *const OUR_WORDS[] = {
         "again", "answered", "by", "call", "called", "calls", "changed", "closed", "did", "done", "has", "help", "how",
         "ignore", "left", "may", "needed", "no", "not", "open", "promised", "reached", "recorded", "resolved", "since",
         "solved", "soon", "thank", "told", "until", "unhappy", "waiting", "wanted", "what", "who",
-        "appointment", "commitment", "complaint", "contacted", "negative", "responded",
+        "appointment", "commitment", "complaint", "contacted", "negative", "responded", "note", "now", "resolve", "unresolved",
         /* German */
         "anruf", "anrufen", "antwort", "antworten", "ausgegangen", "bis", "danke", "erledigt", "geklappt", "helfen",
         "hilfe", "kontakt", "noch", "notiert", "weiterhin", "kritik", "kritische", "offen", "ruft", "seit", "wartet",
         "zugesagt", "zusage", "übernimmt", "unzufriedene", "abgeschlossen", "kontaktiert", "termin",
+        "gelöst", "lösen", "notiz", "jetzt",
         /* Spanish and Portuguese */
         "ajudar", "ayudar", "assumiu", "até", "caso", "cerrado", "conversaram", "descontentos", "insatisfeitos",
         "encarga", "encerrado", "espera", "ainda", "anotado", "aún", "hasta", "todavía", "falou", "habló", "hablar",
@@ -76,13 +77,14 @@ static const char *const OUR_WORDS[] = {
         "prometemos", "puede", "queixa", "queixas", "queja", "quejas", "quem", "quién", "reaberto", "reabierto",
         "respondeu", "resposta", "llamada", "ligação", "respuesta", "respondió", "tardar", "terminó", "terminou",
         "gracias", "agradeça", "cita", "compromiso", "compromisso", "contactó", "contatou", "marcado",
+        "verdad", "mesmo", "resolver", "resuelto", "resolvido", "solução", "nota", "ahora", "agora",
         /* French */
         "mécontents", "aider", "êtes", "encore", "jusqu", "appel", "appeler", "appelle", "avant", "charge", "clos",
         "critique", "fait", "joindre", "parlé", "promesse", "noté", "rappeler", "réponse", "réponses", "rouvert",
-        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez",
+        "attente", "souhaité", "merci", "contacté", "contacter", "engagement", "rendez", "résolu", "résoudre", "désormais",
         /* Arabic */
         "استياء", "مكالمة", "التسجيل", "بحلول", "حالة", "بشأن", "تواصل", "التواصل", "الوعد", "وعد", "الأمر", "الانتظار",
-        "رد", "ردود", "مساعدة", "شكر", "موعد", "التزام", "الالتزام"
+        "رد", "ردود", "مساعدة", "شكر", "موعد", "التزام", "الالتزام", "الحل", "تُحل", "حُلّت", "ملاحظة", "لديك"
 };
 
 static bool is_of_word(char c)

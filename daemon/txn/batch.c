@@ -90,7 +90,7 @@ static bool is_withdrawn(const Batch *batch, const Delivery *d)
                 const Withdrawal *x = &batch->result.withdrawals[i];
                 if (x->case_number == (d->about->c ? d->about->c->number : 0) && d->row <= x->up_to &&
                     (x->accepted.row > 0 ? is_same_message(&x->accepted, d)
-                                         : x->is_all || (!is_of_commitment(d->message) && !is_postscript(d->message))))
+                                         : x->is_all || !outlasts_contact(d->message)))
                         return true;
         }
         return false;

@@ -244,7 +244,10 @@ static int win_take_back(Txn *tx, const Subject *s, CaseEvent *undo)
 int win_announce(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const ReportPlan *plan = &tx->config->reports;
-        if (event->kind == EVENT_UNDO && is_recovered(s->c.outcome) && !is_recovered(event->back->outcome))
+        const bool ends_win = event->kind == EVENT_UNDO ? !is_recovered(event->back->outcome)
+                              : event->kind == EVENT_AMEND ? event->outcome != OUTCOME_RECOVERED
+                                                           : event->kind == EVENT_REJECT;
+        if (ends_win && is_recovered(s->c.outcome))
                 return win_take_back(tx, s, event);
         if (event->kind == EVENT_CLOSE && event->outcome == OUTCOME_RECOVERED && !s->c.is_drill &&
             !case_mode_tells_nobody(s->c.mode))

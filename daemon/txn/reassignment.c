@@ -6,45 +6,101 @@
 
 enum {
         EVENTS_MAX = 32, /* the newest of a case */
-        NOTE_CHARACTERS = 200
+        NOTE_CHARACTERS = 200,
+        STEP_CHARACTERS = 80,
+        NEXT_STEPS_MAX = 3
 };
-
-/* 1 if the owner got the case by a reassignment. Automatic cover has its own wording. */
-static int reassignment_find(Txn *tx, const Case *c, const CaseEvent **ret)
-{
-        EventRow *events;
-        if (c->cover.why != COVER_NONE)
-                return 0;
-        int count = store_events(tx->store, c->number, (Page){ .limit = EVENTS_MAX }, tx->arena, &events);
-        for (int i = 0; i < count; i++)
-                if (events[i].event.owner.data) {
-                        *ret = &events[i].event;
-                        return events[i].event.kind == EVENT_ASSIGN;
-                }
-        return MIN_OF(count, 0);
-}
 
 static bool is_later_alert(const Delivery *row)
 {
         return row->message == MESSAGE_ALERT && row->why == RECIPIENT_OWNER && row->epoch > 1;
 }
 
+static bool is_to_new_owner(const Delivery *row)
+{
+        return is_later_alert(row) || row->message == MESSAGE_HANDED_OVER;
+}
+
+static bool is_to_new_keeper(const Delivery *row)
+{
+        return row->message == MESSAGE_COMMITMENT || row->message == MESSAGE_APPOINTMENT;
+}
+
+/* 1 if this notification follows from a hand-over, of the case or of a leaver's commitment. */
+static int reassignment_find(Txn *tx, const Case *c, const Delivery *row, const CaseEvent **ret)
+{
+        EventRow *events;
+        if (!c || !(is_to_new_owner(row) || is_to_new_keeper(row) || row->message == MESSAGE_CLAIMED))
+                return 0;
+        const int count = store_events(tx->store, c->number, (Page){ .limit = EVENTS_MAX }, tx->arena, &events);
+        for (int i = 0; i < count; i++) {
+                *ret = &events[i].event;
+                if (is_to_new_keeper(row) && -row->rung == events[i].sequence)
+                        return (*ret)->kind == EVENT_DUE && (*ret)->cover.why == COVER_LEFT;
+                if (!is_to_new_keeper(row) && (*ret)->owner.data)
+                        return (*ret)->kind == EVENT_ASSIGN;
+        }
+        return MIN_OF(count, 0);
+}
+
+/* A program that reads a webhook gets the cases of an absence one by one, as it gets their alerts. */
 int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
 {
         const CaseEvent *event;
-        int r = c && (is_later_alert(row) || row->message == MESSAGE_CLAIMED) ? reassignment_find(tx, c, &event) : 0;
-        return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) : r;
+        const Channel *channel = config_channel(tx->config, row->channel);
+        const bool is_read_by_person = channel && !channel->driver->is_system;
+        if (is_to_new_keeper(row) && row->rung <= RUNG_OF_COVER)
+                return is_read_by_person;
+        const int r = reassignment_find(tx, c, row, &event);
+        return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, "roster") && is_read_by_person) : r;
+}
+
+/* The sentence for one appointment or commitment; absent: the notification's title says it all. */
+static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, Text *ret)
+{
+        EventRow *row = NULL;
+        const int count = f->is_appointment ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row) : 0;
+        const Text what = outside_words(tx->arena, count > 0 ? row->event.note : f->what, STEP_CHARACTERS);
+        const char *words = !f->is_appointment ? PHRASE("Commitment, due %when%: %what%")
+                            : what.data        ? PHRASE("Appointment %when%: %what%")
+                                               : PHRASE("Appointment %when%.");
+        *ret = phrase_with(tx->arena, reader->language, words, { "what", what },
+                           { "when", wording_time(tx->arena, reader, tx->now, f->due_at, DAY_NAMED) });
+        return MIN_OF(count, 0);
+}
+
+static int next_steps_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row, const Reader *reader)
+{
+        for (size_t i = 0, listed = 0; i < c->follow_ups.count && listed < NEXT_STEPS_MAX; i++) {
+                const FollowUp *f = &c->follow_ups.items[i];
+                const bool is_listed = row->message == MESSAGE_APPOINTMENT ? f->number == row->occurrence
+                                                                           : text_equal(f->who, c->owner);
+                Text words;
+                if (!is_listed || !(f->is_appointment || f->kind == FOLLOW_UP_COMMITMENT))
+                        continue;
+                const int r = next_step_words(tx, c, f, reader, &words);
+                if (r < 0)
+                        return r;
+                s->next_steps = arena_join(s->memory, s->next_steps, listed++ > 0 ? TEXT(" ") : TEXT(""), words);
+        }
+        return 0;
 }
 
 int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row)
 {
         const CaseEvent *event;
-        const Person *reader = is_later_alert(row) ? txn_recipient(tx, row) : NULL;
-        int r = reader ? reassignment_find(tx, c, &event) : 0;
-        s->handover = TEXT_NONE;
-        if (r <= 0 || text_equal(event->by, reader->id))
-                return MIN_OF(r, 0);
+        const Person *reader = is_to_new_owner(row) || is_to_new_keeper(row) ? txn_recipient(tx, row) : NULL;
+        s->handover = s->next_steps = TEXT_NONE;
+        if (!reader)
+                return 0;
         const Language *language = language_find(reader->language);
+        int r = row->message == MESSAGE_COMMITMENT ? 0 : next_steps_describe(tx, s, c, row, &(Reader){ reader->zone, language });
+        if (r >= 0)
+                r = reassignment_find(tx, c, row, &event);
+        if (r > 0 && event->kind == EVENT_DUE)
+                s->handover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
+        if (r <= 0 || event->cover.why != COVER_NONE || text_equal(event->by, reader->id)) /* cover has its own wording */
+                return MIN_OF(r, 0);
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
         const Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);
         const Text who = sender ? sender->name : text_from(phrase(language, PHRASE("an administrator")));

@@ -7,7 +7,7 @@
  *     new --FLAGGED--> OPEN -------+------+--CONTACT--> CONTACTED --CLOSE--> CLOSED
  *                       ^  \                              |                   |
  *                       |   `------------CLOSE------------|------------------>|
- *                       +-- FLAGGED, REOPEN (a new epoch)-+-------------------+
+ *                       +-- FLAGGED, REOPEN, REJECT ------+-------------------+
  *
  *     UNDO leads from any of them to where the case would be without the act that is taken back. Whatever the state,
  *     what was promised to the customer is asked about until it is kept (FollowUp).
@@ -25,8 +25,9 @@
 #include "rules/policy.h"
 #include "rules/rules.h"
 
-/* Stored with every event: how case_step() read it. 1 took the time of telling for that of a contact or attempt. */
-enum { CASE_ENGINE = 2 };
+/* Stored with every event: how case_step() read it. 1 took the time of telling for that of a contact or attempt. Up to 2, a
+ * case had one deadline, which an appointment did not meet. */
+enum { CASE_ENGINE = 3 };
 
 typedef struct CaseId {
         uint8_t bytes[16]; /* UUID version 8: 48 bits of milliseconds of `submitted`, then a hash (see id.h) */
@@ -80,10 +81,19 @@ typedef enum EventKind {
         EVENT_CORRECT, /* the customer's name, phone number or email address */
         EVENT_RESCHEDULE, /* a commitment gets another due time */
         EVENT_DECLINE, /* a commitment will not be kept */
+        EVENT_AMEND, /* the outcome or cause of a closed case is corrected */
+        EVENT_PREFER, /* from here on by the customer: when they would like to be called */
+        EVENT_CONFIRM, /* it is resolved */
+        EVENT_REJECT, /* it is not */
         EVENT_KIND_MAX,
 } EventKind;
 
 const char *event_kind_text(EventKind kind);
+
+static inline bool event_kind_is_customers(EventKind kind)
+{
+        return kind >= EVENT_PREFER && kind <= EVENT_REJECT;
+}
 
 /* Of an update (MESSAGE_JOINED), which waits among the steps, too, and belongs to no rung. */
 enum { RUNG_NONE = RUNGS_MAX };
@@ -111,8 +121,10 @@ void steps_append(StepList *list, StepList more, Arena *arena);
 
 typedef enum FollowUpKind {
         FOLLOW_UP_CALL, /* a plan or an appointment: asked once whether it took place */
-        FOLLOW_UP_OUTCOME, /* the customer was reached: asked once how it ended */
+        FOLLOW_UP_OUTCOME, /* the customer was reached: asked once how it ended. In a closed case: the outcome is in question */
         FOLLOW_UP_COMMITMENT, /* promised to the customer: asked until it was kept */
+        FOLLOW_UP_RESOLUTION, /* the deadline for closing a contacted case; its number is FOLLOW_UP_OF_CASE */
+        FOLLOW_UP_HELP, /* a request for help: in the queue of whoever was asked until it is answered */
         FOLLOW_UP_KIND_MAX,
 } FollowUpKind;
 
@@ -125,9 +137,13 @@ typedef struct FollowUp {
         WallTime due_at; /* when it was to be; in an event, unset: there is nothing more to ask */
         WallTime next_at; /* when they are asked next; unset: they were */
         int32_t asked; /* how often, since it was due */
+        bool is_appointment; /* CALL: agreed with the customer. Events up to engine 2 do not say */
 } FollowUp;
 
-enum { FOLLOW_UPS_MAX = 32 };
+enum {
+        FOLLOW_UPS_MAX = 32,
+        FOLLOW_UP_OF_CASE = 0, /* the number of one that comes from no single event */
+};
 
 typedef struct FollowUpList {
         FollowUp *items;
@@ -135,6 +151,7 @@ typedef struct FollowUpList {
 } FollowUpList;
 
 const FollowUp *follow_up_find(FollowUpList list, int32_t number); /* NULL: there is none */
+const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind); /* the one that is due last; NULL: there is none */
 
 /* Has the owner been told? Of a group: the first member. */
 typedef enum AlertState {
@@ -181,6 +198,24 @@ typedef struct Real {
         bool is_known;
 } Real;
 
+/* One response deadline, as the figures count it: see deadline.h. */
+typedef struct Deadline {
+        WallTime asked_at, due_at;
+        WallTime met_at;    /* the contact, or when an appointment was agreed; also after due_at */
+        WallTime waived_at; /* closed by due_at as needing no call */
+        Text rep, unit;     /* who had the case when it was met or passed, whichever came first */
+        WallTime since;     /* when it was handed over to them; unset: they are its first owner */
+        int32_t epoch;      /* of their alert */
+        bool lacks_time;    /* they cannot prevent a miss */
+        Text former, former_unit; /* the last earlier owner who could have; absent: nobody */
+        Real worked;        /* the rep's working seconds until met_at; unknown: as in the Measure */
+} Deadline;
+
+typedef struct DeadlineList {
+        Deadline *items;
+        size_t count;
+} DeadlineList;
+
 /* What the figures need of a case, as it was then: opening it again, a reorganisation and forgetting leave it alone. It
  * decides nothing. See measure.h. */
 typedef struct Measure {
@@ -189,6 +224,7 @@ typedef struct Measure {
         WallTime asked_at, promised_at; /* the first answer, and the end of its window */
         Text rep;                       /* who had it at the contact, or when the window ended; absent: its owner */
         Real amount;                    /* of the close */
+        DeadlineList deadlines;         /* empty: the only one is deadline_implied() */
 
         /* these come with an event */
         Text unit; /* of the rep */
@@ -197,7 +233,16 @@ typedef struct Measure {
         Span our_delay;    /* working time from the answer until the owner was told, or so far */
         bool is_told;
         Real worked; /* seconds of it from the answer to the first contact */
+        bool lacks_time; /* of the first deadline; in an event, of the owner and the deadline that it brings */
 } Measure;
+
+/* The customer's answer to "Is it resolved?". Stored. */
+typedef enum CustomerView {
+        CUSTOMER_SILENT,
+        CUSTOMER_REJECTS,
+        CUSTOMER_CONFIRMS,
+        CUSTOMER_VIEW_MAX,
+} CustomerView;
 
 /* All zeros: there is none yet. */
 typedef struct Case {
@@ -245,6 +290,15 @@ typedef struct Case {
         WallTime ladder_at; /* where there are some: when the ladder looks again; else that is due_at */
         WallTime due_at; /* when to look again; unset: never */
         Cover cover;
+        int32_t appointments; /* agreed since the case was opened, while the customer was not reached */
+        WallTime agreed_at; /* the first of them */
+        WallTime agreed_until; /* open: an appointment keeps it from being overdue until then */
+        WallTime retry_at; /* open: the next attempt, if that is due before the pause ends */
+        WallTime resolve_by; /* the resolution deadline; it stays when the case is closed */
+        WallTime resolve_by_policy; /* the same before commitments and appointments moved it */
+        int32_t unread_note; /* the event with a note by somebody else, until the owner acts; 0: none */
+        bool informs_customer; /* its response qualifies for messages to the customer */
+        CustomerView customer_view; /* about the last closing */
         Measure measure;
 } Case;
 
@@ -292,6 +346,7 @@ typedef struct CaseEvent {
         int64_t account;
         CaseId case_id; /* for a case that has to be opened */
         bool is_drill;  /* likewise */
+        bool informs_customer;
         CaseMode mode;
         Severity severity;
         Text policy_name;
@@ -327,8 +382,9 @@ typedef struct CaseEvent {
         int32_t minutes; /* of work; 0: not said */
         WallTime paused_until; /* ATTEMPT that pauses, APPOINTMENT */
         WallTime apart_until; /* ATTEMPT: another one counts from then on; unset: it does not matter when */
+        WallTime retry_at; /* ATTEMPT */
 
-        /* CLOSE; FORGET: the cause, if it stays */
+        /* CLOSE; AMEND: outcome and cause; FORGET: the cause, if it stays */
         Outcome outcome;
         Text cause, reference, credit;
         double amount;
@@ -345,7 +401,11 @@ typedef struct CaseEvent {
         bool is_corrected;    /* FLAGGED */
         bool resets_attempts; /* CORRECT: of the phone number or email address */
 
+        WallTime resolve_by_policy; /* of the event that sets the resolution deadline */
+
         Measure measure;
+        bool had_no_time; /* the owner so far could not have met the deadline: alerted too late, or not at all */
+        Real worked;      /* CONTACT, APPOINTMENT: for Deadline.worked */
 
         /* UNDO */
         int32_t undoes; /* the sequence of that act */
@@ -383,11 +443,28 @@ static inline WallTime case_reached_at(const Case *c)
         return wall_is_set(c->contacted_at) ? c->contacted_at : c->first_contact_at;
 }
 
+/* When an open case becomes overdue. */
+static inline WallTime case_call_by(const Case *c)
+{
+        return wall_is_set(c->agreed_until) ? c->agreed_until : c->window_ends_at;
+}
+
 /* Nobody has reached the customer in the time that they were promised. A shadow promises nothing. */
 static inline bool case_is_overdue(const Case *c, WallTime now)
 {
         return c->state == CASE_OPEN && !case_mode_tells_nobody(c->mode) && c->mode != MODE_UNIT && !c->is_drill &&
-               c->window_ends_at.us < now.us;
+               case_call_by(c).us < now.us;
+}
+
+static inline bool case_is_unresolved(const Case *c, WallTime now)
+{
+        return c->state == CASE_CONTACTED && wall_is_set(c->resolve_by) && c->resolve_by.us < now.us;
+}
+
+/* A commitment was declined after closing, and nobody has confirmed or amended the outcome since. */
+static inline bool case_outcome_is_questioned(const Case *c)
+{
+        return c->state == CASE_CLOSED && follow_up_last(c->follow_ups, FOLLOW_UP_OUTCOME);
 }
 
 /* Wholly or in part. */
@@ -396,10 +473,16 @@ static inline bool case_is_won(const Case *c)
         return text_is(c->outcome, outcome_text(OUTCOME_RECOVERED)) || text_is(c->outcome, outcome_text(OUTCOME_PARTLY));
 }
 
+/* Staff say that nothing is wrong any more, which the customer can confirm. */
+static inline bool case_claims_resolution(const Case *c)
+{
+        return case_is_won(c) || text_is(c->outcome, outcome_text(OUTCOME_ALREADY_HANDLED));
+}
+
 static inline bool case_is_forgotten(const Case *c)
 {
         return wall_is_set(c->forgotten_at);
 }
 
-/* The table, for the documentation: what the event does in that state, and which one follows. */
+/* The table, for the documentation: what the event does in that state, and which one follows. NULL: it is refused. */
 const char *case_cell_text(CaseState state, EventKind kind, CaseState *ret_next);

@@ -17,7 +17,8 @@ void follow_up_outcome(const LadderScene *scene, const Case *c, Arena *arena, Ca
 void follow_up_commitment(const LadderScene *scene, const Case *c, Party keeper, bool is_new_to_them, Arena *arena,
                           CaseEvent *event);
 void follow_up_reschedule(const LadderScene *scene, const FollowUp *f, Arena *arena, CaseEvent *event); /* to its due_at */
-/* An appointment or a commitment gets another keeper, who is notified unless the event is their own. */
+/* An appointment or a commitment gets another keeper, who is notified unless the event is their own or hands
+ * the case over to them. */
 void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, Arena *arena, CaseEvent *event);
 void follow_up_add(CaseEvent *event, FollowUp f, Arena *arena); /* as it is */
 /* There is nothing more to ask. */

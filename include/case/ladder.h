@@ -32,6 +32,10 @@ StepList ladder_plan(const LadderScene *scene, Arena *arena);
  * with_alert: the new owner is told at once (assign); otherwise they know already (claim). */
 StepList ladder_retarget(const LadderScene *scene, const Case *c, bool with_alert, Arena *arena);
 
+/* ladder_retarget() with an alert. If all reminders were sent to the former owner, the last is repeated after least_notice,
+ * for the new owner and for superiors to whom the case is new. */
+StepList ladder_hand_over(const LadderScene *scene, const Case *c, Arena *arena);
+
 /* Something that others hear of the owner, and so not before the owner had least_notice. */
 bool step_is_about_the_owner(const Step *s);
 

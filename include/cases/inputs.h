@@ -42,11 +42,22 @@ int resolve_refer(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_kept(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_reschedule(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_decline(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
-int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 /* Whom the next route names that matches and has not had the case yet, else the catch-all. */
 int owner_next(Txn *tx, Subject *s, Party *ret) MUST_CHECK;
 
+/* help.c */
+int resolve_escalate(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+int resolve_note(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+int help_answer(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* ends the requests that this action answers */
+
+/* outcome.c */
+int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
+int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
+
 /* details.c */
+/* After a correction: a case that was closed as unreachable reopens with a new number or address. */
+int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act) MUST_CHECK;
 int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 bool correction_is_repeated(const Txn *tx, const Act *act, const CaseEvent *known);
 int bounce_record(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* of an attempt: which number or address is dead */

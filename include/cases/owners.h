@@ -16,7 +16,9 @@ int owner_apply_budget(Txn *tx, Party *owner, CaseEvent *event, bool *ret_waits)
 /* cover.c */
 /* Completes an event that changes the owner: the former owner's appointment and commitments go to the new one. */
 int follow_ups_hand_over(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK;
-/* Notifies the delegates of those who are away of what falls due meanwhile. Safe to repeat. */
+/* Who inherits the commitments and appointments of leavers in this case; nobody: there are none. */
+int follow_ups_heir(Txn *tx, const Case *c, Party *ret) MUST_CHECK;
+/* Hands those over, and notifies the delegates of those who are away of what falls due meanwhile. Safe to repeat. */
 int follow_ups_cover(Txn *tx) MUST_CHECK;
 
 /* handover.c */

@@ -128,6 +128,11 @@
           "close a case with an outcome. Outcomes: recovered, partly, lost (these need a contact), declined, " \
           "wrong-person, already-handled, duplicate, not-a-complaint, unreachable", \
           .example = "12 --by ana --outcome recovered --cause billing") \
+        X(AMEND, "amend", WORK, ANY & ~REPLY, EVENT_AMEND, \
+          ARG(CHOICE, outcome, "OUTCOME", .choices = OUTCOME_NAMES, .about = "as for close; default: unchanged") \
+          ARG(TEXT, cause, "CAUSE", .about = "the root cause; an empty one removes it") ARG_BY ARG_NOTE, \
+          "correct the outcome or cause of a closed case. Giving the same outcome confirms one that is in question", \
+          .example = "12 --by ana --cause delivery") \
         X(UNDO, "undo", WORK, ANY, EVENT_UNDO, ARG_BY ARG_EVENT ARG_NOTE, \
           "undo your last action on a case. After ten minutes only an administrator can, without --by", \
           .example = "12 --by ana") \
@@ -145,8 +150,9 @@
           ARG(FLAG, overdue, NULL, OR, .about = "only cases that are past their deadline without a contact") \
           ARG(PERSON, owner, "ID", .about = "only cases of this person or group") \
           ARG(TEXT, customer, "ID", .about = "only cases of this customer") \
-          ARG(TEXT, state, .choices = "open|waiting|overdue|contacted|closed", \
-              .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline") \
+          ARG(TEXT, state, .choices = "open|waiting|overdue|contacted|unresolved|closed", \
+              .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline; unresolved: contacted, " \
+                       "and past the resolution deadline") \
           ARG(UNIT, unit, "NAME", .about = "only cases of this unit") \
           ARG(TEXT, territory, "T", .about = "only cases in this territory") \
           ARG(TEXT, department, "NAME", .about = "only cases about this department") \

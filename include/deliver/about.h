@@ -32,6 +32,7 @@ struct About {
         Text owner_name;
         Text manager_name;
         Text handover;    /* who reassigned the case to the reader and why, as a sentence; absent: nobody */
+        Text next_steps;  /* the appointment and commitments that come with a hand-over; absent: none */
         Text keeper_name; /* whose the follow-up is that the message asks about */
         const AboutList *list; /* NULL: it is none */
         AboutDigest *digest;   /* likewise */

@@ -22,3 +22,6 @@ Text cloud_event(Text source, Text type, const CaseEvent *event, const Case *c, 
 /* What any system learns of a case, here and in webhooks: members of an object that is open. now: is it late by then? */
 void case_put_members(JsonWriter *w, const Case *c, WallTime now);
 void linked_put_object(JsonWriter *w, const Linked *linked);
+
+/* The member "customer_confirmed": true, false or null. */
+void customer_view_put_member(JsonWriter *w, const Case *c);

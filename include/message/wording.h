@@ -47,6 +47,7 @@ typedef struct Facts {
         const FollowUp *follow_up; /* that the message asks about; NULL: none */
         Text keeper_name;          /* whose that is */
         Text cover;                /* of wording_cover(): the body begins with it, whatever the template says */
+        Text next_steps;           /* of a hand-over: they follow that, likewise */
         WallTime told_at;   /* when the owner's alert was accepted */
         WallTime next_at;   /* when the ladder goes on by itself; reminder: if an attempt is told now */
         Text link;          /* to the reader's page of the case; absent: none, and there are command lines in its place */

@@ -39,6 +39,7 @@
         X(WHO, "who", "who has claimed the case or reached the customer")                               \
         X(WHO_FIRST, "Who", "the same at the start of a sentence")                                      \
         X(REACHED, "reached", "when the customer was reached")                                          \
+        X(RESOLVE_BY, "resolve_by", "the resolution deadline")                                          \
         X(LINKED, "linked", "who else is in touch with the customer or their company: a sentence")      \
         X(OUTCOME, "outcome", "how the case was closed: \"recovered\", \"no call wanted\"")             \
         X(WIN, "win", "the same, only for a win")                                                       \

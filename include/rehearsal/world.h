@@ -100,6 +100,7 @@ typedef struct World {
         Text words;          /* of the message that was expected last */
         const char *verdict; /* of the last answer */
         const char *reason;  /* why the last act was refused; NULL: it was not */
+        const char *warning;
         bool is_repeated, refusal_is_open;
         bool anything_goes; /* only the promises are checked */
         BatchCounts figures;

@@ -40,6 +40,7 @@ typedef enum RecipientKind {
         RECIPIENT_FIELD, /* a field of the response that names a person or a group */
         RECIPIENT_CHANNEL, /* a room or a system */
         RECIPIENT_CATCH_ALL, /* nobody else was there */
+        RECIPIENT_CUSTOMER, /* never in a policy */
         RECIPIENT_KIND_MAX,
 } RecipientKind;
 
@@ -87,13 +88,19 @@ typedef enum Message {
         MESSAGE_WIN_UNDONE, /* to a room that was told of a win */
         MESSAGE_APPOINTMENT, /* to whoever has taken it over */
         MESSAGE_IMPROVEMENT, /* about no case: its sequence is the number of an improvement */
+        MESSAGE_RESOLUTION_DUE, /* to the owner, before the resolution deadline */
+        MESSAGE_UNRESOLVED, /* it has passed */
+        MESSAGE_OUTCOME_QUESTIONED, /* by a declined commitment, whose event is the occurrence, or by the customer */
+        MESSAGE_NOTE, /* by a colleague or the customer */
+        MESSAGE_HANDED_OVER, /* to the new owner of a contacted case */
         MESSAGE_MAX,
 } Message;
 
 /* They speak of a follow-up: its number is their occurrence. */
 static inline bool is_of_follow_up(Message message)
 {
-        return (message >= MESSAGE_DID_YOU_MEET && message <= MESSAGE_COMMITMENT_SETTLED) || message == MESSAGE_APPOINTMENT;
+        return (message >= MESSAGE_DID_YOU_MEET && message <= MESSAGE_COMMITMENT_SETTLED) || message == MESSAGE_APPOINTMENT ||
+               message == MESSAGE_RESOLUTION_DUE || message == MESSAGE_UNRESOLVED;
 }
 
 /* And go on when the customer was reached. */
@@ -106,6 +113,12 @@ static inline bool is_of_commitment(Message message)
 static inline bool is_postscript(Message message)
 {
         return message == MESSAGE_CHANGED || message == MESSAGE_NO_SECOND_CALL;
+}
+
+/* A contact, a close or a hand-over does not withdraw it. */
+static inline bool outlasts_contact(Message message)
+{
+        return is_of_commitment(message) || is_postscript(message) || message >= MESSAGE_OUTCOME_QUESTIONED;
 }
 
 /* The message that asks the owner to call: the ladder waits until they have it. Said once more of a case that a person has
@@ -141,6 +154,7 @@ typedef struct Policy {
         size_t reached_by_count;
         Delay attempt_pause;
         Delay appointment_within; /* how far ahead one may be, the whole of that day */
+        int appointments_max;     /* in a row without a contact, before the manager is notified */
         int attempts_max; /* attempts that pause */
         Delay least_notice;
         const Rung *ladder;
@@ -150,6 +164,8 @@ typedef struct Policy {
         int unreachable_after; /* attempts before `unreachable` closes */
         bool returns;          /* what is still open, to who is back from an absence */
         bool requires_cause;   /* for closing as recovered, partly or lost */
+        bool has_resolution;
+        Delay resolve_within, resolve_repeat;
 } Policy;
 
 bool policy_counts_as_reached(const Policy *policy, Text result);

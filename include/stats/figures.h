@@ -12,7 +12,7 @@
 
 typedef enum FigureId {
         FIGURE_IN_TIME,      /* as the customer sees it */
-        FIGURE_IN_TIME_OWN,  /* without the cases that we have delayed: the one to show beside a person's name */
+        FIGURE_IN_TIME_OWN,  /* without what no rep could have prevented: the one to show beside a person's name */
         FIGURE_WAIT,         /* median, to the first contact */
         FIGURE_WORKING_WAIT, /* likewise in working hours, without our delay */
         FIGURE_RECOVERY,
@@ -23,6 +23,11 @@ typedef enum FigureId {
         FIGURE_LOST,
         FIGURE_COST, /* at risk and lost together: causes are ranked by it */
         FIGURE_CONFIRMED, /* by the customers who were asked about the contact */
+        FIGURE_RESOLUTION, /* median, from the response to the close */
+        FIGURE_RESOLVED_IN_TIME,
+        FIGURE_RECOVERY_CONFIRMED, /* these three: of the customers who were asked whether it is resolved */
+        FIGURE_ANSWERED,
+        FIGURE_KEPT_CONFIRMED,
         FIGURE_MAX,
 } FigureId;
 
@@ -69,7 +74,7 @@ typedef struct FigureQuery {
         Grouping scope;   /* only the group of this grouping ... */
         Text name;        /* ... that has this name */
         Text field;       /* of BY_FIELD: the name of a response field */
-        bool with_all_waiting;      /* `waiting` and `overdue` also count answers from outside the period */
+        bool with_all_waiting;      /* `waiting`, `contacted` and their parts also count answers from outside the period */
         Grouping by[GROUPINGS_MAX]; /* each by itself, all in one reading */
         FactTest includes;          /* only the cases that pass; it gets their fields if `field` is set. NULL: all */
         const void *userdata;
@@ -81,6 +86,14 @@ typedef struct Figure {
         bool is_enough;  /* false: "too few to say"; nothing but n may be shown */
 } Figure;
 
+typedef enum ContactAge {
+        AGE_WEEK, /* contacted less than 7 days ago */
+        AGE_MONTH, /* less than 30 */
+        AGE_OLDER,
+        AGE_MAX,
+} ContactAge;
+
+/* Times and shares on time count deadlines (case/deadline.h), of which a reopened case has several; the rest counts cases. */
 typedef struct Figures {
         Text name; /* of the group; absent: those without one, or all */
         int64_t cases;
@@ -89,6 +102,7 @@ typedef struct Figures {
         int64_t untold;  /* only of `all`: shadows and controls, which are not among `cases` */
         int64_t claimed, sampled; /* were reached, it is said; of these, the customer was asked */
         int64_t waiting, overdue; /* now */
+        int64_t contacted, unresolved, contacted_by_age[AGE_MAX]; /* likewise */
         Figure of[FIGURE_MAX];
 } Figures;
 
@@ -112,14 +126,18 @@ typedef enum Subset {
         SUBSET_MISSED, /* not contacted on time */
         SUBSET_DELAYED,
         SUBSET_EXCUSED,
-        SUBSET_WAITING, /* these two ignore the period */
+        SUBSET_WAITING, /* from here on they ignore the period */
         SUBSET_OVERDUE,
+        SUBSET_CONTACTED,
+        SUBSET_UNRESOLVED,
+        SUBSET_CONTACTED_BY_AGE, /* plus a ContactAge */
+        SUBSET_CONTACTED_OLDER = SUBSET_CONTACTED_BY_AGE + AGE_OLDER,
         SUBSET_MAX,
 } Subset;
 
 bool subset_parse(Text key, Subset *ret);
 const char *subset_title(Subset subset); /* a phrase */
-/* Their numbers, as a JSON array. */
+/* Their numbers, as a JSON array. A case is there once for each of its deadlines that counts. */
 int figures_cases(Store *store, const Config *config, const FigureQuery *query, Subset subset, Arena *arena,
                   Text *ret) MUST_CHECK;
 
@@ -129,7 +147,7 @@ FigureQuery figures_before(FigureQuery query, WallTime from, WallTime until);
 
 bool fact_was_promised(const Fact *fact); /* a call: only these cases count */
 
-/* For who needs the cases one by one (store_facts()): what a case adds to a figure; false: it is not one of its n.
+/* For who needs the cases one by one (store_facts()): what a case adds to a figure, by its first deadline; false: it is not one of its n.
  * Of a share 0 or 1. Of a median the seconds until the contact or, without fact->reached_at, so far (working: infinite). */
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 

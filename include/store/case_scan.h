@@ -16,6 +16,7 @@ typedef enum StateFilter {
         STATE_FILTER_OVERDUE,
         STATE_FILTER_CONTACTED,
         STATE_FILTER_CLOSED,
+        STATE_FILTER_UNRESOLVED,
         STATE_FILTER_MAX,
 } StateFilter;
 
@@ -23,7 +24,7 @@ typedef enum StateFilter {
  * in the index case_list. */
 typedef struct CaseFilter {
         StateFilter state;
-        WallTime now; /* for STATE_FILTER_OVERDUE */
+        WallTime now; /* for STATE_FILTER_OVERDUE and STATE_FILTER_UNRESOLVED */
         Text owner, unit, department, customer, cause;
         Text territory[2];    /* as it was written, and as territories.csv spells it */
         unsigned severities;  /* a bit for each Severity */
@@ -37,7 +38,7 @@ typedef struct CaseFilter {
                 bool hides_drills, hides_silent; /* silent: shadow and control cases */
         } visible;
 
-        /* Waiting cases by deadline and severity, then other open ones by deadline, then closed ones; otherwise the newest first. */
+        /* Waiting cases, critical ones first, by deadline and severity; then other open ones by deadline, then closed ones; otherwise the newest first. */
         bool is_urgent_first;
         size_t skip, limit; /* limit 0: all */
 } CaseFilter;
@@ -55,7 +56,7 @@ typedef struct CaseFacets {
 
 typedef struct OwnerLoad {
         Text owner;
-        int64_t cases, live, waiting, overdue;
+        int64_t cases, live, waiting, overdue, unresolved;
 } OwnerLoad;
 
 typedef struct ResponseFields {
@@ -84,7 +85,7 @@ int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, Case
 int store_scan_responses(Store *store, int64_t case_number, WallTime since, ScanVisitor visit_key,
                          void *userdata) MUST_CHECK;
 /* For work queues, without drills, shadow and control cases. These read only the members that a queue needs. */
-int store_work_of_owner(Store *store, Text owner, int64_t limit, Arena *arena,
+int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena,
                         Case **ret_rows) MUST_CHECK; /* open ones by deadline, then contacted ones */
 int store_work_with_follow_ups(Store *store, Arena *arena, Case **ret_rows) MUST_CHECK;      /* pending ones; any state */
 int store_response_by_number(Store *store, int64_t number, Arena *arena, ResponseRow *ret) MUST_CHECK;

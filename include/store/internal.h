@@ -21,7 +21,7 @@ Store *store_new(const Driver *driver, const Store *writer);
 
 extern const Table store_tables[]; /* cases first; the last one has no name */
 extern const Codec name_codec;     /* a Text that is stored as its number in the table `name` */
-extern const Codec policy_codec, steps_codec, follow_ups_codec, event_codec;
+extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec, deadlines_codec, event_codec;
 
 /* ---- SQL ---- */
 
@@ -47,6 +47,7 @@ extern const Codec policy_codec, steps_codec, follow_ups_codec, event_codec;
 #define IN_CASE_LIST "severity >= 0"
 /* Live cases in these states, through case_list. PostgreSQL must not see the states, or it might take case_not_closed. */
 #define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
+#define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \

@@ -24,7 +24,13 @@ typedef struct Fact {
         int64_t number;
         CaseMode mode;
         WallTime asked_at, promised_at, reached_at, closed_at, second_at;
-        WallTime waits_until; /* the end of its present window; unset: it waits for no call */
+        WallTime waits_until; /* when it becomes overdue; unset: it waits for no call */
+        WallTime contacted_since; /* unset: it is not in the state contacted */
+        WallTime resolve_by, customer_asked_at;
+        CustomerView customer_view;
+        Deadline deadline;      /* the first one */
+        DeadlineList deadlines; /* all of them; empty: that one is implied */
+        bool is_reopening;      /* only in stats/: this copy stands for a later deadline */
         Text owner, rep, unit, department, territory, rule, source, cause;
         Outcome outcome; /* OUTCOME_MAX: it is not closed */
         Span our_delay;
@@ -56,7 +62,9 @@ int store_fact_acts(Store *store, WallTime from, WallTime until, EventKind kind,
 int store_acts_involving(Store *store, Text person, WallTime from, WallTime until, Arena *arena, EventRow **ret_rows) MUST_CHECK;
 /* Those of any time about which somebody is still to be asked: see FollowUp. */
 int store_facts_followed_up(Store *store, FactVisit visit, void *userdata) MUST_CHECK;
-/* Those from any other time that wait for a call. */
+/* Those asked earlier that may have a later deadline from then on. */
+int store_facts_reopened(Store *store, WallTime from, bool with_fields, FactVisit visit, void *userdata) MUST_CHECK;
+/* Those from any other time that wait for a call, or are contacted. */
 int store_facts_waiting(Store *store, WallTime from, WallTime until, bool with_fields, FactVisit visit,
                         void *userdata) MUST_CHECK;
 

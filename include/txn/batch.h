@@ -46,7 +46,7 @@ struct Act {
         Text by;           /* whose act it is */
         Text door, caller; /* over which way it was told, and who told it there, as that way knows them */
         Text key, channel, result, note;
-        bool omits_channel, omits_result; /* the value is only the default */
+        bool omits_channel, omits_result, omits_outcome; /* the value is only the default */
         Text to;       /* ASSIGN, REFER; of ASSIGN absent: whoever is next ("not mine") */
         int64_t event; /* the act to undo, or the commitment that is meant; 0: their last one, the only one that is open */
         WallTime due;  /* PLAN, APPOINTMENT, COMMIT, REFER, RESCHEDULE: when it is to be */
@@ -75,6 +75,7 @@ struct Act {
         bool is_outdated;   /* the case is not as expected */
         const char *reason; /* not done: why */
         const char *invalid, *problem; /* the parameter that is to blame, if any, and a phrase about it */
+        const char *warning; /* done, but the actor should know this; a phrase */
         Case after;         /* the case as it stands; number 0: there is none */
         Text customer;      /* whom it is about */
         int pauses_used;    /* an attempt that does not pause any more: how many did; else -1 */
@@ -82,6 +83,7 @@ struct Act {
         int32_t stands; /* UNDO that leaves the case settled: the event that settles it; 0: none */
         Text stands_by; /* whose that is */
         WallTime reached_before; /* case_reached_at() without it */
+        bool has_reopened; /* CORRECT: the customer was unreachable, and can be called now */
         bool is_first_contact;
         Span contact_took; /* it: from the customer's answer */
 };
@@ -146,7 +148,7 @@ typedef struct Withdrawal {
         int64_t case_number;
         int64_t up_to;
         MessageKey accepted; /* zeros: all of the case */
-        bool is_all;         /* else postscripts go on, and what is about commitments */
+        bool is_all;         /* else those of outlasts_contact() go on */
 } Withdrawal;
 
 typedef struct OffsetMove {

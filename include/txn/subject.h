@@ -17,12 +17,13 @@ typedef struct Subject {
         const char *saying; /* a phrase with %who% and %what%, in which the note is the latter; NULL: it stands alone */
         Text sayer;         /* id of who says it */
         WallTime when;      /* for %when% in it */
+        Text answered_by, answer; /* the event answers a request for help: in a MESSAGE_NOTE, these replace the note */
         Text thread;    /* the receipt of the first message that its reader got of the case, for news that stand below it */
         const EventRow *last_act; /* of a person, if it can be taken back and somebody has to know it */
         const Linked *linked;     /* see subject_link() */
         Credit *credit;           /* see subject_credit() */
         const AboutList *list;    /* of a list, which has nothing else but its memory */
-        Text handover;            /* see reassignment_describe() */
+        Text handover, next_steps; /* see reassignment_describe() */
 } Subject;
 
 /* NULL: it is a promoter. */

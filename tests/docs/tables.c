@@ -41,8 +41,8 @@ static void states_print(void)
         for (EventKind kind = 0; kind < EVENT_KIND_MAX; kind++) {
                 printf("| %s", event_kind_text(kind));
                 for (CaseState state = CASE_OPEN, next; state < CASE_STATE_MAX; state++) {
-                        printf(" | %s", case_cell_text(state, kind, &next));
-                        if (next != state)
+                        printf(" | %s", case_cell_text(state, kind, &next) ?: "–");
+                        if (next != state && kind != EVENT_UNDO)
                                 printf(": **%s**", case_state_text(next));
                 }
                 printf(" |\n");

@@ -52,7 +52,11 @@ void do_expect_verb(World *w, StoryLine *line)
         Request q;
         request_init(&q, &backend, w->arena, NULL, NULL);
         q.interface = INTERFACE_CLI;
-        if (!command_line_read(&q, line->stars, 1))
+        Text words[8];
+        size_t count = 0;
+        for (Text rest = line->stars[0]; count < COUNT_OF(words) && text_split(&rest, ' ', &words[count]);)
+                count++;
+        if (!command_line_read(&q, words, count))
                 fail(w, "expected a command");
         command_run(&PRINCIPAL_OF_ADMINISTRATOR, &q);
         must(json_read_in(w->arena, command_line_reply(&q, w->stage.config), &root) == JSON_FAULT_NONE);

@@ -70,6 +70,16 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TIME(told_at);
         SAME_TIME(news_at);
         SAME_TIME(paused_until);
+        SAME_TIME(agreed_at);
+        SAME_TIME(agreed_until);
+        SAME_TIME(retry_at);
+        SAME_TIME(resolve_by);
+        SAME_TIME(resolve_by_policy);
+        SAME_NUMBER(appointments);
+        SAME_NUMBER(unread_note);
+        SAME_NUMBER(informs_customer);
+        SAME_NUMBER(customer_view);
+        SAME_NUMBER(measure.deadlines.count);
         SAME_NUMBER(attempts);
         SAME_TIME(last_attempt_at);
         SAME_NUMBER(attempts_apart);
@@ -454,7 +464,7 @@ void promise_message(World *w, const Delivery *d)
         if (case_is_forgotten(d->about->c) &&
             (d->message != MESSAGE_CLOSED || (r && response_text(r, FIELD_CUSTOMER).data)))
                 fail(w, "manners: " TEXT_F " is told of a customer who was forgotten", TEXT_ARG(d->recipient));
-        bool is_beside = is_postscript(d->message) || is_of_follow_up(d->message) ||
+        bool is_beside = outlasts_contact(d->message) || is_of_follow_up(d->message) ||
                          (d->message == MESSAGE_HELP_NEEDED && d->rung < 0);
         if (d->about->c->state != CASE_OPEN && !is_news && !is_beside && d->message != MESSAGE_TOO_OLD)
                 fail(w, "S3: " TEXT_F " is told %s of case %lld, which is %s", TEXT_ARG(d->recipient),

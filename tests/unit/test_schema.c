@@ -49,7 +49,7 @@ static void an_empty_file_becomes_a_store_of_the_newest_schema(void **state UNUS
         (void)close(fd);
         assert_int_equal(open_at(path), 0);
         assert_int_equal(query("PRAGMA user_version"), schema_version);
-        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 15);
+        assert_int_equal(query("SELECT count(*) FROM sqlite_schema WHERE type = 'view'"), 16);
         store = store_free(store);
         assert_int_equal(open_at(path), 0); /* and is not migrated twice */
         assert_int_equal(query("PRAGMA user_version"), schema_version);
@@ -470,18 +470,18 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
         WORDS_ARE(event_kind_text, EventKind, EVENT_KIND_MAX, "flagged", "due", "attempt", "contact", "claim", "assign",
                   "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note",
-                  "changed", "forget", "correct", "reschedule", "decline");
+                  "changed", "forget", "correct", "reschedule", "decline", "amend", "prefer", "confirm", "reject");
         WORDS_ARE(delivery_state_text, DeliveryState, DELIVERY_STATE_MAX, "pending", "accepted", "failed", "dropped");
         WORDS_ARE(dead_letter_state_text, DeadLetterState, DEAD_LETTER_STATE_MAX, "kept", "pending", "published",
                   "replayed", "left");
         WORDS_ARE(gap_why_text, GapWhy, GAP_WHY_MAX, "expired", "skipped");
         WORDS_ARE(recipient_kind_text, RecipientKind, RECIPIENT_KIND_MAX, "owner", "manager", "director", "delegate",
-                  "inform", "group", "person", "field", "channel", "catch-all");
+                  "inform", "group", "person", "field", "channel", "catch-all", "customer");
         WORDS_ARE(message_text, Message, MESSAGE_MAX, "alert", "reminder", "help-needed", "help-told", "window-missed",
                   "waiting-list", "joined", "reopened", "claimed", "contacted", "closed", "too-old", "operator", "test",
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
                   "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest",
-                  "win-undone", "appointment", "improvement");
+                  "win-undone", "appointment", "improvement", "resolution-due", "unresolved", "outcome-questioned", "note", "handed-over");
         WORDS_ARE(improvement_state_text, ImprovementState, IMPROVEMENT_STATE_MAX, "open", "done", "dropped");
         WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
         WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful", "opened");

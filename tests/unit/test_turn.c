@@ -346,15 +346,16 @@ static void what_is_late_leaves_so_many_a_second_the_oldest_first_and_each_once(
 /* ---- owners who leave ------------------------------------------------------------------------------------------- */
 
 /* Alerts to the desk, until no turn asks for another and all are accepted. */
-static size_t orphans_told(Scene *s)
+static size_t orphans_told(Scene *s, WallTime now)
 {
         size_t alerts = 0;
-        Batch *batch = batch_at(s, TUESDAY, 4000);
+        Batch *batch = batch_at(s, now, 4000);
         engine_run(s->engine, batch);
         while (batch->result.has_more || batch->result.deliveries) {
                 for (const Delivery *d = batch->result.deliveries; d; d = d->next)
-                        alerts += d->message == MESSAGE_ALERT && text_is(d->about->c->owner, "desk");
-                Batch *next = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 4000);
+                        alerts += d->message == MESSAGE_LIST ? (size_t)d->about->count
+                                                             : d->message == MESSAGE_ALERT && text_is(d->about->c->owner, "desk");
+                Batch *next = answer_all(s, batch, FATE_ACCEPTED, now, 4000);
                 (void)batch_free(batch);
                 batch = next;
         }
@@ -376,7 +377,7 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 2000);
         CLEANUP(batch_freep) Batch *rest = answer_all(s, told, FATE_ACCEPTED, TUESDAY, 2000);
         assert_null(rest->result.deliveries);
-        assert_int_equal(orphans_told(s), 0);
+        assert_int_equal(orphans_told(s, TUESDAY), 0);
         CLEANUP(report_freep) Report *report = report_new();
         Config *without = NULL;
         Text message;
@@ -386,7 +387,10 @@ static void every_case_of_an_owner_who_has_left_is_handed_over_however_many_ther
         assert_int_equal(engine_reload(s->engine, without, TUESDAY, s->arena, &message), 0);
         (void)config_unref(s->config);
         s->config = without;
-        assert_int_equal(orphans_told(s), 2 * ANSWERS); /* joe and ben of the desk */
+        size_t alerts = 0;
+        for (int second = 0; second < 5; second++) /* a list waits while the one before it is recorded */
+                alerts += orphans_told(s, wall_add(TUESDAY, span_times(SPAN_SECOND, second)));
+        assert_int_equal(alerts, 2 * ANSWERS); /* joe and ben of the desk */
 }
 
 /* Case 1 waits for an alert that has arrived, and another is due in the store. The turn knows of neither. */

@@ -713,7 +713,29 @@ const char *const schema_migrations[] = {
         " name TEXT NOT NULL,"
         " subject TEXT NOT NULL,"
         " title TEXT NOT NULL,"
-        " PRIMARY KEY (name, subject)) WITHOUT ROWID, STRICT;",
+        " PRIMARY KEY (name, subject)) WITHOUT ROWID, STRICT;"
+        /* see case/deadline.h and case/resolution.h */
+        "ALTER TABLE cases ADD COLUMN lacks_time INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN deadlines TEXT;"
+        "ALTER TABLE cases ADD COLUMN has_tasks INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN appointments INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN retry_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN unread_note INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN informs_customer INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN resolve_by_policy INTEGER;"
+        "ALTER TABLE cases ADD COLUMN agreed_at INTEGER;"
+        "ALTER TABLE cases ADD COLUMN agreed_until INTEGER;"
+        "ALTER TABLE cases ADD COLUMN resolve_by INTEGER;"
+        "ALTER TABLE cases ADD COLUMN customer_view INTEGER NOT NULL DEFAULT 0;"
+        "ALTER TABLE cases ADD COLUMN customer_asked_at INTEGER;"
+        "UPDATE cases SET has_tasks = 1 WHERE due_at IS NOT NULL AND follow_ups IS NOT NULL;"
+        "DROP INDEX case_follow_up;"
+        "CREATE INDEX case_follow_up ON cases (number) WHERE has_tasks = 1;"
+        "CREATE INDEX case_agreed ON cases (agreed_until) WHERE agreed_until IS NOT NULL;"
+        "CREATE INDEX case_deadlines ON cases (submitted_at) WHERE deadlines IS NOT NULL;"
+        "DROP INDEX case_list;"
+        "CREATE INDEX case_list ON cases (state, mode, owner, window_ends_at, number, is_drill, severity, asked_at, agreed_until, "
+        "resolve_by, department" EITHER(", unit, rep_unit, territory, cause", "") ") WHERE " IN_CASE_LIST ";",
 };
 /* clang-format on */
 

@@ -86,6 +86,12 @@ static const char *submitted_note_of(int number)
         "coalesce(told_at, (SELECT min(ended_at) FROM delivery WHERE delivery.case_number = cases.number " \
         "AND delivery.epoch = cases.epoch AND message = 0 AND why = 0 AND state = 1))"
 
+#define CUSTOMER_CONFIRMED "nullif(customer_view, 0) - 1"
+
+/* A member of a Deadline in the column deadlines: see deadlines_write() in case_codec.c. */
+#define DEADLINE_AT(json, index) EITHER("json_extract(" json ", '$[" #index "]')", "(" json " ->> " #index ")")
+#define DEADLINE_NUMBER(json, index) "nullif(" TYPED(DEADLINE_AT(json, index), "bigint") ", 0)"
+
 static const Column CASES[] = {
         { KEPT(COLUMN_NUMBER, "number", Case, number), FIXED, MEANS = "case number" },
         { OF(Case, id), OURS, FIXED, .sql = UUID,
@@ -124,8 +130,8 @@ static const Column CASES[] = {
           MEANS = "first contact" },
         { VIEW("seconds_to_contact", "(contacted_at - submitted_at) / 1000000"),
           MEANS = "from the response to the contact, nights and weekends included" },
-        { VIEW("is_in_time", TYPED("contacted_at <= window_ends_at", "int")),
-          MEANS = "1: reached by the deadline; null: not reached yet" },
+        { VIEW("is_in_time", TYPED("coalesce(agreed_at, contacted_at) <= window_ends_at", "int")),
+          MEANS = "1: reached, or an appointment agreed, by the deadline; null: neither yet" },
         { OF(Case, attempts), .back = "attempts",
           MEANS = "attempts that did not reach the customer, since the case was last opened" },
         { OF(Case, last_attempt_at), .back = "last_attempt", MEANS = "the last of them" },
@@ -178,6 +184,20 @@ static const Column CASES[] = {
         { MEASURED("is_told", is_told) },
         { MEASURED("worked", worked) },
         { OF(Case, is_corrected), SELDOM, .back = "is_corrected" },
+        { MEASURED("lacks_time", lacks_time) },
+        { CODED(deadlines_codec, "deadlines", Case, measure.deadlines), OURS },
+        { CODED(has_tasks_codec, "has_tasks", Case, follow_ups), OURS },
+        { OF(Case, appointments), .back = "appointments" },
+        { OF(Case, agreed_at), .back = "agreed" },
+        { OF(Case, retry_at), .back = "retry" },
+        { OF(Case, unread_note), .back = "unread_note" },
+        { OF(Case, informs_customer), .back = "informs_customer" },
+        { OF(Case, resolve_by_policy), .back = "resolve_by_policy" },
+        { OF(Case, agreed_until), SELDOM, .back = "agreed_until",
+          MEANS = "until when an appointment keeps the open case from being overdue" },
+        { OF(Case, resolve_by), SELDOM, .back = "resolve_by", MEANS = "resolution deadline" },
+        { OF(Case, customer_view), .end = CUSTOMER_VIEW_MAX, .back = "customer_view", .shown = "customer_confirmed",
+          .sql = CUSTOMER_CONFIRMED, MEANS = "1: the customer says that it is resolved; 0: that it is not" },
 };
 
 /* store/reporting.c reads the same columns. */
@@ -211,6 +231,42 @@ static const Column FACT[] = {
         { VIEW_TIME("sampled_at", "sampled_at"), MEANS = "when the survey tool was instructed to ask about the contact" },
         { VIEW("confirmed", "CASE confirmation WHEN 2 THEN 0 WHEN 3 THEN 1 END"),
           MEANS = "1: the customer says that they were reached; 0: that they were not" },
+        { VIEW_TIME("resolve_by", "resolve_by"), MEANS = "as in v_case" },
+        { VIEW_TIME("customer_asked_at", "customer_asked_at"), MEANS = "when the customer was first asked whether it is resolved" },
+        { VIEW("customer_confirmed", CUSTOMER_CONFIRMED), MEANS = "as in v_case" },
+};
+
+/* The rule of case/deadline.h: the implied deadlines, then the stored ones. */
+#define EACH_DEADLINE                                                                                                     \
+        "(SELECT number, 1 AS position, first_mode, asked_at, promised_at, first_contact_at AS met_at, "                  \
+        "CASE WHEN first_contact_at IS NULL AND closed_at <= promised_at AND outcome <> 'unreachable' THEN closed_at END " \
+        "AS waived_at, coalesce(rep, owner) AS rep, rep_unit, lacks_time, NULL AS former, NULL AS former_unit, "          \
+        "our_delay, worked, " TYPED("NULL", "float8") " AS own_work FROM cases WHERE deadlines IS NULL AND " IS_FACT      \
+        " UNION ALL SELECT number, " EITHER("d.key + 1", "d.ordinality") ", first_mode, " DEADLINE_NUMBER("d.value", 0)   \
+        ", " DEADLINE_NUMBER("d.value", 1) ", " DEADLINE_NUMBER("d.value", 2) ", " DEADLINE_NUMBER("d.value", 3) ", "     \
+        DEADLINE_AT("d.value", 7) ", " DEADLINE_AT("d.value", 8) ", " TYPED(DEADLINE_AT("d.value", 6), "bigint") ", "     \
+        DEADLINE_AT("d.value", 9) ", " DEADLINE_AT("d.value", 10) ", our_delay, worked, "                                 \
+        TYPED(DEADLINE_AT("d.value", 11), "float8") " FROM cases, "                                                       \
+        EITHER("json_each(deadlines) AS d", "json_array_elements(deadlines::json) WITH ORDINALITY AS d")                  \
+        " WHERE deadlines IS NOT NULL AND " IS_FACT ") AS deadline"
+#define SPARES_REP "lacks_time = 1 AND waived_at IS NULL AND (met_at IS NULL OR met_at > promised_at)"
+#define OF_ACCOUNTABLE(own, former) "CASE WHEN " SPARES_REP " AND former IS NOT NULL THEN " former " ELSE " own " END"
+#define IS_DELAYED "position = 1 AND (first_mode = 2 OR our_delay > 900000000)"
+static const Column DEADLINE[] = {
+        { VIEW("case_number", "number"), MEANS = "case number" },
+        { VIEW("position", "position"), MEANS = "1, then one more for each reopening" },
+        { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_fact" },
+        { VIEW_TIME("asked_at", "asked_at"), MEANS = "the response that opened or reopened the case" },
+        { VIEW_TIME("due_at", "promised_at"), MEANS = "the deadline" },
+        { VIEW_TIME("met_at", "met_at"), MEANS = "the contact, or when an appointment was agreed" },
+        { VIEW_TIME("waived_at", "waived_at"), MEANS = "when it was closed in time as needing no call" },
+        { VIEW("rep", OF_ACCOUNTABLE("rep", "former")), MEANS = "who met it, or is accountable for missing it" },
+        { VIEW("unit", OF_ACCOUNTABLE("rep_unit", "former_unit")), MEANS = "their unit" },
+        { VIEW("is_delayed", "CASE WHEN " IS_DELAYED " THEN 1 ELSE 0 END"), MEANS = "1: the first alert was late" },
+        { VIEW("counts_for_rep", "CASE WHEN (" IS_DELAYED ") OR (" SPARES_REP " AND former IS NULL) THEN 0 ELSE 1 END"),
+          MEANS = "0: delayed, or nobody could have prevented a miss" },
+        { VIEW("worked_seconds", "coalesce(own_work, CASE WHEN position = 1 THEN worked - our_delay / 1e6 END)"),
+          MEANS = "the rep's working time from their alert to met_at" },
 };
 
 static const Column RESPONSE[] = {
@@ -250,7 +306,7 @@ static const Column CASE_EVENT[] = {
         { OF(EventRow, sequence), FIXED, MEANS = "1, 2, ... within its case" },
         { AS("kind", EventRow, event.kind), .shown = "event", WORD(event_kind_text, EVENT_KIND_MAX),
           MEANS = "flagged: a flagged response; changed: the response was edited; due: escalation, or a follow-up; "
-                  "anything else: what a person did" },
+                  "prefer, confirm, reject: the customer; anything else: what a person did" },
         { AS("at", EventRow, event.at), .shown = "recorded_at",
           MEANS = "when it was recorded; escalation uses this time" },
         { VIEW_TIME("happened_at", "coalesce(" INTEGER_IN("detail", "happened") ", at)"),
@@ -273,8 +329,8 @@ static const Column CASE_EVENT[] = {
         { JSON("result", "result"), MEANS = "for attempt and contact: no-answer, voicemail, spoke, ..." },
         { JSON_INTEGER("minutes"), MEANS = "for attempt and contact: duration, if recorded" },
         { JSON("note", "note"), MEANS = "what the person wrote" },
-        { JSON("outcome", "outcome"), MEANS = "for close: the outcome" },
-        { JSON("cause", "cause"), MEANS = "for close: root cause" },
+        { JSON("outcome", "outcome"), MEANS = "for close and amend: the outcome" },
+        { JSON("cause", "cause"), MEANS = "for close and amend: root cause" },
         { VIEW("amount", TYPED(MEMBER("detail", "amount"), "float8")),
           MEANS = "for close: money at stake or saved, in the company's currency" },
         { JSON("reference", "reference"), MEANS = "for close: ticket, order, credit note" },
@@ -483,7 +539,7 @@ static const Column FOLLOWED[] = {
         { OF(Followed, promised_at), MEANS = "its deadline" },
         { OF(Followed, ends_at), MEANS = "until when they are followed; null: they were erased before that" },
         { OF(Followed, value), MEANS = "its field reports.value" },
-        { OF(Followed, reached_at), MEANS = "the first contact since, in any case of theirs" },
+        { OF(Followed, reached_at), MEANS = "the first contact or agreed appointment since, in any case of theirs" },
         { OF(Followed, second_score), MEANS = "of their first response to that source after the deadline, from 0 to 10" },
         { OF(Followed, second_at), MEANS = "when that was given" },
         { OF(Followed, kept), MEANS = "0: a record says that they have left; 1: none does; null: there was no pilot.left" },
@@ -731,6 +787,8 @@ const Table store_tables[] = {
           "one row per case: the follow-up of one dissatisfied customer", .where = "is_drill = 0" },
         { TABLE(FACT, "cases f", Fact, "case"), "v_fact", "one row per case, as reports count it",
           .where = IS_FACT },
+        { TABLE(DEADLINE, EACH_DEADLINE, Deadline, "deadline"), "v_deadline",
+          "one row per response deadline, as on-time figures count it" },
         { TABLE(RESPONSE, "response", ResponseRow, "response"), "v_response",
           "one row per flagged response", .where = OF_NO_DRILL },
         { TABLE(CASE_EVENT, "case_event", EventRow, "event of case"), "v_case_event",

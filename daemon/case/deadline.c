@@ -1,0 +1,157 @@
+#include "case/deadline.h"
+
+#include "case/measure.h"
+
+enum {
+        DEADLINES_MAX = 256 /* of one case; further reopenings replace the last */
+};
+
+static bool is_unreachable(const Case *c)
+{
+        return text_is(c->outcome, outcome_text(OUTCOME_UNREACHABLE));
+}
+
+static bool is_closed_in_time(const Case *c, const Deadline *d)
+{
+        return c->state == CASE_CLOSED && !wall_is_set(d->met_at) && c->closed_at.us <= d->due_at.us;
+}
+
+Deadline deadline_implied(const Case *c)
+{
+        const Measure *m = &c->measure;
+        Deadline d = { .asked_at = m->asked_at,
+                       .due_at = m->promised_at,
+                       .met_at = c->first_contact_at,
+                       .rep = m->rep.data ? m->rep : c->owner,
+                       .unit = m->unit,
+                       .epoch = 1,
+                       .lacks_time = m->lacks_time };
+        if (is_closed_in_time(c, &d) && !is_unreachable(c))
+                d.waived_at = c->closed_at;
+        return d;
+}
+
+Deadline deadline_current(const Case *c)
+{
+        const DeadlineList *list = &c->measure.deadlines;
+        return list->count > 0 ? list->items[list->count - 1] : deadline_implied(c);
+}
+
+static bool deadline_equal(const Deadline *a, const Deadline *b)
+{
+        return a->asked_at.us == b->asked_at.us && a->due_at.us == b->due_at.us && a->met_at.us == b->met_at.us &&
+               a->waived_at.us == b->waived_at.us && a->since.us == b->since.us && a->epoch == b->epoch &&
+               a->lacks_time == b->lacks_time && a->worked.is_known == b->worked.is_known &&
+               text_equal(a->rep, b->rep) && text_equal(a->unit, b->unit) && text_equal(a->former, b->former);
+}
+
+static Deadline deadline_new(const CaseEvent *event, const Case *next)
+{
+        return (Deadline){ .asked_at = next->submitted_at,
+                           .due_at = next->window_ends_at,
+                           .rep = next->owner,
+                           .unit = event->measure.unit,
+                           .epoch = next->epoch,
+                           .lacks_time = event->measure.lacks_time };
+}
+
+/* Whoever reopens a case that was closed without a contact resumes its deadline: the customer has waited all along. */
+static bool event_adds_deadline(const Case *c, const CaseEvent *event, const Case *next, const Deadline *last)
+{
+        if (next->state != CASE_OPEN || next->epoch == c->epoch ||
+            (next->mode != MODE_LIVE && next->mode != c->measure.mode))
+                return false;
+        if (event->kind == EVENT_CONTACT) /* recorded late, and the customer has responded again since */
+                return next->submitted_at.us != last->asked_at.us;
+        return c->state != CASE_OPEN && (event->kind != EVENT_REOPEN || wall_is_set(c->contacted_at) ||
+                                         next->submitted_at.us != c->submitted_at.us);
+}
+
+static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *next)
+{
+        if (!d->lacks_time) {
+                d->former = d->rep;
+                d->former_unit = d->unit;
+        }
+        d->rep = next->owner;
+        d->unit = event->measure.unit;
+        d->epoch = next->epoch;
+        d->lacks_time = event->measure.lacks_time;
+        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_REOPEN) /* who claims it was alerted with the group */
+                d->since = event->at;
+}
+
+/* Of the last deadline, while it is not met. */
+static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, const Case *next)
+{
+        d->lacks_time |= event->had_no_time;
+        if (event->changes_policy && c->state == CASE_OPEN && wall_before(next->window_ends_at, d->due_at)) {
+                d->due_at = next->window_ends_at;
+                d->lacks_time |= event->measure.lacks_time;
+        }
+        if (!text_equal(c->owner, next->owner) && case_event_done_at(event).us <= d->due_at.us)
+                deadline_hand_over(d, event, next);
+        d->waived_at = is_closed_in_time(next, d) && !is_unreachable(next) ? next->closed_at : WALL_NONE;
+        if (is_closed_in_time(next, d) && is_unreachable(next)) {
+                d->lacks_time = true;
+                d->former = d->former_unit = TEXT_NONE;
+        }
+}
+
+/* One contact serves all responses before it, also one whose deadline an earlier closing left unmet. */
+static void deadlines_meet(DeadlineList list, const CaseEvent *event)
+{
+        const WallTime at = case_event_done_at(event);
+        for (Deadline *d = list.items; d < list.items + list.count; d++) {
+                const bool is_last = d == list.items + list.count - 1;
+                if (wall_is_set(d->met_at) || wall_is_set(d->waived_at) || (d > list.items && at.us < d->asked_at.us))
+                        continue;
+                d->met_at = at;
+                d->worked = is_last ? event->worked : (Real){ 0 };
+        }
+}
+
+DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
+{
+        if (event->kind == EVENT_UNDO)
+                return next->measure.deadlines;
+        if (event->engine < 3 || c->state == CASE_NEW || next->mode == MODE_UNIT ||
+            !wall_is_set(next->measure.asked_at))
+                return c->measure.deadlines;
+
+        const DeadlineList before = measure_begins(c, event) ? (DeadlineList){ 0 } : c->measure.deadlines;
+        DeadlineList list = { arena_array(arena, Deadline, before.count + 2), MAX_OF(before.count, (size_t)1) };
+        Deadline *last = &list.items[list.count - 1];
+        if (before.count > 0)
+                memcpy(list.items, before.items, before.count * sizeof(Deadline));
+        else
+                *last = measure_begins(c, event) ? deadline_new(event, next) : deadline_implied(c);
+        if (measure_begins(c, event))
+                return list;
+
+        const bool adds = event_adds_deadline(c, event, next, last);
+        if (!wall_is_set(last->met_at) && (!adds || c->state == CASE_OPEN))
+                deadline_follow(last, c, event, next);
+        if (c->state == CASE_OPEN && (event->kind == EVENT_CONTACT || event->kind == EVENT_APPOINTMENT))
+                deadlines_meet(list, event);
+        if (adds) {
+                list.count += list.count < DEADLINES_MAX;
+                list.items[list.count - 1] = deadline_new(event, next);
+        }
+        const Deadline implied = deadline_implied(next);
+        return list.count == 1 && deadline_equal(list.items, &implied) ? (DeadlineList){ 0 } : list;
+}
+
+WallTime deadline_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited)
+{
+        const Delay first = { DELAY_WORKING_TIME, { MIN_OF(SPAN_HOUR.us, scene->policy->window.us / 2) } };
+        const Delay needed = is_inherited ? scene->policy->least_notice : first;
+        const Text id = party_id(scene->owner);
+        const WallTime start = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), from);
+        const WallTime end = ladder_delay_from(scene, needed, start);
+        const WallTime leaves_at = absence_begins(scene->absences, id, start);
+        if (leaves_at.us > end.us)
+                return end;
+        const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
+        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
+}

@@ -1,0 +1,77 @@
+/* outcome.c - how a case ended: what closing requires, when the outcome is in question, and how it is amended. */
+#include "case/follow_up.h"
+#include "cases/inputs.h"
+#include "store/events.h"
+#include "text/phrase.h"
+#include "txn/contact_details.h"
+
+static bool cause_is_known(const Txn *tx, Text cause)
+{
+        return tx->config->cause_count == 0 || !cause.data ||
+               text_is_among(cause, tx->config->causes, tx->config->cause_count);
+}
+
+static const char *close_warning(const Case *c, Outcome outcome)
+{
+        if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
+                return outcome == OUTCOME_PARTLY ? NULL : PHRASE("a commitment is still open, and has to be kept");
+        return outcome == OUTCOME_PARTLY ? PHRASE("something is still open, but no commitment says what, or by when")
+                                         : NULL;
+}
+
+int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        EventRow *events = NULL;
+        int count = event->outcome == OUTCOME_UNREACHABLE ? subject_answer(tx, s) : 0;
+        if (count >= 0 && event->outcome == OUTCOME_UNREACHABLE)
+                count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
+        if (count < 0)
+                return count;
+
+        event->attempts_needed =
+                contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
+        const bool is_given = (act->kind == EVENT_CLOSE && s->c.state == CASE_CONTACTED) || act->kind == EVENT_AMEND;
+        if (is_given && s->policy->requires_cause && event->outcome <= OUTCOME_LOST && text_trim(event->cause).len == 0)
+                return act_reject(act, "cause", PHRASE("a root cause is required to close this case"));
+        if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
+                return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
+        if (act->kind == EVENT_CLOSE && !s->c.is_drill)
+                act->warning = close_warning(&s->c, event->outcome);
+        return 0;
+}
+
+int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        if (c->state != CASE_CLOSED)
+                return 0; /* the table has the reason */
+        if (act->omits_outcome)
+                must(outcome_parse(c->outcome, &event->outcome));
+        event->cause = !act->cause.data ? c->cause : text_trim(act->cause).len > 0 ? act->cause : TEXT_NONE;
+        act->is_done = act->is_repeated = text_is(c->outcome, outcome_text(event->outcome)) &&
+                                          text_equal(c->cause, event->cause) && text_trim(act->note).len == 0 &&
+                                          !case_outcome_is_questioned(c);
+        return act->is_done ? 0 : outcome_check(tx, s, act, event);
+}
+
+void outcome_question(Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        if (!case_claims_resolution(c))
+                return;
+        const FollowUp *earlier = follow_up_last(c->follow_ups, FOLLOW_UP_OUTCOME);
+        const FollowUp question = { c->sequence + 1, FOLLOW_UP_OUTCOME, c->owner, .due_at = tx->now };
+        if (earlier)
+                follow_up_end(earlier, tx->arena, event);
+        follow_up_add(event, question, tx->arena);
+
+        StepList tells = ladder_tell_owner(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
+        steps_append(&tells,
+                     steps_without(ladder_tell_above(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena), event->by),
+                     tx->arena);
+        for (size_t i = 0; i < tells.count; i++) { /* it replaces the news of the commitment */
+                tells.items[i].occurrence = question.number;
+                event->tells = steps_without(event->tells, tells.items[i].recipient);
+        }
+        steps_append(&event->tells, tells, tx->arena);
+}

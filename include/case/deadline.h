@@ -1,0 +1,32 @@
+/* deadline.h - the response deadlines of a case, and who is accountable for each. Every on-time figure is made of these.
+ *
+ * Each time a case opens or reopens it gets one deadline, counted from the response that caused it. A contact meets it, and so
+ * does an appointment agreed with the customer. Closing in time as needing no call waives it. A miss always counts for the
+ * company. It counts against the last owner who had the case long enough to prevent it, if there is one.
+ *
+ * Most cases have one deadline and one owner. They store no list: their deadline is implied by the case itself.
+ * Owns:    nothing. Pure. */
+#pragma once
+
+#include "case/ladder.h"
+
+Deadline deadline_implied(const Case *c);
+Deadline deadline_current(const Case *c); /* the last one */
+
+/* A part of case_step(): next is what the event has made of c, with its Measure. */
+DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena);
+
+/* When the scene's owner, alerted at `from`, has had the case long enough to be accountable for a miss: after least_notice if
+ * they inherited it, else after one working hour or half of a shorter window. Time in which they are away does not count. */
+WallTime deadline_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited);
+
+static inline bool deadline_is_met_in_time(const Deadline *d)
+{
+        return wall_is_set(d->met_at) && d->met_at.us <= d->due_at.us;
+}
+
+/* Nobody has met it in time, and it is not the fault of its last owner. v_deadline has the same rule. */
+static inline bool deadline_spares_rep(const Deadline *d)
+{
+        return d->lacks_time && !deadline_is_met_in_time(d) && !wall_is_set(d->waived_at);
+}
