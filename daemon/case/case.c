@@ -887,3 +887,11 @@ DEFINE_PARSE(Outcome, outcome)
 
 static const char *const cover_why_texts[COVER_WHY_MAX] = { "none", "away", "left", "budget", "back" };
 DEFINE_TEXT(CoverWhy, cover_why)
+
+const FollowUp *follow_up_find(FollowUpList list, int32_t number)
+{
+        const FollowUp *found = NULL;
+        for (size_t i = 0; i < list.count && !found; i++)
+                found = list.items[i].number == number ? list.items + i : NULL;
+        return found;
+}

@@ -141,17 +141,3 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
         const Deadline implied = deadline_implied(next);
         return list.count == 1 && deadline_equal(list.items, &implied) ? (DeadlineList){ 0 } : list;
 }
-
-WallTime deadline_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited)
-{
-        const Delay first = { DELAY_WORKING_TIME, { MIN_OF(SPAN_HOUR.us, scene->policy->window.us / 2) } };
-        const Delay needed = is_inherited ? scene->policy->least_notice : first;
-        const Text id = party_id(scene->owner);
-        const WallTime start = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), from);
-        const WallTime end = ladder_delay_from(scene, needed, start);
-        const WallTime leaves_at = absence_begins(scene->absences, id, start);
-        if (leaves_at.us > end.us)
-                return end;
-        const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
-        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
-}

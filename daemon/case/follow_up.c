@@ -215,14 +215,6 @@ void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseE
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
 
-const FollowUp *follow_up_find(FollowUpList list, int32_t number)
-{
-        const FollowUp *found = NULL;
-        for (size_t i = 0; i < list.count && !found; i++)
-                found = list.items[i].number == number ? list.items + i : NULL;
-        return found;
-}
-
 const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind)
 {
         const FollowUp *last = NULL;

@@ -60,26 +60,6 @@ static Text time_words(const Txn *tx, const Act *act, WallTime t)
                            by ? "" : "Z");
 }
 
-/* People write the name or the address of whom they mean. */
-static int refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
-{
-        const Roster *roster = &tx->config->roster;
-        for (size_t i = 0; i < roster->person_count; i++) {
-                const Person *p = &roster->persons[i];
-                if (text_fold_equal(tx->arena, p->id, given) || text_fold_equal(tx->arena, p->name, given) ||
-                    text_fold_equal(tx->arena, p->email, given))
-                        return act_refuse(tx->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason,
-                                          TEXT_ARG(p->name), TEXT_ARG(p->id));
-        }
-        return act_refuse(tx->batch, act, "%s", reason);
-}
-
-int act_refuse_stranger(const Txn *tx, Act *act, Text given)
-{
-        (void)act_reject(act, "to", PHRASE("there is no such person or group"));
-        return refuse_unknown(tx, act, given, act->problem);
-}
-
 enum {
         ASKED_ROWS_MAX = 512 /* newest messages of a case that are looked through */
 };
@@ -544,7 +524,7 @@ static int act_perform(Txn *tx, Subject *s, Act *act)
         if (act->is_outdated)
                 return act_refuse(tx->batch, act, "the case has changed since");
         if (!by_is_known(tx, act->by))
-                return refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
+                return act_refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
                 return act_refuse(tx->batch, act, PHRASE("the case is closed"));
         if (s->c.mode == MODE_UNIT && is_about_a_call(act->kind))

@@ -39,12 +39,28 @@ static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
         return 0;
 }
 
+/* When the scene's owner, alerted at `from`, has had the case long enough to be accountable for a miss: after least_notice if
+ * they inherited it, else after one working hour or half of a shorter window. Time in which they are away does not count. */
+static WallTime accountable_at(const LadderScene *scene, WallTime from, bool is_inherited)
+{
+        const Delay first = { DELAY_WORKING_TIME, { MIN_OF(SPAN_HOUR.us, scene->policy->window.us / 2) } };
+        const Delay needed = is_inherited ? scene->policy->least_notice : first;
+        const Text id = party_id(scene->owner);
+        const WallTime start = hours_next_open(party_hours(scene->owner), party_zone(scene->owner), from);
+        const WallTime end = ladder_delay_from(scene, needed, start);
+        const WallTime leaves_at = absence_begins(scene->absences, id, start);
+        if (leaves_at.us > end.us)
+                return end;
+        const WallTime back_at = absence_back_at(scene->absences, id, leaves_at);
+        return back_at.us == WALL_NEVER.us ? back_at : ladder_delay_from(scene, needed, back_at);
+}
+
 static bool lacks_time(const Txn *tx, const Subject *s, Text owner, WallTime from, WallTime until, bool is_inherited)
 {
         LadderScene theirs = s->scene;
         theirs.policy = s->policy;
         theirs.owner = roster_party(&tx->config->roster, owner, tx->now);
-        return party_is_somebody(theirs.owner) && wall_before(until, deadline_accountable_at(&theirs, from, is_inherited));
+        return party_is_somebody(theirs.owner) && wall_before(until, accountable_at(&theirs, from, is_inherited));
 }
 
 /* It was assumed that the owner is alerted at once. That is checked when it matters: at a miss or a hand-over. */

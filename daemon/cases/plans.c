@@ -1,6 +1,7 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
 #include "cases/inputs.h"
 #include "store/events.h"
+#include "text/fold.h"
 
 static const Span AHEAD_MAX = { 366 * INT64_C(86400) * 1000000 };
 
@@ -206,4 +207,24 @@ int owner_next(Txn *tx, Subject *s, Party *ret)
                 rest.count -= routed.route + 1;
         }
         return MIN_OF(count, 0);
+}
+
+/* People write the name or the address of whom they mean. */
+int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason)
+{
+        const Roster *roster = &tx->config->roster;
+        for (size_t i = 0; i < roster->person_count; i++) {
+                const Person *p = &roster->persons[i];
+                if (text_fold_equal(tx->arena, p->id, given) || text_fold_equal(tx->arena, p->name, given) ||
+                    text_fold_equal(tx->arena, p->email, given))
+                        return act_refuse(tx->batch, act, "%s; " TEXT_F " has the id " TEXT_F, reason,
+                                          TEXT_ARG(p->name), TEXT_ARG(p->id));
+        }
+        return act_refuse(tx->batch, act, "%s", reason);
+}
+
+int act_refuse_stranger(const Txn *tx, Act *act, Text given)
+{
+        (void)act_reject(act, "to", PHRASE("there is no such person or group"));
+        return act_refuse_unknown(tx, act, given, act->problem);
 }

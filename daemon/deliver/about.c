@@ -42,69 +42,45 @@ static const char *const LIST_TYPES[LIST_KIND_MAX] = {
         [LIST_OF_TOO_OLD] = "cases.too-old", [LIST_OF_THANKS] = "promoters", [LIST_OF_COMMITMENTS] = "cases.commitments",
 };
 
+/* The type of the other messages depends on the row; that of an escalation step, on the step. */
+static const char *const FIXED_TYPES[MESSAGE_MAX] = {
+        [MESSAGE_REOPENED] = "case.reopened",
+        [MESSAGE_DID_YOU_MEET] = "case.reminded",
+        [MESSAGE_HOW_IT_ENDED] = "case.reminded",
+        [MESSAGE_COMMITMENT] = "case.reminded",
+        [MESSAGE_APPOINTMENT] = "case.reminded",
+        [MESSAGE_RESOLUTION_DUE] = "case.reminded",
+        [MESSAGE_WIN_UNDONE] = "case.updated",
+        [MESSAGE_ANSWER] = "case.updated",
+        [MESSAGE_JOINED] = "case.updated",
+        [MESSAGE_CLAIMED] = "case.updated",
+        [MESSAGE_COMMITMENT_SETTLED] = "case.updated",
+        [MESSAGE_NOTE] = "case.updated",
+        [MESSAGE_HANDED_OVER] = "case.updated",
+        [MESSAGE_CONTACTED] = "case.contacted",
+        [MESSAGE_CLOSED] = "case.closed",
+        [MESSAGE_TOO_OLD] = "case.opened",
+        [MESSAGE_HANDED_ON] = "cases.handed-on",
+        [MESSAGE_THANKS] = "promoter",
+        [MESSAGE_OPERATOR] = "operator",
+        [MESSAGE_DIGEST] = "digest",
+        [MESSAGE_IMPROVEMENT] = "improvement",
+        [MESSAGE_SIGNAL] = "signal",
+        [MESSAGE_SHIFT] = "unit.shifted",
+        [MESSAGE_TEST] = "test",
+        [MESSAGE_LINK] = "link",
+};
+
 const char *delivery_type(const Delivery *d)
 {
-        switch (d->message) {
-        case MESSAGE_ALERT:
-        case MESSAGE_REMINDER:
-        case MESSAGE_HELP_NEEDED:
-        case MESSAGE_HELP_TOLD:
-        case MESSAGE_WINDOW_MISSED:
-        case MESSAGE_WAITING_LIST:
-                return rung_type(d);
-        case MESSAGE_REOPENED:
-                return "case.reopened";
-        case MESSAGE_COMMITMENT_DUE:
-        case MESSAGE_UNRESOLVED:
-        case MESSAGE_OUTCOME_QUESTIONED:
+        const Message m = d->message;
+        if (m == MESSAGE_COMMITMENT_DUE || m == MESSAGE_UNRESOLVED || m == MESSAGE_OUTCOME_QUESTIONED)
                 return delivery_is_to_keeper(d) ? "case.reminded" : "case.escalated";
-        case MESSAGE_DID_YOU_MEET:
-        case MESSAGE_HOW_IT_ENDED:
-        case MESSAGE_COMMITMENT:
-        case MESSAGE_APPOINTMENT:
-        case MESSAGE_RESOLUTION_DUE:
-                return "case.reminded";
-        case MESSAGE_WIN_UNDONE:
-        case MESSAGE_ANSWER:
-        case MESSAGE_JOINED:
-        case MESSAGE_CLAIMED:
-        case MESSAGE_COMMITMENT_SETTLED:
-        case MESSAGE_NOTE:
-        case MESSAGE_HANDED_OVER:
-                return "case.updated";
-        case MESSAGE_CHANGED:
-        case MESSAGE_NO_SECOND_CALL:
+        if (m == MESSAGE_CHANGED || m == MESSAGE_NO_SECOND_CALL)
                 return d->about->c && d->about->c->state == CASE_CLOSED ? "case.closed" : "case.updated";
-        case MESSAGE_CONTACTED:
-                return "case.contacted";
-        case MESSAGE_CLOSED:
-                return "case.closed";
-        case MESSAGE_TOO_OLD:
-                return "case.opened";
-        case MESSAGE_HANDED_ON:
-                return "cases.handed-on";
-        case MESSAGE_LIST:
+        if (m == MESSAGE_LIST)
                 return LIST_TYPES[list_kind(d, NULL)];
-        case MESSAGE_THANKS:
-                return "promoter";
-        case MESSAGE_OPERATOR:
-                return "operator";
-        case MESSAGE_DIGEST:
-                return "digest";
-        case MESSAGE_IMPROVEMENT:
-                return "improvement";
-        case MESSAGE_SIGNAL:
-                return "signal";
-        case MESSAGE_SHIFT:
-                return "unit.shifted";
-        case MESSAGE_TEST:
-                return "test";
-        case MESSAGE_LINK:
-                return "link";
-        case MESSAGE_MAX:
-        default:
-                must(false);
-        }
+        return FIXED_TYPES[m] ? FIXED_TYPES[m] : rung_type(d);
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------------ */

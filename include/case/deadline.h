@@ -16,10 +16,6 @@ Deadline deadline_current(const Case *c); /* the last one */
 /* A part of case_step(): next is what the event has made of c, with its Measure. */
 DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena);
 
-/* When the scene's owner, alerted at `from`, has had the case long enough to be accountable for a miss: after least_notice if
- * they inherited it, else after one working hour or half of a shorter window. Time in which they are away does not count. */
-WallTime deadline_accountable_at(const LadderScene *scene, WallTime from, bool is_inherited);
-
 static inline bool deadline_is_met_in_time(const Deadline *d)
 {
         return wall_is_set(d->met_at) && d->met_at.us <= d->due_at.us;

@@ -60,7 +60,7 @@ def test_page_command_and_api_show_the_same_queue(env: Env, database: str) -> No
     page = company.page("ben")
     shown = [(part.partition('"')[0], int(number)) for part in page.body.split('<h2 id="')[1:] for number in re.findall(r">#(\d+)<", part)]
     assert shown == [(section, case) for section, _, case in expected]
-    assert re.search(r"Client 2 Try again [^#]*Comment 2. #2 · 2 of 10 Attempts: 1, [^#]*Message left", page.text), page.text
+    assert re.search(r"Client 2 Try again [^#]*Comment 2. Deadline [^#]*#2 · 2 of 10 Attempts: 1, [^#]*Message left", page.text), page.text
     assert queue(company, "ana") == [("now", "call", 7)] and "Waiting for colleagues · 1" in company.page("ana").text
     assert queue(company, "dan") == [] and "Nothing to do right now" in company.page("dan").text
     assert [item["case"] for item in api["ben-at-desk"].ask("queue").said["items"]] == [6]
