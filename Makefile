@@ -1,5 +1,5 @@
 # closedloopd. `make help` lists the targets. CC, CFLAGS, CPPFLAGS, LDFLAGS, DESTDIR and prefix count as everywhere;
-# WERROR=-Werror is what our own checks build with.
+# WERROR=-Werror is what our own checks build with. V=1 shows the commands.
 VERSION := 0.3.0
 SAN ?=
 B := build$(if $(SAN),/$(SAN))
@@ -28,7 +28,8 @@ LIB_LDLIBS = $(eval LIB_LDLIBS := $$(shell pkg-config --libs $$(filter-out -l%,$
 SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' -Iinclude -I$(B) $(LIB_CFLAGS)
 COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
         $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
-LINK = @mkdir -p $(@D); echo '  LINK $@'; \
+STEP = $(if $(filter 1,$(V)),,@echo '  $(1) $@';)
+LINK = $(call STEP,LINK) mkdir -p $(@D); \
         $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(filter-out $(UNLINKED),$(LIB_LDLIBS))
 
 MAINS := daemon/main.c daemon/ctl/closedloopctl.c
@@ -39,14 +40,14 @@ START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads
 all: $(PROGRAMS) $(B)/closedloopd.catalog ## build closedloopd and closedloopctl
 
 $(B)/%.o: %.c
-	@mkdir -p $(@D); echo '  CC   $@'; $(COMPILE) -c -o $@ $<
+	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -c -o $@ $<
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
 $(B)/daemon/training/regression.o: SOURCE_FLAGS += \
         -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'
 
 $(B)/libclosedloop.a: $(SOURCES:%.c=$(B)/%.o)
-	@rm -f $@; echo '  AR   $@'; ar rcs $@ $^
+	$(call STEP,AR  ) rm -f $@; ar rcs $@ $^
 
 # Only closedloopctl reads workbooks.
 $(B)/closedloopd: UNLINKED := -lzip -lexpat
@@ -63,7 +64,7 @@ PAGES := $(sort $(wildcard conf/pages/*.html conf/pages/*.css conf/pages/*.json)
 PARTS := $(patsubst conf/pages/part-%.html,%,$(filter conf/pages/part-%.html,$(PAGES)))
 PRESETS := $(sort $(wildcard conf/presets/*.conf))
 $(B)/templates.h: $(PRESETS) $(TEMPLATES) $(TRANSLATED) $(PAGES) Makefile
-	@mkdir -p $(@D); echo '  GEN  $@'; text() { \
+	$(call STEP,GEN ) mkdir -p $(@D); text() { \
 	  echo "#define $$1_$$(basename $$2 .mustache | tr a-z.- A-Z__) \\"; sed "$$3"'; s/[\\"]/\\&/g; s/.*/        "&'$$4'" \\/' $$2; echo '        ""'; }; \
 	  (for file in $(TEMPLATES); do text TEMPLATE $$file 's/^//' '\\n'; done; \
 	  echo '#define TRANSLATIONS \'; for file in $(TRANSLATED); do \
@@ -81,7 +82,7 @@ $(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(B)/libcl
 	$(LINK)
 
 $(B)/closedloopd.catalog: $(B)/docs-tables
-	@echo '  GEN  $@'; $< catalog >$@.new && mv $@.new $@
+	$(call STEP,GEN ) $< catalog >$@.new && mv $@.new $@
 
 clean: ## remove build output
 	rm -rf build

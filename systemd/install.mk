@@ -27,7 +27,7 @@ SAMPLE := conf/closedloopd.conf conf/*.csv conf/*.d conf/templates
 all: $(addprefix $(B)/man/,$(MAN_PAGES) closedloopctl.bash)
 
 $(B)/man/%: docs/man/%.in $(B)/docs-tables
-	@mkdir -p $(@D); echo '  GEN  $@'; $(B)/docs-tables expand <$< >$@.new && mv $@.new $@
+	$(call STEP,GEN ) mkdir -p $(@D); $(B)/docs-tables expand <$< >$@.new && mv $@.new $@
 
 # $(call install_tree,PATHS,PREFIX TO STRIP,DESTINATION)
 install_tree = set -e; for dir in $$(find $(1) -type f -printf '%h/\n' | sort -u); do \

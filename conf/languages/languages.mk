@@ -7,7 +7,7 @@ $(B)/po/%.mo: conf/languages/%.po
 
 # The compiled catalogues as C strings: MO_de, ...
 $(B)/languages.h: $(CATALOGUES:conf/languages/%.po=$(B)/po/%.mo)
-	@echo '  GEN  $@'; for file in $^; do echo "static const char MO_$$(basename $$file .mo)[] ="; \
+	$(call STEP,GEN ) for file in $^; do echo "static const char MO_$$(basename $$file .mo)[] ="; \
 	  od -An -v -tx1 $$file | sed 's/ /\\x/g; s/.*/"&"/'; echo ';'; done > $@.new && mv $@.new $@
 
 # xgettext cannot parse the page templates, so each {=...} is passed as PHRASE("..."). It mistakes some placeholders for printf
