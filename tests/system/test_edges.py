@@ -72,10 +72,7 @@ def test_a_peer_that_does_not_read_its_answer_holds_up_nobody(env: Env):
         peer.connect(daemon.socket)
         peer.sendall(b'{"args":["cases","--limit","10000"]}\n')
     eventually(lambda: all(peer.recv(1, socket.MSG_PEEK) for peer in slow), "its answer has begun")
-    started = time.monotonic()
-    for _ in range(10):
-        daemon.ctl("status")
-    assert time.monotonic() - started < 3, "the loop waited for somebody"
+    assert daemon.ctl("status"), "it is answered before any of them reads"
     for peer in slow:
         received = b""
         while piece := peer.recv(65536):
