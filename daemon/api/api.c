@@ -87,7 +87,8 @@ static void api_respond(Request *q)
                                                      : 400,
                        request_plain_reason(q).data);
         else
-                refuse(v, 503, "the database is not responding");
+                refuse(v, 503,
+                       q->is_long && q->error == ERROR_TEMPORARY ? q->reason.data : "the database is not responding");
 }
 
 static bool pair_read(Request *q, Text key, Text value)
@@ -201,6 +202,8 @@ void api_answer(void *userdata, WebRequest *r)
         const Principal principal = token ? principal_of_token(v->config, token, clock_wall()) : (Principal){ 0 };
         request_init(&v->q, backend, r->arena, api_respond, v);
         v->q.interface = INTERFACE_API;
+        v->q.has_left = web_has_left;
+        v->q.client = r;
         v->q.door = TEXT("api");
         v->q.caller = token ? token->name : TEXT_NONE;
         Span wait = token ? api_token_take(token, clock_mono()) : (Span){ 0 };

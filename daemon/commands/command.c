@@ -99,10 +99,35 @@ static bool handler_start(Request *q)
         }
 }
 
+/* Any other may read many cases, so a new command cannot hold up the case pages by mistake. */
+static bool reads_little(const Request *q)
+{
+        enum {
+                PAGE_ROWS = 200
+        };
+        const CasesArgs *list = q->arguments;
+        switch ((int)q->command->id) {
+        case COMMAND_CASES:
+                return list->search.len == 0 && list->topic.len == 0 && !list->csv && list->limit <= PAGE_ROWS;
+        case COMMAND_CASE:
+        case COMMAND_QUEUE:
+        case COMMAND_WHEN:
+        case COMMAND_EXPLAIN:
+        case COMMAND_CASE_DELIVERIES:
+        case COMMAND_AWAY:
+        case COMMAND_SILENCES:
+        case COMMAND_DRILLS:
+                return true;
+        default:
+                return q->command->is_action;
+        }
+}
+
 static void command_start(Request *q)
 {
         const Roster *roster = &(*q->backend->config)->roster;
         q->then = NULL;
+        q->is_long = !reads_little(q);
         names_resolve(q, roster);
         if (q->error || !actor_check(q, roster) || !arguments_check(q) || !handler_start(q))
                 request_end(q);

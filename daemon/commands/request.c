@@ -31,10 +31,33 @@ static void call_done(void *userdata)
         (q->then ? q->then : request_end)(q);
 }
 
-static void read_start(void *userdata)
+static bool client_has_left(void *userdata)
+{
+        const Request *q = userdata;
+        return q->has_left && q->has_left(q->client);
+}
+
+static void read_failed(void *userdata, int error)
 {
         Request *q = userdata;
-        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ call_run, call_done, q });
+        q->about.len = 0;
+        (void)request_fail(q, ERROR_TEMPORARY, "%s",
+                           error == -EBUSY ? "busy: too many reports and searches are waiting; try again in a minute"
+                           : error == -ETIMEDOUT
+                                   ? "not finished within store.query_timeout; choose a shorter period, or try later"
+                                   : "cancelled: the client has closed the connection");
+        request_end(q);
+}
+
+static void read_start(void *userdata)
+{
+        static const ViewerClient CLIENT = { client_has_left, read_failed };
+        Request *q = userdata;
+        const Call call = { call_run, call_done, q };
+        if (q->is_long)
+                viewer_ask_for(q->backend->viewer, *q->backend->config, call, &CLIENT);
+        else
+                viewer_ask_short(q->backend->viewer, *q->backend->config, call);
 }
 
 void request_update(Request *q, RequestRun run)
@@ -53,13 +76,19 @@ void request_update(Request *q, RequestRun run)
 void request_query(Request *q, RequestRun run)
 {
         q->run = run;
-        q->is_quick = !q->command || !q->command->html; /* a report may read years of cases */
+        q->is_quick = !q->is_long;
         if (q->backend->stage)
                 request_update(q, run);
         else if (committer_has_results(q->backend->committer))
                 committer_call(q->backend->committer, (Call){ .done = read_start, .userdata = q });
         else
                 read_start(q);
+}
+
+void request_query_more(Request *q, RequestRun run)
+{
+        q->run = run;
+        viewer_ask(q->backend->viewer, *q->backend->config, (Call){ call_run, call_done, q });
 }
 
 bool request_fail(Request *q, RequestError error, const char *format, ...)

@@ -181,6 +181,7 @@ static void store_read(Loader *l)
         const Setting *store = setting_get(l->tree->main, "store"), *postgresql = setting_get(store, "postgresql");
         l->config->pauses_for_dead_letters = text_is(setting_text(store, "dead_letters_full"), "pause");
         l->config->dead_letter_bytes_max = setting_integer(store, "dead_letters");
+        l->config->query_timeout = setting_span(store, "query_timeout");
         const Setting *sqlite = setting_get(store, "sqlite");
         /* Only where that file exists: each further host would start a database of its own, and alert again. */
         if (postgresql && sqlite && !sqlite->is_default &&

@@ -70,6 +70,8 @@ const Option OPTIONS[] = {
           .sentence = "with PostgreSQL: how long an instance may be silent before its work fails over to the others" },
         { "store.folder", OPTION_TEXT, .fallback = "\"/var/lib/closedloop\"", .needs_restart = true,
           .sentence = "with PostgreSQL: local directory in which this instance caches the active people and policies" },
+        { "store.query_timeout", OPTION_SPAN, .min = 1, .max = 86400, .fallback = "\"2 minutes\"",
+          .sentence = "how long a report, search or export may wait and run" },
         { "store.dead_letters", OPTION_BYTES, .min = 1 << 20, .max = 1e12, .fallback = "\"64 MiB\"",
           .sentence = "database space for unreadable records; the oldest are dropped first" },
         { "store.dead_letters_full", OPTION_CHOICE, "drop|pause", .fallback = "\"drop\"",

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <grp.h>
 #include <openssl/crypto.h>
+#include <poll.h>
 #include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -231,6 +232,26 @@ static void progress_send(ControlExchange *x)
         (void)sd_event_source_set_enabled(x->timer, SD_EVENT_ONESHOT);
 }
 
+/* Not one that has only shut down its sending side. */
+static bool peer_has_left(const void *exchange)
+{
+        const ControlExchange *x = exchange;
+        return x->fd < 0 || poll(&(struct pollfd){ .fd = x->fd }, 1, 0) > 0;
+}
+
+/* A long read may take its time, unless the disk hangs: then nothing can interrupt it. */
+static void long_read_watch(ControlExchange *x)
+{
+        NoticeId trouble;
+        (void)committer_trouble(x->control->backend->committer, &trouble);
+        if (trouble == NOTICE_STORE_HANGS) {
+                peer_dismiss(x);
+                return;
+        }
+        (void)sd_event_source_set_time_relative(x->timer, HURRY_US);
+        (void)sd_event_source_set_enabled(x->timer, SD_EVENT_ONESHOT);
+}
+
 static int on_too_slow(sd_event_source *source UNUSED, uint64_t usec UNUSED, void *userdata)
 {
         ControlExchange *x = userdata;
@@ -240,6 +261,8 @@ static int on_too_slow(sd_event_source *source UNUSED, uint64_t usec UNUSED, voi
                 progress_send(x);
         else if (x->q.is_quick && x->fd >= 0)
                 peer_dismiss(x);
+        else if (x->q.is_long && x->q.run && x->fd >= 0)
+                long_read_watch(x);
         return 0;
 }
 
@@ -250,6 +273,8 @@ static void exchange_new(Control *control, int fd, uid_t user)
         *x = (ControlExchange){ .control = control, .fd = fd, .arena = arena, .in = buffer_in(arena) };
         request_init(&x->q, control->backend, arena, on_answer, x);
         x->q.interface = INTERFACE_CLI;
+        x->q.has_left = peer_has_left;
+        x->q.client = x;
         x->q.door = TEXT("closedloopctl");
         x->q.caller = caller_name(user, arena);
         x->next = control->exchanges;

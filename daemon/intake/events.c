@@ -109,7 +109,7 @@ static void page_done(void *userdata)
 static void page_ask(Feed *f)
 {
         f->events.page = (EventPage){ .arena = arena_new(64 * 1024) };
-        viewer_ask(f->viewer, f->config, (Call){ .run = page_run, .done = page_done, .userdata = f });
+        viewer_ask_short(f->viewer, f->config, (Call){ .run = page_run, .done = page_done, .userdata = f });
 }
 
 static void page_end(Feed *f)

@@ -131,7 +131,7 @@ static void lookup_run(SchemaLookup *l)
         l->results = arena_new(16 * 1024);
         l->result = (RegistryResult){ 0 };
         l->retry_at.us = 0;
-        viewer_ask(l->feed->viewer, l->config, (Call){ .run = store_ask, .done = store_answered, .userdata = l });
+        viewer_ask_short(l->feed->viewer, l->config, (Call){ .run = store_ask, .done = store_answered, .userdata = l });
 }
 
 static SchemaLookup *lookup_start(Feed *f, Text url)

@@ -157,5 +157,5 @@ void census_ask(Feed *f)
         if (f->census.arena)
                 return;
         f->census = (GroupCensus){ .arena = arena_new(4096), .is_for_reread = f->reread_waits };
-        viewer_ask(f->viewer, f->config, (Call){ .run = census_run, .done = census_done, .userdata = f });
+        viewer_ask_short(f->viewer, f->config, (Call){ .run = census_run, .done = census_done, .userdata = f });
 }

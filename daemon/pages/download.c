@@ -39,7 +39,7 @@ static void on_pull(WebStream *s)
         ListDownload *d = (ListDownload *)s;
         arena_reset(d->piece_arena);
         request_init(&d->q, d->visit->backend, d->piece_arena, on_piece, d);
-        request_query(&d->q, piece_read);
+        request_query_more(&d->q, piece_read);
 }
 
 static void on_closed(WebStream *s)

@@ -172,7 +172,7 @@ static void failure_answer(Visit *v, const Request *q)
         else if (q->error == ERROR_NOT_FOUND || q->error == ERROR_FORBIDDEN || q->error == ERROR_CONFIG)
                 visit_notice(v, 404, "is_wrong");
         else
-                visit_notice(v, 503, "is_busy");
+                visit_notice(v, 503, q->is_long && q->error == ERROR_TEMPORARY ? "is_crowded" : "is_busy");
 }
 
 void visit_render(Request *q)
@@ -213,6 +213,8 @@ void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q))
 {
         request_init(q, v->backend, v->request->arena, answered, v);
         q->interface = INTERFACE_PAGE;
+        q->has_left = web_has_left;
+        q->client = v->request;
         q->door = TEXT("page");
         q->caller = v->link.person;
 }
@@ -236,10 +238,20 @@ static void page_run(Request *q, Session *session, WallTime now)
                 (void)store_answered(q, session, r);
 }
 
+static bool reads_much(const Visit *v)
+{
+        static const char *const PARAMETERS[] = { "search", "topic", "figure", "group" };
+        bool is_long = v->kind->is_long || visit_parameter(v, "export").data;
+        for (size_t i = 0; i < COUNT_OF(PARAMETERS); i++)
+                is_long |= visit_parameter(v, PARAMETERS[i]).len > 0;
+        return is_long;
+}
+
 void visit_run(Visit *v, void (*where)(Request *q, RequestRun run), PageData work, void (*answered)(Request *q))
 {
         visit_request_init(v, &v->q, answered);
         v->work = work;
+        v->q.is_long = reads_much(v);
         where(&v->q, page_run);
 }
 

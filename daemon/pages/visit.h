@@ -15,6 +15,7 @@ typedef struct PageKind {
         const char *view;    /* ... for this template */
         const char *section; /* its entry in the navigation bar; NULL: none */
         bool is_of_case;
+        bool is_long; /* see Request; a search or an export always is */
         int (*resolve)(Store *store, Link *link, Arena *arena); /* of query/links.h; NULL: the link names nothing */
         const char *name, *rows; /* for ?export and ?csv: the page's name and its main table; NULL: it has none */
         void (*get)(Visit *v);   /* NULL: visit_show() */

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <microhttpd.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -163,6 +164,15 @@ void web_answer(WebRequest *seen, unsigned status, const char *type, Text body, 
         answer(r, status, type, body, headers);
         if (is_late)
                 client_resume(client_of(r->connection));
+}
+
+/* The library does not watch a suspended connection. */
+bool web_has_left(const void *request)
+{
+        const WebExchange *r = request;
+        return r->state == REQUEST_LEFT ||
+               (r->state == REQUEST_WAITS &&
+                poll(&(struct pollfd){ client_of(r->connection)->fd, POLLRDHUP }, 1, 0) > 0);
 }
 
 /* ---- streaming -------------------------------------------------------------------------------------------------- */

@@ -66,12 +66,16 @@ struct Request {
 
         const size_t *progress; /* records done so far, counted on the loop; NULL: unknown */
         bool is_quick;          /* it waits only for the database */
+        bool is_long;           /* its queries may read many cases: they take the long lane, and have its limits */
+        bool (*has_left)(const void *client); /* NULL: the client always waits */
+        const void *client;
         RequestRun run;
         void (*then)(Request *q); /* continues on the loop after run; NULL: the request ends */
 };
 
 void request_init(Request *q, const Backend *backend, Arena *arena, void (*answered)(Request *q), void *userdata);
-void request_query(Request *q, RequestRun run); /* on the reader thread */
+void request_query(Request *q, RequestRun run); /* on a reader thread */
+void request_query_more(Request *q, RequestRun run); /* a further piece of a long read, which is never refused */
 void request_update(Request *q, RequestRun run); /* on the writer thread, between transactions */
 void request_end(Request *q);
 

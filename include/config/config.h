@@ -264,6 +264,7 @@ typedef struct Config {
         KafkaConfig kafka;
         Text sqlite_path; /* with PostgreSQL there is no such file, only what lies beside it, in store.folder */
         PostgresAccess postgresql;
+        Span query_timeout;
         BackupPlan backup;
         Edition edition;
         uint64_t files_hash; /* of the files that were read, without secrets */

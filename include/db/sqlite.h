@@ -13,6 +13,7 @@ typedef struct Sqlite {
         int uncompiled; /* the error, if the last statement could not be compiled */
         int log_copied; /* WAL frames at the last checkpoint ... */
         int log_frames; /* ... and since */
+        atomic_bool is_interrupted; /* until the transaction ends; SQLite's own flag ends with the statement */
         struct Blanking *blanking;
 } Sqlite;
 

@@ -44,7 +44,7 @@ int store_look_shared(const char *conninfo, const char *password, Arena *arena, 
  * until its store_commit(), however much is written meanwhile. Not for one in memory. On failure the words are
  * store_error(store). To be freed before the store. */
 int store_open_reader(Store *store, Store **ret) MUST_CHECK;
-/* From any thread: what it is doing ends soon, with -ECANCELED. */
+/* From any thread: its transaction ends soon, with -ECANCELED. */
 void store_interrupt(Store *reader);
 
 const char *store_error(const Store *store);

@@ -45,6 +45,9 @@ Text web_header(const WebRequest *r, const char *name); /* absent: there is none
 bool web_has_type(const WebRequest *r, const char *wanted); /* its Content-Type, without parameters */
 Text web_decode(Arena *arena, Text coded);                /* "a+b%21" is "a b!"; the result may be any bytes */
 
+/* Of a WebRequest that is to be answered later: its client has closed the connection, or was told to try again. */
+bool web_has_left(const void *request);
+
 /* The request no longer counts against its address's rate limit. Only during the route's answer(). */
 void web_refund(const WebRequest *r);
 

@@ -261,6 +261,18 @@ static int fact_interrupt(const Fact *fact UNUSED, void *count)
         return ++*(int *)count;
 }
 
+static void an_interrupt_between_statements_ends_only_that_transaction(void **state UNUSED)
+{
+        int room = 1000;
+        assert_int_equal(store_begin(reader), 0);
+        store_interrupt(reader);
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_take, &room)), -ECANCELED);
+        store_interrupt(reader); /* too late */
+        assert_int_equal(store_begin(reader), 0);
+        assert_int_equal(store_end(reader, store_facts(reader, WALL_NONE, WALL_NONE, fact_take, &room)), 0);
+        assert_int_equal(store_failure(store), 0);
+}
+
 static void an_interrupt_ends_a_walk(void **state UNUSED)
 {
         int count = 0;
@@ -314,6 +326,7 @@ int main(void)
                 BESIDE(a_walk_sees_one_moment_however_much_is_written_beside_it),
                 BESIDE(a_row_that_cannot_be_read_fails_only_its_own_period),
                 BESIDE(what_a_visit_cannot_read_is_not_passed_over),
+                BESIDE(an_interrupt_between_statements_ends_only_that_transaction),
                 BESIDE(an_interrupt_ends_a_walk),
         };
         const struct CMUnitTest of_sqlite[] = {

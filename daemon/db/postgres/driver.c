@@ -224,7 +224,7 @@ static int row_of_place(const PGresult *result, int place)
 
 static int step(Db *db, Cursor *c)
 {
-        if (c->walk > 0 && atomic_load(&db->pgsql->is_interrupted))
+        if (atomic_load(&db->pgsql->is_interrupted))
                 return db_refuse(db, -ECANCELED, "interrupted");
         if (c->texts)
                 arena_reset(c->texts);

@@ -154,6 +154,8 @@ static int step(Db *db, Cursor *cursor)
 {
         if (cursor == (Cursor *)db)
                 return db->sqlite->uncompiled;
+        if (atomic_load_explicit(&db->sqlite->is_interrupted, memory_order_relaxed))
+                return db_refuse(db, -ECANCELED, "interrupted");
         int code = sqlite3_step((sqlite3_stmt *)cursor);
         return code == SQLITE_ROW ? 1 : code == SQLITE_DONE ? 0 : sqlite_failed(db, code);
 }
@@ -231,6 +233,7 @@ static int file_is_in_place(Db *db)
 static int begin(Db *db)
 {
         int r = db->is_reader ? 0 : file_is_in_place(db);
+        db->sqlite->is_interrupted = false;
         return r < 0 ? r : run(db, db->is_reader ? &SQL_BEGIN : &SQL_BEGIN_WRITE, NULL);
 }
 
@@ -273,8 +276,9 @@ static int commit(Db *db)
 /* Some errors (disk full, no memory) have ended the transaction already. */
 static void rollback(Db *db)
 {
-        if (!sqlite3_get_autocommit(db->sqlite->handle))
-                (void)run(db, &SQL_ROLLBACK, NULL);
+        do /* an interrupt may hit the rollback too */
+                db->sqlite->is_interrupted = false;
+        while (!sqlite3_get_autocommit(db->sqlite->handle) && run(db, &SQL_ROLLBACK, NULL) == -ECANCELED);
 }
 
 /* ---- the connection ---------------------------------------------------------------------------------------------- */
@@ -287,6 +291,7 @@ static int peek(Db *db, DbSnapshot *ret)
 
 static void interrupt(Db *reader)
 {
+        reader->sqlite->is_interrupted = true;
         sqlite3_interrupt(reader->sqlite->handle);
 }
 
