@@ -4,11 +4,13 @@
 
 #include "cases/erasure.h"
 #include "checks.h"
+#include "query/consistency.h"
 #include "store/cases.h"
 #include "store/discontinuities.h"
 #include "store/id.h"
 #include "store/meta.h"
 #include "store/outbox.h"
+#include "txn/subject.h"
 
 enum {
         LARGE_CASE_RESPONSES = 10,
@@ -54,9 +56,10 @@ static int default_since_find(Audit *a, Store *store)
 int audit_open(Audit *a, Session *session, WallTime now)
 {
         Store *store = session_store(session);
+        CaseNumbers unnotified = { 0 };
         a->since = a->scope.since;
         a->began_at = now;
-        a->state = (AuditRow){ .source = a->source->name, .configured_at = a->config->loaded_at, .resume_at = now };
+        a->state = (AuditRow){ .configured_at = a->config->loaded_at, .resume_at = now };
         int r = store_audit_load(store, a->source->name, a->arena, &a->state);
         if (r >= 0 || r == -ENOENT)
                 r = source_start_find(a, store);
@@ -65,15 +68,30 @@ int audit_open(Audit *a, Session *session, WallTime now)
         if (r >= 0)
                 r = store_expired_count(store, a->source->topic, wall_later(a->since, a->state.dismissed_at),
                                         &a->expired_unread);
+        if (r >= 0)
+                r = arrivals_find(a, store);
+        if (r >= 0)
+                r = a->dismissed_count = store_audit_offsets(store, a->source->topic, a->arena, &a->dismissed);
+        if (r >= 0)
+                r = unnotified_find(store, a->source->name, now, &unnotified);
+        a->unnotified = unnotified_text(&unnotified, a->arena);
+        opinion_open(a);
+        shares_open(a);
         return r < 0 ? r : rule_history_load(a, store);
+}
+
+int audit_reconfigure(Audit *a, Session *session)
+{
+        return rule_history_load(a, session_store(session));
 }
 
 /* ---- batches ---------------------------------------------------------------------------------------------------- */
 
-void audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome)
+AuditItem *audit_add_known(AuditBatch *batch, const Place *place, AuditOutcome outcome)
 {
         batch->items = arena_grow(batch->arena, batch->items, batch->count, &batch->capacity, sizeof(AuditItem));
-        batch->items[batch->count++] = (AuditItem){ .place = *place, .unchecked = outcome };
+        batch->items[batch->count] = (AuditItem){ .place = *place, .unchecked = outcome };
+        return &batch->items[batch->count++];
 }
 
 static bool source_has_updates(const Source *source)
@@ -91,9 +109,10 @@ void audit_add(const Audit *a, AuditBatch *batch, Judge *judge, const Place *pla
         Answer answer;
         const char *reason;
         const Judged judged = judge_record(judge, a->config, a->source, place, json, now, &answer, &reason);
-        audit_add_known(batch, place, OUTCOMES[judged]);
+        AuditItem *item = audit_add_known(batch, place, OUTCOMES[judged]);
+        item->json = a->repairs ? TEXT_NONE : arena_text(batch->arena, json);
         if (answer.memory && (judged == JUDGED_FLAGGED || source_has_updates(a->source)))
-                batch->items[batch->count - 1].answer = answer;
+                item->answer = answer;
         else
                 (void)arena_free(answer.memory);
 }
@@ -228,20 +247,93 @@ static int response_find(Txn *tx, Response *r, ResponseRow *ret)
         return -ENOENT;
 }
 
+/* ---- copies ----------------------------------------------------------------------------------------------------- */
+
+/* In a score, the comment or the day. is_strict: also if only one of them has the field, which otherwise may be a later
+ * page, or have been erased. */
+static bool has_other_content(Txn *tx, const ResponseRow *row, Response *r, bool is_strict)
+{
+        Response stored;
+        response_restore(tx, row, tx->arena, &stored);
+        for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++) {
+                const Value *was = response_value(&stored, p->field), *is = response_value(r, p->field);
+                if (!p->has_scale && p->field != FIELD_COMMENT)
+                        continue;
+                if (was->type != is->type ? is_strict
+                                          : (is->type == VALUE_NUMBER && is->number != was->number) ||
+                                                    (is->type == VALUE_TEXT && !text_equal(is->text, was->text)))
+                        return true;
+        }
+        return row->submitted_note == SUBMITTED_GIVEN && r->submitted_note == SUBMITTED_GIVEN &&
+               wall_since(r->submitted, wall_later(row->submitted_at, row->changed_at)).us > SPAN_DAY.us;
+}
+
+/* 1: the customer's case has the same response under the id of an earlier mapping. */
+static int is_stored_otherwise(const Audit *a, Txn *tx, Response *r)
+{
+        const Text customer = response_text(r, FIELD_CUSTOMER);
+        ResponseRow *rows = NULL;
+        Case c;
+        int count =
+                customer.data ? store_case_of_customer(tx->store, a->source->name, customer, tx->arena, &c) : -ENOENT;
+        if (count >= 0)
+                count = store_responses_of_case(tx->store, c.number, (Page){ .limit = LARGE_CASE_RESPONSES }, tx->arena,
+                                                &rows);
+        for (int i = 0; i < count; i++)
+                if (!has_other_content(tx, &rows[i], r, true))
+                        return 1;
+        return count == -ENOENT ? 0 : MIN_OF(count, 0);
+}
+
+/* A later record with a stored id and other content is a new response if the case was over by then. */
+static int reuse_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const ResponseRow *row, AuditItem *item)
+{
+        Response *r = item->answer.response;
+        const Place *stored = &row->place, *at = &r->place;
+        const bool is_later = stored->partition == at->partition ? stored->offset < at->offset
+                                                                 : wall_before(stored->record_time, at->record_time);
+        Case c;
+        if (!item->answer.rule || !is_later || row->case_number == 0 ||
+            wall_before(row->recorded_at, a->mapped_since) || answer_is_complete(r, tx->arena) == TRUTH_FALSE ||
+            !has_other_content(tx, row, r, false) ||
+            (r->submitted_note == SUBMITTED_GIVEN &&
+             wall_before(r->submitted, wall_later(row->submitted_at, row->changed_at))))
+                return 0;
+        const int error = store_case_load(tx->store, row->case_number, tx->arena, &c);
+        if (error < 0)
+                return error;
+        const WallTime ended_at = wall_is_set(c.contacted_at) ? c.contacted_at : c.closed_at;
+        item->has_other_content = true;
+        if (wall_is_set(ended_at) && wall_before(ended_at, at->record_time) && !case_mode_tells_nobody(c.mode)) {
+                item->outcome = AUDIT_MISSING;
+                item->reason = at->offset >= offsets->next_offset ? MISSING_UNREAD : MISSING_ID_REUSED;
+        }
+        return 0;
+}
+
 /* ---- one response ----------------------------------------------------------------------------------------------- */
+
+static bool is_passed_over(const OffsetRow *offsets, const Place *at)
+{
+        return at->offset < offsets->run_from && !offset_was_counted(offsets, at->offset);
+}
+
+static bool is_before_start(const Audit *a, const OffsetRow *offsets, const Place *at)
+{
+        return (is_passed_over(offsets, at) || !offsets->topic.data) && wall_is_set(a->source_start) &&
+               (at->is_undated || wall_before(at->record_time, a->source_start));
+}
 
 /* Why the daemon has not read the record; MISSING_NOT_PROCESSED if its offsets say that it has. */
 static AuditReason unread_reason(const Audit *a, const OffsetRow *offsets, const RecordTrace *trace, const Place *at)
 {
-        const bool is_passed_over = at->offset < offsets->run_from && !offset_was_counted(offsets, at->offset);
         if (trace->gaps > 0)
                 return MISSING_SKIPPED;
-        if ((is_passed_over || !offsets->topic.data) && wall_is_set(a->source_start) &&
-            (at->is_undated || wall_before(at->record_time, a->source_start)))
+        if (is_before_start(a, offsets, at))
                 return MISSING_BEFORE_START;
         if (at->offset >= offsets->next_offset)
                 return MISSING_UNREAD;
-        return is_passed_over ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
+        return is_passed_over(offsets, at) ? MISSING_SKIPPED : MISSING_NOT_PROCESSED;
 }
 
 static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
@@ -259,7 +351,11 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
         item->reason = unread_reason(a, offsets, &trace, &item->place);
         const bool was_read = item->reason == MISSING_NOT_PROCESSED;
         const PastVerdict past = was_read ? rule_history_judge(a, r, tx->arena) : (PastVerdict){ 0 };
-        if (item->reason == MISSING_BEFORE_START && !wall_is_set(a->scope.since))
+        const int is_copy = past.was_mapped_differently ? is_stored_otherwise(a, tx, r) : 0;
+        item->is_newly_flagged = past.was_last_unflagged;
+        if (is_copy > 0)
+                item->outcome = AUDIT_DUPLICATE;
+        else if (item->reason == MISSING_BEFORE_START && !wall_is_set(a->scope.since))
                 item->outcome = AUDIT_BEFORE_START;
         else if (wall_is_set(discarded_at) &&
                  (item->place.is_undated || !wall_before(discarded_at, item->place.record_time)))
@@ -274,7 +370,7 @@ static int unstored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, Aud
                 item->reason = MISSING_DEAD_LETTER;
         else if (past.was_mapped_differently)
                 item->reason = MISSING_SOURCE_CHANGED;
-        return 0;
+        return MIN_OF(is_copy, 0);
 }
 
 /* The row stands for the newest record of a response that has several. A copy in another topic or log, such as a mirror,
@@ -291,6 +387,7 @@ static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const
                 return 0;
         if (is_flagged && !(is_same_place && is_same_time(row, r)) && is_of_another_customer(row, r, tx->arena)) {
                 item->reason = MISSING_ID_CONFLICT;
+                item->has_other_content = true;
                 return 0;
         }
         if (row->is_withdrawn && stored->partition == at->partition && stored->offset < at->offset &&
@@ -301,13 +398,12 @@ static int stored_check(const Audit *a, Txn *tx, const OffsetRow *offsets, const
                 if (error < 0 || item->reason != MISSING_NOT_PROCESSED)
                         return error; /* it would be flagged again */
         }
-        if (row->is_withdrawn || (is_same_log && !is_same_place))
+        if (row->is_withdrawn || (is_same_log && !is_same_place)) {
                 item->outcome = has_updates ? AUDIT_UPDATED : AUDIT_DUPLICATE;
-        else if (row->case_number == 0)
-                item->outcome = AUDIT_HELD;
-        else
-                return case_check(tx, row, item);
-        return 0;
+                return is_same_log ? reuse_check(a, tx, offsets, row, item) : 0;
+        }
+        item->outcome = AUDIT_HELD;
+        return row->case_number == 0 ? 0 : case_check(tx, row, item);
 }
 
 static int response_check(const Audit *a, Txn *tx, const OffsetRow *offsets, AuditItem *item)
@@ -364,6 +460,22 @@ static void finding_compare(AuditItem *item, const FindingRow *findings, int cou
                 item->place.record_time = known->place.record_time;
 }
 
+/* From the shares. */
+static bool is_exempt(const Audit *a, const OffsetRow *offsets, const AuditItem *item)
+{
+        const Place *at = &item->place;
+        const bool is_old = item->answer.is_too_old ||
+                            wall_since(a->state.configured_at, at->record_time).us > a->source->max_age.us;
+        const bool is_copy =
+                (item->outcome == AUDIT_UPDATED || item->outcome == AUDIT_DUPLICATE) && !item->has_other_content;
+        for (int i = 0; i < a->dismissed_count; i++)
+                if (a->dismissed[i].partition == at->partition && a->dismissed[i].log == at->log &&
+                    at->offset < a->dismissed[i].dismissed_to)
+                        return true;
+        return item->is_drill || is_copy || is_before_start(a, offsets, at) ||
+               (is_old && wall_before(at->record_time, a->state.configured_at));
+}
+
 int audit_check(const Audit *a, AuditBatch *batch, Session *session)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new((size_t)64 * 1024);
@@ -385,15 +497,46 @@ int audit_check(const Audit *a, AuditBatch *batch, Session *session)
                 item->outcome = item->unchecked;
                 item->reason = MISSING_NOT_PROCESSED;
                 item->case_number = 0;
+                item->has_other_content = false;
                 if (item->answer.memory)
                         r = response_check(a, &tx, &offsets, item);
                 finding_compare(item, findings, finding_count);
+                item->is_exempt = is_exempt(a, &offsets, item);
                 const bool is_missing = item->outcome == AUDIT_MISSING;
                 batch->has_unread |= is_missing && item->reason == MISSING_UNREAD;
                 batch->needs_writer |= a->repairs ? is_missing && item->case_number > 0 : item->change != FINDING_KEEP;
                 arena_rewind(arena, start);
         }
-        return MIN_OF(r, 0);
+        return r < 0 || a->repairs ? MIN_OF(r, 0) : opinion_give(a, &tx, batch);
+}
+
+static void earliest_keep(WallTime *earliest, WallTime at)
+{
+        *earliest = wall_is_set(*earliest) ? wall_earlier(*earliest, at) : at;
+}
+
+void audit_count(Audit *a, const AuditBatch *batch)
+{
+        const Place *first = &batch->items->place;
+        if (a->offset_count == 0 || a->offsets[a->offset_count - 1].partition != first->partition) {
+                a->offsets =
+                        arena_grow(a->arena, a->offsets, a->offset_count, &a->offset_capacity, sizeof(AuditOffset));
+                a->offsets[a->offset_count++] =
+                        (AuditOffset){ arena_text(a->arena, a->source->topic), first->partition, first->log };
+                a->first_offset = first->offset;
+        }
+        a->offsets[a->offset_count - 1].audited_to = batch->items[batch->count - 1].place.offset + 1;
+        for (const AuditItem *item = batch->items; item < batch->items + batch->count; item++) {
+                a->outcomes[item->outcome]++;
+                if (item->outcome == AUDIT_HELD || (item->outcome == AUDIT_MISSING && item->reason == MISSING_UNREAD))
+                        earliest_keep(&a->oldest_undecided, item->place.record_time);
+                if (item->outcome == AUDIT_RULE_CHANGED) {
+                        earliest_keep(&a->rule_changed.oldest, item->place.record_time);
+                        a->rule_changed.newly += item->is_newly_flagged;
+                }
+        }
+        if (!a->repairs)
+                shares_count(a, batch, a->first_offset);
 }
 
 /* The records that follow a missing one may complete or withdraw it. The engine ignores those that it has seen. */

@@ -7,15 +7,37 @@
 /* account.c: the outcome of a stored response of this case, were it the first. *ret_reason: of AUDIT_MISSING. */
 int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome *ret, AuditReason *ret_reason) MUST_CHECK;
 
+#define LOOK_BACK span_times(SPAN_DAY, 14) /* after a change of settings, and for too few suspects */
+
 /* history.c */
 int rule_history_load(Audit *a, Store *store) MUST_CHECK;
 /* The configurations under which a record may have been read: all since it was written. */
 typedef struct PastVerdict {
         bool was_unflagged, was_anonymous, was_mapped_differently;
+        bool was_last_unflagged; /* by rules that were replaced after the last complete audit */
 } PastVerdict;
 PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch);
 
-/* plausibility.c: a bit for each AuditWarning */
-int32_t warnings_find(const Audit *a);
-bool warnings_can_be_ruled_out(const Audit *a); /* the sample is large enough */
-Text warnings_text(const Audit *a, int32_t warnings);
+
+/* findings.c */
+Text replay_advice(const Audit *a); /* for the responses that only later rules flag */
+
+/* opinion.c: sets is_dissatisfied, sign and cause of items that have their outcome. */
+void opinion_open(Audit *a);
+int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch) MUST_CHECK;
+
+/* shares.c */
+typedef struct SharesVerdict {
+        int32_t warnings; /* a bit for each AuditSign */
+        Buffer warning, mention;
+        bool is_conclusive; /* otherwise there are suspects, and too few responses to judge them */
+} SharesVerdict;
+void shares_open(Audit *a);
+void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset);
+int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret) MUST_CHECK;
+/* is_normal: the period may become part of the source's past. */
+int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal) MUST_CHECK;
+
+/* arrivals.c */
+int arrivals_find(Audit *a, Store *store) MUST_CHECK;
+int volume_judge(const Audit *a, Store *store, Text *ret_warning) MUST_CHECK; /* absent: it is as usual */

@@ -6,10 +6,14 @@
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
+#include "query/consistency.h"
+#include "store/meta.h"
 #include "store/outbox.h"
+#include "store/problems.h"
 
 /* The next audit starts this much before the last one, for records with a slightly earlier timestamp. */
 #define OVERLAP SPAN_HOUR
+#define WARNING_KEPT span_times(SPAN_DAY, 30) /* audits go back so far for the records of an open warning */
 
 /* A new alert tries all of the recipient's channels again. It replaces what has failed, so that a retry does not repeat it. */
 static int alert_enqueue(Txn *tx, const Case *c, const Step *step)
@@ -86,20 +90,64 @@ static int operators_notify(const Audit *a, Txn *tx, NoticeId id, Text detail)
                                                        notice->cure));
 }
 
-/* A short audit can raise a warning but not clear one. A dismissed warning stays so through quiet days. */
-static int warnings_update(Audit *a, Txn *tx, AuditRow *state)
+Text replay_advice(const Audit *a)
 {
-        const int32_t found = warnings_find(a), active = found & ~state->dismissed;
-        a->has_new_warning = (active & ~state->warnings) != 0;
-        a->warning = warnings_text(a, active);
-        if (!a->has_new_warning &&
-            wall_before(wall_later(wall_sub(a->began_at, SPAN_DAY), state->configured_at), a->since))
-                return 0;
-        if (warnings_can_be_ruled_out(a))
-                state->dismissed &= found;
-        state->warnings = found;
+        char since[ISO8601_BYTES];
+        return arena_textf(a->arena, "run closedloopctl replay --source " TEXT_F " --since %s to alert for them",
+                           TEXT_ARG(a->source->name), wall_format(a->rule_changed.oldest, since).data);
+}
+
+static int volume_add(const Audit *a, Store *store, AuditRow *state, SharesVerdict *v)
+{
+        Text text;
+        const int r = volume_judge(a, store, &text);
+        if (r >= 0 && !text.data)
+                state->dismissed &= ~(1 << SIGN_VOLUME);
+        if (r < 0 || !text.data || (state->dismissed & 1 << SIGN_VOLUME))
+                return r;
+        v->warnings |= 1 << SIGN_VOLUME;
+        buffer_putf(&v->warning, "%s" TEXT_F, v->warning.len > 0 ? ". Also, " : "", TEXT_ARG(text));
+        return 0;
+}
+
+static int warnings_notify(Audit *a, Txn *tx, int32_t new_warnings)
+{
+        int r = new_warnings != 0 ? operators_notify(a, tx, NOTICE_FUNNEL_IMPLAUSIBLE, a->warning) : 0;
+        if (r >= 0 && a->mention.data)
+                r = operators_notify(a, tx, NOTICE_AUDIT_MENTION, a->mention);
+        if (r < 0 || a->rule_changed.newly == 0 || (new_warnings & 1 << SIGN_RULE_CHANGED))
+                return r;
+        Buffer b = buffer_in(tx->arena);
+        buffer_put_count(&b, a->outcomes[AUDIT_RULE_CHANGED], "earlier response");
+        return outbox_notify_operators(
+                tx, arena_textf(tx->arena, "the changed rules would flag " TEXT_F " of source \"" TEXT_F "\": " TEXT_F,
+                                TEXT_ARG(buffer_text(&b)), TEXT_ARG(a->source->name), TEXT_ARG(replay_advice(a))));
+}
+
+/* A short audit can raise a warning but not clear one. *ret_reach: how far the next audit goes back for these records. */
+static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Span *ret_reach)
+{
+        SharesVerdict v;
+        int r = shares_judge(a, tx->store, state, &v);
+        const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < LOOK_BACK.us;
+        const bool is_normal = v.warnings == 0 && !is_inconclusive;
+        const Span reach = v.warnings != 0 ? WARNING_KEPT : is_inconclusive ? LOOK_BACK : SPAN_ZERO;
+        if (r >= 0)
+                r = volume_add(a, tx->store, state, &v);
+        const int32_t new_warnings = v.warnings & ~state->warnings;
+        a->has_new_warning = new_warnings != 0;
+        a->warning = v.warning.len > 0 ? buffer_text(&v.warning) : TEXT_NONE;
+        a->mention = v.mention.len > 0 ? buffer_text(&v.mention) : TEXT_NONE;
+        if (r < 0 || (!is_whole && !a->has_new_warning))
+                return r;
+        *ret_reach = wall_is_set(a->scope.since) && v.warnings == 0 ? SPAN_ZERO : reach;
+        state->warnings = v.warnings;
         state->warning = a->warning;
-        return a->has_new_warning ? operators_notify(a, tx, NOTICE_FUNNEL_IMPLAUSIBLE, a->warning) : 0;
+        for (size_t i = 0; i < a->offset_count && r >= 0; i++)
+                r = store_audit_offset_advance(tx->store, &a->offsets[i]);
+        if (r >= 0)
+                r = shares_store(a, tx->store, state, is_normal && !wall_is_set(a->scope.since));
+        return r < 0 ? r : warnings_notify(a, tx, new_warnings);
 }
 
 static int result_store(Audit *a, Txn *tx, Text error)
@@ -116,16 +164,23 @@ static int result_store(Audit *a, Txn *tx, Text error)
         a->has_new_findings = r > 0;
         if (r > 0)
                 r = operators_notify(a, tx, NOTICE_AUDIT_MISSING, audit_missing_text(&open, tx->arena));
-        if (r >= 0 && !error.data)
-                r = warnings_update(a, tx, &state);
+        if (r < 0)
+                return r;
+        const bool is_whole = !error.data && !wall_before(state.resume_at, a->since);
+        Span reach = SPAN_ZERO;
+        r = error.data ? 0 : warnings_update(a, tx, &state, is_whole, &reach);
         if (r < 0)
                 return r;
         a->open_findings = open.count;
         state.error = error;
-        if (!error.data && !wall_before(state.resume_at, a->since)) {
-                state.audited_at = a->began_at;
+        if (is_whole && !wall_before(a->began_at, state.changed_at)) {
+                state.changed_at = WALL_NONE;
                 state.resume_at = wall_later(wall_sub(a->began_at, OVERLAP), state.configured_at);
         }
+        if (is_whole)
+                state.audited_at = a->began_at;
+        if (reach.us > 0)
+                state.resume_at = wall_earlier(state.resume_at, wall_later(a->since, wall_sub(a->began_at, reach)));
         if (wall_is_set(a->oldest_undecided))
                 state.resume_at = wall_earlier(state.resume_at, a->oldest_undecided);
         return store_audit_save(tx->store, &state);
@@ -147,16 +202,47 @@ Text audit_missing_text(const OpenFindings *open, Arena *arena)
         return buffer_text(&b);
 }
 
-static int source_dismiss(Store *store, AuditRow *state, WallTime now)
+bool audit_source_is_removed(const AuditRow *row, const Config *config)
 {
+        return row->topic.data && !config_source(config, row->source) && !config_source_of(config, row->topic);
+}
+
+static int source_dismiss(Store *store, const Config *config, AuditRow *state, WallTime now)
+{
+        const bool is_removed = audit_source_is_removed(state, config);
         int r = store_findings_advance(store, state->source, FINDING_DISMISSED);
-        if (r < 0)
-                return r;
-        const int count = r + __builtin_popcount((unsigned)(state->warnings & ~state->dismissed));
-        state->dismissed |= state->warnings;
+        const int count = r + __builtin_popcount((unsigned)(state->warnings & ~state->dismissed)) + is_removed;
+        if (r >= 0 && (state->warnings & ~(1 << SIGN_VOLUME)) != 0)
+                r = store_warnings_dismiss(store, state, now);
+        if (r >= 0 && is_removed)
+                r = store_problem_remove(store, &(ProblemRow){ TEXT("source_removed"), state->source });
+        state->topic = is_removed ? TEXT_NONE : state->topic;
+        state->dismissed |= state->warnings & 1 << SIGN_VOLUME;
         state->dismissed_at = now;
+        state->warnings = 0;
         state->warning = TEXT_NONE;
-        r = store_audit_save(store, state);
+        r = r < 0 ? r : store_audit_save(store, state);
+        return r < 0 ? r : count;
+}
+
+bool audit_html_is_accepted(Text accepted, Text channel, Arena *scratch)
+{
+        return accepted.data && strstr(accepted.data, arena_join(scratch, TEXT("\n"), channel, TEXT("\n")).data);
+}
+
+/* Some receivers do answer with a page. */
+static int html_dismiss(Session *session, Arena *arena)
+{
+        Text accepted = TEXT_NONE;
+        ChannelView view;
+        int r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, arena, &accepted), count = 0;
+        for (size_t place = 0; r >= 0 && channels_view(session_channels(session), &place, arena, &view);) {
+                if (!view.got_page || audit_html_is_accepted(accepted, view.name, arena))
+                        continue;
+                accepted = arena_join(arena, accepted.data ? accepted : TEXT("\n"), view.name, TEXT("\n"));
+                r = store_meta_set(session_store(session), HTML_ACCEPTED_KEY, accepted);
+                count++;
+        }
         return r < 0 ? r : count;
 }
 
@@ -168,9 +254,16 @@ int audit_dismiss(Session *session, Text source, WallTime now)
         int r = store_begin(store), dismissed = 0;
         const int count = r = r < 0 ? r : store_audits(store, arena, &rows);
         for (int i = 0; i < count && r >= 0; i++) {
-                r = !source.data || text_equal(source, rows[i].source) ? source_dismiss(store, &rows[i], now) : 0;
-                dismissed += r;
+                if (source.data && !text_equal(source, rows[i].source))
+                        continue;
+                dismissed += r = source_dismiss(store, session_config(session), &rows[i], now);
+                if (r >= 0)
+                        dismissed += r = unnotified_dismiss(store, rows[i].source, now, arena);
+                if (r >= 0)
+                        r = store_problem_remove(store, &(ProblemRow){ TEXT("cases_unnotified"), rows[i].source });
         }
+        if (r >= 0 && !source.data)
+                dismissed += r = html_dismiss(session, arena);
         r = store_end(store, r);
         return r < 0 ? r : dismissed;
 }

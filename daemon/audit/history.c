@@ -1,6 +1,7 @@
 /* history.c - remembers which rules were in force when. Satisfied responses are not stored, so only the rules of its own
  * time can tell a response that was rightly passed over from one that was lost. */
 #include "checks.h"
+#include "format/decode.h"
 
 enum {
         PERIODS_MAX = 100
@@ -9,13 +10,40 @@ enum {
 struct RulePeriod {
         WallTime until;
         RuleSet rules;
-        bool is_unusable;        /* a rule reads a field that no longer exists */
         const JsonValue *source; /* the audited source's settings; NULL: none had its name or its topic */
 };
 
 static int64_t mapping_hash(const Source *source)
 {
         return (int64_t)fit_mapping(source, &(RuleSet){ 0 });
+}
+
+/* What else decides which records are responses. */
+static int64_t selection_hash(const Source *source)
+{
+        const Path *split = source->format ? source->format->split : NULL;
+        return (int64_t)(text_hash(source->ignore_text) + (split ? 3 * text_hash(split->text) : 0));
+}
+
+/* After a change, the next audit looks back, and what was accepted under the old settings is not any more. */
+static int source_record(Store *store, const Config *config, const Source *source, WallTime now, Arena *arena)
+{
+        const uint64_t settings =
+                fit_mapping(source, &config->rules) + (uint64_t)selection_hash(source) + source->anonymous;
+        AuditRow row;
+        int r = store_audit_add(store, source->name, config->loaded_at);
+        if (r >= 0)
+                r = store_audit_load(store, source->name, arena, &row);
+        if (r < 0 || (row.settings == (int64_t)settings && text_equal(row.topic, source->topic)))
+                return r;
+        if (row.settings != 0 && row.settings != (int64_t)settings) {
+                row.changed_at = now;
+                row.resume_at = wall_earlier(row.resume_at, wall_later(row.configured_at, wall_sub(now, LOOK_BACK)));
+                r = store_shares_reject(store, source->name);
+        }
+        row.settings = (int64_t)settings;
+        row.topic = source->topic;
+        return r < 0 ? r : store_audit_save(store, &row);
 }
 
 static Text settings_text(const Config *config, Arena *arena)
@@ -32,6 +60,7 @@ static Text settings_text(const Config *config, Arena *arena)
         for (const Source *source = config->sources; source < config->sources + config->source_count; source++) {
                 json_key_text(&w, source->name);
                 json_object(&w, J_TEXT("topic", source->topic), J_INTEGER("mapping", mapping_hash(source)),
+                            J_INTEGER("selection", selection_hash(source)),
                             J_BOOL("counts_anonymous", source->anonymous == ANONYMOUS_COUNT));
         }
         json_close(&w, '}');
@@ -49,19 +78,17 @@ int audit_record_config(Session *session, WallTime now)
         int r = store_begin(store);
         if (r >= 0)
                 r = store_rule_history(store, 1, arena, &newest);
-        if (r > 0 && text_equal(newest->settings, row.settings))
-                return store_end(store, 0);
-        if (r >= 0)
+        if (r == 0 || (r > 0 && !text_equal(newest->settings, row.settings)))
                 r = store_rule_history_add(store, &row);
         for (size_t i = 0; i < config->source_count && r >= 0; i++)
-                r = store_audit_add(store, config->sources[i].name, config->loaded_at);
+                r = source_record(store, config, &config->sources[i], now, arena);
         return store_end(store, r);
 }
 
 static void period_read(const Audit *a, Text settings, RulePeriod *period)
 {
         const JsonValue *root = NULL;
-        period->is_unusable = json_read_in(a->arena, settings, &root) != JSON_FAULT_NONE;
+        (void)json_read_in(a->arena, settings, &root);
         for (JsonWalk walk = json_walk(json_get(root, TEXT("sources"))); json_next(&walk);)
                 if (text_equal(json_text(json_get(walk.value, TEXT("topic"))), a->source->topic) ||
                     (!period->source && text_equal(walk.key, a->source->name)))
@@ -72,12 +99,12 @@ static void period_read(const Audit *a, Text settings, RulePeriod *period)
         for (JsonWalk walk = json_walk(list); json_next(&walk) && period->rules.count < RULES_MAX;) {
                 Expr *when = NULL;
                 TextFault fault;
-                period->is_unusable |= expr_compile(a->arena, json_text(json_get(walk.value, TEXT("when"))),
-                                                    &a->config->fields, &when, &fault) < 0;
                 int64_t models = 0;
                 (void)json_integer(json_get(walk.value, TEXT("models")), &models);
-                if (when && (uint64_t)models != expr_model_checksum(when))
-                        continue; /* what the model of that time said is not known */
+                if (expr_compile(a->arena, json_text(json_get(walk.value, TEXT("when"))), &a->config->fields, &when,
+                                 &fault) < 0 ||
+                    (uint64_t)models != expr_model_checksum(when))
+                        continue; /* its field or its model is gone, so what it said is not known */
                 rules[period->rules.count++] = (Rule){
                         .when = when,
                         .then = json_is_true(json_get(walk.value, TEXT("calls"))) ? THEN_CALL : THEN_NOTE,
@@ -86,12 +113,22 @@ static void period_read(const Audit *a, Text settings, RulePeriod *period)
         }
 }
 
+static bool is_mapped_differently(const Audit *a, const RulePeriod *p)
+{
+        int64_t mapping = 0, selection = selection_hash(a->source); /* older releases did not record that */
+        (void)json_integer(json_get(p->source, TEXT("mapping")), &mapping);
+        (void)json_integer(json_get(p->source, TEXT("selection")), &selection);
+        return p->source && (mapping != mapping_hash(a->source) || selection != selection_hash(a->source));
+}
+
 /* Just after a start or reload, the current configuration has no row yet, and the newest row is a past period too. */
 int rule_history_load(Audit *a, Store *store)
 {
         RuleHistoryRow *rows = NULL;
         const int count = store_rule_history(store, PERIODS_MAX, a->arena, &rows);
         a->periods = arena_array(a->arena, RulePeriod, (size_t)MAX_OF(count, 1));
+        a->period_count = 0;
+        a->configured_since = a->mapped_since = WALL_NONE;
         const bool is_recorded = count > 0 && text_equal(rows[0].settings, settings_text(a->config, a->arena));
         for (int i = is_recorded ? 1 : 0; i < count; i++) {
                 const WallTime until = i > 0 ? rows[i - 1].since : wall_later(rows[0].since, a->config->loaded_at);
@@ -100,6 +137,10 @@ int rule_history_load(Audit *a, Store *store)
                 RulePeriod *period = &a->periods[a->period_count++];
                 period->until = until;
                 period_read(a, rows[i].settings, period);
+                if (period->source)
+                        a->configured_since = wall_later(a->configured_since, until);
+                if (is_mapped_differently(a, period))
+                        a->mapped_since = wall_later(a->mapped_since, until);
         }
         return MIN_OF(count, 0);
 }
@@ -112,15 +153,13 @@ PastVerdict rule_history_judge(const Audit *a, Response *r, Arena *scratch)
                         break;
                 if (!p->source)
                         continue;
-                Verdict verdict = { .kind = VERDICT_SATISFIED };
-                int64_t mapping = 0;
-                if (!p->is_unusable)
-                        rules_judge(&p->rules, r, scratch, &verdict);
+                Verdict verdict;
+                rules_judge(&p->rules, r, scratch, &verdict);
                 past.was_unflagged |= verdict.kind != VERDICT_CALL;
+                past.was_last_unflagged |= verdict.kind != VERDICT_CALL && !wall_before(p->until, a->state.audited_at);
                 past.was_anonymous |= json_is_true(json_get(p->source, TEXT("counts_anonymous"))) &&
                                       !response_text(r, FIELD_CUSTOMER).data;
-                past.was_mapped_differently |= !json_integer(json_get(p->source, TEXT("mapping")), &mapping) ||
-                                               mapping != mapping_hash(a->source);
+                past.was_mapped_differently |= is_mapped_differently(a, p);
         }
         return past;
 }

@@ -21,6 +21,8 @@ static const struct {
                                   "fix the channel (closedloopctl deliveries --failed) and use --repair, or assign the "
                                   "case to somebody else" },
         [MISSING_NO_PERSON] = { "no_person", "no notification to a person is queued or scheduled for the case" },
+        [MISSING_ID_REUSED] = { "id_reused", "a new response has the id of one whose case was over",
+                                "set updates or make fields.id composite, reload, then use --repair" },
 };
 
 const char *audit_reason_name(AuditReason reason)
@@ -85,7 +87,9 @@ void audit_report_source(AuditReport *report, const Audit *a, Text error)
         report->expired_unread += a->expired_unread;
         report->is_incomplete |= error.data != NULL;
         json_object(&w, J_TEXT("source", a->source->name), J_TIME("since", a->since), J_TEXT("error", error),
-                    J_TEXT("warning", a->warning), J_INTEGER("open_findings", a->open_findings));
+                    J_TEXT("warning", a->warning), J_INTEGER("open_findings", a->open_findings),
+                    J_TEXT("note", a->mention), J_TEXT("unnotified", a->unnotified));
+        report->has_warnings |= a->warning.data || a->unnotified.data;
 }
 
 static void array_write(JsonWriter *w, const char *key, const Buffer *elements)
@@ -107,7 +111,8 @@ void audit_report_write(const AuditReport *report, JsonWriter *w)
         json_members(w, J_INTEGER("records", report->records), J_INTEGER("responses", responses),
                      J_TIME("since", report->since), J_BOOL("complete", !report->is_incomplete),
                      J_BOOL("clean", !report->is_incomplete && !audit_report_has_losses(report)),
-                     J_INTEGER("repaired", report->repaired), J_INTEGER("expired_unread", report->expired_unread),
+                     J_BOOL("has_warnings", report->has_warnings), J_INTEGER("repaired", report->repaired),
+                     J_INTEGER("expired_unread", report->expired_unread),
                      J_INTEGER("more_missing", report->outcomes[AUDIT_MISSING] - report->listed));
         array_write(w, "missing", &report->missing);
         array_write(w, "expired", &report->expired);

@@ -144,7 +144,7 @@ static void plan_recipient(Plan *p, const Recipient *to, Step step)
         step.why = to->kind;
         switch (to->kind) {
         case RECIPIENT_OWNER:
-                (void)plan_party(p, scene->owner, step, true);
+                is_there = plan_party(p, scene->owner, step, true); /* a group may have no member left */
                 break;
         case RECIPIENT_MANAGER:
         case RECIPIENT_DIRECTOR:

@@ -124,7 +124,7 @@ static CaseMode answer_mode(const Answer *answer, const Routed *routed)
 /* Who has the case keeps it when it opens again, as long as they are there. */
 static Party owner_choose(const Txn *tx, const Subject *s, const Routed *routed)
 {
-        Party before = s->c.state == CASE_NEW ? (Party){ 0 } : roster_party(&tx->config->roster, s->c.owner, tx->now);
+        Party before = s->c.state == CASE_NEW ? (Party){ 0 } : roster_owner(&tx->config->roster, s->c.owner, tx->now);
         return party_is_somebody(before) ? before : routed->owner;
 }
 

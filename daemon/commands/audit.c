@@ -7,6 +7,11 @@ typedef struct AuditCommand {
         AuditRequest request;
 } AuditCommand;
 
+typedef struct Dismissal {
+        Text source;
+        int live; /* warnings that the feed has dismissed */
+} Dismissal;
+
 static void audit_answer(void *userdata)
 {
         Request *q = ((AuditCommand *)userdata)->q;
@@ -22,12 +27,15 @@ static void audit_answer(void *userdata)
 
 static void dismiss_run(Request *q, Session *session, WallTime now)
 {
-        const int count = audit_dismiss(session, ((const AuditArgs *)q->arguments)->source, now);
-        if (count < 0)
+        const Text source = ((const Dismissal *)q->arguments)->source;
+        const int count = audit_dismiss(session, source, now), live = ((const Dismissal *)q->arguments)->live;
+        if (count == 0 && source.data && !config_source(session_config(session), source))
+                request_fail(q, ERROR_NOT_FOUND, "there is no source \"" TEXT_F "\"", TEXT_ARG(source));
+        else if (count < 0)
                 request_fail(q, ERROR_TEMPORARY, "could not dismiss the findings: %s",
                              store_error(session_store(session)));
         else
-                json_object(&q->json, J_INTEGER("dismissed", count));
+                json_object(&q->json, J_INTEGER("dismissed", count + live));
 }
 
 static void dismiss_answer(void *userdata)
@@ -45,11 +53,13 @@ bool command_audit(Request *q, const AuditArgs *a)
         const AuditParameters p = { .source = a->source, .repairs = a->repair, .scope.since = a->since };
         if (wall_before(clock_wall(), p.scope.since))
                 return request_fail(q, ERROR_USAGE, "--since is in the future");
-        if (p.source.data && !config_source(*q->backend->config, p.source))
+        if (p.source.data && !config_source(*q->backend->config, p.source) && !a->dismiss)
                 return request_fail(q, ERROR_NOT_FOUND, "there is no source \"" TEXT_F "\"", TEXT_ARG(p.source));
         if (a->dismiss) {
                 if (p.repairs || wall_is_set(p.scope.since))
                         return request_misused(q, TEXT("--dismiss cannot be combined with --repair or --since"));
+                Dismissal *d = q->arguments = arena_new_of(q->arena, Dismissal);
+                *d = (Dismissal){ p.source, feed_dismiss(q->backend->feed, p.source) };
                 q->then = dismiss_publish;
                 request_update(q, dismiss_run);
                 return true;

@@ -108,6 +108,11 @@ static void window_check(const Loader *l, const Setting *ladder, const Policy *p
                                         "%s is never before the end of the window (%s), but this step is listed before "
                                         "it; use a shorter time",
                                         after, window);
+                else if (rung->message == MESSAGE_ALERT && delay_least_us(rung->after) >= policy->window.us)
+                        setting_warning(l, group,
+                                        "this alert comes %s after the response, when the window (%s) has ended; use "
+                                        "a shorter time",
+                                        after, window);
                 else if (i < end && rung_is_held(rung) && delay_least_us(policy->least_notice) >= policy->window.us)
                         setting_warning(l, group,
                                         "least_notice delays this step past the end of the window (%s), but it is "

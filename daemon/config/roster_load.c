@@ -824,7 +824,10 @@ static void groups_load(Loader *l, ZoneCheck *check)
         for (size_t first = 0, next = 1; first < count; first = next++) {
                 while (next < count && text_equal(rows[next].id, rows[first].id))
                         next++;
-                group_read(&rows[first], next - first, last_group, check, groups++);
+                group_read(&rows[first], next - first, last_group, check, groups);
+                if (!l->people_are_incomplete && groups->member_count > 0 && !roster_has(roster, groups->id, l->now))
+                        row_warning(&rows[first], "no member is there today; its cases go to the next in line");
+                groups++;
         }
 }
 

@@ -409,6 +409,7 @@ void load_sources(Loader *l)
                         if (text_equal(sources[i].name, setting_text(group, "name"))) {
                                 sources[i].complete = sources[i].place_of[FIELD_ID] ? complete : NULL;
                                 sources[i].ignore = ignore;
+                                sources[i].ignore_text = setting_text(group, "ignore");
                         }
         }
 }

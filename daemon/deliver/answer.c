@@ -281,12 +281,26 @@ static bool is_final_refusal(int status)
         return status == 400 || status == 413 || status == 414 || status == 415 || status == 422;
 }
 
+static bool is_html_page(Text body)
+{
+        body = text_trim(text_without_bom(body));
+        const char *start = body.len > 0 && body.data[0] == '<' ? body.data : NULL;
+        for (const char *at = start; at && at + 5 <= start + MIN_OF(body.len, (size_t)512); at++)
+                for (Text rest = TEXT("<html|<head>|<body|<form|<!doctype html"), tag; text_split(&rest, '|', &tag);)
+                        if (tag.len <= body.len - (size_t)(at - start) && strncasecmp(at, tag.data, tag.len) == 0)
+                                return true;
+        return false;
+}
+
 static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
 {
         result->kind = class_of_http(a->status);
         Text reason =
                 channel->driver->read_answer ? channel->driver->read_answer(a, channel, arena, result) : TEXT_NONE;
         Text detail = reason.data ? reason : status_words(a, channel, arena, result);
+        result->is_page = result->kind == FATE_ACCEPTED && channel->driver->is_system && is_html_page(a->body);
+        if (result->is_page)
+                return arena_textf(arena, "HTTP %d; WARNING: with an HTML page, as from a sign-in proxy", a->status);
         if (result->kind == FATE_ACCEPTED)
                 return detail;
         Refusal refusal = refusal_of_http(a, channel, arena);

@@ -262,6 +262,7 @@ static void way_learn(Channels *t, Way *lane, Delivery *d, WallTime now, Channel
         if (d->fate.kind == FATE_UNTRIED || d->fate.kind == FATE_WITHDRAWN)
                 return;
         lane->is_used = true;
+        lane->got_page = d->fate.kind == FATE_ACCEPTED ? d->fate.is_page : lane->got_page;
         works_note(lane, d->fate.health, host_failures, ret);
         if (d->fate.kind == FATE_ACCEPTED)
                 accepted_note(lane, ret);
@@ -278,6 +279,12 @@ void channels_learn(Channels *table, Delivery *d, WallTime now, ChannelNews *ret
         host_go_on(t, lane->host);
         way_schedule(t, lane);
         way_schedule(t, lane->host);
+}
+
+void channels_note_test(Channels *table, const Delivery *accepted)
+{
+        CLEANUP(channels_unlock) Channels *t = channels_lock(table);
+        way_of(t, accepted->about->channel)->got_page = accepted->fate.is_page;
 }
 
 bool channels_is_blocked(Channels *table, Text channel)

@@ -412,6 +412,7 @@ bool channels_view(Channels *table, size_t *place, Arena *arena, ChannelView *re
                 .failing_since = lane->failing_since,
                 .fate = lane->fate,
                 .was_blocking = lane->was_blocking,
+                .got_page = lane->got_page,
                 .detail = lane->failed > 0 || lane->has_retries || wall_is_set(lane->paused_until)
                                   ? arena_text(arena, text_from(lane->detail))
                                   : TEXT_NONE,

@@ -82,6 +82,7 @@ struct Way {
         bool is_kept;               /* the store has a row of it */
         WallTime troubled_since, told_at;
         bool is_used, is_logged;
+        bool got_page; /* see Fate.is_page: of the last accepted message */
         int64_t failed; /* in a row, also what the breaker does not count: an address that is wrong */
         WallTime failing_since;
         FateKind fate;

@@ -4,7 +4,8 @@
  *        (loop)      (reader)      (loop)       (reader)  (writer) |               (writer)
  *                                     ^----------------------------'
  *
- * A repair is a pass of its own, so the report always describes the state after it. */
+ * A repair is a pass of its own, so the report always describes the state after it. After a reload, the pass goes on under
+ * the new configuration from the start of its current batch. */
 #include "intake/auditor.h"
 
 #include <stdlib.h>
@@ -20,15 +21,19 @@ enum {
 
 struct Auditor {
         Feed *feed;
+        ScoreDetector detect_scores;
         void (*changed)(void *userdata);
         void *userdata;
         AuditRequest *request; /* the first is running */
-        Config *config;        /* that it runs with */
+        Config *listed;        /* whose sources it audits */
         size_t source_index;
 
         /* of one pass over one source */
+        Config *config;
+        bool is_reconfigured; /* the audit does not know yet */
         Audit audit;
         AuditBatch batch;
+        size_t batch_position, batch_records; /* in the portion; before the batch */
         LookBack *back;
         Judge *judge;
         SchemaRecheck recheck;
@@ -52,6 +57,7 @@ static void pass_clear(Auditor *x)
         x->back = lookback_free(x->back);
         x->judge = judge_free(x->judge);
         x->audit.arena = arena_free(x->audit.arena);
+        x->config = config_unref(x->config);
 }
 
 static void pause_for(Auditor *x, int ticks, void (*resume)(Auditor *x))
@@ -74,41 +80,51 @@ static int32_t log_of(const Auditor *x, int32_t partition)
 
 /* ---- requests and sources --------------------------------------------------------------------------------------- */
 
+/* As it is configured now. NULL: it is not wanted, or a reload has removed it. */
+static const Source *source_current(const Auditor *x)
+{
+        const Text wanted = x->request->parameters.source;
+        const Source *listed = &x->listed->sources[x->source_index],
+                     *source = config_source(x->feed->config, listed->name);
+        if (wanted.data && !text_equal(wanted, listed->name))
+                return NULL;
+        if (!source && !wanted.data) /* it may have been renamed */
+                source = config_source_of(x->feed->config, listed->topic);
+        return source == x->feed->config->acts ? NULL : source;
+}
+
 /* False: none is left. */
 static bool source_find(Auditor *x)
 {
-        const Text wanted = x->request->parameters.source;
-        while (x->source_index < x->config->source_count && wanted.data &&
-               !text_equal(wanted, x->config->sources[x->source_index].name))
+        while (x->source_index < x->listed->source_count && !source_current(x))
                 x->source_index++;
-        return x->source_index < x->config->source_count;
+        return x->source_index < x->listed->source_count;
 }
 
-static void request_reset(Auditor *x)
+static void request_begin(Auditor *x)
 {
-        const int64_t repaired = x->request->report.repaired;
-        (void)config_unref(x->config);
-        x->config = config_ref(x->feed->config);
+        (void)config_unref(x->listed);
+        x->listed = x->request ? config_ref(x->feed->config) : NULL;
         x->source_index = 0;
-        x->request->report = audit_report_new(x->request->arena);
-        x->request->report.repaired = repaired;
+        if (x->request)
+                x->request->report = audit_report_new(x->request->arena);
 }
 
-static void source_next(Auditor *x)
+/* repairs: unless that pass is done. */
+static void source_next(Auditor *x, bool repairs)
 {
         while (x->request && !source_find(x)) {
                 AuditRequest *request = x->request;
                 request->report.is_incomplete |= request->report.sources.len == 0; /* a reload has removed it */
                 x->request = request->next;
-                if (x->request)
-                        request_reset(x);
-                else
-                        x->config = config_unref(x->config);
+                request_begin(x);
+                repairs = true;
                 auditor_publish(x, request->done, request->userdata);
         }
-        x->missing_before = 0;
+        if (repairs)
+                x->missing_before = 0;
         if (x->request)
-                source_begin(x, x->request->parameters.repairs);
+                source_begin(x, repairs && x->request->parameters.repairs);
 }
 
 static void finish_run(void *userdata, Session *session, WallTime now)
@@ -127,6 +143,9 @@ static void source_log(const Auditor *x)
         if (a->has_new_warning)
                 notice_log(NOTICE_FUNNEL_IMPLAUSIBLE, about_topic(a->source->topic), "%s: " TEXT_F, name,
                            TEXT_ARG(a->warning));
+        if (a->mention.data)
+                notice_log(NOTICE_AUDIT_MENTION, about_topic(a->source->topic), "%s: " TEXT_F, name,
+                           TEXT_ARG(a->mention));
         if (x->error.data)
                 notice_log(NOTICE_AUDIT_INCOMPLETE, about_topic(a->source->topic), "%s: " TEXT_F, name,
                            TEXT_ARG(x->error));
@@ -146,12 +165,14 @@ static void finished(void *userdata)
         source_log(x);
         pass_clear(x);
         x->source_index++;
-        source_next(x);
+        source_next(x, true);
 }
 
 static void verify(Auditor *x)
 {
-        source_begin(x, false);
+        const size_t index = x->source_index;
+        (void)source_find(x);
+        source_next(x, index != x->source_index);
 }
 
 /* Whether the period reaches into what was deleted cannot be known once nothing older is left. */
@@ -187,21 +208,34 @@ static void pass_end(Auditor *x)
                 committer_call(x->feed->committer, (Call){ .run = finish_run, .done = finished, .userdata = x });
 }
 
-/* True if the pass has ended. After a reload the request starts again, since the responses point into the configuration. */
+/* True if the pass has ended. The responses point into the configuration, so a reload drops the batch, to be read again. */
 static bool pass_is_interrupted(Auditor *x)
 {
         if (x->feed->is_stopping && !x->error.data)
                 x->error = TEXT("the daemon is stopping");
         if (x->error.data) {
                 pass_end(x);
-        } else if (x->config != x->feed->config) {
-                pass_clear(x);
-                request_reset(x);
-                source_next(x);
-        } else {
-                return false;
+                return true;
         }
-        return true;
+        if (x->config == x->feed->config)
+                return false;
+        const Source *source = source_current(x);
+        if (!source || !text_equal(source->name, x->audit.source->name) ||
+            !text_equal(source->topic, x->audit.source->topic)) {
+                pass_clear(x);
+                source_next(x, true);
+                return true;
+        }
+        if (x->batch.count > 0) {
+                lookback_seek(x->back, x->batch_position);
+                x->records = x->batch_records;
+        }
+        audit_batch_clear(&x->batch);
+        (void)config_unref(x->config);
+        x->audit.config = x->config = config_ref(x->feed->config);
+        x->audit.source = source;
+        x->is_reconfigured = true;
+        return false;
 }
 
 /* ---- batches ---------------------------------------------------------------------------------------------------- */
@@ -250,6 +284,9 @@ static bool must_wait(Auditor *x)
 static void check_run(void *userdata, Session *session, WallTime now UNUSED)
 {
         Auditor *x = userdata;
+        if (x->is_reconfigured)
+                store_result(x, session, audit_reconfigure(&x->audit, session));
+        x->is_reconfigured = false;
         store_result(x, session, audit_check(&x->audit, &x->batch, session));
 }
 
@@ -263,6 +300,10 @@ static void checked(void *userdata)
                 x->error = TEXT("the database cannot be written to");
         if (pass_is_interrupted(x))
                 return;
+        if (x->batch.count == 0) {
+                records_read(x);
+                return;
+        }
         if (must_wait(x)) {
                 pause_for(x, 1, batch_check);
                 return;
@@ -301,7 +342,8 @@ static Text record_add(Auditor *x, const Record *record)
         Feed *f = x->feed;
         const Suspect *suspect = suspect_find(f, &record->place);
         if (is_of_drill(record) || (suspect && suspect->state != SUSPECT_INNOCENT)) {
-                audit_add_known(&x->batch, &record->place, is_of_drill(record) ? AUDIT_IGNORED : AUDIT_UNREADABLE);
+                audit_add_known(&x->batch, &record->place, is_of_drill(record) ? AUDIT_IGNORED : AUDIT_UNREADABLE)
+                        ->is_drill = is_of_drill(record);
                 return TEXT_NONE;
         }
         arena_reset(f->decoding);
@@ -316,12 +358,24 @@ static Text record_add(Auditor *x, const Record *record)
         return TEXT_NONE;
 }
 
+static int64_t end_offset_of(const Auditor *x, int32_t partition)
+{
+        const LookRange *ranges;
+        const size_t count = lookback_ranges(x->back, &ranges);
+        must(partition >= 0 && (size_t)partition < count);
+        return ranges[partition].to;
+}
+
 static void records_read(void *userdata)
 {
         Auditor *x = userdata;
         Record record;
         if (pass_is_interrupted(x))
                 return;
+        if (x->batch.count == 0) {
+                x->batch_position = lookback_tell(x->back);
+                x->batch_records = x->records;
+        }
         while (x->batch.count < BATCH_ITEMS && lookback_next(x->back, &record)) {
                 if (x->batch.count > 0 && x->batch.items->place.partition != record.place.partition) {
                         lookback_unread(x->back);
@@ -342,6 +396,7 @@ static void records_read(void *userdata)
         }
         Text error;
         if (x->batch.count > 0) {
+                x->batch.end_offset = end_offset_of(x, x->batch.items->place.partition);
                 batch_check(x);
         } else if (!lookback_fetch(x->back)) {
                 if (lookback_error(x->back, &error) < 0)
@@ -361,8 +416,8 @@ static void opened(void *userdata)
 {
         Auditor *x = userdata;
         const Audit *a = &x->audit;
-        if (pass_is_interrupted(x) || lookback_new(x->feed->event, a->config, a->source->topic, NULL, 0, a->since,
-                                                   records_read, x, &x->back) >= 0)
+        if (pass_is_interrupted(x) || lookback_new_since(x->feed->event, a->config, a->source->topic, a->since,
+                                                         a->arrivals, a->arrival_count, records_read, x, &x->back) >= 0)
                 return;
         x->error = TEXT("could not create a Kafka client");
         pass_end(x);
@@ -370,10 +425,12 @@ static void opened(void *userdata)
 
 static void source_begin(Auditor *x, bool repairs)
 {
+        x->config = config_ref(x->feed->config);
         x->audit = (Audit){
                 .arena = arena_new(4096),
                 .config = x->config,
-                .source = &x->config->sources[x->source_index],
+                .source = source_current(x),
+                .detect_scores = x->detect_scores,
                 .scope = x->request->parameters.scope,
                 .repairs = repairs,
         };
@@ -392,11 +449,11 @@ static void source_begin(Auditor *x, bool repairs)
 
 /* ---- the auditor ------------------------------------------------------------------------------------------------ */
 
-Auditor *auditor_new(Feed *feed, void (*changed)(void *userdata), void *userdata)
+Auditor *auditor_new(Feed *feed, ScoreDetector detect_scores, void (*changed)(void *userdata), void *userdata)
 {
         Auditor *x = calloc(1, sizeof(*x));
         must(x != NULL);
-        *x = (Auditor){ .feed = feed, .changed = changed, .userdata = userdata };
+        *x = (Auditor){ .feed = feed, .detect_scores = detect_scores, .changed = changed, .userdata = userdata };
         x->batch.arena = arena_new((size_t)128 * 1024);
         return x;
 }
@@ -406,7 +463,7 @@ Auditor *auditor_free(Auditor *x)
         if (x) {
                 pass_clear(x);
                 (void)arena_free(x->batch.arena);
-                (void)config_unref(x->config);
+                (void)config_unref(x->listed);
                 free(x);
         }
         return NULL;
@@ -420,8 +477,8 @@ void auditor_submit(Auditor *x, AuditRequest *request)
         *end = request;
         if (x->request != request)
                 return;
-        request_reset(x);
-        source_next(x);
+        request_begin(x);
+        source_next(x, true);
 }
 
 static void nothing_run(void *userdata UNUSED, Session *session UNUSED, WallTime now UNUSED)

@@ -560,6 +560,7 @@ FeedFigures feed_figures(const Feed *f)
         const Deaths *deaths = mark_live(f->mark, clock_wall());
         return (FeedFigures){
                 .answers = f->answers,
+                .replays = f->replays,
                 .gaps = f->gaps,
                 .unread = f->unread,
                 .gap_records = f->gap_records,

@@ -185,7 +185,7 @@ struct Feed {
         bool is_continued; /* the bookmarks are those of the store */
         bool has_caught_up; /* as of the last tick; only where signals ask for it */
         WallTime now;      /* sampled once for each run of records */
-        int64_t answers;
+        int64_t answers, replays;
         size_t acts_gathered; /* in the batch that has not left yet */
         Growing *growing; /* the turn's */
         int64_t (*judged)[JUDGED_MAX]; /* of each source, since they were last asked for */
@@ -256,6 +256,7 @@ void source_health_renew(Feed *f, const Config *before);
 void source_health_free(Feed *f);
 void source_health_tick(Feed *f);
 void source_health_count(Feed *f, const Source *source, const char *dead_reason); /* NULL: the record was readable */
+int source_health_dismiss(Feed *f, const Source *source); /* returns how many problems there were */
 void source_health_replayed(Feed *f, const Source *source);
 void source_health_duplicate(Feed *f, Response *r);
 Text source_health_text(const Feed *f, size_t source, NoticeId id, Arena *arena); /* absent: no such problem */

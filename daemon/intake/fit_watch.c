@@ -47,7 +47,8 @@ static Text misfits_words(const Feed *f, size_t source, NoticeId id, bool only_n
         Buffer b = buffer_in(arena);
         for (size_t i = 0; i < fit->misfit_count; i++) {
                 const Misfit *m = &fit->misfits[i];
-                if ((m->is_over ? NOTICE_FITS_AGAIN : notice_of(m)) != id || (only_news && m->is_told && !m->is_over))
+                if ((m->is_over ? NOTICE_FITS_AGAIN : notice_of(m)) != id || (m->is_dismissed && !m->is_over) ||
+                    (only_news && m->is_told && !m->is_over))
                         continue;
                 buffer_putf(&b, "%s%s", b.len > 0 ? "; " : "", m->words);
                 if (m->what == FIELD_CUSTOMER && !m->is_over && f->config->sources[source].anonymous == ANONYMOUS_COUNT)
@@ -69,7 +70,23 @@ size_t feed_misfit_count(const Feed *f, size_t source)
         const Fit *fit = &f->fits[source];
         size_t count = 0;
         for (size_t i = 0; i < fit->misfit_count; i++)
-                count += fit->misfits[i].what != MISFIT_TERRITORY;
+                count += fit->misfits[i].what != MISFIT_TERRITORY && !fit->misfits[i].is_dismissed;
+        return count;
+}
+
+int feed_dismiss(Feed *f, Text name)
+{
+        int count = 0;
+        for (size_t i = 0; i < f->config->source_count; i++) {
+                const Source *source = &f->config->sources[i];
+                if (name.data && !text_equal(name, source->name))
+                        continue;
+                count += (int)feed_misfit_count(f, i) + source_health_dismiss(f, source);
+                for (Misfit *m = f->fits[i].misfits; m < f->fits[i].misfits + f->fits[i].misfit_count; m++)
+                        m->is_dismissed = m->what != MISFIT_TERRITORY;
+                count += passed_words(f, source, committer_arena(f->committer)).data != NULL;
+                passed_forget(f, source->name, WALL_NONE);
+        }
         return count;
 }
 

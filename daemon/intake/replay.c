@@ -84,6 +84,7 @@ static void replay_run(void *userdata, Session *session, WallTime now UNUSED)
 static void replay_end(void *userdata)
 {
         Replay *replay = userdata;
+        replay->feed->replays++;
         replay->error = MIN_OF(replay->list.count, 0);
         (void)arena_free(replay->list.arena);
         replay->done(replay);

@@ -99,6 +99,7 @@ static void committed_done(void *userdata)
         }
         if (reread->error == 0 && !reread->look && reread->partition < 0 && reread->from < 0 && reread->to < 0)
                 passed_forget(f, reread->source, reread->since);
+        f->replays += !reread->look;
         f->reread = NULL;
         reread->done(reread);
 }

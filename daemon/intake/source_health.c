@@ -93,6 +93,16 @@ void source_health_replayed(Feed *f, const Source *source)
         h->dead &= h->dead - 1;
 }
 
+int source_health_dismiss(Feed *f, const Source *source)
+{
+        SourceHealth *h = health_of(f, source);
+        const int count = is_mostly_dead(h) + has_conflict(h);
+        h->dead = 0;
+        h->conflict_at = WALL_NONE;
+        h->needs_saving |= count > 0;
+        return count;
+}
+
 /* ---- duplicate ids ---------------------------------------------------------------------------------------------- */
 
 void source_health_duplicate(Feed *f, Response *r)

@@ -121,3 +121,15 @@ const char *estimate_trend(Estimate before, Estimate after)
 {
         return is_clearly_above(after, before) ? "up" : is_clearly_above(before, after) ? "down" : "unclear";
 }
+
+static double share_likelihood(int64_t part, int64_t all)
+{
+        const double share = part > 0 && part < all ? (double)part / (double)all : 0;
+        return share > 0 ? (double)all * (share * log(share) + (1 - share) * log(1 - share)) : 0;
+}
+
+double estimate_surprise(int64_t part, int64_t all, int64_t other_part, int64_t other_all)
+{
+        return share_likelihood(part, all) + share_likelihood(other_part, other_all) -
+               share_likelihood(part + other_part, all + other_all);
+}

@@ -1,6 +1,9 @@
 #include "query/consistency.h"
 
 #include "base/clock.h"
+#include "store/meta.h"
+
+#define FIRST_NOTIFICATION_WITHIN span_times(SPAN_DAY, 7)
 
 enum {
         OVERDUE_MINUTES = 2 /* longer than the largest backlog takes */
@@ -31,11 +34,66 @@ static void finding_put(Buffer *b, int64_t count, const char *noun, const char *
         buffer_putf(b, " %s", problem);
 }
 
+static void numbers_put(Buffer *b, const CaseNumbers *found)
+{
+        int64_t shown = 0;
+        for (; shown < CASE_NUMBERS_MAX && found->numbers[shown] > 0; shown++)
+                buffer_putf(b, "%s#%lld", shown > 0 ? ", " : " (", (long long)found->numbers[shown]);
+        if (shown > 0)
+                buffer_put(b, shown < found->count ? TEXT(", ...)") : TEXT(")"));
+}
+
 Text consistency_text(const Inconsistencies *found, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         finding_put(&b, found->cases_without_step, "open case", "with no next step");
         finding_put(&b, found->steps_overdue, "case", "with an overdue step");
         finding_put(&b, found->deliveries_without_attempt, "pending notification", "with no next attempt");
+        if (found->cases_without_step + found->steps_overdue > 0)
+                numbers_put(&b, &found->cases);
         return buffer_text(&b);
+}
+
+/* ---- cases of which nobody hears -------------------------------------------------------------------------------- */
+
+/* Its value is "NUMBER MICROSECONDS". */
+static const char *dismissal_key(Text source, Arena *arena)
+{
+        return arena_join(arena, TEXT("unnotified_dismissed "), source).data;
+}
+
+int unnotified_find(Store *store, Text source, WallTime now, CaseNumbers *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        UnnotifiedCases dismissed = { 0 }, found;
+        Text stored = TEXT_NONE, number;
+        const int r = store_meta_get(store, dismissal_key(source, arena), arena, &stored);
+        if (text_split(&stored, ' ', &number) && text_integer(number, &dismissed.last_number))
+                (void)text_integer(stored, &dismissed.last_at.us);
+        return r < 0 ? r
+                     : store_cases_unnotified(store, source, now, FIRST_NOTIFICATION_WITHIN, dismissed, &found, ret);
+}
+
+Text unnotified_text(const CaseNumbers *found, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        finding_put(&b, found->count, "open case", "with no notification in the first week");
+        numbers_put(&b, found);
+        return found->count > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
+int unnotified_dismiss(Store *store, Text source, WallTime now, Arena *arena)
+{
+        CaseNumbers open = { 0 }, ignored;
+        UnnotifiedCases all;
+        int r = unnotified_find(store, source, now, &open);
+        if (r < 0 || open.count == 0)
+                return r;
+        r = store_cases_unnotified(store, source, now, FIRST_NOTIFICATION_WITHIN, (UnnotifiedCases){ 0 }, &all,
+                                   &ignored);
+        if (r >= 0)
+                r = store_meta_set(
+                        store, dismissal_key(source, arena),
+                        arena_textf(arena, "%lld %lld", (long long)all.last_number, (long long)all.last_at.us));
+        return r < 0 ? r : (int)open.count;
 }

@@ -277,6 +277,12 @@ bool roster_can_tell(const Roster *roster, Party p, WallTime at)
         return p.person != NULL;
 }
 
+Party roster_owner(const Roster *roster, Text id, WallTime at)
+{
+        const Party party = roster_party(roster, id, at);
+        return roster_can_tell(roster, party, at) ? party : (Party){ 0 };
+}
+
 bool roster_has(const Roster *roster, Text id, WallTime at)
 {
         return roster_can_tell(roster, roster_party(roster, id, at), at);

@@ -139,13 +139,33 @@ static void time_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scr
                                          TEXT_ARG(place->paths[0].text)));
 }
 
+static uint64_t mix(uint64_t hash, uint64_t more)
+{
+        return (hash ^ more) * UINT64_C(0x9fb21c651e98df25) + (hash >> 29);
+}
+
+static uint64_t mix_number(uint64_t hash, double number)
+{
+        uint64_t bits;
+        memcpy(&bits, &number, sizeof(bits));
+        return mix(hash, bits);
+}
+
 /* The id of the survey in place of the answer's: all but the first would be taken for repeats. */
 static void id_look(Fit *fit, Response *r, const FieldPlace *place, Arena *scratch)
 {
         bool is_new = true;
         uint64_t id = text_hash(r->id);
-        for (size_t i = 0; i < IDS_KNOWN; i++)
+        uint64_t copy = mix(id, text_hash(response_text(r, FIELD_CUSTOMER)));
+        for (const FieldPlace *p = r->source->places; p < r->source->places + r->source->place_count; p++)
+                if (p->has_scale && response_value(r, p->field)->type == VALUE_NUMBER)
+                        copy = mix_number(copy, response_value(r, p->field)->number);
+        for (size_t i = 0; i < IDS_KNOWN; i++) {
+                if (fit->copies[i] == copy && response_text(r, FIELD_CUSTOMER).data)
+                        return; /* as from polls that overlap */
                 is_new &= fit->ids[i] != id;
+        }
+        fit->copies[fit->id_next % IDS_KNOWN] = copy;
         fit->ids[fit->id_next++ % IDS_KNOWN] = id;
         if (fit->id_next > IDS_KNOWN && fit_count(fit, FIELD_ID, is_new, r->place.record_time))
                 misfit_begin(fit, FIELD_ID,
@@ -310,18 +330,6 @@ void fit_look(Fit *fit, Response *r, VerdictKind kind, Arena *scratch)
         share_look(fit, kind == VERDICT_CALL, r->place.record_time, scratch);
         if (sporadic_is_over(&fit->scores))
                 misfit_end(fit, MISFIT_SCORE);
-}
-
-static uint64_t mix(uint64_t hash, uint64_t more)
-{
-        return (hash ^ more) * UINT64_C(0x9fb21c651e98df25) + (hash >> 29);
-}
-
-static uint64_t mix_number(uint64_t hash, double number)
-{
-        uint64_t bits;
-        memcpy(&bits, &number, sizeof(bits));
-        return mix(hash, bits);
 }
 
 uint64_t fit_mapping(const Source *source, const RuleSet *rules)

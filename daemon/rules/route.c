@@ -39,7 +39,7 @@ static Party party_ever(const Roster *roster, Text id)
 
 static Party party_owner(const Router *router, Text id, Text *ret_why)
 {
-        Party owner = roster_party(router->roster, id, router->at);
+        Party owner = roster_owner(router->roster, id, router->at);
         *ret_why = party_is_somebody(owner)
                            ? TEXT("named by the route")
                            : arena_textf(router->arena, TEXT_F " is not in the roster now", TEXT_ARG(id));
@@ -51,7 +51,7 @@ static Party territory_owner(const Router *router, Text *ret_why)
         const Value *value = response_value(router->r, FIELD_TERRITORY);
         Text territory = response_text(router->r, FIELD_TERRITORY);
         const Territory *row = territory.data ? roster_territory(router->roster, territory, router->at) : NULL;
-        Party owner = row ? roster_party(router->roster, row->owner, router->at) : (Party){ 0 };
+        Party owner = row ? roster_owner(router->roster, row->owner, router->at) : (Party){ 0 };
         if (!territory.data)
                 *ret_why = arena_textf(router->arena, "territory is %s", value_why_text(value->why));
         else if (!row)
@@ -68,7 +68,7 @@ static Party field_owner(const Router *router, FieldId field, Text *ret_why)
         const Value *value = response_value(router->r, field);
         Text id = response_text(router->r, field);
         Text name = field_name(router, field);
-        Party owner = id.data ? roster_party(router->roster, roster_canonical_id(router->roster, id), router->at)
+        Party owner = id.data ? roster_owner(router->roster, roster_canonical_id(router->roster, id), router->at)
                               : (Party){ 0 };
         if (!id.data)
                 *ret_why = arena_textf(router->arena, TEXT_F " is %s", TEXT_ARG(name),
@@ -252,7 +252,7 @@ Party route_party(const RouteTable *table, const Roster *roster, Response *r, Wa
                 const Territory *row = roster_territory(roster, response_text(r, FIELD_TERRITORY), at);
                 id = row ? row->owner : TEXT_NONE;
         }
-        Party party = roster_party(roster, roster_canonical_id(roster, id), at);
+        Party party = roster_owner(roster, roster_canonical_id(roster, id), at);
         return party_is_somebody(party) ? party : roster_party(roster, last->owner, at);
 }
 

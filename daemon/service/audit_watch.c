@@ -1,17 +1,25 @@
-/* An audit is due each night, after a discontinuity, and now and then while something is open, so that a finding clears
+/* An audit is due every six hours, after a discontinuity or a change of settings, and now and then while something is open, so that a finding clears
  * however it was resolved. What is due follows from the database, so a restart or another instance picks it up. */
 #include "audit_watch.h"
 
 #include "base/clock.h"
+#include "query/consistency.h"
+#include "setup/score_guess.h"
 #include "store/discontinuities.h"
 #include "store/meta.h"
 
-#define NIGHTLY_AT span_times(SPAN_HOUR, 3) /* in time_zone */
+#define CHANGE_SETTLES span_times(SPAN_SECOND, 10) /* an edit may take several reloads */
+#define MARK_EVERY SPAN_HOUR
 #define OVERDUE_AFTER span_times(SPAN_DAY, 2)
 #define BACKOFF_MIN SPAN_MINUTE
 #define BACKOFF_MAX SPAN_HOUR
 /* The newest discontinuity that a complete audit has covered. */
 #define AUDITED_KEY "audited_discontinuity"
+
+enum {
+        FIRST_HOUR = 3, /* in time_zone */
+        EVERY_HOURS = 6
+};
 
 struct AuditSummary {
         AuditSummary *next;
@@ -22,6 +30,9 @@ struct AuditSummary {
         size_t source_count;
         int64_t discontinuity; /* the newest that awaits an audit; 0: none does */
         WallTime in_doubt_since;
+        const AuditSummary *cached; /* whose unnotified cases may be reused until its rests_until; NULL: none */
+        MonoTime rests_until;
+        Text html_accepted;
 };
 
 /* ---- the database ----------------------------------------------------------------------------------------------- */
@@ -46,7 +57,24 @@ static int discontinuities_load(AuditSummary *s, Session *session)
         return count;
 }
 
-static void summary_load(void *userdata, Session *session, WallTime now UNUSED)
+/* This scans the open cases, so it gets at most a hundredth of the reader's time. */
+static int unnotified_load(AuditSummary *s, Store *store, WallTime now)
+{
+        const MonoTime began = clock_mono();
+        const bool is_cached =
+                s->cached && s->cached->source_count == s->source_count && mono_before(began, s->cached->rests_until);
+        int r = 0;
+        for (size_t i = 0; i < s->source_count && r >= 0; i++)
+                if (is_cached)
+                        s->sources[i].unnotified = s->cached->sources[i].unnotified;
+                else
+                        r = unnotified_find(store, s->sources[i].row.source, now, &s->sources[i].unnotified);
+        s->rests_until =
+                is_cached ? s->cached->rests_until : mono_add(began, span_times(mono_since(clock_mono(), began), 100));
+        return r;
+}
+
+static void summary_load(void *userdata, Session *session, WallTime now)
 {
         AuditSummary *s = userdata;
         AuditRow *rows = NULL;
@@ -57,6 +85,10 @@ static void summary_load(void *userdata, Session *session, WallTime now UNUSED)
                 s->sources[i].row = rows[i];
                 r = store_findings_open(session_store(session), rows[i].source, s->arena, &s->sources[i].open);
         }
+        if (r >= 0)
+                r = unnotified_load(s, session_store(session), now);
+        if (r >= 0)
+                r = store_meta_get(session_store(session), HTML_ACCEPTED_KEY, s->arena, &s->html_accepted);
         s->error = r < 0 ? r : discontinuities_load(s, session);
 }
 
@@ -78,22 +110,26 @@ static void summary_loaded(void *userdata)
         w->summary = s;
 }
 
-static void summary_request(void *userdata)
+static void summary_ask(AuditWatch *w, const AuditSummary *cached)
 {
-        AuditWatch *w = userdata;
         Arena *arena = arena_new(4096);
         AuditSummary **end = &w->loading;
         while (*end)
                 end = &(*end)->next;
         *end = arena_new_of(arena, AuditSummary);
-        **end = (AuditSummary){ .watch = w, .arena = arena };
+        **end = (AuditSummary){ .watch = w, .arena = arena, .cached = cached };
         viewer_ask(w->viewer, *w->config, (Call){ .run = summary_load, .done = summary_loaded, .userdata = *end });
+}
+
+static void summary_request(void *userdata)
+{
+        summary_ask(userdata, NULL);
 }
 
 void audit_watch_poll(AuditWatch *w)
 {
         if (!w->loading)
-                summary_request(w);
+                summary_ask(w, w->summary);
 }
 
 static void config_record(void *userdata, Session *session, WallTime now)
@@ -132,6 +168,12 @@ static void source_problems(const AuditWatch *w, const SourceFindings *s, Proble
         if (s->open.count > 0)
                 problems_add_of_source(list, NOTICE_AUDIT_MISSING, FAULT, s->row.source,
                                        audit_missing_text(&s->open, list->arena), WALL_NONE);
+        problems_add_of_source(list, NOTICE_CASES_UNNOTIFIED, "a silence, or the configuration", s->row.source,
+                               unnotified_text(&s->unnotified, list->arena), WALL_NONE);
+        if (audit_source_is_removed(&s->row, *w->config))
+                problems_add_of_source(list, NOTICE_SOURCE_REMOVED, "the configuration", s->row.source,
+                                       arena_textf(list->arena, "topic \"" TEXT_F "\"", TEXT_ARG(s->row.topic)),
+                                       WALL_NONE);
         if (!is_configured(w, s))
                 return;
         problems_add_of_source(list, NOTICE_FUNNEL_IMPLAUSIBLE, FAULT, s->row.source, s->row.warning, WALL_NONE);
@@ -143,6 +185,11 @@ void audit_watch_problems(const AuditWatch *w, Problems *list)
 {
         for (size_t i = 0; w->summary && i < w->summary->source_count; i++)
                 source_problems(w, &w->summary->sources[i], list);
+}
+
+bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch)
+{
+        return w->summary && audit_html_is_accepted(w->summary->html_accepted, channel, scratch);
 }
 
 void audit_watch_status(const AuditWatch *w, JsonWriter *json)
@@ -188,6 +235,44 @@ void audit_watch_metrics(const AuditWatch *w, Metrics *metrics)
         }
 }
 
+/* ---- arrivals --------------------------------------------------------------------------------------------------- */
+
+static void marks_store(void *userdata, Session *session, WallTime now UNUSED)
+{
+        const AuditWatch *w = userdata;
+        (void)!audit_record_arrivals(session, w->marks.items, w->marks.count); /* the next ones make up for them */
+}
+
+static void marks_stored(void *userdata)
+{
+        AuditWatch *w = userdata;
+        w->marks.arena = arena_free(w->marks.arena);
+}
+
+/* Of this instance's partitions: when they are first known, and at most hourly when they have grown. */
+static void marks_take(AuditWatch *w, WallTime now)
+{
+        size_t count = 0;
+        int64_t sum = 0;
+        for (PartitionView view = { 0 }; intake_partition_next(feed_intake(w->feed), &view);) {
+                count += view.end_offset >= 0;
+                sum += view.end_offset;
+        }
+        const bool is_recent = wall_before(w->marks.at, now) && wall_since(now, w->marks.at).us < MARK_EVERY.us;
+        if (w->marks.arena || (count == w->marks.count && (sum == w->marks.offset_sum || is_recent)))
+                return;
+        w->marks.arena = arena_new(4096);
+        w->marks.items = arena_array(w->marks.arena, OffsetMark, count);
+        w->marks.count = 0;
+        w->marks.offset_sum = sum;
+        w->marks.at = now;
+        for (PartitionView view = { 0 }; intake_partition_next(feed_intake(w->feed), &view) && w->marks.count < count;)
+                if (view.end_offset >= 0)
+                        w->marks.items[w->marks.count++] = (OffsetMark){ arena_text(w->marks.arena, view.topic),
+                                                                         view.partition, now, view.end_offset };
+        committer_call(w->committer, (Call){ .run = marks_store, .done = marks_stored, .userdata = w });
+}
+
 /* ---- automatic audits ------------------------------------------------------------------------------------------- */
 
 static void audited_record(void *userdata, Session *session, WallTime now UNUSED)
@@ -229,11 +314,20 @@ static void automatic_done(void *userdata)
                 committer_call(w->committer, (Call){ .run = audited_record, .done = audited_recorded, .userdata = w });
 }
 
-static bool is_nightly_due(const AuditWatch *w, const SourceFindings *s, WallTime now)
+static bool is_scheduled(const AuditWatch *w, const SourceFindings *s, WallTime now)
 {
         const Zone *zone = (*w->config)->zone;
-        return wall_since(now, s->row.configured_at).us >= SPAN_HOUR.us &&
-               zone_day(zone, wall_sub(now, NIGHTLY_AT)) != zone_day(zone, wall_sub(audited_until(s), NIGHTLY_AT));
+        bool has_passed = false;
+        for (int hour = FIRST_HOUR; hour < 24; hour += EVERY_HOURS) {
+                const Span at = span_times(SPAN_HOUR, hour);
+                has_passed |= zone_day(zone, wall_sub(now, at)) != zone_day(zone, wall_sub(audited_until(s), at));
+        }
+        return has_passed && wall_since(now, s->row.configured_at).us >= SPAN_HOUR.us;
+}
+
+static bool needs_look_back(const SourceFindings *s, WallTime now)
+{
+        return wall_is_set(s->row.changed_at) && wall_since(now, s->row.changed_at).us >= CHANGE_SETTLES.us;
 }
 
 /* Trouble with Kafka has its own alarm and may be about to be resolved, but one broken topic must not stop all audits. */
@@ -254,7 +348,7 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
         const MonoTime mono = clock_mono();
         bool is_nightly = false, is_open = false;
         for (const SourceFindings *s = summary->sources; s < summary->sources + summary->source_count; s++) {
-                is_nightly |= is_configured(w, s) && is_nightly_due(w, s, now);
+                is_nightly |= is_configured(w, s) && (is_scheduled(w, s, now) || needs_look_back(s, now));
                 is_open |= is_configured(w, s) && (s->open.count > 0 || s->row.warning.data);
         }
         const bool is_due = is_nightly || summary->discontinuity > 0,
@@ -264,6 +358,9 @@ static void automatic_start(AuditWatch *w, const AuditSummary *summary)
                 w->retry_at = mono;
                 w->recheck_at = mono_add(mono, BACKOFF_MIN);
         }
+        if (w->replays != feed_figures(w->feed).replays && is_open) /* it may have resolved something */
+                w->recheck_at = mono;
+        w->replays = feed_figures(w->feed).replays;
         if (mono_before(mono, is_due ? w->retry_at : w->recheck_at) || !can_start(w, now))
                 return;
         w->discontinuity = summary->discontinuity;
@@ -282,6 +379,7 @@ void audit_watch_tick(AuditWatch *w)
 {
         if (atomic_exchange(&w->needs_config_record, false))
                 audit_watch_configure(w);
+        marks_take(w, clock_wall());
         if (w->summary && !w->request.arena)
                 automatic_start(w, w->summary);
 }
@@ -289,8 +387,9 @@ void audit_watch_tick(AuditWatch *w)
 void audit_watch_start(AuditWatch *w)
 {
         w->backoff = BACKOFF_MIN;
-        w->auditor = auditor_new(w->feed, summary_request, w);
+        w->auditor = auditor_new(w->feed, score_guesses, summary_request, w);
         audit_watch_configure(w);
+        audit_watch_poll(w);
 }
 
 void audit_watch_end(AuditWatch *w)
@@ -302,4 +401,5 @@ void audit_watch_end(AuditWatch *w)
                 summary_free(w->loading);
         }
         (void)arena_free(w->request.arena);
+        (void)arena_free(w->marks.arena);
 }

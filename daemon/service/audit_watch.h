@@ -6,10 +6,12 @@
 
 #include "intake/auditor.h"
 #include "service/problem.h"
+#include "store/due.h"
 
 typedef struct SourceFindings {
         AuditRow row;
         OpenFindings open;
+        CaseNumbers unnotified;
 } SourceFindings;
 
 typedef struct AuditSummary AuditSummary;
@@ -27,6 +29,14 @@ typedef struct AuditWatch {
         int64_t discontinuity; /* the newest that it covers, or covered */
         MonoTime started_at, retry_at, recheck_at;
         Span backoff;
+        int64_t replays; /* of the feed, at the last tick */
+        struct {
+                Arena *arena; /* NULL: none are being stored */
+                OffsetMark *items;
+                size_t count;
+                int64_t offset_sum;
+                WallTime at;
+        } marks; /* the last ones */
 } AuditWatch;
 
 void audit_watch_start(AuditWatch *w); /* once the first four members are set */
@@ -36,5 +46,6 @@ void audit_watch_poll(AuditWatch *w);      /* reads the findings again */
 void audit_watch_tick(AuditWatch *w);      /* each second */
 
 void audit_watch_problems(const AuditWatch *w, Problems *list);
+bool audit_watch_accepts_html(const AuditWatch *w, Text channel, Arena *scratch);
 void audit_watch_status(const AuditWatch *w, JsonWriter *json); /* a member of an open object */
 void audit_watch_metrics(const AuditWatch *w, Metrics *metrics);

@@ -13,6 +13,7 @@ void funnel_count_judged(Funnel *funnel, Judged judged, int64_t count)
         funnel->unsaved.of[FUNNEL_SATISFIED] += judged == JUDGED_SATISFIED ? count : 0;
         funnel->unsaved.of[FUNNEL_UNCLASSIFIED] += judged == JUDGED_UNJUDGEABLE ? count : 0;
         funnel->unsaved.of[FUNNEL_UNREADABLE] += judged == JUDGED_DEAD ? count : 0;
+        funnel->unsaved.of[FUNNEL_IGNORED] += judged == JUDGED_IGNORED ? count : 0;
 }
 
 static void answer_count(FunnelCounts *counts, const Answer *answer)

@@ -17,6 +17,7 @@
         X(ANONYMOUS, "anonymous") \
         X(DUPLICATE, "duplicate") \
         X(UPDATED, "updated") \
+        X(IGNORED, "ignored") /* records that are no responses */ \
         X(DELIVERED, "delivered") /* notifications about cases that a person's channel has accepted */
 #define FUNNEL_STAGE_ID(id, name) FUNNEL_##id,
 typedef enum FunnelStage { FUNNEL_STAGES(FUNNEL_STAGE_ID) FUNNEL_STAGE_MAX } FunnelStage;

@@ -84,7 +84,8 @@ static void watched_advance(WatchedProblem *p, WallTime now)
 
 static bool has_lasted(const WatchedProblem *p, WallTime now)
 {
-        return p->own && p->updates >= UPDATES_MIN && wall_since(now, p->since).us >= NOTIFY_AFTER.us;
+        return p->own && p->updates >= UPDATES_MIN &&
+               (p->type->notification == PROBLEM_AT_ONCE || wall_since(now, p->since).us >= NOTIFY_AFTER.us);
 }
 
 static bool is_over(const WatchedProblem *p, WallTime now)
@@ -152,7 +153,7 @@ void problem_watch_end(ProblemWatch *w)
 /* A problem that should have had a notification of its own gets this one if the operators have had none at all. */
 static int start_store(const ProblemNews *news, Txn *tx, WallTime last_notified_at)
 {
-        const bool is_known = news->type->notification != PROBLEM_LATER &&
+        const bool is_known = news->type->notification >= PROBLEM_OWN_START &&
                               wall_before(wall_sub(news->since, OWN_NOTIFICATION_WITHIN), last_notified_at);
         const int r = store_problem_add(tx->store, &news->row);
         return r <= 0 || is_known ? r : outbox_notify_operators(tx, news->text);

@@ -36,11 +36,16 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
         const Waiting *waiting = waiting_of(s, view);
         /* A success for one recipient does not end the failures of another. */
         const bool is_failing = view->failures > 0 || (view->detail.data && waiting && waiting->has_retries);
-        if (!is_failing || is_known_host(list, waiting))
+        const bool got_page = view->got_page && config_channel(s->config, view->name) &&
+                              !audit_watch_accepts_html(&s->audit, view->name, list->arena);
+        if (is_failing ? is_known_host(list, waiting) : !got_page)
                 return;
         NoticeId notice = view->fate == FATE_UNTRIED ? NOTICE_DELIVERIES_LATE : NOTICE_DELIVERY_FAILED;
         const char *fault = "the receiver, or the network";
-        if (view->fate == FATE_GONE) {
+        if (!is_failing) {
+                notice = NOTICE_WEBHOOK_PAGE;
+                fault = "the channel's url, or a proxy";
+        } else if (view->fate == FATE_GONE) {
                 notice = NOTICE_CHANNEL_GONE;
                 fault = "the receiver, or an address";
         } else if (view->fate == FATE_PERMANENT) {
@@ -50,10 +55,11 @@ static void channel_look(const Service *s, const ChannelView *view, Problems *li
                 notice = NOTICE_CHANNEL_BLOCKED;
                 fault = "the channel's login, or its account's quota";
         }
-        HealthProblem *p = problems_add(list, notice, fault, view->detail, view->failing_since);
+        HealthProblem *p =
+                problems_add(list, notice, fault, view->detail, is_failing ? view->failing_since : WALL_NONE);
         p->kind = "channel";
         p->subject = view->name;
-        p->waiting = waiting;
+        p->waiting = is_failing ? waiting : NULL;
 }
 
 /* The database knows of late and lost notifications also after a restart, or a success for somebody else. */

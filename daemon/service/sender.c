@@ -134,7 +134,7 @@ static void test_end(void *userdata)
         TestSend *t = userdata;
         const Fate *fate = &t->delivery.fate;
         t->done(t->userdata, fate->kind == FATE_ACCEPTED, t->sent,
-                text_from(fate->said[0] ? fate->said : fate->detail));
+                text_from(fate->said[0] && !fate->is_page ? fate->said : fate->detail));
         (void)delivery_free(&t->delivery);
 }
 
@@ -151,6 +151,7 @@ static void test_sent(const Sender *s, TestSend *t)
                 return;
         }
         /* The channel works: release its backlog, and re-enable an address that a 410 had disabled. */
+        channels_note_test(s->channels, &t->delivery);
         channels_probe_now(s->channels, t->delivery.channel);
         committer_call(s->committer, (Call){ .run = enable_run, .done = test_end, .userdata = t });
 }

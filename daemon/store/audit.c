@@ -1,4 +1,7 @@
 #include "store/audit.h"
+
+#include <errno.h>
+
 #include "store/internal.h"
 
 STATEMENT(SQL_AUDIT_ADD, KEYED, "INSERT INTO audit ({audit}) VALUES ({audit?}) ON CONFLICT DO NOTHING");
@@ -28,6 +31,124 @@ STATEMENT(SQL_AUDITS, SCAN, "SELECT {audit} FROM audit ORDER BY source");
 int store_audits(Store *store, Arena *arena, AuditRow **ret_rows)
 {
         return rows_find(store->db, &SQL_AUDITS, NULL, arena, ret_rows);
+}
+
+/* ---- shares ----------------------------------------------------------------------------------------------------- */
+
+STATEMENT(SQL_SHARE_SAVE, KEYED,
+          "INSERT INTO audit_share ({audit_share}) VALUES ({audit_share?}) ON CONFLICT (source, sign) DO UPDATE "
+          "SET count = excluded.count, base = excluded.base, found = excluded.found, accepted = excluded.accepted, "
+          "accepted_at = excluded.accepted_at");
+
+int store_share_save(Store *store, const ShareRow *row)
+{
+        return statement_run(store->db, &SQL_SHARE_SAVE, row, NULL);
+}
+
+STATEMENT(SQL_SHARES, KEYED, "SELECT {audit_share} FROM audit_share WHERE source = ?");
+
+int store_shares(Store *store, Text source, Arena *arena, ShareRow **ret_rows)
+{
+        return rows_find(store->db, &SQL_SHARES, VALUES(V_TEXT(source)), arena, ret_rows);
+}
+
+STATEMENT(SQL_SHARES_REJECT, KEYED, "UPDATE audit_share SET accepted = 0 WHERE source = ?");
+
+int store_shares_reject(Store *store, Text source)
+{
+        return statement_run(store->db, &SQL_SHARES_REJECT, NULL, VALUES(V_TEXT(source)));
+}
+
+STATEMENT(SQL_AUDIT_OFFSET_ADVANCE, KEYED,
+          "INSERT INTO audit_offset ({audit_offset}) VALUES ({audit_offset?}) ON CONFLICT (topic, partition, log) "
+          "DO UPDATE SET audited_to = excluded.audited_to");
+
+int store_audit_offset_advance(Store *store, const AuditOffset *row)
+{
+        return statement_run(store->db, &SQL_AUDIT_OFFSET_ADVANCE, row, NULL);
+}
+
+STATEMENT(SQL_AUDIT_OFFSETS, KEYED, "SELECT {audit_offset} FROM audit_offset WHERE topic = ?");
+
+int store_audit_offsets(Store *store, Text topic, Arena *arena, AuditOffset **ret_rows)
+{
+        return rows_find(store->db, &SQL_AUDIT_OFFSETS, VALUES(V_TEXT(topic)), arena, ret_rows);
+}
+
+STATEMENT(SQL_SHARES_ACCEPT, KEYED,
+          "UPDATE audit_share SET accepted = found, accepted_at = ?2 WHERE source = ?1 AND found > 0");
+STATEMENT(SQL_AUDIT_OFFSETS_DISMISS, KEYED, "UPDATE audit_offset SET dismissed_to = audited_to WHERE topic = ?");
+
+int store_warnings_dismiss(Store *store, const AuditRow *source, WallTime now)
+{
+        const int r = statement_run(store->db, &SQL_SHARES_ACCEPT, NULL, VALUES(V_TEXT(source->source), V_TIME(now)));
+        return r < 0 ? r : statement_run(store->db, &SQL_AUDIT_OFFSETS_DISMISS, NULL, VALUES(V_TEXT(source->topic)));
+}
+
+/* ---- arrivals --------------------------------------------------------------------------------------------------- */
+
+#define MARKS_OF_PARTITION "offset_mark WHERE topic = ?1 AND partition = ?2"
+STATEMENT(SQL_OFFSET_MARKS_TRIM, KEYED,
+          "DELETE FROM " MARKS_OF_PARTITION " AND at < (SELECT max(at) FROM " MARKS_OF_PARTITION " AND at < ?3)");
+STATEMENT(SQL_OFFSET_MARK_ADD, KEYED,
+          "INSERT INTO offset_mark ({offset_mark}) VALUES ({offset_mark?}) ON CONFLICT DO NOTHING");
+
+int store_offset_mark_add(Store *store, const OffsetMark *mark, WallTime expired)
+{
+        const int r = statement_run(store->db, &SQL_OFFSET_MARKS_TRIM, NULL,
+                                    VALUES(V_TEXT(mark->topic), V_INTEGER(mark->partition), V_TIME(expired)));
+        return r < 0 ? r : statement_run(store->db, &SQL_OFFSET_MARK_ADD, mark, NULL);
+}
+
+#define MARKS_OF_K "offset_mark WHERE topic = ?1 AND partition = k.partition"
+STATEMENT(SQL_OFFSET_MARKS, SCAN,
+          "SELECT {offset_mark} FROM offset_mark WHERE topic = ?1 AND (partition, at) IN (SELECT partition, coalesce("
+          "(SELECT max(at) FROM " MARKS_OF_K " AND at <= ?2), (SELECT min(at) FROM " MARKS_OF_K ")) "
+          "FROM kafka_offset AS k WHERE topic = ?1)");
+
+int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows)
+{
+        return rows_find(store->db, &SQL_OFFSET_MARKS, VALUES(V_TEXT(topic), V_INTEGER(at.us)), arena, ret_rows);
+}
+
+ROW_TYPE(FIRST_OFFSET, "first_offset", OffsetMark, { OF(OffsetMark, partition) },
+         { AS("min(record_offset)", OffsetMark, next_offset) });
+STATEMENT(SQL_FIRST_OFFSETS, SCAN,
+          "SELECT {first_offset} FROM response WHERE topic = ? AND recorded_at >= ? AND recorded_at - submitted_at <= ? "
+          "GROUP BY partition", .rows = &FIRST_OFFSET);
+
+int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena, OffsetMark **ret_rows)
+{
+        int64_t number;
+        const int r = number_of_name(store, topic, &number);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return rows_find(store->db, &SQL_FIRST_OFFSETS,
+                         VALUES(V_INTEGER(number), V_INTEGER(since.us), V_INTEGER(max_age.us)), arena, ret_rows);
+}
+
+STATEMENT(SQL_TOPIC_DAYS_TRIM, KEYED, "DELETE FROM topic_day WHERE topic = ? AND day < ?");
+STATEMENT(SQL_TOPIC_DAY_ADD, KEYED,
+          "INSERT INTO topic_day (topic, day, records) VALUES (?, ?, ?) "
+          "ON CONFLICT (topic, day) DO UPDATE SET records = topic_day.records + excluded.records");
+
+int store_topic_day_add(Store *store, Text topic, int64_t day, int64_t records, int64_t expired_day)
+{
+        const int r =
+                statement_run(store->db, &SQL_TOPIC_DAYS_TRIM, NULL, VALUES(V_TEXT(topic), V_INTEGER(expired_day)));
+        return r < 0 ? r
+                     : statement_run(store->db, &SQL_TOPIC_DAY_ADD, NULL,
+                                     VALUES(V_TEXT(topic), V_INTEGER(day), V_INTEGER(records)));
+}
+
+_Static_assert(TALLY_SOURCE == 0, "the kind of these tallies");
+ROW_TYPE(TOPIC_TALLY, "topic_tally", Tally, { OF(Tally, day) }, { AS("records", Tally, answers) });
+STATEMENT(SQL_TOPIC_DAYS, KEYED, "SELECT {topic_tally} FROM topic_day WHERE topic = ? ORDER BY day DESC",
+          .rows = &TOPIC_TALLY);
+
+int store_topic_days(Store *store, Text topic, Arena *arena, Tally **ret_rows)
+{
+        return rows_find(store->db, &SQL_TOPIC_DAYS, VALUES(V_TEXT(topic)), arena, ret_rows);
 }
 
 /* ---- findings --------------------------------------------------------------------------------------------------- */

@@ -1,5 +1,7 @@
 #include "store/due.h"
+
 #include "store/internal.h"
+#include <errno.h>
 
 STATEMENT(SQL_CASES_TO_RECHECK, KEYED,
           "SELECT {number} FROM cases WHERE is_held = 1 AND recheck_at <= ?1 "
@@ -46,11 +48,17 @@ int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows)
 ROW_TYPE(INCONSISTENCIES, "counts", Inconsistencies, { OF(Inconsistencies, cases_without_step) },
          { OF(Inconsistencies, steps_overdue) }, { OF(Inconsistencies, deliveries_without_attempt) });
 /* A held case waits for its pending alert; an entry of a list waits for that list, or for the sweep that follows it. */
+#define WITHOUT_STEP(catch_all)                                                              \
+        "cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND due_at IS NULL "          \
+        "AND (steps IS NOT NULL OR owner <> " catch_all ") AND NOT (is_held = 1 AND EXISTS " \
+        "(SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND +d.state = 0))"
+#define LOWEST " ORDER BY " NOT_BY("number") " LIMIT 10"
+_Static_assert(CASE_NUMBERS_MAX == 10, "in the SQL");
+STATEMENT(SQL_CASES_STRANDED, SCAN,
+          "SELECT {number} FROM (SELECT number FROM cases WHERE due_at < ?1 UNION SELECT number FROM " WITHOUT_STEP("?2")
+          ") AS stranded" LOWEST);
 STATEMENT(SQL_INCONSISTENCIES, SCAN,
-          "SELECT {counts} FROM (SELECT "
-          "(SELECT count(*) FROM cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND due_at IS NULL "
-          " AND (steps IS NOT NULL OR owner <> ?2) AND NOT (is_held = 1 AND EXISTS "
-          " (SELECT 1 FROM delivery AS d WHERE d.case_number = c.number AND +d.state = 0))) AS cases_without_step, "
+          "SELECT {counts} FROM (SELECT (SELECT count(*) FROM " WITHOUT_STEP("?2") ") AS cases_without_step, "
           "(SELECT count(*) FROM cases WHERE due_at < ?1) AS steps_overdue, "
           "(SELECT count(*) FROM delivery AS d WHERE state = 0 AND next_at IS NULL AND NOT (list > 0 AND (EXISTS "
           " (SELECT 1 FROM delivery AS l WHERE l.case_number = 0 AND l.epoch = 1 AND l.rung = -1 "
@@ -58,8 +66,54 @@ STATEMENT(SQL_INCONSISTENCIES, SCAN,
           " OR EXISTS (SELECT 1 FROM sweep WHERE sweep.list = d.list)))) AS deliveries_without_attempt) AS found",
           .rows = &INCONSISTENCIES);
 
+static int numbers_find(Store *store, const Statement *statement, const BoundValue *values, int64_t count,
+                        CaseNumbers *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        int64_t *numbers = NULL;
+        const int found = count > 0 ? rows_find(store->db, statement, values, arena, &numbers) : 0;
+        *ret = (CaseNumbers){ count };
+        for (int i = 0; i < found; i++)
+                ret->numbers[i] = numbers[i];
+        return MIN_OF(found, 0);
+}
+
 int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all, Inconsistencies *ret)
 {
-        return row_find(store->db, &SQL_INCONSISTENCIES, VALUES(V_INTEGER(overdue_before.us), V_TEXT(catch_all)), NULL,
-                        ret);
+        const BoundValue *values = VALUES(V_INTEGER(overdue_before.us), V_TEXT(catch_all));
+        const int r = row_find(store->db, &SQL_INCONSISTENCIES, values, NULL, ret);
+        return r < 0 ? r
+                     : numbers_find(store, &SQL_CASES_STRANDED, values, ret->cases_without_step + ret->steps_overdue,
+                                    &ret->cases);
+}
+
+#define TO_PERSON "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%'"
+#define UNNOTIFIED                                                                                                   \
+        " FROM (SELECT number, " EITHER(                                                                             \
+                "max", "greatest") "(opened_at, submitted_at) AS since, coalesce("                                   \
+                                   "(SELECT min(coalesce(d.next_at, d.due_at)) " TO_PERSON                           \
+                                   " AND +d.state = 0), due_at, 0) AS first_at "                                     \
+                                   "FROM cases AS c WHERE state < 3 AND state = 1 AND mode = 0 AND source = ?1 AND " \
+                                   "is_drill = 0 "                                                                   \
+                                   "AND told_at IS NULL AND attempts = 0 "                                           \
+                                   "AND NOT EXISTS (SELECT 1 " TO_PERSON                                             \
+                                   " AND +d.state = 1 AND d.ended_at >= c.submitted_at)) AS waiting "                \
+                                   "WHERE (first_at - since > ?3 OR " TYPED(                                         \
+                                           "?2", "bigint") " - since > ?3) AND (number > ?4 OR first_at > ?5)"
+ROW_TYPE(UNNOTIFIED_CASES, "unnotified", UnnotifiedCases, { AS("count(*)", UnnotifiedCases, count) },
+         { AS("max(number)", UnnotifiedCases, last_number) }, { AS("max(first_at)", UnnotifiedCases, last_at) });
+STATEMENT(SQL_UNNOTIFIED, SCAN, "SELECT {unnotified}" UNNOTIFIED, .rows = &UNNOTIFIED_CASES);
+STATEMENT(SQL_UNNOTIFIED_NUMBERS, SCAN, "SELECT {number}" UNNOTIFIED LOWEST);
+
+int store_cases_unnotified(Store *store, Text source, WallTime now, Span wait, UnnotifiedCases dismissed,
+                           UnnotifiedCases *ret, CaseNumbers *ret_numbers)
+{
+        int64_t name = -1;
+        int r = number_of_name(store, source, &name);
+        if (r < 0 && r != -ENOENT)
+                return r;
+        const BoundValue *values = VALUES(V_INTEGER(name), V_INTEGER(now.us), V_INTEGER(wait.us),
+                                          V_INTEGER(dismissed.last_number), V_INTEGER(dismissed.last_at.us));
+        r = row_find(store->db, &SQL_UNNOTIFIED, values, NULL, ret);
+        return r < 0 ? r : numbers_find(store, &SQL_UNNOTIFIED_NUMBERS, values, ret->count, ret_numbers);
 }

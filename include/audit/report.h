@@ -11,6 +11,7 @@ typedef struct AuditReport {
         int64_t repaired, expired_unread, listed;
         WallTime since;     /* the earliest of its sources */
         bool is_incomplete; /* some of the period could not be read */
+        bool has_warnings;
         Buffer missing, expired, sources; /* elements of JSON arrays */
 } AuditReport;
 

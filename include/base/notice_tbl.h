@@ -453,6 +453,12 @@
           "The receiver refuses the login, a permission is missing, or the account has reached its quota. Messages " \
           "stay queued and also use the recipient's next channel.", \
           "Correct the password, token or permission, then reload; a systemd credential needs a restart.") \
+        X(WEBHOOK_PAGE, WARNING, "a4bb37ed122544a5894ef3d7a7d7b75f", \
+          "a webhook answers with an HTML page", \
+          "Notifications count as accepted, but a sign-in page or a proxy may have answered in place of the receiver.", \
+          "Check the channel's url and login, then run closedloopctl notify test CHANNEL PERSON. Notifications so " \
+          "far are not resent: see closedloopctl cases --open. If the receiver does answer so, run closedloopctl " \
+          "audit --dismiss.") \
         X(DELIVERIES_LATE, WARNING, "ebbc2e91dfff4f3da7fd44cbb00f2440", \
           "notifications are late", \
           "More notifications are due than a receiver or its rate limit accepts. They stay queued.", \
@@ -493,22 +499,36 @@
           "accept the loss, also if Kafka no longer holds the records.") \
         X(FUNNEL_IMPLAUSIBLE, WARNING, "e30384ed6b4c448ca2b3ff56617dca59", \
           "the audit found an implausible funnel", \
-          "Most responses end in a way that suggests a wrong field mapping or rule.", \
-          "Check a record with closedloopctl map test, fix the source, reload and run closedloopctl audit. If " \
+          "Responses end in a way that suggests a changed survey, or a wrong field mapping, rule or route.", \
+          "Check a record with closedloopctl map test, fix the cause, reload and run closedloopctl audit. If " \
           "this is intended, run closedloopctl audit --dismiss.") \
+        X(AUDIT_MENTION, NOTICE, "363791beebda417cbb14646b727bc644", \
+          "some dissatisfied customers get no call", \
+          "The configuration excludes them, which may be intended.", \
+          "If this is intended, no action is needed. It is reported again only if the share grows.") \
+        X(CASES_UNNOTIFIED, WARNING, "5e9f337fa302496494de431120eee6c9", \
+          "nobody is notified of some cases for over a week", \
+          "A silence, a calendar, an escalation step's delay or a failing channel holds their first notification.", \
+          "closedloopctl when NUMBER shows the schedule. End the silence, or correct the calendar or policy and " \
+          "reload. If this is intended, run closedloopctl audit --dismiss.") \
+        X(SOURCE_REMOVED, WARNING, "c2f37ad9d9c243a4a8eab3dc14150fec", \
+          "a source is no longer configured", \
+          "Nothing reads its topic, so dissatisfied customers there cause no alert.", \
+          "Restore its file in sources.d and reload; reading resumes where it stopped. If this is intended, run " \
+          "closedloopctl audit --dismiss.") \
         X(AUDIT_INCOMPLETE, WARNING, "5cbaaa61fd834b33baf2c29fcf2576e5", \
           "an audit could not be completed", \
           "Part of the period was not checked, so a lost response could go unnoticed.", \
           "Fix the cause and run closedloopctl audit. Automatic audits are retried.") \
         X(AUDIT_DONE, INFO, "6e3c93a9de1349a187aefdbc9176c067", \
           "an automatic audit has run", \
-          "Audits run nightly, after a restore or a changed topic or cluster, and while a finding is open.", \
+          "Audits run every six hours, after a restore or a change of settings, and while a finding is open.", \
           "No action is needed.") \
         X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
           "the consistency check found stranded work", \
           "These cases are not being escalated, or these notifications are not being sent.", \
-          "Overdue steps clear by themselves after an outage. Otherwise find the cases with closedloopctl cases " \
-          "--open and reassign them, which alerts the new owner and restarts their schedule.") \
+          "Overdue steps clear by themselves after an outage. Otherwise reassign the cases with closedloopctl " \
+          "assign, which alerts the new owner and restarts their schedule.") \
         X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
           "a drill has failed", \
           "The synthetic response did not reach its owner, so real alerts may fail too.", \

@@ -52,6 +52,8 @@
         X(CUSTOMER_SHARED,      "customer_id_shared",       LATER,     SHARED) \
         X(AUDIT_MISSING,        "audit_missing",            OWN_START, SHARED) \
         X(FUNNEL_IMPLAUSIBLE,   "funnel_implausible",       OWN_START, SHARED) \
+        X(CASES_UNNOTIFIED,     "cases_unnotified",         AT_ONCE,   SHARED) \
+        X(SOURCE_REMOVED,       "source_removed",           AT_ONCE,   SHARED) \
         X(AUDIT_INCOMPLETE,     "audit_incomplete",         LATER,     SHARED) \
         X(INCONSISTENT,         "work_stranded",            LATER,     SHARED) \
         X(DRILL_FAILED,         "drill_failed",             OWN_START, SHARED) \
@@ -59,6 +61,7 @@
         X(CHANNEL_BLOCKED,      "channel_blocked",          OWN,       INSTANCE) \
         X(CHANNEL_GONE,         "receiver_gone",            OWN,       INSTANCE) \
         X(DELIVERY_REFUSED,     "notification_rejected",    OWN,       INSTANCE) \
+        X(WEBHOOK_PAGE,         "webhook_answers_html",     AT_ONCE,   INSTANCE) \
         X(DELIVERIES_LATE,      "notifications_late",       LATER,     INSTANCE) \
         X(DELIVERIES_GIVEN_UP,  "notifications_given_up",   LATER,     SHARED) \
         X(INBOX_UNREACHABLE,    "inbox_unreachable",        LATER,     INSTANCE) \

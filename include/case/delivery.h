@@ -72,6 +72,7 @@ typedef struct Fate {
         bool is_blocking;  /* temporary, but a credential or quota blocks the whole channel: fall back without waiting */
         bool is_ambiguous; /* the receiver was reached, and may be failing only for this recipient or message */
         bool is_rejection; /* temporary, but possibly final, as HTTP 404: fall back without waiting, and retry soon */
+        bool is_page;      /* accepted, but with an HTML page, as from a sign-in proxy */
         HealthNews health;  /* what channels_learn() made of it */
         char detail[FATE_DETAIL_BYTES]; /* one line for people: no secret, no URL query, no customer's text */
         char receipt[RECEIPT_BYTES];    /* what the receiver calls the message, if it can be changed; "": nothing */

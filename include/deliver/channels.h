@@ -177,8 +177,11 @@ typedef struct ChannelView {
         WallTime failing_since;
         FateKind fate; /* of the last of them */
         bool was_blocking; /* that one: a login or a quota */
+        bool got_page;     /* see Fate.is_page */
         Text detail;
 } ChannelView;
+
+void channels_note_test(Channels *table, const Delivery *accepted); /* of `notify test` */
 
 /* One after the other, from *place = 0; false at the end. Texts in the arena. */
 bool channels_view(Channels *table, size_t *place, Arena *arena, ChannelView *ret);

@@ -31,7 +31,7 @@ struct AuditRequest {
 };
 
 /* changed: the stored findings may have; it is expected to ask the reader for them. */
-Auditor *auditor_new(Feed *feed, void (*changed)(void *userdata), void *userdata);
+Auditor *auditor_new(Feed *feed, ScoreDetector detect_scores, void (*changed)(void *userdata), void *userdata);
 Auditor *auditor_free(Auditor *auditor); /* after the threads have ended; no request is completed */
 void auditor_submit(Auditor *auditor, AuditRequest *request);
 /* Reports a change, and calls done after that has been read, so that `status` agrees with a command that has returned. */

@@ -68,6 +68,7 @@ bool feed_is_ready(const Feed *feed); /* Kafka answers, or did not long ago */
 
 typedef struct FeedFigures {
         int64_t answers; /* read since the start */
+        int64_t replays; /* completed since the start */
         int64_t gaps, gap_records;
         int64_t unread; /* partitions that no instance has read for long */
         Text cluster; /* whose offsets these are; absent: not known yet */
@@ -83,6 +84,8 @@ FeedFigures feed_figures(const Feed *feed);
 /* Answers of a source, by its place in the configuration, since this was last asked for. */
 int64_t feed_judged_take(Feed *feed, size_t source, Judged judged);
 size_t feed_misfit_count(const Feed *feed, size_t source);
+/* Accepts what does not fit a source, or all, and returns how much that was. A mismatch that lasts returns after a restart. */
+int feed_dismiss(Feed *feed, Text source);
 /* What does not fit a source, of the kind that this notice is for; "" if all does. */
 Text feed_misfits(const Feed *feed, size_t source, NoticeId id, Arena *arena);
 

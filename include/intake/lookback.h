@@ -7,6 +7,7 @@
 #pragma once
 
 #include "intake/intake.h"
+#include "store/audit.h"
 
 typedef struct LookBack LookBack;
 
@@ -25,13 +26,19 @@ enum {
         LOOK_BACK_PORTION = 200 /* records */
 };
 
-/* ready: a portion has come, or the end. Fetches the first one. Without ranges it reads every partition to its end. */
+/* ready: a portion has come, or the end. Fetches the first one. */
 int lookback_new(sd_event *event, const Config *config, Text topic, const LookRange *ranges, size_t count,
                  WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret) MUST_CHECK;
+/* Every partition since that time, and from its lowest mark on if that is earlier. */
+int lookback_new_since(sd_event *event, const Config *config, Text topic, WallTime since, const OffsetMark *marks,
+                       size_t count, void (*ready)(void *userdata), void *userdata, LookBack **ret) MUST_CHECK;
 bool lookback_is_ready(const LookBack *back);
 /* Of the portion that is ready; its source is NULL. Valid until the next portion is fetched. False: that was the last. */
 bool lookback_next(LookBack *back, Record *ret);
 void lookback_unread(LookBack *back); /* lookback_next() returns its last record again */
+/* A place in the portion, to which lookback_seek() returns. */
+size_t lookback_tell(const LookBack *back);
+void lookback_seek(LookBack *back, size_t position);
 /* The next portion. False: there is none. */
 bool lookback_fetch(LookBack *back);
 /* 0, or -ETIMEDOUT, -EIO with words for an operator. */

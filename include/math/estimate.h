@@ -20,6 +20,9 @@ Estimate estimate_share(int64_t part, int64_t all); /* Wilson's */
 /* "up" or "down" if the interval of the difference (Newcombe's) excludes zero, otherwise "unclear". */
 const char *estimate_trend(Estimate before, Estimate after);
 
+/* The log-likelihood ratio for "the two shares differ" (half the G statistic). Chance exceeds x with a probability under e^-x. */
+double estimate_surprise(int64_t part, int64_t all, int64_t other_part, int64_t other_all);
+
 /* All zeros: of nothing. */
 typedef struct Moments {
         int64_t n;

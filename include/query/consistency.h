@@ -14,3 +14,9 @@ typedef struct Consistency {
 /* Takes at most 1 % of the reader's time. In between, and if the query fails, it returns the last result. */
 Consistency consistency_check(Session *session, WallTime now, Consistency last);
 Text consistency_text(const Inconsistencies *found, Arena *arena); /* empty if nothing was found */
+
+/* Open live cases whose first notification to a person is, or will be, more than a week late, whatever holds it. */
+int unnotified_find(Store *store, Text source, WallTime now, CaseNumbers *ret) MUST_CHECK;
+Text unnotified_text(const CaseNumbers *found, Arena *arena); /* absent if there are none */
+/* In a transaction. Covers the present ones, unless they are postponed further. Returns their number. */
+int unnotified_dismiss(Store *store, Text source, WallTime now, Arena *arena) MUST_CHECK;

@@ -113,6 +113,7 @@ static inline bool party_is_somebody(Party p)
 /* A person who is there, or a group with at least one member who is. */
 bool roster_can_tell(const Roster *roster, Party p, WallTime at);
 
+Party roster_owner(const Roster *roster, Text id, WallTime at); /* roster_party(), if it can be told */
 bool roster_has(const Roster *roster, Text id, WallTime at); /* somebody of this id, who can be told */
 /* Has it somebody of its own? The row for any territory does not count, but for itself. */
 bool roster_covers(const Roster *roster, Text territory, WallTime at);

@@ -196,6 +196,7 @@ typedef struct Source {
         StartAt start;
         WallTime start_time;
         const struct Expr *ignore;   /* previews and tests; NULL: none */
+        Text ignore_text;
         const struct Expr *complete; /* NULL: only time tells */
         Span settle, settle_at_most; /* 0: no answer waits */
         Span updates;                /* 0: what comes again once it is in a case is a repeat */

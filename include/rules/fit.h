@@ -32,7 +32,7 @@ enum {
 typedef struct Misfit {
         uint8_t what;
         WallTime since;           /* of the records, as far as they were looked at */
-        bool is_told;             /* the caller's */
+        bool is_told, is_dismissed; /* the caller's */
         bool is_over;             /* was told, and fits again */
         char words[MISFIT_BYTES]; /* "customer is not in the message at customer.id; the keys that are there: id, nps"
                                    */
@@ -57,6 +57,7 @@ typedef struct FitSporadic {
 typedef struct Fit {
         FitTally tallies[MISFIT_JUDGED + 1]; /* of fields, and of what could be judged */
         uint64_t ids[IDS_KNOWN];          /* hashed */
+        uint64_t copies[IDS_KNOWN];       /* the same with the customer and the scores */
         uint32_t id_next;
         Share before, now;
         FitSporadic scores, territories;

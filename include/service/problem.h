@@ -9,6 +9,7 @@
 
 typedef enum ProblemNotification {
         PROBLEM_LATER,     /* once it has lasted five minutes, and when it ends */
+        PROBLEM_AT_ONCE,   /* within seconds, because it does not pass by itself; and when it ends */
         PROBLEM_OWN_START, /* the code that finds it notifies the operators, but not of its end */
         PROBLEM_OWN,       /* also of its end */
 } ProblemNotification;

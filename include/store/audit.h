@@ -3,6 +3,7 @@
  * Errors and conventions: store/connection.h. */
 #pragma once
 
+#include "math/tally.h"
 #include "store/responses.h"
 
 /* The audits of one source. */
@@ -12,14 +13,57 @@ typedef struct AuditRow {
         WallTime audited_at;    /* the start of the last audit that left no hole after the one before */
         WallTime resume_at;     /* the next one must reach back to here */
         WallTime dismissed_at;
-        int32_t warnings, dismissed; /* a bit for each AuditWarning: those that hold, and those that are intended */
+        int32_t warnings, dismissed; /* a bit for each AuditSign: those that hold, and those that are intended */
         Text warning;                /* describes the ones that hold and are not dismissed */
         Text error;                  /* why the last audit was incomplete */
+        Text topic;                  /* absent: the source's removal was dismissed */
+        int64_t settings;            /* a hash of what classifies its records; 0: not known */
+        WallTime changed_at;         /* of those settings, until an audit has looked back */
+        WallTime learnt_at;          /* when an audit last added to its ShareRows */
 } AuditRow;
 int store_audit_add(Store *store, Text source, WallTime now) MUST_CHECK; /* unless it has a row */
 int store_audit_load(Store *store, Text source, Arena *arena, AuditRow *ret) MUST_CHECK; /* -ENOENT */
 int store_audit_save(Store *store, const AuditRow *row) MUST_CHECK;
 int store_audits(Store *store, Arena *arena, AuditRow **ret_rows) MUST_CHECK;
+
+/* How often a sign is seen in a source. */
+typedef struct ShareRow {
+        Text source;
+        int32_t sign;            /* AuditSign */
+        int64_t count, base;     /* on normal days; older ones weigh less */
+        int32_t found, accepted; /* per mille: what a dismissal would accept, and what one has */
+        WallTime accepted_at;    /* when that was last seen */
+} ShareRow;
+int store_share_save(Store *store, const ShareRow *row) MUST_CHECK;
+int store_shares(Store *store, Text source, Arena *arena, ShareRow **ret_rows) MUST_CHECK;
+int store_shares_reject(Store *store, Text source) MUST_CHECK; /* nothing is accepted any more */
+
+/* Records before dismissed_to were seen by an audit whose warnings were dismissed. */
+typedef struct AuditOffset {
+        Text topic;
+        int32_t partition, log;
+        int64_t audited_to, dismissed_to;
+} AuditOffset;
+int store_audit_offset_advance(Store *store, const AuditOffset *row) MUST_CHECK; /* only audited_to */
+int store_audit_offsets(Store *store, Text topic, Arena *arena, AuditOffset **ret_rows) MUST_CHECK;
+int store_warnings_dismiss(Store *store, const AuditRow *source, WallTime now) MUST_CHECK; /* in both tables */
+
+/* Where a partition ended at some time. */
+typedef struct OffsetMark {
+        Text topic;
+        int32_t partition;
+        WallTime at;
+        int64_t next_offset;
+} OffsetMark;
+/* Of the partition's marks before `expired`, only the newest is kept. */
+int store_offset_mark_add(Store *store, const OffsetMark *mark, WallTime expired) MUST_CHECK;
+/* For each partition the last one up to that time, or else its first. */
+int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, OffsetMark **ret_rows) MUST_CHECK;
+/* For each partition, the lowest offset of the responses that were stored since then and were not too old. Scans them. */
+int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
+                        OffsetMark **ret_rows) MUST_CHECK;
+int store_topic_day_add(Store *store, Text topic, int64_t day, int64_t records, int64_t expired_day) MUST_CHECK;
+int store_topic_days(Store *store, Text topic, Arena *arena, Tally **ret_rows) MUST_CHECK; /* newest first */
 
 typedef enum FindingState {
         FINDING_NEW,

@@ -18,9 +18,28 @@ typedef struct ChannelDue {
 /* The earliest next attempt of each channel that has one. */
 int store_channels_due(Store *store, Arena *arena, ChannelDue **ret_rows) MUST_CHECK;
 
+enum {
+        CASE_NUMBERS_MAX = 10
+};
+
+typedef struct CaseNumbers {
+        int64_t count;
+        int64_t numbers[CASE_NUMBERS_MAX]; /* the lowest ones, up to a zero */
+} CaseNumbers;
+
 typedef struct Inconsistencies {
         int64_t cases_without_step, steps_overdue, deliveries_without_attempt;
+        CaseNumbers cases; /* of the first two kinds */
 } Inconsistencies;
 
 /* catch_all: the owner of last resort, whose cases may have run out of steps. */
 int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all, Inconsistencies *ret) MUST_CHECK;
+
+/* The open live cases of a source of which no person has been notified, and will not be within `wait` of their opening.
+ * Those up to a number whose first notification is not after a time are left out. */
+typedef struct UnnotifiedCases {
+        int64_t count, last_number;
+        WallTime last_at;
+} UnnotifiedCases;
+int store_cases_unnotified(Store *store, Text source, WallTime now, Span wait, UnnotifiedCases dismissed,
+                           UnnotifiedCases *ret, CaseNumbers *ret_numbers) MUST_CHECK;

@@ -57,7 +57,8 @@ class Site:
 
     def configure(self, changes):
         for name, change in changes.items():
-            self.changes[name] = self.changes.get(name, {}) | change if name == MAIN else merged(self.changes.get(name, {}), change)
+            old = self.changes.get(name, {})
+            self.changes[name] = old | change if name == MAIN else merged(old, change) if isinstance(change, dict) else change
         return self.env.config(self.kafka, self.topic, self.receivers, self.changes)
 
     def start(self):
@@ -468,7 +469,7 @@ def test_a_stopped_partition_is_reported_and_repaired(env: Env):
 def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     kinds = {"too old to alert": responses("a", 60, every=2, days_ago=900),
              "name no customer": responses("b", 60, every=2, customer=None),
-             "repeat an id": [response("same"), response("happy", 9)] * 30,
+             "repeat an id": [each for i in range(30) for each in (response("same", i % 7), response("happy", 9))],
              "joined a case": responses("c", 60, every=2, customer="shared"),
              "responses are flagged": responses("d", 30),
              "": responses("small", 12, days_ago=900)}
@@ -485,7 +486,7 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
     warnings = {source["source"]: source["warning"] for source in site.audit()["sources"]}
     assert warnings.pop("survey") is None
     for i, words in enumerate(kinds):
-        assert words in warnings[f"t{i}"] and ";" not in warnings[f"t{i}"] if words else warnings[f"t{i}"] is None, warnings
+        assert words in warnings[f"t{i}"] and warnings[f"t{i}"].count("To do") == 1 if words else warnings[f"t{i}"] is None, warnings
 
     def implausible():
         return sum("implausible" in trouble["what"] for trouble in site.daemon.ctl("status")["troubles"])

@@ -15,8 +15,8 @@ from test_kafka_health import MockCluster
 class Watched(Site):
     """With a clock that the test advances."""
 
-    def __init__(self, env, changes=None, **options):
-        super().__init__(env, changes, kafka=MockCluster(env, "answers:1"), **options)
+    def __init__(self, env, changes=None, kafka=None, topics=(), **options):
+        super().__init__(env, changes, kafka=kafka or MockCluster(env, "answers:1", *topics), **options)
         self.faults, self.ahead = Faults(env), 0
         self.daemon.environment = self.faults.environment
         self.faults.set(is_synchronised=1)

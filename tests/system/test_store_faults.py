@@ -461,7 +461,7 @@ def test_damage_where_nobody_looks_is_found_by_the_check_after_the_start(env: En
     settled(daemon, produced, receivers)
     check = eventually(lambda: (found := daemon.ctl("status")["store_check"])["is_done"] and found, "all is checked")
     assert check["checked"] == check["tables"] > 10
-    assert f"{check['tables']} tables are sound" in timed_ctl(daemon, "status")[1]
+    assert "integrity check passed" in timed_ctl(daemon, "status")[1]
     assert daemon.stop() == 0
     kept = damage(daemon.store, "dead_letter_place")
     daemon.start()

@@ -14,8 +14,9 @@ MAIN = {"test_init", "test_init_detection", "test_assess:test_figures_agree_with
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
         "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
-# make check-release: these install and build in bare Debian and Ubuntu systems, or need statsmodels.
-RELEASE = {"test_bare", "test_image", "test_package", "test_improvements:test_intervals_agree_with_statsmodels"}
+# make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or wait for minutes.
+RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
+           "test_bare", "test_image", "test_package", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # Started first, and given twice the timeout.
 SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines"}

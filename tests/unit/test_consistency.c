@@ -32,7 +32,7 @@ static void planted_inconsistencies_are_counted(void **state)
         assert_int_equal(count_of(batch, MESSAGE_ALERT), 3);
         findings_expect(s, TUESDAY, "");
         (void)batch_free(answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10));
-        findings_expect(s, wall_add(TUESDAY, SPAN_DAY), "3 cases with an overdue step");
+        findings_expect(s, wall_add(TUESDAY, SPAN_DAY), "3 cases with an overdue step (#1, #2, #3)");
 
         assert_int_equal(store_begin(store), 0);
         for (int64_t number = 1; number <= 2; number++) {
@@ -55,7 +55,8 @@ static void planted_inconsistencies_are_counted(void **state)
         row.list = 99; /* which does not exist */
         assert_int_equal(store_delivery_save(store, &row), 0);
         assert_int_equal(store_commit(store), 0);
-        findings_expect(s, TUESDAY, "2 open cases with no next step; 1 pending notification with no next attempt");
+        findings_expect(s, TUESDAY,
+                        "2 open cases with no next step; 1 pending notification with no next attempt (#1, #2)");
 }
 
 int main(void)

@@ -136,8 +136,8 @@ static void every_problem_reaches_the_operators_once_from_two_instances(void **s
         for (const ProblemType *type = PROBLEM_TYPES; type->name; type++) {
                 hours_pass();
                 instances[0].problem = instances[1].problem = type;
-                assert_int_equal(seconds_pass(295), 0);
-                assert_int_equal(seconds_pass(30), 1);
+                assert_int_equal(seconds_pass(295), type->notification == PROBLEM_AT_ONCE);
+                assert_int_equal(seconds_pass(30), type->notification != PROBLEM_AT_ONCE);
                 expect_in(last_body, "source \"survey\": the detail");
                 expect_in(last_body, notice_row(type->notice)->cure);
                 instances[0].problem = NULL;

@@ -11,7 +11,8 @@ static const Person PERSONS[] = {
         { .id = TEXT("joe"), .name = TEXT("Joe Marsh"), .zone = &ZONE_UTC, .until = WALL_NEVER },
         { .id = TEXT("zoe"), .name = TEXT("Zoe Old"), .zone = &ZONE_UTC, .until = UNTIL_JUNE },
 };
-static const Group GROUPS[] = { { .id = TEXT("desk"), .zone = &ZONE_UTC }, { .id = TEXT("joe"), .zone = &ZONE_UTC } };
+static const Text DESK[] = { TEXT("ana") };
+static const Group GROUPS[] = { { TEXT("desk"), DESK, 1, &ZONE_UTC }, { .id = TEXT("joe"), .zone = &ZONE_UTC } };
 static const Territory TERRITORIES[] = {
         { TEXT("BR-S"), TEXT("ana"), WALL_NONE, WALL_NEVER },
         { TEXT("DE-*"), TEXT("joe"), WALL_NONE, WALL_NEVER },

@@ -6,7 +6,8 @@
  *     record SOURCE JSON
  *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
  *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"}
- *     audit SOURCE            of its records since the last audit; writes the report on one line */
+ *     audit SOURCE            as the daemon would; writes the report on one line, where "fresh" has the outcomes of the
+ *                             records since the last audit. Operators are notified also of the cases that nobody hears of */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -15,8 +16,11 @@
 #include "commands/action_json.h"
 #include "commands/sheet.h"
 #include "ctl/command_line.h"
+#include "intake/lookback.h"
 #include "rehearsal/stage.h"
 #include "render/view.h"
+#include "service/problem_watch.h"
+#include "setup/score_guess.h"
 #include "store/cases.h"
 #include "store/dead_letters.h"
 
@@ -25,11 +29,17 @@ static const Backend backend = { .config = &stage.config, .stage = &stage };
 
 /* In the place of Kafka. */
 typedef struct Played {
-        struct Played *next;
-        Place place;
+        WallTime at;
         Text value;
 } Played;
-static Played *unaudited, **unaudited_end = &unaudited;
+
+typedef struct Topic {
+        Text name;
+        Played *records;
+        size_t count, capacity, stored, audited;
+} Topic;
+static Topic topics[8];
+static ProblemWatch watch;
 
 /* In place of the C library's, for SQLite: to wait for the disk would take ten times as long as all else. */
 int fdatasync(int fd UNUSED)
@@ -43,10 +53,21 @@ static _Noreturn void give_up(Text why)
         exit(1);
 }
 
-static Place place_next(Text topic)
+static Topic *topic_of(Text name)
 {
-        static int64_t offset;
-        return (Place){ .topic = topic, .offset = offset++, .record_time = stage.now };
+        Topic *t = topics;
+        while (t->name.data && !text_equal(t->name, name))
+                must(++t < topics + COUNT_OF(topics));
+        t->name = t->name.data ? t->name : arena_text(stage.arena, name);
+        return t;
+}
+
+static Place topic_append(Text name, Text value)
+{
+        Topic *t = topic_of(name);
+        t->records = arena_grow(stage.arena, t->records, t->count, &t->capacity, sizeof(Played));
+        t->records[t->count] = (Played){ stage.now, arena_text(stage.arena, value) };
+        return (Place){ .topic = name, .offset = (int64_t)t->count++, .record_time = stage.now };
 }
 
 static int start(const char *store, Text file, Arena *arena)
@@ -54,8 +75,10 @@ static int start(const char *store, Text file, Arena *arena)
         CLEANUP(report_freep) Report *report = report_new();
         Buffer b = buffer_in(arena);
         stage.config = config_unref(stage.config);
-        if (config_load(file.data, stage.now, report, &stage.config) >= 0)
-                return stage_start(&stage, store);
+        if (config_load(file.data, stage.now, report, &stage.config) >= 0) {
+                const int r = stage_start(&stage, store);
+                return r < 0 ? r : audit_record_config(stage.session, stage.now);
+        }
         report_write(report, &b);
         give_up(buffer_text(&b));
 }
@@ -64,47 +87,78 @@ static int record(Text name, Text value)
 {
         const Source *source = config_source(stage.config, name);
         must(source != NULL);
-        const Place place = place_next(source->topic);
+        const Place place = topic_append(source->topic, value);
         (void)stage_record(&stage, source, &place, value);
-        Played *played = *unaudited_end = arena_new_of(stage.arena, Played);
-        *played = (Played){ NULL, place, arena_text(stage.arena, value) };
-        played->place.topic = arena_text(stage.arena, place.topic);
-        unaudited_end = &played->next;
         return stage_advance(&stage, stage.now, true);
 }
 
-static void records_take(const Audit *a, AuditBatch *batch)
+static void offsets_store(Topic *t)
+{
+        Store *store = session_store(stage.session);
+        const OffsetRow row = { .topic = t->name, .next_offset = (int64_t)t->count, .anchor_offset = -1 };
+        must(store_begin(store) >= 0);
+        (void)!store_offset_add(store, &(OffsetRow){ .topic = t->name, .anchor_offset = -1 });
+        must(store_end(store, store_offset_move(store, &row, (int64_t)t->stored)) >= 0);
+        must(audit_record_arrivals(stage.session, &(OffsetMark){ t->name, 0, stage.now, row.next_offset }, 1) >= 0);
+        t->stored = t->count;
+}
+
+static void records_audit(Audit *a, Topic *t, AuditReport *report, int64_t fresh[static AUDIT_OUTCOME_MAX])
 {
         CLEANUP(judge_freep) Judge *judge = judge_new();
-        for (unaudited_end = &unaudited; *unaudited_end;) {
-                Played *played = *unaudited_end;
-                if (text_equal(played->place.topic, a->source->topic)) {
-                        audit_add(a, batch, judge, &played->place, played->value, stage.now);
-                        *unaudited_end = played->next;
-                } else {
-                        unaudited_end = &played->next;
-                }
+        CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
+        AuditBatch batch = { .arena = memory };
+        judge_leave_no_trail(judge);
+        for (size_t i = FIRST_INDEX(t->count, j, !wall_before(t->records[j].at, a->since)); i < t->count; i++) {
+                const Place place = { .topic = t->name, .offset = (int64_t)i, .record_time = t->records[i].at };
+                audit_add(a, &batch, judge, &place, t->records[i].value, stage.now);
+                if (batch.count < LOOK_BACK_PORTION && i + 1 < t->count)
+                        continue;
+                batch.end_offset = (int64_t)t->count;
+                must(audit_check(a, &batch, stage.session) >= 0);
+                audit_count(a, &batch);
+                audit_report_batch(report, a, &batch);
+                must(!batch.needs_writer || audit_store(a, &batch, stage.session, stage.now) >= 0);
+                for (size_t k = 0; k < batch.count; k++)
+                        fresh[batch.items[k].outcome] += (size_t)batch.items[k].place.offset >= t->audited;
+                audit_batch_clear(&batch);
+        }
+        t->audited = t->count;
+}
+
+static void problems_notify(const Audit *a)
+{
+        ProblemState state = { .own = { .arena = a->arena }, .can_store = true };
+        problems_add_of_source(&state.own, NOTICE_CASES_UNNOTIFIED, "", a->source->name, a->unnotified, WALL_NONE);
+        for (int tick = 0; tick < 3; tick++) {
+                const ProblemNews *news = problem_watch_update(&watch, &state, stage.now, a->arena);
+                must(!news || problem_news_store(news, stage.session, stage.now) >= 0);
         }
 }
 
 static int audit(Text name, Arena *arena)
 {
-        CLEANUP(arena_freep) Arena *memory = arena_new(1 << 16);
-        Audit a = { .arena = arena, .config = stage.config, .source = config_source(stage.config, name) };
-        AuditBatch batch = { .arena = memory };
+#define OUTCOME_NAME(id, text) text,
+        static const char *const OUTCOMES[] = { AUDIT_OUTCOMES(OUTCOME_NAME) };
+        Audit a = { arena, stage.config, config_source(stage.config, name), score_guesses };
+        Topic *topic = topic_of(a.source->topic);
+        int64_t fresh[AUDIT_OUTCOME_MAX] = { 0 };
         AuditReport report = audit_report_new(arena);
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
-        must(stage_turn(&stage) >= 0 && audit_open(&a, stage.session, stage.now) >= 0);
-        records_take(&a, &batch);
-        must(batch.count == 0 || audit_check(&a, &batch, stage.session) >= 0);
-        audit_count(&a, &batch);
-        audit_report_batch(&report, &a, &batch);
-        audit_batch_clear(&batch);
+        must(stage_turn(&stage) >= 0);
+        offsets_store(topic);
+        must(audit_open(&a, stage.session, stage.now) >= 0);
+        records_audit(&a, topic, &report, fresh);
         must(audit_finish(&a, TEXT_NONE, stage.session, stage.now) >= 0);
+        problems_notify(&a);
         audit_report_source(&report, &a, TEXT_NONE);
         json_open(&w, '{');
         audit_report_write(&report, &w);
+        json_field_open(&w, "fresh", '{');
+        for (AuditOutcome i = 0; i < AUDIT_OUTCOME_MAX; i++)
+                json_field_integer(&w, OUTCOMES[i], fresh[i]);
+        json_close(&w, '}');
         json_close(&w, '}');
         printf(TEXT_F "\n", TEXT_ARG(buffer_text(&b)));
         return fflush(stdout);
@@ -119,7 +173,7 @@ static int act(Text customer, Text members, Arena *arena)
         if (r < 0)
                 give_up(TEXT("this customer has no case"));
         const DeadLetterRow told = {
-                .place = place_next(TEXT("acts")),
+                .place = topic_append(TEXT("acts"), TEXT_NONE),
                 .value = arena_textf(arena, "{\"case\": %lld, " TEXT_F "}", (long long)c.number, TEXT_ARG(members)),
         };
         Batch *batch = stage_batch(&stage);
@@ -188,6 +242,7 @@ int main(int argc, char **argv)
         for (; fgets(line, sizeof(line), stdin); arena_reset(arena))
                 if (line_play(argv[1], text_trim(text_from(line)), arena) < 0)
                         give_up(stage.fault);
+        problem_watch_end(&watch);
         stage_end(&stage);
         return 0;
 }

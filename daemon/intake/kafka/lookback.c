@@ -11,6 +11,7 @@ enum {
         NICE = 10, /* also of the client's threads: alerts come first */
         POLL_MS = 200,
         PATIENCE_MS = 15000, /* for a broker's answer, and for the next record */
+        THROTTLED_MS_MAX = 10 * 60 * 1000,
 };
 
 /* The thread's while it fetches a portion, else the loop's. */
@@ -26,6 +27,9 @@ struct LookBack {
         rd_kafka_t *client;
         const char *topic;
         WallTime since;
+        OffsetMark *marks;
+        size_t mark_count;
+        int64_t marked_from; /* of the range that is read */
         LookRange *ranges;
         LookRange *range, *end; /* the one that is read; behind the last */
         bool is_seeking;        /* the broker cannot look up times: records before `since` are skipped here */
@@ -37,6 +41,16 @@ struct LookBack {
 };
 
 /* ---- the thread ------------------------------------------------------------------------------------------------- */
+
+/* The broker answers a client that is over its quota with nothing, and then keeps it waiting for so long. Each LookBack has
+ * a thread of its own. */
+static _Thread_local int throttled_ms;
+
+static void on_throttle(rd_kafka_t *client UNUSED, const char *broker UNUSED, int32_t id UNUSED, int ms,
+                        void *opaque UNUSED)
+{
+        throttled_ms = MIN_OF(throttled_ms + ms, THROTTLED_MS_MAX);
+}
 
 static void back_fail(LookBack *b, int error, const char *words)
 {
@@ -50,7 +64,7 @@ static int64_t offset_ask(LookBack *b, int64_t what)
         rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(1);
         rd_kafka_topic_partition_t *asked = rd_kafka_topic_partition_list_add(list, b->topic, b->range->partition);
         asked->offset = what;
-        rd_kafka_resp_err_t error = rd_kafka_offsets_for_times(b->client, list, PATIENCE_MS);
+        rd_kafka_resp_err_t error = rd_kafka_offsets_for_times(b->client, list, PATIENCE_MS + throttled_ms);
         error = error ? error : asked->err;
         int64_t offset = asked->offset;
         rd_kafka_topic_partition_list_destroy(list);
@@ -78,7 +92,11 @@ static void range_begin(LookBack *b)
         if (b->error == 0 && range->from < 0 && wall_is_set(b->since))
                 range->from = offset_of_time(b);
         range->has_older = range->from > range->log_start;
-        range->from = MAX_OF(range->from, range->log_start);
+        b->marked_from = INT64_MAX;
+        for (const OffsetMark *m = b->marks; m < b->marks + b->mark_count; m++)
+                b->marked_from =
+                        m->partition == range->partition ? MIN_OF(b->marked_from, m->next_offset) : b->marked_from;
+        range->from = MAX_OF(MIN_OF(range->from, b->marked_from), range->log_start);
         if (b->error < 0 || range->from >= range->to)
                 return;
         rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(1);
@@ -145,7 +163,7 @@ static bool is_in_period(LookBack *b, const rd_kafka_message_t *message)
         if (wall_is_set(b->range->first_at))
                 return true;
         const WallTime at = record_of(message, TEXT_NONE, clock_wall()).place.record_time;
-        const bool is_older = b->is_seeking && at.us / 1000 < b->since.us / 1000;
+        const bool is_older = b->is_seeking && message->offset < b->marked_from && at.us / 1000 < b->since.us / 1000;
         b->range->has_older |= is_older;
         b->range->first_at = is_older ? WALL_NONE : at;
         return !is_older;
@@ -196,8 +214,10 @@ static void portion_fetch(void *userdata)
                 else
                         rd_kafka_message_destroy(message);
         }
-        if (b->waited_ms >= PATIENCE_MS)
-                back_fail(b, -ETIMEDOUT, "no broker answers");
+        if (b->waited_ms >= PATIENCE_MS + throttled_ms)
+                back_fail(b, -ETIMEDOUT,
+                          throttled_ms > 0 ? "the broker throttles this client; raise its consumer_byte_rate quota"
+                                           : "no broker answers");
 }
 
 /* ---- the loop --------------------------------------------------------------------------------------------------- */
@@ -226,6 +246,17 @@ void lookback_unread(LookBack *b)
 {
         must(b->portion_at > 0);
         b->portion_at--;
+}
+
+size_t lookback_tell(const LookBack *b)
+{
+        return b->portion_at;
+}
+
+void lookback_seek(LookBack *b, size_t position)
+{
+        must(position <= b->portion_count);
+        b->portion_at = position;
 }
 
 static void portion_free(LookBack *b)
@@ -257,29 +288,50 @@ size_t lookback_ranges(const LookBack *b, const LookRange **ret_ranges)
         return (size_t)(b->end - b->ranges);
 }
 
-int lookback_new(sd_event *event, const Config *config, Text topic, const LookRange *ranges, size_t count,
-                 WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret)
+static LookBack *back_new(const Config *config, Text topic, WallTime since, void (*ready)(void *userdata),
+                          void *userdata)
 {
-        char why[ERROR_TEXT_BYTES];
-        rd_kafka_conf_t *conf = client_settings_to_look(&config->kafka, "1000", "4096", why); /* nobody is in a hurry */
-        if (!conf)
-                return -EINVAL;
         Arena *arena = arena_new(sizeof(LookBack) + 1024);
         LookBack *b = arena_new_of(arena, LookBack);
-        *b = (LookBack){ .arena = arena, .ready = ready, .userdata = userdata, .conf = conf, .since = since };
+        *b = (LookBack){ .arena = arena, .ready = ready, .userdata = userdata, .since = since };
         b->config = config_ref(config);
         b->topic = arena_text(arena, topic).data;
-        ranges_set(b, count);
-        for (size_t i = 0; i < count; i++)
-                b->ranges[i] = ranges[i];
-        int r = job_thread_new(event, "look-back", NICE, &b->thread);
+        return b;
+}
+
+static int back_start(LookBack *b, sd_event *event, LookBack **ret)
+{
+        char why[ERROR_TEXT_BYTES];
+        b->conf = client_settings_to_look(&b->config->kafka, "1000", "4096", why); /* nobody is in a hurry */
+        const int r = b->conf ? job_thread_new(event, "look-back", NICE, &b->thread) : -EINVAL;
         if (r < 0) {
                 (void)lookback_free(b);
                 return r;
         }
+        rd_kafka_conf_set_throttle_cb(b->conf, on_throttle);
         (void)lookback_fetch(b);
         *ret = b;
         return 0;
+}
+
+int lookback_new(sd_event *event, const Config *config, Text topic, const LookRange *ranges, size_t count,
+                 WallTime since, void (*ready)(void *userdata), void *userdata, LookBack **ret)
+{
+        LookBack *b = back_new(config, topic, since, ready, userdata);
+        ranges_set(b, count);
+        for (size_t i = 0; i < count; i++)
+                b->ranges[i] = ranges[i];
+        return back_start(b, event, ret);
+}
+
+int lookback_new_since(sd_event *event, const Config *config, Text topic, WallTime since, const OffsetMark *marks,
+                       size_t count, void (*ready)(void *userdata), void *userdata, LookBack **ret)
+{
+        LookBack *b = back_new(config, topic, since, ready, userdata);
+        b->marks = arena_array(b->arena, OffsetMark, count);
+        for (; b->mark_count < count; b->mark_count++)
+                b->marks[b->mark_count] = marks[b->mark_count];
+        return back_start(b, event, ret);
 }
 
 /* A thread that waits for a broker longer than that is left behind: so it is only at the end of the process. */

@@ -729,6 +729,24 @@ static const Column AUDIT[] = {
         { OF(AuditRow, dismissed) },
         { OF(AuditRow, warning), OURS },
         { OF(AuditRow, error), OURS },
+        { OF(AuditRow, topic), OURS },
+        { OF(AuditRow, settings) },
+        { OF(AuditRow, changed_at) },
+        { OF(AuditRow, learnt_at) },
+};
+
+static const Column AUDIT_SHARE[] = {
+        { OF(ShareRow, source), OURS }, { OF(ShareRow, sign) },     { OF(ShareRow, count) },       { OF(ShareRow, base) },
+        { OF(ShareRow, found) },        { OF(ShareRow, accepted) }, { OF(ShareRow, accepted_at) },
+};
+
+static const Column AUDIT_OFFSET[] = {
+        { OF(AuditOffset, topic), OURS }, { OF(AuditOffset, partition) },    { OF(AuditOffset, log) },
+        { OF(AuditOffset, audited_to) },  { OF(AuditOffset, dismissed_to) },
+};
+
+static const Column OFFSET_MARK[] = {
+        { OF(OffsetMark, topic), OURS }, { OF(OffsetMark, partition) }, { OF(OffsetMark, at) }, { OF(OffsetMark, next_offset) },
 };
 
 static const Column AUDIT_FINDING[] = {
@@ -752,6 +770,7 @@ static const Column RULE_HISTORY[] = { { OF(RuleHistoryRow, since) }, { OF(RuleH
 /* No struct has their rows. */
 static const Column DISCARDED[] = { { .name = "mark", OURS } };
 static const Column FUNNEL[] = { { .name = "stage", OURS } };
+static const Column TOPIC_DAY[] = { { .name = "topic", OURS } };
 static const Column FORGOTTEN[] = { { .name = "mark", OURS } };
 static const Column META[] = { { .name = "key", OURS }, { .name = "value", OURS } };
 static const Column NAME[] = { { .name = "text", OURS } };
@@ -836,6 +855,10 @@ const Table store_tables[] = {
         { TABLE(FORGETTING, "forgetting", ForgettingRow, "state of retention") },
         { TABLE(AUDIT, "audit", AuditRow, "audit") },
         { TABLE(AUDIT_FINDING, "audit_finding", FindingRow, "finding") },
+        { TABLE(AUDIT_SHARE, "audit_share", ShareRow, "share") },
+        { TABLE(AUDIT_OFFSET, "audit_offset", AuditOffset, "offset") },
+        { TABLE(OFFSET_MARK, "offset_mark", OffsetMark, "offset") },
+        { TABLE(TOPIC_DAY, "topic_day", Text, "count") },
         { TABLE(PROBLEM, "problem", ProblemRow, "problem") },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },

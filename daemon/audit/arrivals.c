@@ -1,0 +1,97 @@
+/* arrivals.c - when records arrived, from the end offsets of the partitions. A record's timestamp cannot tell, because its
+ * producer may set any. This gives the offsets at which a period began, and a source's volume. */
+#include "checks.h"
+#include "math/rhythm.h"
+
+#define MARKS_KEPT span_times(SPAN_DAY, 35)
+
+enum {
+        QUIET_DAYS_MIN = 3,
+        WEEKS = 4,         /* that the last one is compared with */
+        WEEK_RECORDS = 40, /* in each of them, at least */
+};
+
+static int mark_store(Store *store, const Zone *zone, const OffsetMark *mark, int64_t last_offset)
+{
+        const int64_t today = zone_day(zone, mark->at);
+        if (last_offset == mark->next_offset)
+                return 0;
+        const int r = store_offset_mark_add(store, mark, wall_sub(mark->at, MARKS_KEPT));
+        if (r < 0 || last_offset < 0 || last_offset > mark->next_offset)
+                return r;
+        return store_topic_day_add(store, mark->topic, today, mark->next_offset - last_offset, today - RHYTHM_DAYS);
+}
+
+int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t count)
+{
+        Store *store = session_store(session);
+        OffsetMark *last = NULL;
+        int r = store_begin(store), last_count = 0;
+        for (size_t i = 0; i < count && r >= 0; i++) {
+                int64_t last_offset = -1;
+                if (i == 0 || !text_equal(marks[i].topic, marks[i - 1].topic))
+                        r = last_count =
+                                store_offset_marks(store, marks[i].topic, WALL_NEVER, session_scratch(session), &last);
+                for (int j = 0; j < last_count; j++)
+                        last_offset = last[j].partition == marks[i].partition ? last[j].next_offset : last_offset;
+                if (r >= 0)
+                        r = mark_store(store, session_config(session)->zone, &marks[i], last_offset);
+        }
+        return store_end(store, r);
+}
+
+/* A period that begins before the first marks covers at least the responses that it stored. */
+int arrivals_find(Audit *a, Store *store)
+{
+        OffsetMark *stored = NULL;
+        const int count = store_offset_marks(store, a->source->topic, a->since, a->arena, &a->arrivals);
+        bool is_marked = count > 0;
+        for (int i = 0; i < count; i++)
+                is_marked &= !wall_before(a->since, a->arrivals[i].at);
+        a->arrival_count = (size_t)MAX_OF(count, 0);
+        if (count < 0 || is_marked)
+                return MIN_OF(count, 0);
+        const int more = store_first_offsets(store, a->source->topic, a->since, a->source->max_age, a->arena, &stored);
+        size_t capacity = a->arrival_count;
+        for (int i = 0; i < more; i++) {
+                a->arrivals = arena_grow(a->arena, a->arrivals, a->arrival_count, &capacity, sizeof(OffsetMark));
+                a->arrivals[a->arrival_count++] = stored[i];
+        }
+        return MIN_OF(more, 0);
+}
+
+/* Today counts towards the last week, so that a late batch ends the warning. */
+static Text decline_text(TallyList days, int64_t today, Arena *arena)
+{
+        int64_t weeks[1 + WEEKS] = { 0 }, least = INT64_MAX;
+        for (const Tally *t = days.items; t < days.items + days.count; t++)
+                if (t->day <= today && (today - 1 - t->day) / 7 <= WEEKS)
+                        weeks[(today - 1 - t->day) / 7] += t->answers;
+        for (size_t i = 1; i <= WEEKS; i++)
+                least = MIN_OF(least, weeks[i]);
+        if (least < WEEK_RECORDS || weeks[0] * 2 >= least)
+                return TEXT_NONE;
+        return arena_textf(arena, "%lld records arrived in the last week, against at least %lld in the weeks before",
+                           (long long)weeks[0], (long long)least);
+}
+
+int volume_judge(const Audit *a, Store *store, Text *ret_warning)
+{
+        const int64_t today = zone_day(a->config->zone, a->began_at);
+        const WallTime watched_since =
+                a->arrival_count > 0 ? wall_later(a->arrivals->at, a->state.configured_at) : a->began_at;
+        const Tally nothing_yet = { TALLY_SOURCE, .day = zone_day(a->config->zone, watched_since) };
+        Tally *rows = NULL;
+        const int count = store_topic_days(store, a->source->topic, a->arena, &rows);
+        *ret_warning = TEXT_NONE;
+        if (count < 0 || a->source->is_of_churn)
+                return MIN_OF(count, 0);
+        const TallyList days = count > 0 ? (TallyList){ rows, (size_t)count } : (TallyList){ &nothing_yet, 1 };
+        const Rhythm rhythm = rhythm_of_answers(days, today);
+        Text text = decline_text(days, today, a->arena);
+        if (rhythm.quiet_days >= MAX_OF(rhythm.limit, (int64_t)QUIET_DAYS_MIN))
+                text = arena_textf(a->arena, "no record has arrived for %lld days", (long long)rhythm.quiet_days);
+        if (text.data)
+                *ret_warning = arena_join(a->arena, text, TEXT(": check that the survey still writes to the topic"));
+        return 0;
+}

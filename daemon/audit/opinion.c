@@ -1,0 +1,384 @@
+/* opinion.c - the second opinion: does a response that reached nobody look dissatisfied, whatever the rules say? It does if
+ * its score is in the lower part of the scale, or if it threatens to leave. Where the mapping finds no score or perhaps the
+ * wrong one, the detection of `init` looks for it. That is slow, so it only sees samples, and its paths serve the rest. */
+#include <errno.h>
+
+#include "checks.h"
+#include "rules/connect.h"
+#include "rules/threat.h"
+#include "text/name_index.h"
+#include "text/sink.h"
+#include "values/number.h"
+
+enum {
+        GUESSES_MAX = 16,
+        SAMPLE_UNSCORED = 32,
+        SAMPLE_SCORED = 8,
+        SAMPLED_AT_FIRST = 256, /* responses of each kind; later one in SAMPLED_EVERY */
+        SAMPLED_EVERY = 100,
+        TEXTS_MAX = 8, /* that are searched for a threat if the comment is not where it should be */
+        TEXT_BYTES_MIN = 12,
+        PATH_SHOWN_BYTES = 80,
+};
+
+typedef enum Mood {
+        MOOD_UNKNOWN,
+        MOOD_HIGH,
+        MOOD_MIDDLE,
+        MOOD_LOW,
+} Mood;
+
+typedef struct KnownGuess {
+        ScoreGuess guess;
+        bool is_for_scored; /* it contradicts a mapped score */
+        int64_t values, above_10;
+        double first;
+        bool varies;
+} KnownGuess;
+
+struct AuditOpinion {
+        const ThreatFinder *threats;
+        KnownGuess guesses[GUESSES_MAX];
+        size_t guess_count;
+        int64_t seen, sampled[2];
+};
+
+/* One response of the batch. */
+typedef struct Look {
+        const JsonValue *root; /* NULL: it needs or allows no opinion */
+        Mood mapped;
+        bool is_off_scale;
+} Look;
+
+/* ---- scores ----------------------------------------------------------------------------------------------------- */
+
+/* As score_threshold(): up to 6 of 10, or 2 of 5. */
+static Mood mood_of(double score, double min, double max)
+{
+        const double position = (score - min) / (max - min);
+        if (position < 0 || position > 1)
+                return MOOD_UNKNOWN;
+        if (max >= 10 && min >= 0 ? score <= max * 0.6 : position < 0.5)
+                return MOOD_LOW;
+        return position > 0.85 ? MOOD_HIGH : MOOD_MIDDLE;
+}
+
+static uint64_t fields_of_calls(const RuleSet *rules)
+{
+        uint64_t fields = 0;
+        for (const Rule *rule = rules->rules; rule < rules->rules + rules->count; rule++)
+                fields |= rule->then == THEN_CALL ? expr_reads(rule->when) : 0;
+        return fields;
+}
+
+/* On some scales 1 is the best: the rules then flag the other end. */
+static bool is_inverted(const Audit *a, Response *r, const FieldPlace *place)
+{
+        Verdict as_given, at_max;
+        const double given = r->values[place->field].number;
+        if (place->field == FIELD_NPS)
+                return false;
+        rules_judge(&a->config->rules, r, r->arena, &as_given);
+        r->values[place->field].number = place->scale_max;
+        rules_judge(&a->config->rules, r, r->arena, &at_max);
+        r->values[place->field].number = given;
+        return at_max.kind == VERDICT_CALL && as_given.kind != VERDICT_CALL;
+}
+
+/* The scores that call rules read, and the NPS; failing those, the CSAT. */
+static void mapped_look(const Audit *a, Response *r, uint64_t fields, Look *look)
+{
+        for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++) {
+                if (!p->has_scale || !(fields >> p->field & 1))
+                        continue;
+                const Value *value = response_value(r, p->field);
+                look->is_off_scale |= value->type == VALUE_UNKNOWN && value->why == WHY_OFF_SCALE;
+                Mood mood = value->type == VALUE_NUMBER ? mood_of(value->number, p->scale_min, p->scale_max) : 0;
+                if (mood == MOOD_LOW && is_inverted(a, r, p))
+                        mood = MOOD_HIGH;
+                look->mapped = MAX_OF(look->mapped, mood);
+        }
+        if (look->mapped == MOOD_UNKNOWN && !(fields >> FIELD_CSAT & 1))
+                mapped_look(a, r, UINT64_C(1) << FIELD_CSAT, look);
+}
+
+static bool guess_read(const ScoreGuess *guess, const JsonValue *root, double *ret)
+{
+        const JsonValue *value = path_find(&guess->path, root);
+        const Text text = text_trim(json_text(json_count(value) == 1 ? json_at(value, 0) : value));
+        int point = 1;
+        if (!guess->labels)
+                return json_number(value, ret) || (text.len > 0 && score_parse(text, (double)guess->max, ret));
+        for (Text points = text_from(guess->labels), labels; text.len > 0 && text_split(&points, '|', &labels); point++)
+                for (Text label; text_split(&labels, ',', &label);)
+                        if (names_match(label, text)) {
+                                *ret = point;
+                                return true;
+                        }
+        return false;
+}
+
+static KnownGuess *guess_find(AuditOpinion *o, const Look *look, double *ret_score)
+{
+        for (KnownGuess *k = o->guesses; look->root && k < o->guesses + o->guess_count; k++)
+                if (k->is_for_scored == (look->mapped != MOOD_UNKNOWN) && guess_read(&k->guess, look->root, ret_score))
+                        return k;
+        return NULL;
+}
+
+/* A sample may not have shown the whole scale. */
+static void guess_learn(KnownGuess *k, double score)
+{
+        k->first = k->values++ == 0 ? score : k->first;
+        k->varies |= score != k->first;
+        k->above_10 += score > 10;
+        if (score > (double)k->guess.max && score <= 10)
+                k->guess = (ScoreGuess){ k->guess.path, .max = 10 };
+}
+
+/* A single value beyond the mapped scale is a code for "no answer". */
+static Mood guess_mood(const KnownGuess *k, const Look *look, double score)
+{
+        if (look->is_off_scale && !k->varies)
+                return MOOD_UNKNOWN;
+        return k->above_10 * 4 > k->values ? mood_of(score, 0, 100)
+                                           : mood_of(score, (double)k->guess.min, (double)k->guess.max);
+}
+
+/* ---- detection -------------------------------------------------------------------------------------------------- */
+
+static bool is_mapped_score(const Source *source, const Path *path, const JsonValue *root)
+{
+        const JsonValue *value = path_find(path, root);
+        for (const FieldPlace *p = source->places; value && p < source->places + source->place_count; p++)
+                for (size_t i = 0; p->has_scale && i < p->path_count; i++)
+                        if (path_find(&p->paths[i], root) == value)
+                                return true;
+        return false;
+}
+
+static void guess_keep(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
+{
+        AuditOpinion *o = a->opinion;
+        KnownGuess known = { *guess, is_for_scored };
+        TextFault fault;
+        for (const KnownGuess *k = o->guesses; k < o->guesses + o->guess_count; k++)
+                if (k->is_for_scored == is_for_scored && text_equal(k->guess.path.text, guess->path.text))
+                        return;
+        if (o->guess_count < GUESSES_MAX &&
+            path_parse(a->arena, arena_text(a->arena, guess->path.text), &known.guess.path, &fault) >= 0)
+                o->guesses[o->guess_count++] = known;
+}
+
+/* A mapped score is only doubted if it is not among the likeliest, and another is named as an NPS or CSAT. */
+static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *looks, bool is_scored, Arena *arena)
+{
+        AuditOpinion *o = a->opinion;
+        Text sample[SAMPLE_UNSCORED];
+        const JsonValue *roots[SAMPLE_UNSCORED];
+        size_t count = 0;
+        double score;
+        if (!a->detect_scores || o->sampled[is_scored] > SAMPLED_AT_FIRST + o->seen / SAMPLED_EVERY)
+                return;
+        for (size_t i = batch->count; i-- > 0 && count < (is_scored ? SAMPLE_SCORED : SAMPLE_UNSCORED);) {
+                if (!looks[i].root || (looks[i].mapped != MOOD_UNKNOWN) != is_scored ||
+                    guess_find(o, &looks[i], &score))
+                        continue;
+                roots[count] = looks[i].root;
+                sample[count++] = batch->items[i].json;
+        }
+        o->sampled[is_scored] += (int64_t)count;
+        const ScoreGuesses found = count > 0 ? a->detect_scores(sample, count, arena) : (ScoreGuesses){ 0 };
+        for (size_t i = 0; is_scored && i < found.count * count; i++)
+                if (is_mapped_score(a->source, &found.items[i / count].path, roots[i % count]))
+                        return;
+        for (size_t i = 0; i < found.count; i++)
+                if (!is_scored || found.items[i].is_overall)
+                        guess_keep(a, &found.items[i], is_scored);
+}
+
+/* ---- threats ---------------------------------------------------------------------------------------------------- */
+
+static bool has_threat_in(const ThreatFinder *finder, const JsonValue *value, int *left, Arena *scratch)
+{
+        const Text text = json_text(value);
+        if (text.len >= TEXT_BYTES_MIN && memchr(text.data, ' ', text.len) && (*left)-- > 0)
+                return threat_find(finder, text, scratch).data != NULL;
+        for (JsonWalk walk = json_walk(value); *left > 0 && json_next(&walk);)
+                if (has_threat_in(finder, walk.value, left, scratch))
+                        return true;
+        return false;
+}
+
+static bool has_threat(const Audit *a, Response *r)
+{
+        const Value *comment = response_value(r, FIELD_COMMENT);
+        int left = TEXTS_MAX;
+        if (comment->type == VALUE_TEXT)
+                return threat_find(a->opinion->threats, comment->text, r->arena).data != NULL;
+        return comment->why != WHY_NULL && has_threat_in(a->opinion->threats, r->root, &left, r->arena);
+}
+
+/* ---- signs and causes ------------------------------------------------------------------------------------------- */
+
+static Text unknown_text(Response *r, FieldId field)
+{
+        return arena_join(r->arena, r->fields->fields[field].name, TEXT(" is "),
+                          response_explain_unknown(r, field, r->arena));
+}
+
+/* The first field that the rules lack: a score if none was read. */
+static Text lack_text(const Audit *a, Response *r, const Look *look)
+{
+        const uint64_t needed = fields_of_calls(&a->config->rules);
+        for (int wants_score = look->mapped == MOOD_UNKNOWN; wants_score >= 0; wants_score--)
+                for (const FieldPlace *p = a->source->places; p < a->source->places + a->source->place_count; p++)
+                        if (p->has_scale == wants_score && (needed >> p->field & 1) &&
+                            response_value(r, p->field)->type == VALUE_UNKNOWN)
+                                return unknown_text(r, p->field);
+        return TEXT("no rule could be evaluated");
+}
+
+static Text guess_text(const KnownGuess *k, Text cause, Arena *arena)
+{
+        const Text path = sink_log(arena, text_cut(k->guess.path.text, PATH_SHOWN_BYTES));
+        return arena_textf(arena, TEXT_F "%s\"" TEXT_F "\" looks like a score%s", TEXT_ARG(cause),
+                           cause.data ? ", and " : "", TEXT_ARG(path),
+                           k->above_10 * 4 > k->values ? " from 0 to 100" : "");
+}
+
+/* Under another mapping or other rules, or in a later version, it was flagged; or somebody has decided to leave it. */
+static int is_accounted_for(const Audit *a, Txn *tx, const AuditItem *item, const Response *r)
+{
+        ResponseRow row;
+        RecordTrace trace = { 0 };
+        int error = store_response_at(tx->store, &item->place, tx->arena, &row);
+        if (error == -ENOENT && r->id.data && source_grows_for(a->source).us > 0)
+                error = store_response_find(tx->store, a->source->name, r->id, tx->arena, &row);
+        if (error != -ENOENT)
+                return error < 0 ? error : 1;
+        error = item->unchecked == AUDIT_UNREADABLE ? store_record_trace(tx->store, &item->place, tx->arena, &trace)
+                                                    : 0;
+        return error < 0 ? error : trace.dismissed_letters > 0;
+}
+
+static AuditSign unflagged_sign(const Audit *a, AuditItem *item, Response *r, bool is_by_other_score)
+{
+        Verdict verdict;
+        if (item->unchecked == AUDIT_MISSING)
+                return SIGN_RULE_CHANGED;
+        if (item->unchecked != AUDIT_SATISFIED)
+                return item->unchecked == AUDIT_IGNORED ? SIGN_IGNORED : SIGN_LOST;
+        rules_judge(&a->config->rules, r, r->arena, &verdict);
+        if (verdict.rule && verdict.rule->overrides) {
+                item->cause = arena_join(r->arena, TEXT("rule \""), verdict.rule->name, TEXT("\" matched"));
+                return SIGN_OVERRIDDEN;
+        }
+        return is_by_other_score ? SIGN_OTHER_SCORE : SIGN_UNFLAGGED;
+}
+
+static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look *look)
+{
+        Response r;
+        double score = 0;
+        const char *unreadable = response_read(a->source, &a->config->fields, look->root, &item->place, tx->arena, &r);
+        const KnownGuess *guess = look->mapped == MOOD_LOW ? NULL : guess_find(a->opinion, look, &score);
+        const Mood guessed = guess ? guess_mood(guess, look, score) : MOOD_UNKNOWN,
+                   mood = MAX_OF(guessed, look->mapped);
+        if (item->unchecked == AUDIT_UNCLASSIFIED)
+                item->cause = lack_text(a, &r, look);
+        if (item->unchecked == AUDIT_UNREADABLE && unreadable)
+                item->cause = text_is(TEXT("no id"), unreadable) ? unknown_text(&r, FIELD_ID) : text_from(unreadable);
+        if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
+                item->cause = guess_text(guess, item->cause, tx->arena);
+        item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && answer_is_complete(&r, tx->arena) == TRUTH_FALSE;
+        item->is_dissatisfied = mood == MOOD_LOW || (mood != MOOD_HIGH && has_threat(a, &r));
+        if (unreadable)
+                r.id = TEXT_NONE;
+        const int is_known = item->is_dissatisfied ? is_accounted_for(a, tx, item, &r) : 1;
+        if (is_known == 0)
+                item->sign = unflagged_sign(a, item, &r, guessed == MOOD_LOW);
+        return MIN_OF(is_known, 0);
+}
+
+/* Age counts at the time of writing, so that an outage of the daemon is not blamed on the mapping. */
+static AuditSign flagged_sign(const Audit *a, AuditItem *item, Arena *arena)
+{
+        Response *r = item->answer.response;
+        const bool has_contact = response_text(r, FIELD_PHONE).data || response_text(r, FIELD_EMAIL).data;
+        if (item->outcome == AUDIT_ANONYMOUS && !a->source->is_confidential) {
+                if (has_contact && answer_is_anonymous(r))
+                        item->cause = arena_join(arena, unknown_text(r, FIELD_CUSTOMER),
+                                                 TEXT(", although there are contact details"));
+                return item->cause.data ? SIGN_LOST : SIGN_ANONYMOUS;
+        }
+        if (item->has_other_content)
+                return SIGN_DUPLICATE;
+        if (item->is_in_large_case)
+                return SIGN_ONE_CASE;
+        if (item->outcome == AUDIT_SHADOW || item->outcome == AUDIT_CONTROL)
+                return SIGN_SHADOW;
+        if (item->outcome == AUDIT_CLOSED || item->outcome == AUDIT_ERASED)
+                return SIGN_CLOSED;
+        const bool was_old = wall_since(item->place.record_time, r->submitted).us > a->source->max_age.us;
+        return was_old && item->outcome == AUDIT_TOO_OLD ? SIGN_TOO_OLD : SIGN_MAX;
+}
+
+/* ---- a batch ---------------------------------------------------------------------------------------------------- */
+
+static bool is_flagged(const AuditItem *item)
+{
+        return item->unchecked == AUDIT_MISSING && item->outcome != AUDIT_RULE_CHANGED;
+}
+
+static Look look_at(const Audit *a, AuditItem *item, uint64_t fields, Arena *arena)
+{
+        const JsonLimits limits = { MAX_OF(a->source->limits.bytes_max, (size_t)1 << 20), 64 };
+        const bool has_no_score = a->source->is_of_churn || a->source == a->config->reports.confirm.source;
+        Look look = { 0 };
+        Response r;
+        if (item->is_exempt || is_flagged(item) || !item->json.data || has_no_score ||
+            json_read(arena, json_unframed(item->json), limits, &look.root) != JSON_FAULT_NONE ||
+            json_type(look.root) != JSON_OBJECT)
+                return (Look){ 0 };
+        item->is_exempt = connect_is_deletion(look.root);
+        (void)!response_read(a->source, &a->config->fields, look.root, &item->place, arena, &r);
+        mapped_look(a, &r, fields, &look);
+        return item->is_exempt ? (Look){ 0 } : look;
+}
+
+void opinion_open(Audit *a)
+{
+        a->opinion = arena_new_of(a->arena, AuditOpinion);
+        a->opinion->threats = threat_finder_new(a->arena);
+}
+
+int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
+{
+        const uint64_t fields = fields_of_calls(&a->config->rules) | UINT64_C(1) << FIELD_NPS;
+        Look *looks = arena_array(tx->arena, Look, batch->count);
+        double score;
+        int r = 0;
+        for (size_t i = 0; i < batch->count; i++)
+                looks[i] = look_at(a, &batch->items[i], fields, tx->arena);
+        a->opinion->seen += (int64_t)batch->count;
+        sample_detect(a, batch, looks, false, tx->arena);
+        sample_detect(a, batch, looks, true, tx->arena);
+        for (size_t i = 0; i < batch->count; i++) {
+                KnownGuess *guess = guess_find(a->opinion, &looks[i], &score);
+                if (guess)
+                        guess_learn(guess, score);
+        }
+        for (size_t i = 0; i < batch->count && r >= 0; i++) {
+                AuditItem *item = &batch->items[i];
+                item->sign = SIGN_MAX;
+                item->cause = TEXT_NONE;
+                item->is_dissatisfied = is_flagged(item);
+                if (item->is_dissatisfied)
+                        item->sign = flagged_sign(a, item, tx->arena);
+                else if (looks[i].root)
+                        r = unflagged_judge(a, tx, item, &looks[i]);
+                item->cause = arena_text(batch->arena, item->cause);
+        }
+        return r;
+}

@@ -1,0 +1,356 @@
+/* shares.c - notices when too many records end in a way that reaches nobody, whatever the cause.
+ *
+ * Each partition's records are counted in SLOTS equal parts, in offset order, so that a fault which began late or did not
+ * last is not diluted by the rest of the period. Every run of slots is compared with the source's past: the stored counts
+ * of earlier audits, and the slots before the run. Fixed thresholds apply to the whole period. */
+#include "checks.h"
+#include "math/estimate.h"
+
+#define LEARN_EVERY span_times(SPAN_HOUR, 20)
+#define ACCEPTED_FOR span_times(SPAN_DAY, 8) /* after it was last seen: a weekly wave stays dismissed */
+
+enum {
+        SLOTS = 64,
+        CAUSES_MAX = 8,
+        CAUSES_SHOWN = 2,
+        EXAMPLES = 3,
+        PAST_MIN = 100,    /* fewer are no past */
+        PAST_ENOUGH = 500, /* from here on, older days fade */
+        CONCLUSIVE = 50,   /* dissatisfied customers */
+        PER_MILLE = 1000,
+};
+static const double RISE = 0.07;   /* so that a tenth is still found in a noisy sample */
+static const double SURPRISE = 12; /* chance does this about once in a million comparisons */
+
+typedef enum ShareBase {
+        OF_RECORDS,
+        OF_CLASSIFIED,
+        OF_DISSATISFIED,
+        BASE_MAX
+} ShareBase;
+
+typedef struct Threshold {
+        int64_t count; /* 0: none */
+        double share;
+} Threshold;
+
+static const struct {
+        const char *finding, *advice;
+        int64_t rise_count; /* the fewest that can be a rise above the past; 0: it is not compared */
+        Threshold warn;     /* without a past */
+        Threshold mention;  /* likewise: it may be intended, so operators hear of it once and status stays healthy */
+        ShareBase base;
+} SIGNS[SIGN_MAX] = {
+        /* clang-format off */
+        [SIGN_TOO_OLD] = { "dissatisfied responses were too old to alert", "check fields.submitted and max_age",
+                           8, { 15, 0.5 }, .base = OF_DISSATISFIED },
+        [SIGN_ANONYMOUS] = { "dissatisfied responses name no customer", "check fields.customer",
+                             8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+        [SIGN_DUPLICATE] = { "dissatisfied responses repeat an id with other content",
+                             "make fields.id composite, or set updates", 8, { 15, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+        [SIGN_ONE_CASE] = { "dissatisfied responses joined a case that has ten or more",
+                            "check that fields.customer names one person", 8, { 15, 0.5 }, .base = OF_DISSATISFIED },
+        [SIGN_ALL_FLAGGED] = { "responses are flagged", "check the score's path and scale, and the rules",
+                               0, { 29, 0.95 }, .base = OF_CLASSIFIED },
+        [SIGN_LOST] = { "dissatisfied customers reached nobody",
+                        "correct the source's fields or the producer, reload, then run closedloopctl audit --repair",
+                        5, { 5, 0.08 }, .base = OF_DISSATISFIED },
+        [SIGN_RULE_CHANGED] = { "dissatisfied customers were not flagged by the rules of their time",
+                                NULL, /* replay_advice() */
+                                0, { 5, 0.08 }, .base = OF_DISSATISFIED },
+        [SIGN_UNCLASSIFIED] = { "records could not be classified", "check the source's fields",
+                                10, { 10, 0.09 }, .base = OF_RECORDS },
+        [SIGN_UNREADABLE] = { "records are unreadable", "see closedloopctl dead-letters",
+                              10, { 10, 0.09 }, .base = OF_RECORDS },
+        [SIGN_NO_RESPONSE] = { "records were ignored", "check the source's ignore, split and tombstones",
+                               0, { 20, 0.5 }, .base = OF_RECORDS },
+        [SIGN_IGNORED] = { "responses that look dissatisfied were ignored", "check the source's ignore",
+                           8, { 10, 0.5 }, { 10, 0.2 }, OF_DISSATISFIED },
+        [SIGN_UNFLAGGED] = { "responses that look dissatisfied match no call rule", "check the rules",
+                             5, { 5, 0.75 }, { 8, 0.08 }, OF_DISSATISFIED },
+        [SIGN_OTHER_SCORE] = { "responses that look dissatisfied were taken for satisfied", "check the score's path",
+                               5, { 8, 0.3 }, { 8, 0.08 }, OF_DISSATISFIED },
+        [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by a rule that overrides",
+                              "check that rule and its fields", 8, { 15, 0.75 }, .base = OF_DISSATISFIED },
+        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route", "check the routes and their fields",
+                          8, .base = OF_DISSATISFIED },
+        [SIGN_CLOSED] = { "dissatisfied responses were closed or erased before anybody was notified",
+                          "see closedloopctl cases --state closed", 8, .base = OF_DISSATISFIED },
+        [SIGN_FEW_FLAGGED] = { "responses are taken for satisfied",
+                               "check the rules, and whether the survey fills in a default score",
+                               10, .base = OF_CLASSIFIED },
+        /* clang-format on */
+};
+
+typedef struct Ratio {
+        int64_t count, base;
+} Ratio;
+
+typedef struct Cause {
+        Text text;
+        int64_t count;
+} Cause;
+
+typedef struct Evidence {
+        int64_t slots[SLOTS];
+        Cause causes[CAUSES_MAX];
+        Place examples[EXAMPLES];
+        int64_t count;
+        ShareRow row;
+        Ratio found; /* what is reported */
+        double usual;
+        bool is_rise;
+} Evidence;
+
+struct AuditShares {
+        int64_t bases[BASE_MAX][SLOTS];
+        Evidence of[SIGN_MAX];
+        WallTime newest_too_old, newest_alerted;
+};
+
+/* ---- counting --------------------------------------------------------------------------------------------------- */
+
+static void evidence_add(Audit *a, AuditSign sign, const AuditItem *item, size_t slot)
+{
+        if (sign == SIGN_MAX)
+                return;
+        Evidence *e = &a->shares->of[sign];
+        e->slots[slot]++;
+        e->examples[e->count++ % EXAMPLES] = item->place;
+        for (Cause *c = e->causes; item->cause.data && c < e->causes + CAUSES_MAX; c++) {
+                if (!c->text.data)
+                        c->text = arena_text(a->arena, item->cause);
+                if (text_equal(c->text, item->cause)) {
+                        c->count++;
+                        break;
+                }
+        }
+}
+
+static void item_count(Audit *a, const AuditItem *item, size_t slot)
+{
+        AuditShares *s = a->shares;
+        const bool is_flagged = item->unchecked == AUDIT_MISSING;
+        if (item->is_dissatisfied) {
+                WallTime *newest = item->sign == SIGN_TOO_OLD ? &s->newest_too_old : &s->newest_alerted;
+                *newest = wall_later(*newest, item->place.record_time);
+                s->bases[OF_DISSATISFIED][slot]++;
+                evidence_add(a, item->sign, item, slot);
+        }
+        if (wall_before(item->place.record_time, a->mapped_since))
+                return; /* today's mapping need not fit it */
+        s->bases[OF_RECORDS][slot]++;
+        if (!is_flagged && item->unchecked != AUDIT_SATISFIED) {
+                evidence_add(a,
+                             item->unchecked == AUDIT_UNCLASSIFIED ? SIGN_UNCLASSIFIED
+                             : item->unchecked == AUDIT_UNREADABLE ? SIGN_UNREADABLE
+                                                                   : SIGN_NO_RESPONSE,
+                             item, slot);
+        } else if (!wall_before(item->place.record_time, a->configured_since)) {
+                s->bases[OF_CLASSIFIED][slot]++;
+                evidence_add(a, is_flagged ? SIGN_ALL_FLAGGED : SIGN_FEW_FLAGGED, &(AuditItem){ item->place }, slot);
+        }
+}
+
+void shares_open(Audit *a)
+{
+        a->shares = arena_new_of(a->arena, AuditShares);
+}
+
+void shares_count(Audit *a, const AuditBatch *batch, int64_t first_offset)
+{
+        const int64_t length = MAX_OF(batch->end_offset - first_offset, INT64_C(1));
+        for (const AuditItem *item = batch->items; item < batch->items + batch->count; item++)
+                if (!item->is_exempt)
+                        item_count(a, item,
+                                   (size_t)MIN_OF((item->place.offset - first_offset) * SLOTS / length,
+                                                  (int64_t)SLOTS - 1));
+}
+
+/* ---- comparing -------------------------------------------------------------------------------------------------- */
+
+static double fraction(Ratio s)
+{
+        return s.base > 0 ? (double)s.count / (double)s.base : 0;
+}
+
+static Ratio ratio_join(Ratio a, Ratio b)
+{
+        return (Ratio){ a.count + b.count, a.base + b.base };
+}
+
+static Ratio slots_ratio(const AuditShares *s, AuditSign sign, size_t from, size_t to)
+{
+        Ratio sum = { 0 };
+        for (size_t i = from; i < to; i++)
+                sum = ratio_join(sum, (Ratio){ s->of[sign].slots[i], s->bases[SIGNS[sign].base][i] });
+        return sum;
+}
+
+/* An unreadable record shows no score, so a few of them may be many of the dissatisfied. */
+static double rise_needed(AuditSign sign, double usual)
+{
+        if (sign == SIGN_FEW_FLAGGED)
+                return MAX_OF((1 - usual) / 2, RISE / 2);
+        return (sign == SIGN_UNREADABLE ? RISE / 4 : RISE) + usual / 4;
+}
+
+static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio run, Ratio whole)
+{
+        const ShareRow *row = &s->of[sign].row;
+        Ratio past = { row->count, row->base };
+        if (sign == SIGN_LOST) /* never normal, so it is also found if it has ended */
+                past = ratio_join(past, (Ratio){ whole.count - run.count, whole.base - run.base });
+        else if (sign != SIGN_FEW_FLAGGED)
+                past = ratio_join(past, before);
+        return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
+}
+
+/* Finds the most surprising run of slots, and renews a dismissal that still applies. */
+static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
+{
+        Evidence *e = &s->of[sign];
+        const Ratio whole = slots_ratio(s, sign, 0, SLOTS);
+        const int64_t base_min = MIN_OF(whole.base, SIGNS[sign].base == OF_DISSATISFIED ? INT64_C(30) : INT64_C(100));
+        double most = SURPRISE;
+        Ratio before = { 0 };
+        for (size_t from = 0; from < SLOTS; from++) {
+                Ratio run = { 0 };
+                for (size_t to = from; to < SLOTS; to++) {
+                        run = ratio_join(run, slots_ratio(s, sign, to, to + 1));
+                        if (run.base < base_min || run.count == 0)
+                                continue;
+                        if (fraction(run) * PER_MILLE * 2 >= e->row.accepted)
+                                e->row.accepted_at = now;
+                        const Ratio past = past_of(s, sign, before, run, whole);
+                        if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
+                            fraction(run) < fraction(past) + rise_needed(sign, fraction(past)))
+                                continue;
+                        const double surprise = estimate_surprise(past.count, past.base, run.count, run.base);
+                        if (surprise <= most)
+                                continue;
+                        most = surprise;
+                        e->found = run;
+                        e->usual = fraction(past);
+                        e->is_rise = true;
+                }
+                before = ratio_join(before, slots_ratio(s, sign, from, from + 1));
+        }
+}
+
+/* Where the sign is known to be common, only a rise counts. */
+static bool is_beyond(const Evidence *e, AuditSign sign, Ratio whole, Threshold t)
+{
+        const bool is_common = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0 &&
+                               fraction((Ratio){ e->row.count, e->row.base }) >= t.share / 4 &&
+                               !(sign == SIGN_LOST && estimate_share(whole.count, whole.base).low > t.share);
+        return t.count > 0 && e->row.accepted == 0 && !is_common && whole.count >= t.count &&
+               fraction(whole) >= t.share && estimate_share(whole.count, whole.base).low >= t.share * 0.55;
+}
+
+static void causes_put(Buffer *b, Evidence *e)
+{
+        for (int shown = 0; shown < CAUSES_SHOWN; shown++) {
+                Cause *most = e->causes;
+                for (Cause *c = e->causes; c < e->causes + CAUSES_MAX; c++)
+                        most = c->count > most->count ? c : most;
+                if (most->count > 0)
+                        buffer_putf(b, " In %lld of them, " TEXT_F ".", (long long)most->count, TEXT_ARG(most->text));
+                most->count = 0;
+        }
+}
+
+static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
+{
+        Evidence *e = &a->shares->of[sign];
+        buffer_putf(b, "%s%lld of %lld %s", b->len > 0 ? ". " : "", (long long)whole.count, (long long)whole.base,
+                    SIGNS[sign].finding);
+        if (e->is_rise)
+                buffer_putf(b, " (up to %.0f %%, against a usual %.0f %%)", fraction(e->found) * 100, e->usual * 100);
+        buffer_put_char(b, '.');
+        causes_put(b, e);
+        buffer_put_literal(b, " Examples (partition/offset):");
+        for (int64_t i = MAX_OF(e->count - EXAMPLES, INT64_C(0)); i < e->count; i++)
+                buffer_putf(b, " %d/%lld", e->examples[i % EXAMPLES].partition,
+                            (long long)e->examples[i % EXAMPLES].offset);
+        buffer_put_literal(b, ". To do: ");
+        buffer_put(b, sign == SIGN_RULE_CHANGED ? replay_advice(a) : text_from(SIGNS[sign].advice));
+}
+
+/* Another sign says it better; or old responses ended an hour before the last normal one, and were an import. */
+static bool is_explained(const AuditShares *s, AuditSign sign, int32_t warnings)
+{
+        if (sign == SIGN_TOO_OLD)
+                return wall_since(s->newest_alerted, s->newest_too_old).us >= SPAN_HOUR.us;
+        return sign == SIGN_FEW_FLAGGED && warnings != 0;
+}
+
+static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
+{
+        Evidence *e = &a->shares->of[sign];
+        const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
+        e->row.found = 0;
+        rise_find(a->shares, sign, a->began_at);
+        if (wall_since(a->began_at, e->row.accepted_at).us > ACCEPTED_FOR.us)
+                e->row.accepted = 0;
+        if (is_explained(a->shares, sign, v->warnings))
+                return;
+        if (!e->is_rise)
+                e->found = whole;
+        const int32_t level = (int32_t)(fraction(e->found) * PER_MILLE);
+        if (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn)) {
+                /* Dismissing a loss covers its records, not the next ones. */
+                const bool is_loss = sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
+                                     (SIGNS[sign].base == OF_RECORDS && (v->warnings & 1 << SIGN_LOST));
+                e->row.found = is_loss ? 0 : level;
+                v->warnings |= 1 << sign;
+                evidence_put(&v->warning, a, sign, whole);
+        } else if (is_beyond(e, sign, whole, SIGNS[sign].mention)) {
+                e->row.accepted = level;
+                e->row.accepted_at = a->began_at;
+                evidence_put(&v->mention, a, sign, whole);
+        }
+}
+
+int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
+{
+        AuditShares *s = a->shares;
+        ShareRow *rows = NULL;
+        const int count = store_shares(store, a->source->name, a->arena, &rows);
+        bool has_suspects = s->of[SIGN_UNCLASSIFIED].count + s->of[SIGN_UNREADABLE].count > 0;
+        *ret = (SharesVerdict){ .warning = buffer_in(a->arena), .mention = buffer_in(a->arena) };
+        for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
+                ShareRow *row = &s->of[sign].row;
+                *row = (ShareRow){ .source = a->source->name, .sign = (int32_t)sign };
+                for (int i = 0; i < count; i++)
+                        *row = rows[i].sign == row->sign ? rows[i] : *row;
+                if (state->dismissed & 1 << sign) { /* by release 0.3.0 */
+                        row->accepted = PER_MILLE;
+                        row->accepted_at = a->began_at;
+                        state->dismissed &= ~(1 << sign);
+                }
+                sign_judge(a, sign, ret);
+                has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
+        }
+        ret->is_conclusive = !has_suspects || slots_ratio(s, SIGN_LOST, 0, SLOTS).base >= CONCLUSIVE;
+        return MIN_OF(count, 0);
+}
+
+int shares_store(Audit *a, Store *store, AuditRow *state, bool is_normal)
+{
+        const bool learns = is_normal && wall_since(a->began_at, state->learnt_at).us >= LEARN_EVERY.us;
+        int r = 0;
+        if (learns)
+                state->learnt_at = a->began_at;
+        for (AuditSign sign = 0; sign < SIGN_MAX && r >= 0; sign++) {
+                ShareRow *row = &a->shares->of[sign].row;
+                const Ratio whole = slots_ratio(a->shares, sign, 0, SLOTS);
+                if (learns) {
+                        const int64_t tenths = row->base > PAST_ENOUGH && whole.base > 0 ? 9 : 10;
+                        row->count = row->count * tenths / 10 + whole.count;
+                        row->base = row->base * tenths / 10 + whole.base;
+                }
+                r = store_share_save(store, row);
+        }
+        return r;
+}

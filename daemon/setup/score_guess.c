@@ -1,0 +1,27 @@
+#include "setup/score_guess.h"
+
+#include "setup/score_detect.h"
+
+ScoreGuesses score_guesses(const Text *responses, size_t count, Arena *arena)
+{
+        ResponseSample *s = arena_new_of(arena, ResponseSample);
+        s->arena = arena;
+        for (size_t i = 0; i < count; i++)
+                (void)sample_add(s, responses[i]);
+        sample_analyse(s);
+        const ScoreCandidates candidates = score_candidates(s);
+        ScoreGuesses found = { arena_array(arena, ScoreGuess, candidates.leaves.count + 1) };
+        for (size_t i = 0; i < candidates.leaves.count && (candidates.is_named || candidates.is_certain); i++) {
+                const SampleLeaf *leaf = candidates.leaves.items[i];
+                const ScoreChoice score = score_detect(s, leaf);
+                const FieldId kind = score_kind(leaf);
+                /* Where init proposes the widest scale, the narrowest raises no false alarm. */
+                const bool is_short = score.doubt && score.max == 10 && kind != FIELD_NPS;
+                ScoreGuess guess = { .min = score.min, .max = is_short ? 5 : score.max, .labels = score.labels };
+                TextFault fault;
+                guess.is_overall = kind == FIELD_NPS || kind == FIELD_CSAT;
+                if (leaf->filled > 0 && kind != FIELD_CES && path_parse(arena, leaf->path, &guess.path, &fault) >= 0)
+                        found.items[found.count++] = guess;
+        }
+        return found;
+}
