@@ -478,7 +478,7 @@ static const char TEST[] =
         EFFECT_LINE("  no case: no customer ID", "anonymous") EFFECT_LINE("  no alert: shadow or too old", "silent") \
         EFFECT_LINE("unreadable or without a score", "unclassified") \
         "{*simulation}{%totals}{?@=cases,alerts,reminders,escalated,messages}" \
-                "  {<34}simulated {title}{/}{old_text:>9}{text:>9}\n{/}{/}" \
+                "  {<34}simulated {title}{/}{old:>9}{value:>9}\n{/}{/}" \
                 "{?simulated!=$responses}  (only {simulated} were simulated; closedloopctl rehearse simulates all)\n{/}{/}" \
         "{?simulation_error}  {~}not simulated: {simulation_error}{/}\n{/}" \
         "{?no_longer_flagged}{no_longer_flagged:+response} would NO LONGER be flagged.\n{/}" \

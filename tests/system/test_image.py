@@ -5,11 +5,14 @@ import shutil
 import signal
 import subprocess
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from harness import ROOT, Env, Skipped, eventually
+from harness import ROOT, Env, Skipped, eventually, free_port
 from machine import CACHE, apt_configure, checked, installed_system, need_container, running_release
+from test_compose import complain, documented_init_options
 from test_deployment import Pod, await_alert, servers
 from test_package import package
 
@@ -49,6 +52,37 @@ class Buildah:
         archive, = tree.glob("build/*.oci.tar")
         return archive
 
+    @contextmanager
+    def daemon(self, env: Env, run: list[str]) -> Iterator[None]:
+        with (env.folder / "daemon.log").open("ab") as log:
+            process = subprocess.Popen(["buildah", *run, "closedloopd"], env=self.environment, stdin=subprocess.DEVNULL, stderr=log)
+        try:
+            eventually(lambda: subprocess.run(["buildah", *run, "closedloopctl", "status", "--check"], env=self.environment,
+                                              capture_output=True, check=False).returncode == 0, "the daemon is healthy")
+            yield
+        finally:
+            process.send_signal(signal.SIGTERM)
+            process.wait()
+
+
+def test_init_in_the_image_writes_a_configuration_that_starts(env: Env):
+    buildah, receivers, kafka = Buildah(env), env.receivers(smtp=0), env.kafka()
+    container = buildah("from", "--quiet", f"docker-archive:{buildah.image().with_name('closedloopd.docker.tar')}")
+    assert "/closedloopd:latest" in buildah("images", "--format", "{{.Name}}:{{.Tag}}")
+    for user in 0, 10001:       # as Compose does, and as podman does with :U
+        config, port, topic = env.folder / f"config-{user}", free_port(), env.topic(kafka, 1, str(user))
+        config.mkdir(0o755)
+        os.chown(config, user, user)
+        buildah("run", f"--user={user}", f"--volume={config}:/etc/closedloop", container, "closedloopctl", "init", "/etc/closedloop",
+                *documented_init_options(), "--brokers", kafka.bootstrap, "--topic", topic, "--rep", f"ana{user}@example.com",
+                "--smtp", f"smtp://127.0.0.1:{receivers.ports['smtp']}")
+        main = config / "closedloopd.conf"
+        main.write_text(main.read_text().replace("0.0.0.0:8080", f"127.0.0.1:{port}").replace("0.0.0.0:9464", f"127.0.0.1:{free_port()}"))
+        with buildah.daemon(env, ["run", f"--volume={config}:/etc/closedloop:ro", container]):
+            assert complain(port, "/intake/typeform", (config / "credentials/webhook").read_text().strip()) == 200
+            await_alert(receivers, f"ana{user}@", "Marta Reis")
+        buildah("run", container, "find", "/var/lib/closedloop", "-mindepth", "1", "-delete")
+
 
 def test_the_image_turns_a_signed_webhook_into_an_alert(env: Env):
     buildah, receivers = Buildah(env), env.receivers(smtp=0)
@@ -63,17 +97,10 @@ def test_the_image_turns_a_signed_webhook_into_an_alert(env: Env):
 
     for customer in "Marta", "Omar":
         checked(["sh", "-c", 'chgrp -R 10001 "$@" && chmod -R g+rwX "$@"', "fsGroup", *mounts])
-        with (env.folder / "daemon.log").open("ab") as log:
-            process = subprocess.Popen(["buildah", *run, "closedloopd"], env=buildah.environment, stdin=subprocess.DEVNULL, stderr=log)
-        try:
-            eventually(lambda: subprocess.run(["buildah", *run, "closedloopctl", "status", "--check"], env=buildah.environment,
-                                              capture_output=True, check=False).returncode == 0, "the daemon is healthy")
+        with buildah.daemon(env, run):
             assert [pod.complain(customer, secret) for secret in ("wrong", "first", "first")] == [401, 200, 200]
             await_alert(receivers, "ana@", customer)
             eventually(lambda: list(env.folder.glob("data/backups/*.db")), "a backup is made")
-        finally:
-            process.send_signal(signal.SIGTERM)
-            process.wait()
     assert len({mail["Message-ID"] for _, mail in receivers.mails() if "ana@" in mail["To"]}) == 2
 
 
