@@ -280,7 +280,7 @@ def default_config(folder: Path, bootstrap: str, topic: str, hook_url: str) -> d
             "metrics": {"listen": f"127.0.0.1:{free_port()}"},
             "control": {"socket": str(folder / "control.sock")},
             "people": "people.csv", "territories": "territories.csv", "groups": "groups.csv",
-            "routes": ({"when": "exists territory", "owner": "territory"}, {"owner": "joe", "inform": "desk"})},
+            "routes": ({"when": "exists territory", "owner": "territory"}, {"owner": "joe"})},
         "sources.d/survey.conf": {"source": {
             "name": SOURCE, "topic": topic,
             "fields": {
