@@ -51,7 +51,7 @@ static int open_cases_write(const PageView *p, CaseFilter filter)
         json_field_open(w, "items", '[');
         for (int i = 0; i < count && r >= 0; i++) {
                 const Case *c = &oldest[i];
-                const WorkItem call = { c->number, WORK_CALL, .due = c->window_ends_at,
+                const WorkItem call = { c->number, WORK_CALL, .due = case_call_by(c),
                                         .is_overdue = case_is_overdue(c, p->now) };
                 r = team_item_write(p, &call, c->owner);
         }
@@ -119,9 +119,11 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
         if (r < 0)
                 return r;
         figures_write(w, &table.all, &reader->notation);
-        json_members(w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first), J_TEXT("from", tally_day_text(p->q->arena, first)),
-                     J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
-                     J_BOOL("is_of_company", !reader->under.data), J_BOOL("has_links", reach.has_cases));
+        json_members(
+                w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first),
+                J_TEXT("list", arena_join(p->q->arena, TEXT("from="), tally_day_text(p->q->arena, first), TEXT("&"))),
+                J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
+                J_BOOL("is_of_company", !reader->under.data), J_BOOL("has_links", reach.has_cases));
         groups_write(w, "territories", "by_territory", BY_TERRITORY, table.by[0], &reader->notation);
         groups_write(w, "units", "by_unit", BY_UNIT, table.by[1], &reader->notation);
         return 0;

@@ -287,6 +287,20 @@ static int rejection_write(Listing *l)
 
 /* ---- the case list ----------------------------------------------------------------------------------------------- */
 
+/* A figure's numbers repeat a case for each of its deadlines. Nothing is said if other filters have narrowed the list. */
+static void deadlines_write(const Listing *l)
+{
+        const Text numbers = l->query.filter.numbers;
+        Text rest = numbers.len > 2 ? (Text){ numbers.data + 1, numbers.len - 2 } : TEXT_NONE, last = TEXT_NONE;
+        size_t deadlines = 0, cases = 0;
+        for (Text number; text_split(&rest, ',', &number); last = number) {
+                deadlines++;
+                cases += !text_equal(number, last);
+        }
+        if (deadlines > cases && cases == l->results.total)
+                json_field_integer(&l->view.q->json, "deadlines", (int64_t)deadlines);
+}
+
 /* "Reassign all" names its cases and their versions, so it never moves one that arrived or changed after the page was shown. */
 static int all_open_write(const Listing *l)
 {
@@ -328,6 +342,7 @@ int cases_page(const PageView *p)
         Listing l;
         if (!listing_begin_page(p, false, &l) || !listing_write(&l))
                 return rejection_write(&l);
+        deadlines_write(&l);
         int r = bulk_result_write(p);
         if (r >= 0)
                 r = bulk_form_write(&l);

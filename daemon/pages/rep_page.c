@@ -122,6 +122,15 @@ static int history_write(const PageView *p, const FigureQuery *query)
 
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
+static void tasks_keep(WorkQueue *tasks, Text who)
+{
+        const size_t count = tasks->count;
+        tasks->count = 0;
+        for (size_t i = 0; i < count; i++)
+                if (text_equal(tasks->items[i].who, who))
+                        tasks->items[tasks->count++] = tasks->items[i];
+}
+
 static int open_work_write(const PageView *p, Text id)
 {
         const CaseQuery query = { p->principal, p->config, { STATE_FILTER_OPEN, p->now, .owner = id } };
@@ -132,12 +141,10 @@ static int open_work_write(const PageView *p, Text id)
         const int r = count < 0 ? count : team_tasks_find(p, p->principal.is_case_reader, &tasks);
         if (r < 0)
                 return r;
-        WorkQueue own = { .items = tasks.commitments.items };
-        for (size_t i = 0; i < tasks.commitments.count; i++)
-                if (text_equal(tasks.commitments.items[i].who, id))
-                        own.items[own.count++] = tasks.commitments.items[i];
+        tasks_keep(&tasks.commitments, id);
+        tasks_keep(&tasks.requests, id);
         team_load_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
-        return team_tasks_write(p, "commitments", &own);
+        return team_tasks_write(p, &tasks);
 }
 
 static bool day_read(const PageView *p, const char *name, int64_t *day)

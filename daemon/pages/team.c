@@ -56,8 +56,9 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
         json_open(w, '{');
         json_members(w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
                      J_TEXT("due", page_time(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
-                     J_BOOL("is_deadline", item->due.us == c.window_ends_at.us), J_TEXT("who", page_name(p, person)),
-                     J_TEXT("what", r >= 0 ? item->what : TEXT_NONE));
+                     J_BOOL("is_deadline", item->due.us == case_call_by(&c).us || item->due.us == c.window_ends_at.us),
+                     J_TEXT("who", page_name(p, person)),
+                     J_TEXT("what", r >= 0 && (item->kind != WORK_HELP || row.is_full) ? item->what : TEXT_NONE));
         if (r >= 0)
                 list_row_write(p, &row, false, scratch);
         json_close(w, '}');

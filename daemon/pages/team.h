@@ -23,10 +23,11 @@ int rep_page(const PageView *p) MUST_CHECK;        /* likewise; by default the r
 /* workload.c */
 typedef struct TeamTasks {
         WorkQueue commitments; /* overdue ones, the oldest first */
+        WorkQueue requests;    /* for help, critical cases first; `who` is the case's owner */
 } TeamTasks;
 
 /* Unless is_of_company: those that the reader or their team keep, or that are in their cases. */
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret) MUST_CHECK;
-int team_tasks_write(const PageView *p, const char *key, const WorkQueue *tasks) MUST_CHECK; /* ?KEY shows more */
+int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK; /* ?commitments and ?requests show more */
 void team_load_write(JsonWriter *w, const OwnerLoad *load);
 int team_workload_write(const PageView *p, const CaseFilter *open) MUST_CHECK;

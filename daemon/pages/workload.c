@@ -22,7 +22,7 @@ static const char *const FOLD_NAMES[FOLD_MAX] = { "first", "more", "idle" };
 typedef struct OwnerRow {
         OwnerLoad load; /* first, and it begins with the id, so text_order() compares rows */
         Text name;
-        int64_t commitments;
+        int64_t commitments, requests;
 } OwnerRow;
 
 typedef struct OwnerRows {
@@ -32,9 +32,11 @@ typedef struct OwnerRows {
 
 /* ---- tasks ------------------------------------------------------------------------------------------------------- */
 
-static int item_order_by_due(const void *a, const void *b)
+static int item_order(const void *a, const void *b)
 {
         const WorkItem *x = a, *y = b;
+        if (x->kind == WORK_HELP && (x->severity == SEVERITY_CRITICAL) != (y->severity == SEVERITY_CRITICAL))
+                return x->severity == SEVERITY_CRITICAL ? -1 : 1;
         if (x->due.us != y->due.us)
                 return x->due.us < y->due.us ? -1 : 1;
         return (x->case_number > y->case_number) - (x->case_number < y->case_number);
@@ -54,6 +56,25 @@ static void task_offer(const PageView *p, const Case *c, FollowUp *f, bool is_of
                 item_add(p, &tasks->commitments,
                          (WorkItem){ c->number, WORK_COMMITMENT, .due = f->due_at, .is_overdue = true, .who = f->who,
                                      .what = f->what });
+        if (f->kind == FOLLOW_UP_HELP &&
+            (is_of_company || access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE))
+                item_add(p, &tasks->requests,
+                         (WorkItem){ c->number, WORK_HELP, .due = f->due_at, .event = f->number, .who = c->owner,
+                                     .severity = c->severity });
+}
+
+/* Who has asked, and for what, is only in the event. */
+static int task_write(const PageView *p, WorkItem item)
+{
+        EventRow *asked = NULL;
+        const int count = item.kind == WORK_HELP ? store_events_after(session_store(p->session), item.case_number,
+                                                                      item.event - 1, 1, p->q->arena, &asked)
+                                                 : 0;
+        if (count > 0) {
+                item.who = asked->event.by;
+                item.what = asked->event.note;
+        }
+        return count < 0 ? count : team_item_write(p, &item, item.who);
 }
 
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
@@ -65,11 +86,13 @@ int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++)
                         task_offer(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
         if (ret->commitments.count > 1)
-                qsort(ret->commitments.items, ret->commitments.count, sizeof(WorkItem), item_order_by_due);
+                qsort(ret->commitments.items, ret->commitments.count, sizeof(WorkItem), item_order);
+        if (ret->requests.count > 1)
+                qsort(ret->requests.items, ret->requests.count, sizeof(WorkItem), item_order);
         return MIN_OF(count, 0);
 }
 
-int team_tasks_write(const PageView *p, const char *key, const WorkQueue *tasks)
+static int list_write(const PageView *p, const char *key, const WorkQueue *tasks)
 {
         enum {
                 ROWS = 5,
@@ -84,10 +107,16 @@ int team_tasks_write(const PageView *p, const char *key, const WorkQueue *tasks)
                      J_BOOL("can_expand", !is_expanded && shown < tasks->count));
         json_field_open(w, "items", '[');
         for (size_t i = 0; i < shown && r >= 0; i++)
-                r = team_item_write(p, &tasks->items[i], tasks->items[i].who);
+                r = task_write(p, tasks->items[i]);
         json_close(w, ']');
         json_close(w, '}');
         return r;
+}
+
+int team_tasks_write(const PageView *p, const TeamTasks *tasks)
+{
+        const int r = list_write(p, "requests", &tasks->requests);
+        return r < 0 ? r : list_write(p, "commitments", &tasks->commitments);
 }
 
 /* ---- owners ------------------------------------------------------------------------------------------------------ */
@@ -113,6 +142,11 @@ static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t loa
                 if (keeper)
                         keeper->commitments++;
         }
+        for (size_t i = 0; i < tasks->requests.count; i++) {
+                OwnerRow *owner = row_find(rows, tasks->requests.items[i].who);
+                if (owner)
+                        owner->requests++;
+        }
         for (size_t i = 0; i < rows.count; i++)
                 rows.items[i].name = page_name(p, rows.items[i].load.owner);
         return rows;
@@ -120,7 +154,7 @@ static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t loa
 
 static int64_t need_of(const OwnerRow *row)
 {
-        return row->load.overdue + row->commitments;
+        return row->requests + row->load.overdue + row->load.unresolved + row->commitments;
 }
 
 static int row_order_by_name(const void *a, const void *b)
@@ -160,8 +194,8 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
         json_open(w, '{');
         team_member_write(p, id);
         team_load_write(w, &row->load);
-        json_members(w, J_INTEGER("overdue_commitments", row->commitments), J_WORD("fold", FOLD_NAMES[fold]),
-                     J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
+        json_members(w, J_INTEGER("overdue_commitments", row->commitments), J_INTEGER("help_requests", row->requests),
+                     J_WORD("fold", FOLD_NAMES[fold]), J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
                      J_BOOL("is_away", absence_at(session_absences(p->session), id, p->now) != NULL));
         if (queue && is_person)
                 queue_counts_write(w, queue, id);
@@ -210,7 +244,7 @@ static int rows_write(const PageView *p, OwnerRows rows)
 void team_load_write(JsonWriter *w, const OwnerLoad *load)
 {
         json_members(w, J_INTEGER("open", load->cases), J_INTEGER("waiting", load->waiting),
-                     J_INTEGER("overdue", load->overdue));
+                     J_INTEGER("overdue", load->overdue), J_INTEGER("unresolved", load->unresolved));
 }
 
 int team_workload_write(const PageView *p, const CaseFilter *open)
@@ -225,10 +259,11 @@ int team_workload_write(const PageView *p, const CaseFilter *open)
                 total.cases += loads[i].cases;
                 total.waiting += loads[i].waiting;
                 total.overdue += loads[i].overdue;
+                total.unresolved += loads[i].unresolved;
         }
         json_field_open(&p->q->json, "total", '{');
         team_load_write(&p->q->json, &total);
         json_close(&p->q->json, '}');
         r = rows_write(p, rows_make(p, loads, (size_t)count, &tasks));
-        return r < 0 ? r : team_tasks_write(p, "commitments", &tasks.commitments);
+        return r < 0 ? r : team_tasks_write(p, &tasks);
 }

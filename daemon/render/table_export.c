@@ -43,6 +43,8 @@ static const ExportColumn OWNERS[] = {
         { PHRASE("Outcomes to record"), "outcomes", CELL_WHOLE },
         { PHRASE("Attempts"), "attempts", CELL_WHOLE },
         { PHRASE("Overdue commitments"), "overdue_commitments", CELL_WHOLE },
+        { PHRASE("Unresolved"), "unresolved", CELL_WHOLE },
+        { PHRASE("Requests for help"), "help_requests", CELL_WHOLE },
         { 0 },
 };
 static const ExportColumn WEEK[] = {
@@ -73,6 +75,14 @@ static const ExportColumn REPORT[] = {
         { PHRASE("second score"), "second_score.value", CELL_DECIMAL },
         { PHRASE("revenue kept"), "kept.value", CELL_WHOLE },
         { PHRASE("lost or at risk"), "cost.value", CELL_WHOLE },
+        { PHRASE("Unresolved"), "unresolved", CELL_WHOLE },
+        { PHRASE("Not closed, contacted in the last 7 days"), "contacted_week", CELL_WHOLE },
+        { PHRASE("Not closed, contacted 7 to 29 days ago"), "contacted_month", CELL_WHOLE },
+        { PHRASE("Not closed, contacted 30 or more days ago"), "contacted_older", CELL_WHOLE },
+        { PHRASE("to resolve"), "resolution.value", CELL_HOURS },
+        { PHRASE("resolved on time"), "resolved_in_time.value", CELL_PERCENT },
+        { PHRASE("recovery confirmed"), "recovery_confirmed.value", CELL_PERCENT },
+        { PHRASE("answered"), "answered.value", CELL_PERCENT },
         { 0 },
 };
 static const ExportColumn SCORES[] = {

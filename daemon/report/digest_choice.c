@@ -41,7 +41,9 @@ Grouping digest_scope(const Config *config, Text id, Text *ret_name)
 static FigureQuery query_of(const Digesting *g)
 {
         const Text id = g->reader->id;
-        FigureQuery query = { .now = g->now, .zone = g->reader->zone, .by = { BY_CAUSE, BY_REP } };
+        FigureQuery query = {
+                .now = g->now, .zone = g->reader->zone, .with_all_waiting = true, .by = { BY_CAUSE, BY_REP }
+        };
         query.scope = digest_scope(g->config, id, &query.name);
         if (!query.scope && (g->role == ROLE_MANAGER || (g->role == ROLE_DIRECTOR && g->has_board && !g->sees_all)))
                 query.under = id;

@@ -474,6 +474,44 @@ static void decision_write(const Digesting *g)
         note_write(g, second);
 }
 
+static Text confirmation_text(const Digesting *g, const Figures *all)
+{
+        if (!all->of[FIGURE_RECOVERY_CONFIRMED].is_enough)
+                return TEXT_NONE;
+        return say_with(g,
+                        PHRASE("Recovered, as recorded: %recorded%. Of %n% customers asked, %answered% answered and "
+                               "%confirmed% say that it is resolved."),
+                        { "recorded", figure_text(g, all, FIGURE_RECOVERY) },
+                        { "n", count_text(g, all->of[FIGURE_ANSWERED].moments.n) },
+                        { "answered", figure_text(g, all, FIGURE_ANSWERED) },
+                        { "confirmed", figure_text(g, all, FIGURE_RECOVERY_CONFIRMED) });
+}
+
+static void resolution_write(const Digesting *g)
+{
+        const Figures *all = &g->tables[0].all;
+        const Figure *time = &all->of[FIGURE_RESOLUTION];
+        const int64_t *ages = all->contacted_by_age;
+        Text text = TEXT_NONE;
+        if (all->unresolved > 0)
+                text = say_with(g, PHRASE("Unresolved: %n%."), { "n", count_text(g, all->unresolved) });
+        if (all->contacted > 0)
+                text = both(
+                        g, text, " ",
+                        say_with(g, PHRASE("Not closed: %n% (contacted 7 to 29 days ago: %month%; earlier: %older%)."),
+                                 { "n", count_text(g, all->contacted) }, { "month", count_text(g, ages[AGE_MONTH]) },
+                                 { "older", count_text(g, ages[AGE_OLDER]) }));
+        if (time->is_enough && isfinite(time->estimate.value))
+                text = both(g, text, " ",
+                            say_with(g, PHRASE("Median time to resolve: %time%."),
+                                     { "time", figure_text(g, all, FIGURE_RESOLUTION) }));
+        note_write(g,
+                   (DigestNote){ PHRASE("After the contact"), both(g, text, " ", confirmation_text(g, all)),
+                                 all->contacted > 0
+                                         ? cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "contacted", TEXT_NONE)
+                                         : TEXT_NONE });
+}
+
 static Text overdue_text(const Digesting *g, const Improvement *m)
 {
         return say_with(g, PHRASE("Owner: %who%. Due date: %day%."), { "who", owner_text(g, m) },
@@ -639,6 +677,7 @@ static int notes_write(const Digesting *g)
         json_field_open(g->json, "notes", '[');
         int r = g->won.count > 0 ? story_write(g, g->won.items) : 0;
         decision_write(g);
+        resolution_write(g);
         improvement_notes_write(g, false);
         improvement_notes_write(g, true);
         if (r >= 0 && g->role != ROLE_FINANCE && g->role != ROLE_SERVICE)

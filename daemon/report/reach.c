@@ -53,10 +53,12 @@ int reach_find(Store *store, const Principal *reader, const FigureQuery *query, 
         Text none;
         inspection.includes = fact_inspect;
         inspection.userdata = &scan;
-        const int r = figures_cases(store, reader->config, &inspection, SUBSET_CASES, scratch, &none);
-        return r < 0 || !query->with_all_waiting
-                       ? r
-                       : figures_cases(store, reader->config, &inspection, SUBSET_WAITING, scratch, &none);
+        /* These three walk through the cases, their deadlines, and what is open now. */
+        static const Subset WALKS[] = { SUBSET_CASES, SUBSET_MISSED, SUBSET_WAITING };
+        int r = 0;
+        for (size_t i = 0; i < COUNT_OF(WALKS) && r >= 0 && (ret->has_cases || ret->has_comments); i++)
+                r = figures_cases(store, reader->config, &inspection, WALKS[i], scratch, &none);
+        return r;
 }
 
 int reach_has_any(Store *store, const Config *config, const FigureQuery *query)

@@ -112,16 +112,17 @@ static void list_write(const Reporting *p, const char *key, FigureGroups groups,
         json_field_open(w, key, '[');
         for (size_t i = 0; i < groups.count; i++) {
                 const Text name = groups.items[i].name;
+                const Person *person = by == BY_REP ? roster_person_last(&p->config->roster, name, p->query.now) : NULL;
+                const Text label = person ? person->name
+                                   : by == BY_CAUSE && name.data
+                                           ? cause_label(p->config, name, p->request->notation.language)
+                                           : TEXT_NONE;
                 json_open(w, '{');
-                figures_write(w, &groups.items[i], &p->request->notation);
-                if (by == BY_CAUSE)
-                        json_field_text(w, "label",
-                                        name.data ? cause_label(p->config, name, p->request->notation.language) : name);
-                if (by == BY_REP) {
-                        const Person *person =
-                                roster_person_last(&p->config->roster, groups.items[i].name, p->query.now);
-                        json_field_text(w, "person", person ? person->name : TEXT_NONE);
-                }
+                figures_write_labelled(w, &groups.items[i],
+                                       by == BY_CAUSE ? "label"
+                                       : by == BY_REP ? "person"
+                                                      : NULL,
+                                       label, &p->request->notation);
                 json_close(w, '}');
         }
         json_close(w, ']');

@@ -249,6 +249,11 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
 
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation)
 {
+        figures_write_labelled(w, figures, NULL, TEXT_NONE, notation);
+}
+
+void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation)
+{
         give_way(); /* there may be thousands of groups */
         json_members(w, J_TEXT("name", figures->name), J_INTEGER("cases", figures->cases),
                      J_INTEGER("excused", figures->excused), J_INTEGER("delayed", figures->delayed),
@@ -257,6 +262,8 @@ void figures_write(JsonWriter *w, const Figures *figures, const Notation *notati
         for (FigureId id = 0; id < FIGURE_MAX; id++) {
                 json_key(w, FIGURE_KINDS[id].key);
                 figure_write(w, figures, id, notation);
+                if (key && id == FIGURE_CONFIRMED) /* its published place among the CSV columns */
+                        json_field_text(w, key, label);
         }
         json_members(w, J_INTEGER("contacted", figures->contacted), J_INTEGER("unresolved", figures->unresolved),
                      J_INTEGER("contacted_week", figures->contacted_by_age[AGE_WEEK]),
@@ -272,6 +279,7 @@ void definitions_write(JsonWriter *w, const Figures *figures, const Figures *ear
                 json_open(w, '{');
                 json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
                              J_WORD("definition", phrase(notation->language, kind->definition)));
+                json_field_bool(w, "is_hidden", id >= FIGURE_RECOVERY_CONFIRMED && id <= FIGURE_KEPT_CONFIRMED && figures->of[FIGURE_ANSWERED].moments.n == 0);
                 const Figure *now = &figures->of[id], *then = &earlier->of[id];
                 json_field_text(w, "trend", now->is_enough && then->is_enough ? text_from(estimate_trend(then->estimate, now->estimate))
                                                                               : TEXT_NONE);

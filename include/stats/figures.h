@@ -155,5 +155,7 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret);
 void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Notation *notation);
 /* Members of an open object: name, the counts, and each figure by its key. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
-/* The member "definitions": [{"key", "title", "definition", "trend", "figure", "earlier"}], for each figure. */
+void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation);
+/* The member "definitions": [{"key", "title", "definition", "is_hidden", "trend", "figure", "earlier"}], for each figure.
+ * Hidden are the customers' answers, if nobody was asked. */
 void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation);

@@ -94,6 +94,7 @@ def company_with_history(env: Env, reps: int, days: int, count: int) -> Company:
                                {"to": "pam", "role": "programme"}, {"to": "fay", "role": "finance"}, {"to": ["rep0", "ivo"], "role": "service"})}}
     company.files["sources.d/survey.conf"]["source.fields"]["value"] = {"at": "customer.value", "type": "number", "unit": "EUR"}
     company.files |= {
+        "policies.d/one-day.conf": {"policy.resolution": {"within": "5 days", "repeat": "7 days"}},
         "territories.csv": [{"territory": f"REP{index}", "owner": f"rep{index}"} for index in range(reps)],
         "groups.csv": [{"group": "desk", "member": "cara", "manager": "ines"}],
         "channels.d/mail.conf": {"channels": ({"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{company.receivers.ports['smtp']}",

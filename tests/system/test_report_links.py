@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+import sqlite3
+from contextlib import closing
 from urllib.parse import parse_qsl, urlsplit
 
 from company import Company, complaint, day
-from forms import Page
+from forms import Page, spreadsheet
 from harness import Env
 
 COMMENTS = ("The invoice was wrong.", "The delivery was late.", "Never again.")
@@ -127,3 +129,48 @@ def test_report_pages_take_a_date_range(env: Env) -> None:
     by_rep = by_unit.follow("Rep")
     assert "Cases: 9" in by_unit.text and "whole months" not in by_unit.text + page.text
     assert "whole months" in by_rep.text and by_rep.controls("from")[0].value == day(-10)[:8] + "01"
+
+
+def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) -> None:
+    company = Company(env)
+    company.main |= {"store.sqlite": str(env.folder / "asked.db"), "store.postgresql": None, "store.folder": None}
+    company.files["policies.d/one-day.conf"] = {"policy.resolution": {"within": "5 days"}}
+    company.start(*(complaint(f"c{n}", "ana", hours_ago=24 * 10) for n in range(1, 13)))
+    for n in range(1, 13):
+        company.ctl("contact", n, "--by", "ana", *(["--at", f"{day(-9)} 12:00"] if n == 11 else []))
+        if n <= 10:
+            company.ctl("close", n, "--by", "ana", "--outcome", "recovered")
+
+    def views() -> list[str]:
+        digest = company.output("digest", "joe", "--of", "first", "--until", day(0))
+        return [*(company.page("joe", route, query).text for route, query in (("board", ""), ("rep", "person=ana"), ("report", ""))),
+                company.output("report"), " ".join(digest.split())]
+
+    assert not any("answered" in text.replace("who answered the survey", "") for text in views()), "nobody was asked"
+    company.daemon.stop()
+    with closing(sqlite3.connect(env.folder / "asked.db")) as store, store:     # five say yes, one says no, four say nothing
+        store.execute("UPDATE cases SET customer_asked_at = closed_at, customer_view = CASE WHEN number <= 5 THEN 2 WHEN number = 6 THEN 1 ELSE 0 END "
+                      "WHERE state = 3")
+        store.execute("UPDATE cases SET resolve_by = contacted_at WHERE number = 11")
+    company.daemon.start()
+    *pages, text, digest = views()
+    for page in pages:
+        assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Median time to resolve 240 h .*"
+                         r"as recorded 100 %.*says the customer 50 %.*who answered 60 %", page), page
+    assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
+    assert re.search(r"Unresolved: 1\. Not closed: 2 .* to resolve: 240 h.* 100 %\. Of 10 customers asked, 60 % answered and 50 % say", digest), digest
+    [row] = spreadsheet(company.page("joe", "report", "export").body)
+    assert list(row.items())[-2:] == [("Recovery confirmed (%)", "50.0"), ("Answered (%)", "60.0")] and row["Unresolved"] == "1"
+    columns = company.output("report", "--by", "rep", "--csv").splitlines()[0].split(",")
+    assert columns[columns.index("person") - 1] == "confirmed.part", "new columns come last"
+
+
+def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> None:
+    company = Company(env).start(*(complaint(f"c{n}", "ana", hours_ago=1) for n in range(1, 6)))
+    for n in range(1, 6):
+        company.ctl("contact", n, "--by", "ana")
+    assert "Deadlines:" not in company.page("joe", "report").follow("100 %").text
+    company.ctl("reopen", 1, "--by", "joe", "--note", "Not solved")
+    company.ctl("contact", 1, "--by", "ana")
+    listed = company.page("joe", "report").follow("100 %")
+    assert total(listed) == 5 and "Deadlines: 6." in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6

@@ -41,7 +41,7 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
     busy_team(company)
     ana, *others = spreadsheet(company.page("joe", "board", "export=owners").body)
     assert ana == {"Owner": "Ana Lima", "Open": "4", "Waiting": "3", "Overdue": "0", "To do now": "2", "Later": "5",
-                   "Outcomes to record": "1", "Attempts": "1", "Overdue commitments": "1"}
+                   "Outcomes to record": "1", "Attempts": "1", "Overdue commitments": "1", "Unresolved": "0", "Requests for help": "0"}
     assert [row["Owner"] for row in others] == ["Ben Okoye", "Cleo Marin"]
     assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
@@ -182,3 +182,16 @@ def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
     assert "Note 1" not in company.page("otto", "rep", "person=ana").text
     assert [company.page(who, "rep", "person=ana").status for who in ("ben", "mia", "rita", "ines")] == [404, 404, 404, 200]
     assert company.page("otto", "rep", "person=nobody").status == company.page("ana", "cases", "figure=missed&group=rep%3Dben").status == 404
+
+
+def test_requests_for_help_come_first_until_they_are_answered(env: Env) -> None:
+    company = Company(env).start(complaint("Late", "ben", hours_ago=30), complaint("Stuck", "ana"), complaint("South", "dan"))
+    for number, rep in ((2, "ana"), (3, "dan")):
+        company.ctl("escalate", number, "--by", rep, "--note", f"May I refund {number}?")
+    board = company.page("joe", "board")
+    assert board.customers()[0] == "Stuck" and "Requests for help · 1" in board.text and "May I refund 2?" in board.text
+    assert "May I refund 2?" in board.follow("Ana Lima").text and "May I refund" not in company.page("joe", "rep", "person=ben").text
+    operators = company.page("otto", "board").text
+    assert "Requests for help · 2" in operators and "May I refund" not in operators
+    company.ctl("note", 2, "--by", "joe", "--note", "Yes")
+    assert "Requests for help" not in company.page("joe", "board").text
