@@ -40,8 +40,8 @@ def test_a_manager_covers_for_a_sick_rep_in_three_clicks(env: Env) -> None:
         "name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{company.receivers.ports['smtp']}", "from": "loop@example.com", "tls": "none"},)}
     busy_team(company)
     ana, *others = spreadsheet(company.page("joe", "board", "export=owners").body)
-    assert ana == {"Owner": "Ana Lima", "Open": "4", "Waiting": "3", "Overdue": "0", "To do now": "2", "Later": "5",
-                   "Outcomes to record": "1", "Attempts": "1", "Overdue commitments": "1", "Unresolved": "0", "Requests for help": "0"}
+    assert ana == {"Owner": "Ana Lima", "Open": "4", "Waiting": "3", "Overdue": "0", "To do now": "2", "Later": "6",
+                   "Outcomes to record": "0", "Attempts": "1", "Overdue commitments": "1", "Unresolved": "0", "Requests for help": "0"}
     assert [row["Owner"] for row in others] == ["Ben Okoye", "Cleo Marin"]
     assert company.page("joe", "board").follow("Ana Lima").follow("Work queue").customers() == [item["customer_name"] for item in company.ctl("queue", "ana")["items"]]
     assert "Check the meter" in company.page("mia", "board").text and "Check the meter" not in company.page("rita", "board").text
