@@ -240,7 +240,7 @@ const WebRoute PAGE_ROUTES[] = {
         PAGE("/board/", true, board_page, PAGE_BOARD_HTML, "team", .name = "team", .rows = "territories",
              .is_long = true),
         PAGE("/queue/", false, team_queue_page, PAGE_QUEUE_HTML, "team"),
-        PAGE("/rep/", false, rep_page, PAGE_REP_HTML),
+        PAGE("/rep/", false, rep_page, PAGE_REP_HTML, .is_long = true),
         PAGE("/absence/", true, absence_page, PAGE_ABSENCE_HTML, "absence", .post = absence_form_post),
         PAGE("/cases/", true, cases_page, PAGE_CASES_HTML, "cases", .name = "cases", .get = list_get,
              .post = list_post),

@@ -160,7 +160,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
     assert re.search(r"Unresolved: 1\. Not closed: 2 .* to resolve: 240 h.* 100 %\. Of 10 customers asked, 60 % answered and 50 % say", digest), digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
-    assert list(row.items())[-2:] == [("Recovery confirmed (%)", "50.0"), ("Answered (%)", "60.0")] and row["Unresolved"] == "1"
+    assert list(row.items())[-2:] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60")] and row["Unresolved"] == "1"
     columns = company.output("report", "--by", "rep", "--csv").splitlines()[0].split(",")
     assert columns[columns.index("person") - 1] == "confirmed.part", "new columns come last"
 
