@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <getopt.h>
 #include <locale.h>
-#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -323,17 +322,6 @@ static int engine_make(Service *service, Config *config, Arena *arena, Engine **
         return 0;
 }
 
-/* librdkafka's fetch buffers are used again instead of being mapped, zeroed and given back each time; where there is
- * little memory, less of it is kept for that, and its threads share theirs. */
-static void memory_tune(void)
-{
-        (void)mallopt(M_MMAP_THRESHOLD, (int)memory_share(256, 128 << 10, 32 << 20));
-        (void)mallopt(M_TRIM_THRESHOLD, (int)memory_share(64, 1 << 20, 64 << 20));
-        (void)mallopt(M_TOP_PAD, (int)memory_share(1024, 64 << 10, 1 << 20));
-        if (memory_limit() < MEMORY_PLENTY)
-                (void)mallopt(M_ARENA_MAX, 2);
-}
-
 /* Customers' words and secrets are in memory: no core dump, wherever the kernel sends those, and no look into the
  * process for others of the same user. Of the sanitizers, the one that looks for leaks must look into its own process.
  */
@@ -397,7 +385,7 @@ int main(int argc, char **argv)
         (void)setlocale(LC_CTYPE, "C.UTF-8"); /* libcurl converts international domain names only then */
         if (a.mode == 'S')
                 return stories_print(a.file);
-        memory_tune();
+        memory_tune(true);
         memory_hide();
         if (a.mode != 0)
                 credentials_name(a.config);

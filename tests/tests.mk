@@ -73,10 +73,11 @@ fuzz-daemon:
 	@SEED=$${SEED:-$$RANDOM$$$$} REQUESTS=$$((5000 * $(or $(MINUTES),1))) \
 	        tests/check system SAN=address test_strangers:test_what_strangers_make_up_is_answered_and_ends_nothing
 
-soak: ## 24 simulated hours of random faults; MINUTES=24 SEED=N; make check-release runs a minute of it
+soak: ## 24 simulated hours of random faults, then a memory check; MINUTES=24 SEED=N; make check-release runs a minute of it
 	@tests/deps check
 	@$(MAKE) -s --no-print-directory $(PROGRAMS)
 	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
+	@CLOSEDLOOPD=$(B)/closedloopd tests/system/soak-memory $(if $(MINUTES),--minutes $(MINUTES))
 
 demo: ## run a one-minute demo, no Kafka needed; KEEP=1 leaves it running, MACHINES=3 shows failover
 	@tests/deps $(if $(filter-out 1,$(MACHINES)),machines,demo)

@@ -1,10 +1,11 @@
 #include "base/memory.h"
 
 #include <limits.h>
-#include <stdbool.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -90,4 +91,33 @@ int64_t memory_limit(void)
 int64_t memory_share(int parts, int64_t least, int64_t most)
 {
         return MAX_OF(least, MIN_OF(memory_limit() / parts, most));
+}
+
+/* With a backlog, librdkafka's fetch buffers are used again instead of being mapped, zeroed and given back each time.
+ * But glibc applies these thresholds to each thread's heap, and every audit, backup and report brings threads: in the
+ * long run each heap would keep the most that it ever needed. */
+void memory_tune(bool has_backlog)
+{
+        (void)mallopt(M_MMAP_THRESHOLD, has_backlog ? (int)memory_share(256, 128 << 10, 32 << 20) : 512 << 10);
+        (void)mallopt(M_TRIM_THRESHOLD, has_backlog ? (int)memory_share(64, 1 << 20, 64 << 20) : 512 << 10);
+        (void)mallopt(M_TOP_PAD, has_backlog ? (int)memory_share(1024, 64 << 10, 1 << 20) : 64 << 10);
+        if (memory_limit() < MEMORY_PLENTY)
+                (void)mallopt(M_ARENA_MAX, 2);
+}
+
+bool memory_has_grown(int64_t *mark)
+{
+        enum {
+                PAGE_FAULTS_MAX = 256
+        };
+        struct rusage usage;
+        if (getrusage(RUSAGE_SELF, &usage) < 0 || usage.ru_minflt - *mark < PAGE_FAULTS_MAX)
+                return false;
+        *mark = usage.ru_minflt;
+        return true;
+}
+
+void memory_release(void *unused UNUSED)
+{
+        (void)malloc_trim(0);
 }

@@ -5,7 +5,7 @@
 enum {
         LIMIT_DEFAULT = 50,
         LIMIT_MAX = 10000,
-        CSV_ROWS_PER_REPLY = 5000
+        CSV_ROWS_PER_REPLY = 1000 /* a reply takes some 5 kB of memory per row */
 };
 
 static int json_rows_write(const Listing *l)

@@ -8,7 +8,7 @@
 
 enum {
         SHORT_NICE = 5, /* alerts have the processor first */
-        LONG_NICE = 15,
+        LONG_NICE = 10,
         WATCH_US = 100 * 1000, /* between two looks at the clients */
 };
 

@@ -123,6 +123,8 @@ struct Service {
         sd_event_source *tick;
         int quiet_ticks; /* since something was read, sent or stored */
         int64_t quiet_since_answer;
+        int backlog_ticks;   /* until the backlog counts as read */
+        int64_t memory_mark; /* see memory_has_grown() */
         uint64_t notified;    /* what the service manager was told last, as a hash */
         int descriptor_ticks; /* until the lack of file descriptors is over; 0: there is none */
         uint64_t watchdog_us;

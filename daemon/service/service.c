@@ -29,6 +29,8 @@ enum {
         CHECKPOINT_QUIET_TICKS = 3,
         QUIET_TICKS = 5, /* between two looks at the store when nothing happens */
         DESCRIPTOR_TICKS = 10,
+        BACKLOG_ANSWERS = 2000, /* in a tick */
+        BACKLOG_TICKS = 3,
 };
 
 /* ---- reload ----------------------------------------------------------------------------------------------------- */
@@ -314,6 +316,19 @@ static bool is_quiet(Service *s)
         return has_time && s->quiet_ticks > 1 && s->quiet_ticks % QUIET_TICKS != 0;
 }
 
+/* Call before is_quiet(). */
+static void memory_look(Service *s)
+{
+        if (feed_figures(s->feed).answers - s->quiet_since_answer >= BACKLOG_ANSWERS) {
+                s->backlog_ticks = BACKLOG_TICKS;
+                memory_tune(true);
+        } else if (s->backlog_ticks > 0 && --s->backlog_ticks == 0) {
+                memory_tune(false);
+        }
+        if (s->backlog_ticks == 0 && memory_has_grown(&s->memory_mark))
+                job_thread_add(s->worker, (Job){ memory_release });
+}
+
 static void funnel_flush(Service *s, bool is_urgent)
 {
         service_outcomes_flush(s);
@@ -371,6 +386,7 @@ static int on_tick(sd_event_source *source, uint64_t usec UNUSED, void *userdata
                 service_notify(s, "");
                 return 0;
         }
+        memory_look(s);
         bool rests = is_quiet(s);
         checkpoint_ask(s);
         maintenance_tick(&s->maintenance);
@@ -714,6 +730,7 @@ int service_new(const char *config_path, const Config *config, Service **ret)
         s->own = config_ref(config);
         s->started_with = config_ref(config);
         s->metrics = metrics_new();
+        s->backlog_ticks = BACKLOG_TICKS; /* a start often has one */
         int r = sd_event_new(&s->event);
         if (r >= 0)
                 r = job_thread_new(s->event, "worker", 0, &s->worker);

@@ -4,6 +4,7 @@
  * Source:  cgroups(7); the kernel's admin-guide/cgroup-v2 (memory.max, memory.high) and cgroup-v1/memory. */
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* The least with which everything works, also when every customer writes 60 kB: measured by tests/system/test_pressure.py. */
@@ -19,3 +20,10 @@ int64_t memory_share(int parts, int64_t least, int64_t most);
 /* The same of what stands in a file like /proc/self/cgroup, with the trees below a folder like /sys/fs/cgroup; INT64_MAX:
  * there is none. */
 int64_t memory_limit_of(const char *groups_file, const char *trees);
+
+/* How much freed memory malloc keeps: much while a backlog is read, which is faster, and otherwise little. */
+void memory_tune(bool has_backlog);
+/* Whether so much memory was touched since *mark that memory_release() is worth it. Then it updates *mark. */
+bool memory_has_grown(int64_t *mark);
+/* Returns free pages to the kernel. It may take milliseconds, so it is a job for a worker thread. */
+void memory_release(void *unused);

@@ -114,5 +114,7 @@ int sqlite_open_reader(const Db *db, Db *reader)
         int code = reader_open(db, &reader->sqlite->handle);
         if (code == SQLITE_OK)
                 code = reader_open(db, &reader->sqlite->copied);
+        if (code == SQLITE_OK) /* a backup reads each page once */
+                code = sqlite3_exec(reader->sqlite->copied, "PRAGMA cache_size = -128", NULL, NULL, NULL);
         return code == SQLITE_OK ? sqlite_prepare(reader) : sqlite_failed(reader, code);
 }
