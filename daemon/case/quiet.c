@@ -76,6 +76,10 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_ANSWER:
         case MESSAGE_NOTE:
         case MESSAGE_OUTCOME_QUESTIONED:
+        case MESSAGE_CUSTOMER_RECEIVED:
+        case MESSAGE_CUSTOMER_TRIED:
+        case MESSAGE_CUSTOMER_APPOINTMENT:
+        case MESSAGE_CUSTOMER_RESOLVED:
         case MESSAGE_MAX:
         default:
                 return LIST_KIND_MAX;

@@ -365,7 +365,9 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
 {
         s->note = act->kind == EVENT_CLOSE ? text_from(outcome_text(act->outcome)) : txn_actor_name(tx, act->by);
         int r = asked_find(tx, s, &event);
-        if (r >= 0 && resolvers[event.kind])
+        if (r >= 0 && act->is_customers)
+                r = resolve_customer(tx, s, act, &event);
+        else if (r >= 0 && resolvers[event.kind])
                 r = resolvers[event.kind](tx, s, act, &event);
         if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
@@ -523,7 +525,7 @@ static int act_perform(Txn *tx, Subject *s, Act *act)
                 return r;
         if (act->is_outdated)
                 return act_refuse(tx->batch, act, "the case has changed since");
-        if (!by_is_known(tx, act->by))
+        if (!act->is_customers && !by_is_known(tx, act->by))
                 return act_refuse_unknown(tx, act, act->by, "nobody in people.csv has this id");
         if (s->c.is_drill && s->c.state == CASE_CLOSED)
                 return act_refuse(tx->batch, act, PHRASE("the case is closed"));

@@ -4,6 +4,7 @@
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "deliver/cloud_event.h"
+#include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -46,6 +47,8 @@ static int outcome_follow(Txn *tx, Subject *s, const CaseEvent *event, const Cas
         }
         if (r >= 0 && outcome->next.mode == MODE_TOO_OLD && outcome->next.epoch != s->c.epoch)
                 r = outbox_enqueue_too_old(tx, s, &outcome->next);
+        if (r >= 0)
+                r = customer_messages_decide(tx, s, event, &outcome->next);
         if (r >= 0)
                 r = outbox_entries_update(tx, s, event, &outcome->next);
         return r < 0 ? r : outbox_edit_sent(tx, s, event, &outcome->next);

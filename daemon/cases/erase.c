@@ -6,6 +6,7 @@
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "store/customer_log.h"
 #include "store/events.h"
 #include "store/id.h"
 #include "store/responses.h"
@@ -158,6 +159,8 @@ static int forget_decide(Txn *tx, Subject *s, Text by)
         int r = case_notify_end(tx, s, &event);
         if (r >= 0)
                 r = store_deliveries_drop(tx->store, s->c.number, tx->now);
+        if (r >= 0)
+                r = store_customer_log_erase(tx->store, s->c.number);
         return r < 0 ? r : case_apply(tx, s, &event, &outcome);
 }
 

@@ -6,6 +6,7 @@
 #include "cases/inputs.h"
 #include "cases/owners.h"
 #include "classify/judge.h"
+#include "outbox/customer.h"
 #include "store/cases.h"
 #include "store/dead_letters.h"
 #include "store/id.h"
@@ -239,6 +240,7 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, const Corr
              alerts = mode == MODE_LIVE && case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at);
         int r = alerts ? cooldown_find_contact(tx, event.customer, event.severity, &event.reached_in) : 0;
         alerts &= event.reached_in == 0;
+        event.informs_customer = alerts && customer_may_be_informed(tx, answer);
         if (r >= 0 && alerts)
                 r = owner_choose_member(tx, &owner, &event);
         if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill)

@@ -32,7 +32,7 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 
 static bool is_of_a_person(const CaseEvent *e)
 {
-        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && !event_kind_is_customers(e->kind) &&
+        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && !case_event_is_customers(e) &&
                !text_is(e->by, "roster") && !text_is(e->by, "policy");
 }
 
@@ -381,15 +381,20 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_refuse(tx->batch, act, "it takes a reason: what has happened since");
         if (s->c.state == CASE_OPEN)
                 return 0; /* the table knows what to say */
+        subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
+        reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+        return 0;
+}
+
+void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
+{
         Party owner = owner_then(tx, s, &s->c, event);
         event->mode = s->c.mode == MODE_TOO_OLD ? MODE_LIVE : s->c.mode;
         subject_scene(tx, s, owner);
-        event_start_escalation(tx, s, event->mode, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
-        subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
+        event_start_escalation(tx, s, event->mode, asked_at, event);
         if (event->mode != MODE_LIVE)
-                return 0;
+                return;
         owner_alert_leave_out(&event->steps);
         event->tells = ladder_tell_owner(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
-        return 0;
 }

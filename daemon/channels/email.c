@@ -88,12 +88,26 @@ static void put_thread(Buffer *b, const Delivery *d)
                 own = arena_textf(b->arena, TEXT_F "+" TEXT_F, TEXT_ARG(text_from_offset(own, SHORT_ID)),
                                   TEXT_ARG(tag));
         buffer_putf(b, "Message-ID: <" TEXT_F "@" TEXT_F ">" CRLF, TEXT_ARG(own), TEXT_ARG(domain));
-        if (!d->about->c)
+        if (!d->about->c || d->about->customer)
                 return;
         (void)id_text(d->about->c->id, root);
         if (d->message != MESSAGE_ALERT)
                 buffer_putf(b, "In-Reply-To: <%s@" TEXT_F ">" CRLF, root, TEXT_ARG(domain));
         buffer_putf(b, "References: <%s@" TEXT_F ">" CRLF, root, TEXT_ARG(domain));
+}
+
+/* RFC 2369 and 8058 */
+static void put_customer_headers(Buffer *b, const AboutCustomer *customer)
+{
+        if (customer->replies_to)
+                put_mailbox(b, "Reply-To", customer->replies_to->name, customer->replies_to->email, b->arena);
+        buffer_putf(b, "List-Unsubscribe: <" TEXT_F ">" CRLF "List-Unsubscribe-Post: List-Unsubscribe=One-Click" CRLF,
+                    TEXT_ARG(customer->unsubscribe_url));
+}
+
+static Text unsubscribe_label(const Delivery *d)
+{
+        return text_from(phrase(delivery_language(d), PHRASE("Stop these messages")));
 }
 
 static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, WallTime now)
@@ -103,7 +117,9 @@ static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, Wa
         put_date(b, now);
         put_mailbox(b, "From", channel->from_name, channel->from_address, b->arena);
         put_mailbox(b, "To", d->about->reader->name, d->about->reader->email, b->arena);
-        if (d->about->reply_to.data)
+        if (d->about->customer)
+                put_customer_headers(b, d->about->customer);
+        else if (d->about->reply_to.data)
                 buffer_putf(b, "%s: <" TEXT_F ">" CRLF, wants_receipt ? "Disposition-Notification-To" : "Reply-To",
                             TEXT_ARG(d->about->reply_to));
         buffer_putf(b, "Subject: " TEXT_F CRLF, TEXT_ARG(subject_of(d, wording, now, b->arena)));
@@ -182,6 +198,8 @@ static Text part_text(const Delivery *d, const Wording *wording, Text small_prin
                 buffer_putf(&b, "\n\n%s", phrase(language, PHRASE("Or answer this mail, with one tap:")));
         for (size_t i = 0; i < count; i++)
                 buffer_putf(&b, "\n" TEXT_F ": " TEXT_F, TEXT_ARG(replies[i].words), TEXT_ARG(replies[i].url));
+        if (d->about->customer)
+                small_print = arena_join(arena, unsubscribe_label(d), TEXT(":\n"), d->about->customer->unsubscribe_url);
         if (small_print.len > 0)
                 buffer_putf(&b, "\n\n-- \n" TEXT_F, TEXT_ARG(small_print));
         buffer_put_char(&b, '\n');
@@ -275,6 +293,10 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
         put_ready_replies(&b, d, wording, brand_color(brand));
         if (small_print.len > 0)
                 put_row(&b, "padding:12px 0 0 0;font-size:13px;line-height:18px;opacity:0.7", small_print);
+        if (d->about->customer)
+                buffer_putf(&b, "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a href=\"" TEXT_F "\">" TEXT_F
+                            "</a></td></tr>" CRLF, TEXT_ARG(sink_html(arena, d->about->customer->unsubscribe_url)),
+                            TEXT_ARG(sink_html(arena, unsubscribe_label(d))));
         buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</body></html>" CRLF);
         return buffer_text(&b);
 }

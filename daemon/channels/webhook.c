@@ -208,6 +208,23 @@ static void put_list(JsonWriter *w, const Delivery *d, WallTime now, Arena *aren
         json_close(w, ']');
 }
 
+/* A gateway learns nothing of the case beyond the message. */
+static void put_customer_message(JsonWriter *w, const Delivery *d, WallTime now, Arena *arena)
+{
+        const AboutCustomer *customer = d->about->customer;
+        const Wording wording = delivery_wording(d, now, arena);
+        json_open(w, '{');
+        json_members(w, J_WORD("type", delivery_type(d)), J_TIME("timestamp", wall_earlier(d->due_at, now)));
+        json_field_open(w, "data", '{');
+        json_members(w, J_TEXT("title", wording.title), J_TEXT("text", wording.body), J_TEXT("url", customer->url),
+                     J_TEXT("unsubscribe_url", customer->unsubscribe_url));
+        json_key(w, "case");
+        json_object(w, J_INTEGER("number", d->about->c->number));
+        json_key(w, "recipient");
+        json_object(w, J_TEXT("id", d->recipient), J_WORD("why", recipient_kind_text(d->why)),
+                    J_TEXT("phone", customer->reader.phone), J_TEXT("language", customer->reader.language));
+}
+
 static Text webhook_body(const Delivery *d, WallTime now, Arena *arena)
 {
         if (d->about->channel->body.template)
@@ -215,7 +232,7 @@ static Text webhook_body(const Delivery *d, WallTime now, Arena *arena)
         Buffer b = buffer_in(arena);
         (void)buffer_room(&b, BODY_BYTES);
         JsonWriter w = json_writer(&b);
-        message_open(&w, d, now, arena);
+        (d->about->customer ? put_customer_message : message_open)(&w, d, now, arena);
         if (d->about->list)
                 put_list(&w, d, now, arena);
         message_close(&w);

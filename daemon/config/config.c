@@ -29,6 +29,8 @@ int channel_order(const void *a, const void *b)
 const Channel *config_channel(const Config *config, Text name)
 {
         const Channel wanted = { .name = name };
+        if (config->customers.channel && text_equal(name, config->customers.channel->name))
+                return config->customers.channel;
         return bsearch(&wanted, config->channels, config->channel_count, sizeof(Channel), channel_order);
 }
 

@@ -269,6 +269,7 @@ static Config *config_read(const char *path, WallTime now, const Text *lists, Pu
         load_routes(&l);
         load_reports(&l);
         load_drill(&l);
+        load_customer_messages(&l);
         load_templates(&l);
         check_people(&l);
         load_channel_usage(&l);

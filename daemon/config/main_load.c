@@ -251,7 +251,7 @@ static void link_key_read(Loader *l, const Setting *web, const char *name, Secre
                               name, KEY_BYTES_MIN);
 }
 
-static const char *page_fault(Loader *l, Text url)
+const char *page_fault(Loader *l, Text url)
 {
         enum {
                 PAGE_URL_BYTES_MAX = 100 /* so that a link fits into the 200 that every chat and QR code takes */

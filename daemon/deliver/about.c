@@ -1,6 +1,7 @@
 #include "deliver/about.h"
 
 #include "deliver/link.h"
+#include "message/wording_customer.h"
 #include "reply/reply.h"
 #include "text/sink.h"
 
@@ -69,6 +70,10 @@ static const char *const FIXED_TYPES[MESSAGE_MAX] = {
         [MESSAGE_SHIFT] = "unit.shifted",
         [MESSAGE_TEST] = "test",
         [MESSAGE_LINK] = "link",
+        [MESSAGE_CUSTOMER_RECEIVED] = "customer.received",
+        [MESSAGE_CUSTOMER_TRIED] = "customer.tried",
+        [MESSAGE_CUSTOMER_APPOINTMENT] = "customer.appointment",
+        [MESSAGE_CUSTOMER_RESOLVED] = "customer.resolved",
 };
 
 const char *delivery_type(const Delivery *d)
@@ -94,6 +99,8 @@ Text delivery_link(const Delivery *d, Arena *arena)
 {
         const About *about = d->about;
         const bool is_improvement = d->message == MESSAGE_IMPROVEMENT;
+        if (about->customer)
+                return about->customer->url;
         if (!(about->c || about->list || d->message == MESSAGE_LINK || is_improvement) || !about->reader ||
             about->channel->is_shared || !about->config)
                 return TEXT_NONE;
@@ -331,8 +338,31 @@ static void lines_put(const Delivery *d, Facts *facts, Arena *arena)
         facts->more = list->counts.pending - (int64_t)list->shown_count;
 }
 
+static Facts customer_facts(const Delivery *d, WallTime now)
+{
+        const About *about = d->about;
+        const bool is_appointment = d->message == MESSAGE_CUSTOMER_APPOINTMENT;
+        return (Facts){
+                .now = now,
+                .message = d->message,
+                .c = about->c,
+                .response = about->response,
+                .reader_name = about->config->brand.name,
+                .reader_zone = about->reader->zone,
+                .language = delivery_language(d),
+                .owner_name = about->c->owner_is_group ? TEXT_NONE : about->owner_name,
+                .follow_up = is_appointment ? follow_up_find(about->c->follow_ups, d->occurrence) : NULL,
+                .link = about->customer->url,
+                .is_mail = about->channel->driver->is_mail,
+        };
+}
+
 Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 {
+        if (d->about->customer) {
+                const Facts facts = customer_facts(d, now);
+                return wording_customer_make(&facts, template_of(d), arena);
+        }
         Facts facts = facts_of(d, now, arena);
         if (d->about->list)
                 lines_put(d, &facts, arena);
@@ -351,15 +381,15 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 
 void delivery_values(const Delivery *d, WallTime now, Arena *arena, Text *ret_values)
 {
-        Facts facts = facts_of(d, now, arena);
-        wording_values(&facts, arena, ret_values);
+        const Facts facts = d->about->customer ? customer_facts(d, now) : facts_of(d, now, arena);
+        (d->about->customer ? wording_customer_values : wording_values)(&facts, arena, ret_values);
 }
 
 Severity delivery_severity(const Delivery *d)
 {
         if (d->about->list)
                 d = d->about->list->shown[0];
-        if (d->about->c)
+        if (d->about->c && !d->about->customer)
                 return d->about->c->severity;
         return d->message == MESSAGE_TEST || d->message == MESSAGE_THANKS ? SEVERITY_LOW : SEVERITY_NORMAL;
 }
@@ -386,7 +416,7 @@ static const char *const ROLES[] = {
 
 Text delivery_small_print(const Delivery *d, Arena *arena)
 {
-        if (!d->about->c)
+        if (!d->about->c || d->about->customer)
                 return TEXT("");
         const Language *language = delivery_language(d);
         const PhrasePart parts[] = {

@@ -367,7 +367,8 @@ static bool is_in_file(const Config *config, const Way *way)
         for (size_t i = 0; way->is_host && i < config->channel_count; i++)
                 if (text_equal(config->channels[i].target, way->name))
                         return true;
-        return !way->is_host && config_channel(config, way->name);
+        return way->is_host ? config->customers.channel && text_equal(config->customers.channel->target, way->name)
+                            : config_channel(config, way->name) != NULL;
 }
 
 Text channels_gone(Channels *table, const Config *config)

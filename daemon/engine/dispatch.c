@@ -3,6 +3,7 @@
 
 #include "cases/owners.h"
 #include "jobs/jobs.h"
+#include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "stages.h"
@@ -124,6 +125,8 @@ static int fetched_of_subject(Txn *tx, Delivery *row, Subject *s)
 
 int dispatch_row(Txn *tx, Delivery *row)
 {
+        if (is_for_customer(row->message))
+                return customer_message_dispatch(tx, row);
         if (!config_channel(tx->config, row->channel))
                 return outbox_channel_removed(tx, row);
         row->was_kept = true;

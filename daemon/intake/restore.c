@@ -10,6 +10,7 @@
 #include "engine/in_force.h"
 #include "feeding.h"
 #include "outbox/outbox.h"
+#include "outbox/state.h"
 #include "store/file.h"
 #include "store/meta.h"
 
@@ -55,6 +56,7 @@ void restore_load(Feed *f, Session *session)
         w->is_new = f->bookmark_count == 0;
         (void)!store_newest_case_stamp(session_store(session), &w->last); /* the first transaction reports a fault */
         w->since = w->last.at;
+        outbox_set_restore_check(session_writer(session)->outbox, true);
 }
 
 /* 1: the database lacks that event, and no instance has recorded a restore since. */
@@ -103,6 +105,8 @@ static void check_run(void *userdata, Session *session, WallTime now)
         w->found = (Discontinuity){ 0 };
         const int r = cluster_begin(&tx);
         w->error = cluster_end(&tx, r < 0 ? r : restore_record(&tx, w));
+        if (w->error >= 0 && w->group_tries == 0)
+                outbox_set_restore_check(tx.writer->outbox, false);
 }
 
 static void check_done(void *userdata)

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "outbox/customer.h"
 #include "query/links.h"
 
 enum {
@@ -58,7 +59,12 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
                         tags[count++] = tag;
         }
         const Text key = session_reply_key(session);
+        static const Person CUSTOMER = { .id = { CUSTOMER_SIGNER, sizeof(CUSTOMER_SIGNER) - 1 } };
         *ret = person_try(likely, tags, count, key);
+        if (!ret->person) {
+                *ret = person_try(&CUSTOMER, tags, count, key);
+                ret->is_customer = ret->person != NULL;
+        }
         for (size_t i = 0; !ret->person && count > 0 && i < roster->person_count; i++)
                 *ret = person_try(roster_person(roster, roster->persons[i].id, now), tags,
                                   MIN_OF(count, (size_t)SEARCHED_MAX), key);

@@ -14,6 +14,7 @@ typedef struct Addressee {
         const Person *person; /* NULL: the mail carries no valid signature */
         int64_t case_number;
         Text address; /* or Message-ID, with the signature */
+        bool is_customer; /* the person only stands for the case's customer, and has no address */
         bool is_outdated; /* without a person: it has a tag, but not for any case in this database */
 } Addressee;
 

@@ -10,6 +10,7 @@
 #include "mail/mailbox.h"
 #include "mail/message.h"
 #include "outbox/commands.h"
+#include "outbox/customer.h"
 #include "store/cases.h"
 #include "store/id.h"
 
@@ -88,7 +89,8 @@ static void bounce_run(Request *q, Session *session, WallTime now)
         const Letter *d = q->userdata;
         const MailMessage *m = &d->mail;
         const Person *person = d->addressee.person;
-        bool is_gone = m->is_address_unknown && (!m->failed_recipient.data || has_address(person, m->failed_recipient));
+        bool is_gone = m->is_address_unknown &&
+                       (!m->failed_recipient.data || d->addressee.is_customer || has_address(person, m->failed_recipient));
         Text detail =
                 arena_join(q->arena, TEXT("the mail came back: "), m->status.data ? m->status : TEXT("no status code"));
         if (outbox_bounce(session, d->addressee.case_number, person->id, is_gone ? FATE_GONE : FATE_PERMANENT, detail,
@@ -158,6 +160,27 @@ static void on_reply(MessageReply *r)
         }
 }
 
+static void on_customer_note(void *userdata, Act *act)
+{
+        if (!act->is_done && !act->is_put_off)
+                ignored_log(userdata, act->reason);
+        mail_end(userdata, !act->is_put_off);
+}
+
+/* Their mail program has ignored Reply-To, or no owner has an email address. */
+static void customer_note_record(Letter *d)
+{
+        const Text words = d->mail.text.len > 0 ? d->mail.text : d->mail.subject;
+        d->q.act = (Act){ .kind = EVENT_NOTE,
+                          .case_number = d->addressee.case_number,
+                          .key = d->reply.key,
+                          .note = customer_links_remove(text_cut(words, REQUEST_TEXT_BYTES_MAX), d->arena),
+                          .done = on_customer_note,
+                          .userdata = d };
+        act_by_customer(&d->q.act);
+        committer_act(d->door->backend->committer, &d->q.act);
+}
+
 /* Without a signature, "#12" in the subject is enough to tell the case's owner that their mail was not recorded. */
 static void addressee_run(Request *q, Session *session, WallTime now)
 {
@@ -202,6 +225,8 @@ static void on_addressee(Request *q)
                 mail_end(d, true);
         } else if (d->mail.is_report) {
                 letter_work(d, bounce_run);
+        } else if (to->is_customer) {
+                customer_note_record(d);
         } else if (!to->address.data || !has_address(to->person, d->mail.from)) {
                 ignored_log(d, to->address.data ? "the notification went to another address"
                                                 : "it has no valid reply address");

@@ -5,11 +5,13 @@
 #include "cluster/cluster.h"
 #include "deliver/link.h"
 #include "outbox/commands.h"
+#include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "store/cases.h"
 #include "store/channels.h"
+#include "store/customer_log.h"
 #include "store/due.h"
 #include "store/grouping.h"
 #include "store/id.h"
@@ -143,7 +145,8 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
         *about = (About){
                 .config = tx->config,
                 .channel = config_channel(tx->config, row->channel),
-                .reader = txn_recipient(tx, row),
+                .reader = s->customer ? &s->customer->reader : txn_recipient(tx, row),
+                .customer = s->customer,
                 .response = s->response,
                 .list = s->list,
                 .digest = row->message == MESSAGE_DIGEST ? arena_new_of(memory, AboutDigest) : NULL,
@@ -487,6 +490,8 @@ static bool follow_up_is_obsolete(const Txn *tx, const Case *c, const Delivery *
  * is asked about was kept. It was with a transport then, or a crash has brought it back. */
 bool outbox_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
 {
+        if (is_for_customer(row->message))
+                return customer_message_is_obsolete(tx, c, row);
         if (case_is_forgotten(c) && row->sequence < c->sequence)
                 return true;
         if (row->message == MESSAGE_ANSWER || row->changes.data)
@@ -570,6 +575,8 @@ static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
         if (outbox_has_unreachable(tx->writer->outbox))
                 (void)recipient_note(tx, row, false);
         int r = store_delivery_save(tx->store, row);
+        if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
+                r = store_customer_asked(tx->store, row->case_number, tx->now);
         if (r >= 0)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
@@ -620,8 +627,16 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
         return r < 0 ? r : fate_pass_on(tx, row);
 }
 
+static int customer_message_refused(Txn *tx, Delivery *row)
+{
+        const int r = customer_message_bounced(tx, row);
+        return r < 0 ? r : store_delivery_save(tx->store, row);
+}
+
 static int result_gone(Txn *tx, Delivery *row, bool has_ended)
 {
+        if (is_for_customer(row->message)) /* HTTP 410 is about the gateway, not about the customer */
+                return is_mail(tx, row->channel) ? customer_message_refused(tx, row) : outbox_fail(tx, row, true, true);
         int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, trouble_words(tx, row));
         if (r < 0)
                 return r;
@@ -779,6 +794,7 @@ static int result_row(Txn *tx, const Delivery *sent, Delivery *ret)
                 r = store_case_load(tx->store, sent->case_number, tx->arena, &c);
         /* the receiver's own words only where they will be erased with the customer */
         bool may_quote = sent->case_number > 0 ? !case_is_forgotten(&c) : sent->message == MESSAGE_OPERATOR;
+        may_quote &= !strstr(sent->fate.said, "customer/"); /* the customer's link */
         ret->detail = text_from(sent->fate.said[0] && may_quote ? sent->fate.said : sent->fate.detail);
         ret->receipt = sent->fate.receipt[0] && !sent->changes.data ? text_from(sent->fate.receipt) : TEXT_NONE;
         if (!wall_is_set(ret->first_tried_at))
@@ -906,7 +922,8 @@ static int bounce_take(Txn *tx, int64_t case_number, Text person, FateKind kind,
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
-                if (!text_equal(row->recipient, person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
+                const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
+                if (!text_equal(reader, person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
                         continue;
                 if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
                         return -EAGAIN;
@@ -917,9 +934,11 @@ static int bounce_take(Txn *tx, int64_t case_number, Text person, FateKind kind,
                 row->fate.kind = kind;
                 row->detail = detail;
                 delivery_end(row, DELIVERY_FAILED, tx->now);
+                if (r >= 0 && is_for_customer(row->message))
+                        r = customer_message_bounced(tx, row);
                 if (r >= 0)
                         r = store_delivery_come_back(tx->store, row);
-                if (r < 0)
+                if (r < 0 || is_for_customer(row->message))
                         return r;
                 const bool has_ended = outbox_is_obsolete(tx, &c, row);
                 return kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);

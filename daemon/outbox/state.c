@@ -9,6 +9,7 @@ struct Outbox {
         Arena *memory;
         NumberSet in_flight;
         Delivery *last; /* of the current batch's deliveries */
+        bool awaits_restore_check;
         Text *unreachable;
         size_t unreachable_count, unreachable_capacity;
 };
@@ -126,4 +127,14 @@ bool outbox_set_unreachable(Outbox *outbox, Text key, bool is_unreachable)
 bool outbox_has_unreachable(const Outbox *outbox)
 {
         return outbox->unreachable_count > 0;
+}
+
+void outbox_set_restore_check(Outbox *outbox, bool is_pending)
+{
+        outbox->awaits_restore_check = is_pending;
+}
+
+bool outbox_awaits_restore_check(const Outbox *outbox)
+{
+        return outbox->awaits_restore_check;
 }

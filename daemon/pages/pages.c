@@ -190,6 +190,17 @@ static void on_start(void *userdata, WebRequest *r)
                 visit_notice(v, email.len > 0 ? 422 : 200, visit_parameter(v, "sent").data ? "is_sent" : "is_start");
 }
 
+static void on_customer_page(void *userdata, WebRequest *r)
+{
+        customer_page_serve(visit_new(userdata, r));
+}
+
+/* RFC 8058 prefers multipart/form-data for unsubscribing. */
+static size_t any_body(void *userdata UNUSED, const WebRequest *r UNUSED)
+{
+        return WEB_BODY_BYTES_MAX;
+}
+
 static void asset_answer(WebRequest *r, const char *type, Text body)
 {
         /* An SVG logo that is opened by itself runs no script. */
@@ -250,6 +261,7 @@ const WebRoute PAGE_ROUTES[] = {
              .post = improvement_form_post,
              .is_long = true),
         PAGE("/report/", true, .get = sheet_show),
+        { "/customer/", true, on_customer_page, .body_limit = any_body },
         { "/page.css", false, on_style },
         { "/logo", false, on_logo },
         { "/readyz", false, on_ready },

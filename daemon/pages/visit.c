@@ -103,6 +103,17 @@ static void notice_answer(Visit *v, unsigned status, const char *what, Text bad_
         page_answer(v, status, PAGE_LINK_HTML, buffer_text(&b));
 }
 
+void visit_answer_public(Visit *v, unsigned status, const char *view, Text page)
+{
+        Buffer b = buffer_in(v->request->arena);
+        JsonWriter w = json_writer(&b);
+        json_open(&w, '{');
+        frame_write(v, &w);
+        json_members(&w, J_RAW("page", page), J_BOOL("is_public", true));
+        json_close(&w, '}');
+        page_answer(v, status, view, buffer_text(&b));
+}
+
 void visit_notice(Visit *v, unsigned status, const char *what)
 {
         notice_answer(v, status, what, TEXT_NONE);

@@ -44,6 +44,7 @@ struct Visit {
 
 /* visit.c */
 void visit_notice(Visit *v, unsigned status, const char *what); /* responds with this section of link.html */
+void visit_answer_public(Visit *v, unsigned status, const char *view, Text page); /* without navigation */
 void visit_request_init(Visit *v, Request *q, void (*answered)(Request *q));
 void visit_command_run(const Visit *v, Request *q); /* as the link's person */
 /* where: request_query or request_update. */
@@ -65,6 +66,9 @@ void rating_form_post(Visit *v);
 /* absence_page.c */
 int absence_page(const PageView *p) MUST_CHECK;
 void absence_form_post(Visit *v);
+
+/* customer_page.c */
+void customer_page_serve(Visit *v);
 
 /* improvement_form.c */
 void improvement_form_post(Visit *v);

@@ -2,6 +2,7 @@
 #include "base/clock.h"
 #include "outbox/outbox.h"
 #include "query/query.h"
+#include "store/customer_log.h"
 #include "store/outbox.h"
 
 enum {
@@ -83,8 +84,12 @@ int query_waiting(Session *session, WallTime now, Arena *arena, Waiting *ret, si
         return r;
 }
 
+/* A gateway that refuses one customer's number, and accepts later messages, works. */
 static bool recipient_exists(const Txn *tx, const Delivery *row)
 {
+        if (is_for_customer(row->message))
+                return config_channel(tx->config, row->channel) &&
+                       store_customer_message_succeeded(tx->store, row->first_tried_at) == 0;
         if (text_starts(row->recipient, TEXT("channel:")))
                 return config_channel(tx->config, text_from_offset(row->recipient, sizeof("channel:") - 1)) != NULL;
         return txn_recipient(tx, row) != NULL;

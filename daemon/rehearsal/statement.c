@@ -451,6 +451,9 @@ static bool act_match(StoryLine *line, Act *act)
                 const char *words;
                 EventKind kind;
         } plain[] = { { "* amends", EVENT_AMEND },
+                      { "customer prefers", EVENT_PREFER },
+                      { "customer confirms", EVENT_CONFIRM },
+                      { "customer rejects", EVENT_REJECT },
                       { "* claims", EVENT_CLAIM },
                       { "* undoes", EVENT_UNDO },
                       { "* reopens", EVENT_REOPEN },
@@ -485,6 +488,8 @@ static bool act_try(World *w, StoryLine *line)
         if (!act_match(&copy, &act))
                 return false;
         act_read(w, &copy, &act);
+        if (event_kind_is_customers(act.kind))
+                act_by_customer(&act);
         if (w->stage.is_busy) { /* nobody hears what comes of it */
                 Act *kept = batch_add(stage_batch(&w->stage), INPUT_ACT)->act = arena_new_of(w->arena, Act);
                 *kept = act;
@@ -662,7 +667,7 @@ static bool may_be_extra(const World *w, const Told *t)
         const bool is_optional = t->message == MESSAGE_NOTE || t->message == MESSAGE_HANDED_OVER ||
                                  t->message == MESSAGE_OUTCOME_QUESTIONED;
         if (w->venue->is_company)
-                return is_optional || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
+                return is_optional || is_for_customer(t->message) || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
         return w->has_crashed && t->message == MESSAGE_OPERATOR;
 }
 

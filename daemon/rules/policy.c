@@ -215,6 +215,10 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_OUTCOME_QUESTIONED] = "outcome-questioned",
         [MESSAGE_NOTE] = "note",
         [MESSAGE_HANDED_OVER] = "handed-over",
+        [MESSAGE_CUSTOMER_RECEIVED] = "customer-received",
+        [MESSAGE_CUSTOMER_TRIED] = "customer-tried",
+        [MESSAGE_CUSTOMER_APPOINTMENT] = "customer-appointment",
+        [MESSAGE_CUSTOMER_RESOLVED] = "customer-resolved",
 };
 DEFINE_TEXT(Message, message)
 DEFINE_PARSE(Message, message)

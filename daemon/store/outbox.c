@@ -130,7 +130,7 @@ int store_delivery_save(Store *store, const Delivery *row)
 
 int store_delivery_come_back(Store *store, const Delivery *row)
 {
-        must(row->state == DELIVERY_FAILED);
+        must(row->state == DELIVERY_FAILED || row->state == DELIVERY_DROPPED);
         return MIN_OF(delivery_save_from(store, row, DELIVERY_ACCEPTED), 0);
 }
 

@@ -34,7 +34,11 @@ STATEMENT(SQL_AGE_PROMOTERS, KEYED,
           AMONG("SELECT number FROM promoter WHERE source = (SELECT number FROM name WHERE text = ?) "
                 "AND submitted_at < ? LIMIT ?"));
 
+STATEMENT(SQL_THEIR_LOG, KEYED,
+          "SELECT {customer_log} FROM customer_log WHERE case_number" AMONG("SELECT number FROM cases WHERE " THEIRS("?1")));
+
 const Beside store_besides[] = {
+        { "a message to the customer, or an address that gets none", &SQL_THEIR_LOG, .erasure = ERASURE_NONE },
         { "a partial response", &SQL_THEIR_WAITING, &SQL_FORGET_WAITING, .erasure = ERASURE_NONE },
         { "a response to be thanked for", &SQL_THEIR_PROMOTERS, &SQL_FORGET_PROMOTERS, &SQL_AGE_PROMOTERS,
           ERASURE_COMMENTS },

@@ -24,6 +24,8 @@ Staff txn_staff(Txn *tx)
 
 const Person *txn_recipient(const Txn *tx, const Delivery *row)
 {
+        if (is_for_customer(row->message)) /* a person may have the id "customer" */
+                return NULL;
         return (row->message == MESSAGE_HANDED_ON ? roster_person_last : roster_person)(&tx->config->roster,
                                                                                         row->recipient, tx->now);
 }

@@ -418,6 +418,12 @@ static inline bool case_event_is_nobodys(const CaseEvent *event)
         return text_is(event->by, "survey") || text_is(event->by, "quarantine");
 }
 
+/* Also a note, if their reply has arrived in the inbox. */
+static inline bool case_event_is_customers(const CaseEvent *event)
+{
+        return event_kind_is_customers(event->kind) || text_is(event->door, "customer");
+}
+
 /* When the person has done it, which may be long before it was told. */
 WallTime case_event_done_at(const CaseEvent *event);
 
@@ -482,6 +488,13 @@ static inline bool case_claims_resolution(const Case *c)
 static inline bool case_is_forgotten(const Case *c)
 {
         return wall_is_set(c->forgotten_at);
+}
+
+/* It is closed, and not because it was somebody else's or another case's matter. */
+static inline bool case_takes_customer_view(const Case *c)
+{
+        return c->state == CASE_CLOSED && !case_is_forgotten(c) && !text_is(c->outcome, outcome_text(OUTCOME_WRONG_PERSON)) &&
+               !text_is(c->outcome, outcome_text(OUTCOME_DUPLICATE));
 }
 
 /* The table, for the documentation: what the event does in that state, and which one follows. NULL: it is refused. */

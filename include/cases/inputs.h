@@ -30,6 +30,8 @@ int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 /* Nothing has come of it yet: what had lived in the batch's arena. */
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
+void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event);
+int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason);
 int act_refuse_stranger(const Txn *tx, Act *act, Text given);
 /* Who hears that a case is over although nobody has closed it: whoever was asked to call. */

@@ -87,6 +87,12 @@ typedef struct Channel {
         Span give_up;  /* how long it is retried at all */
 } Channel;
 
+/* Which address of a customer it takes; else the phone number. */
+static inline bool channel_addresses_by_email(const Channel *channel)
+{
+        return channel->driver->is_mail || (channel->needs_email && !channel->needs_phone);
+}
+
 typedef struct KafkaConfig {
         Text brokers;
         Text group;
@@ -165,6 +171,19 @@ typedef struct DrillPlan {
         size_t time_count;
         Span within;
 } DrillPlan;
+
+/* See outbox/customer.h. */
+typedef struct CustomerPlan {
+        /* A copy of the configured channel under another name, so that it has its own queue, connection and failures. It
+         * is not among Config.channels. NULL: nothing is sent. */
+        const Channel *channel;
+        bool sends[MESSAGE_MAX];
+        Delay ask_after;
+        int64_t per_address, per_hour;
+        Text url; /* of the pages, as customers reach them */
+        Text privacy_url;
+        const Language *language; /* where the response names none that is translated */
+} CustomerPlan;
 
 /* A calendar of absences that is subscribed to. */
 typedef struct AbsenceFeed {
@@ -305,6 +324,7 @@ typedef struct Config {
         RouteTable routes;
         DigestPlan digest;
         DrillPlan drill;
+        CustomerPlan customers;
         SignalPlan signals;
         PilotPlan pilot;
         ReportPlan reports;

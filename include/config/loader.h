@@ -145,6 +145,8 @@ void load_rules(Loader *l);
 void load_routes(Loader *l);
 void load_reports(Loader *l);
 void load_drill(Loader *l);
+void load_customer_messages(Loader *l);
+const char *page_fault(Loader *l, Text url); /* why links cannot begin with it; NULL: they can */
 void load_templates(Loader *l);
 void check_people(Loader *l); /* what holds between the parts */
 

@@ -20,6 +20,12 @@ typedef struct AboutDigest {
         Text text, html; /* what follows, with its links; the latter as rows of a table */
 } AboutDigest;
 
+typedef struct AboutCustomer {
+        Person reader; /* has the one address that is used, a language, and the owner's time zone */
+        Text url, unsubscribe_url;
+        const Person *replies_to; /* NULL: nobody has an email address */
+} AboutCustomer;
+
 struct About {
         const Config *config; /* a reference, of a message that is on its way */
         const Channel *channel;
@@ -34,6 +40,7 @@ struct About {
         Text handover;    /* who reassigned the case to the reader and why, as a sentence; absent: nobody */
         Text next_steps;  /* the appointment and commitments that come with a hand-over; absent: none */
         Text keeper_name; /* whose the follow-up is that the message asks about */
+        const AboutCustomer *customer; /* NULL: the message is for staff */
         const AboutList *list; /* NULL: it is none */
         AboutDigest *digest;   /* likewise */
         Span delay;       /* from when it was due, or a list's first entry, until it left the store */

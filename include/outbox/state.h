@@ -20,3 +20,7 @@ bool outbox_is_idle(const Txn *tx);
 /* key: "CHANNEL RECIPIENT". False if nothing changed. */
 bool outbox_set_unreachable(Outbox *outbox, Text key, bool is_unreachable);
 bool outbox_has_unreachable(const Outbox *outbox);
+
+/* Messages to customers wait at the start until it is known whether the database was restored. */
+void outbox_set_restore_check(Outbox *outbox, bool is_pending);
+bool outbox_awaits_restore_check(const Outbox *outbox);

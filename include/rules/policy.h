@@ -93,8 +93,17 @@ typedef enum Message {
         MESSAGE_OUTCOME_QUESTIONED, /* by a declined commitment, whose event is the occurrence, or by the customer */
         MESSAGE_NOTE, /* by a colleague or the customer */
         MESSAGE_HANDED_OVER, /* to the new owner of a contacted case */
+        MESSAGE_CUSTOMER_RECEIVED, /* these four are for the customer: see outbox/customer.h */
+        MESSAGE_CUSTOMER_TRIED,
+        MESSAGE_CUSTOMER_APPOINTMENT,
+        MESSAGE_CUSTOMER_RESOLVED,
         MESSAGE_MAX,
 } Message;
+
+static inline bool is_for_customer(Message message)
+{
+        return message >= MESSAGE_CUSTOMER_RECEIVED && message <= MESSAGE_CUSTOMER_RESOLVED;
+}
 
 /* They speak of a follow-up: its number is their occurrence. */
 static inline bool is_of_follow_up(Message message)

@@ -56,6 +56,7 @@ struct Act {
         Text cause, reference, credit;
         double amount;
         bool has_amount, may_quote;
+        bool is_customers; /* see act_by_customer() */
         bool is_bulk; /* ASSIGN: one of several whose notifications are grouped */
         int32_t expected; /* the case's sequence, as whoever acts has seen it; 0: they do not say */
         WallTime at;                            /* when it was done; unset: when it was told */
@@ -87,6 +88,13 @@ struct Act {
         bool is_first_contact;
         Span contact_took; /* it: from the customer's answer */
 };
+
+/* From their page or mail. */
+static inline void act_by_customer(Act *act)
+{
+        act->is_customers = true;
+        act->by = act->door = TEXT("customer");
+}
 
 enum { UNDO_MINUTES = 10 /* for the actor to undo an action; later only an administrator can */ };
 

@@ -23,6 +23,7 @@ typedef struct Subject {
         const Linked *linked;     /* see subject_link() */
         Credit *credit;           /* see subject_credit() */
         const AboutList *list;    /* of a list, which has nothing else but its memory */
+        const AboutCustomer *customer; /* of a message to the customer */
         Text handover, next_steps; /* see reassignment_describe() */
 } Subject;
 

@@ -444,6 +444,12 @@ static void promise_list(World *w, const Delivery *d)
 /* S3, L2: never early, never at night, and none about a case that is over. */
 void promise_message(World *w, const Delivery *d)
 {
+        if (d->about->customer) {
+                const Case *c = d->about->c;
+                if (c->mode != MODE_LIVE || c->is_drill || case_is_forgotten(c) || !c->informs_customer)
+                        fail(w, "manners: the customer of case %lld gets a message", (long long)c->number);
+                return;
+        }
         if (d->about->list)
                 promise_list(w, d);
         forecast_met(w, d);

@@ -7,7 +7,7 @@ MAIN = {"test_init", "test_init_detection", "test_assess:test_figures_agree_with
         "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
         "test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",
         "test_one_customer", "test_output", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_wins",
-        "test_report_links", "test_roles", "test_work_queue", "test_responses", "test_team", "test_model", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
+        "test_customer_messages", "test_report_links", "test_roles", "test_work_queue", "test_responses", "test_team", "test_model", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
         "test_audit:test_no_customer_is_lost_through_topic_changes_an_outage_and_a_restore_on_sqlite",
         "test_improvement_journey", "test_improvements:test_the_effect_is_measured_on_imported_history",
         "test_improvements:test_forms_keep_what_was_typed_and_respect_rights",

@@ -767,7 +767,17 @@ const char *const schema_migrations[] = {
         "CREATE INDEX case_deadlines ON cases (submitted_at) WHERE deadlines IS NOT NULL;"
         "DROP INDEX case_list;"
         "CREATE INDEX case_list ON cases (state, mode, owner, window_ends_at, number, is_drill, severity, asked_at, agreed_until, "
-        "resolve_by, department" EITHER(", unit, rep_unit, territory, cause", "") ") WHERE " IN_CASE_LIST ";",
+        "resolve_by, department" EITHER(", unit, rep_unit, territory, cause", "") ") WHERE " IN_CASE_LIST ";"
+        "CREATE TABLE customer_log ("
+        " number INTEGER PRIMARY KEY,"
+        " address TEXT NOT NULL," /* a keyed hash */
+        " kind INTEGER NOT NULL,"
+        " at INTEGER NOT NULL,"
+        " case_number INTEGER NOT NULL,"
+        " delivery INTEGER NOT NULL) STRICT;"
+        "CREATE INDEX customer_log_address ON customer_log (address);"
+        "CREATE INDEX customer_log_case ON customer_log (case_number);"
+        "CREATE INDEX customer_log_sent ON customer_log (at) WHERE delivery > 0;",
 };
 /* clang-format on */
 

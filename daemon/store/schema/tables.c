@@ -7,6 +7,7 @@
 #include "math/score.h"
 #include "message/digest.h"
 #include "roster/absence.h"
+#include "store/customer_log.h"
 #include "store/audit.h"
 #include "store/channels.h"
 #include "store/counts.h"
@@ -40,6 +41,7 @@ WORDS(case_mode_text, CaseMode)
 WORDS(severity_text, Severity)
 WORDS(event_kind_text, EventKind)
 WORDS(recipient_kind_text, RecipientKind)
+WORDS(customer_log_kind_text, CustomerLogKind)
 WORDS(message_text, Message)
 WORDS(delivery_state_text, DeliveryState)
 WORDS(dead_letter_state_text, DeadLetterState)
@@ -705,6 +707,15 @@ static const Column ADDRESS_LOST[] = {
         { .name = "reason", OURS },
 };
 
+static const Column CUSTOMER_LOG[] = {
+        { KEPT(COLUMN_NUMBER, "number", CustomerLogRow, row) },
+        { OF(CustomerLogRow, address), PERSONAL },
+        { OF(CustomerLogRow, kind), WORD(customer_log_kind_text, CUSTOMER_LOG_KIND_MAX) },
+        { OF(CustomerLogRow, at) },
+        { OF(CustomerLogRow, case_number) },
+        { OF(CustomerLogRow, delivery) },
+};
+
 static const Column AGEING[] = {
         { OF(AgeingRow, number) },
         { OF(AgeingRow, kind), .end = AGEING_KIND_MAX },
@@ -851,6 +862,7 @@ const Table store_tables[] = {
         { TABLE(KAFKA_ATTEMPT, "kafka_attempt", Place, "record") },
         { TABLE(KAFKA_EVENT, "kafka_event", EventOut, "event") },
         { TABLE(ADDRESS_LOST, "address_lost", LostAddress, "address") },
+        { TABLE(CUSTOMER_LOG, "customer_log", CustomerLogRow, "entry of the customer log") },
         { TABLE(AGEING, "ageing", AgeingRow, "row to be erased") },
         { TABLE(FORGETTING, "forgetting", ForgettingRow, "state of retention") },
         { TABLE(AUDIT, "audit", AuditRow, "audit") },

@@ -1,0 +1,99 @@
+/* customer_load.c - the section customer_messages. */
+#include "config/loader.h"
+
+enum {
+        RATE_SHARE = 4 /* customers get a quarter of a channel's rate limit, since the provider counts both together */
+};
+
+static void kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
+{
+        size_t count;
+        const Text *names = setting_texts(l->arena, group, "send", &count);
+        for (size_t i = 0; i < count; i++) {
+                const Text name = arena_join(l->scratch, TEXT("customer-"), names[i]);
+                Message m = MESSAGE_CUSTOMER_RECEIVED;
+                while (is_for_customer(m) && !text_is(name, message_text(m)))
+                        m++;
+                if (is_for_customer(m))
+                        plan->sends[m] = true;
+                else
+                        setting_error(l, setting_get(group, "send"),
+                                      "customer_messages.send: %s is not received, tried, appointment or resolved",
+                                      quoted(l, names[i]));
+        }
+}
+
+static const Channel *channel_copy(Loader *l, const Channel *original)
+{
+        Channel *copy = arena_new_of(l->arena, Channel);
+        *copy = *original;
+        copy->name = arena_join(l->arena, original->name, TEXT(":customers")); /* no configured name has a colon */
+        copy->target = arena_join(l->arena, original->target, TEXT(" (customers)"));
+        copy->in_flight = 1;
+        copy->person_count = 0;
+        copy->rate_messages = (original->rate_messages + RATE_SHARE - 1) / RATE_SHARE;
+        if (l->config->brand.name.data)
+                copy->from_name = l->config->brand.name;
+        return copy;
+}
+
+static void channel_read(Loader *l, const Setting *name, CustomerPlan *plan)
+{
+        const Channel *channel = config_channel(l->config, name->text);
+        if (!channel && !l->is_incomplete[SECTION_CHANNEL])
+                setting_error(l, name, "customer_messages.channel %s is not a configured channel%s",
+                              quoted(l, name->text), loader_nearest(l, SECTION_CHANNEL, name->text));
+        if (!channel || !channel->driver)
+                return;
+        if (channel->is_shared || !(channel->driver->is_mail || channel->driver->has_url_tags)) {
+                setting_error(l, name, "customer_messages.channel %s must be of type email or webhook, and not shared",
+                              quoted(l, name->text));
+                return;
+        }
+
+        plan->channel = channel_copy(l, channel);
+        const FieldId field = channel_addresses_by_email(channel) ? FIELD_EMAIL : FIELD_PHONE;
+        bool has_address = l->is_incomplete[SECTION_SOURCE];
+        for (size_t i = 0; i < l->config->source_count; i++)
+                has_address |= l->config->sources[i].place_of[field] != NULL;
+        if (!has_address)
+                setting_warning(l, name, "no source has the field %s, so customers get no messages",
+                                field_known(field)->name);
+}
+
+static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
+{
+        const Setting *url = setting_get(group, "url"), *privacy = setting_get(group, "privacy_url");
+        const char *fault = url ? page_fault(l, url->text) : NULL;
+        if (fault)
+                setting_error(l, url, "customer_messages.url %s", fault);
+        plan->url = url ? url->text : l->config->web.url;
+        while (text_ends(plan->url, TEXT("/")))
+                plan->url.len--;
+
+        plan->privacy_url = setting_text(group, "privacy_url");
+        if (privacy && !text_starts(privacy->text, TEXT("https://")) && !text_starts(privacy->text, TEXT("http://")))
+                setting_error(l, privacy, "customer_messages.privacy_url must begin with https:// or http://");
+}
+
+void load_customer_messages(Loader *l)
+{
+        const Setting *group = setting_get(l->tree->main, "customer_messages"), *channel = setting_get(group, "channel");
+        CustomerPlan *plan = &l->config->customers;
+        if (!channel)
+                return;
+        if (!setting_child(l->tree->main, "web"))
+                setting_error(l, group, "customer_messages needs the section web, for the customer's page");
+
+        const Text language = setting_text(group, "language");
+        if (!language_is_known(language))
+                setting_error(l, setting_get(group, "language"), "customer_messages.language %s has no translation",
+                              quoted(l, language));
+        plan->language = language_find(language);
+        plan->ask_after = setting_delay(group, "ask_after");
+        plan->per_address = setting_integer(group, "per_address");
+        plan->per_hour = setting_integer(group, "per_hour");
+        kinds_read(l, group, plan);
+        urls_read(l, group, plan);
+        channel_read(l, channel, plan);
+}

@@ -1,0 +1,64 @@
+#include "message/wording_customer.h"
+
+#include "message/wording_names.h"
+#include "text/grapheme.h"
+#include "text/outside.h"
+
+enum {
+        NAME_CHARACTERS = 60,
+        TITLE_CHARACTERS = 120,
+        RENDERED_BYTES_MAX = 8 * 1024,
+};
+
+/* With date and time zone, because the customer may read it days later, and elsewhere. */
+static Text time_text(const Facts *facts, WallTime t, Arena *arena)
+{
+        const Text time = wording_time(arena, &(Reader){ facts->reader_zone, facts->language }, WALL_NONE, t, DAY_NAMED);
+        return time.data && facts->reader_zone ? arena_join(arena, time, TEXT(" ("), facts->reader_zone->name, TEXT(")"))
+                                               : time;
+}
+
+void wording_customer_values(const Facts *facts, Arena *arena, Text *ret_values)
+{
+        const Text name = facts->response ? response_text(facts->response, FIELD_NAME) : TEXT_NONE;
+        for (size_t i = 0; i < WORDING_MAX; i++)
+                ret_values[i] = TEXT_NONE;
+        ret_values[WORDING_NUMBER] = arena_textf(arena, "%lld", (long long)facts->c->number);
+        ret_values[WORDING_CUSTOMER] = ret_values[WORDING_CUSTOMER_FIRST] = outside_name(arena, name, NAME_CHARACTERS);
+        ret_values[WORDING_OWNER] = ret_values[WORDING_OWNER_FIRST] = grapheme_isolate(arena, facts->owner_name);
+        ret_values[WORDING_OUR_NAME] = facts->reader_name;
+        if (facts->c->state == CASE_OPEN && wall_before(facts->now, facts->c->window_ends_at))
+                ret_values[WORDING_ENDS] = time_text(facts, facts->c->window_ends_at, arena);
+        if (facts->follow_up)
+                ret_values[WORDING_DUE] = time_text(facts, facts->follow_up->due_at, arena);
+        if (facts->is_mail)
+                ret_values[WORDING_BY_MAIL] = TEXT("yes");
+}
+
+static Wording render(const Mustache *template, const Text *values, Arena *arena)
+{
+        Text body = mustache_render(template, values, arena, RENDERED_BYTES_MAX), title = TEXT("");
+        (void)text_split(&body, '\n', &title);
+        return (Wording){ .title = grapheme_cut(arena, text_trim(title), TITLE_CHARACTERS), .body = text_trim(body) };
+}
+
+Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena)
+{
+        Text values[WORDING_MAX + FIELDS_MAX] = { 0 };
+        wording_customer_values(facts, arena, values);
+        Wording wording = template ? render(template, values, arena) : (Wording){ 0 };
+        if (wording.title.len == 0 || wording.body.len == 0) {
+                Mustache *fallback = NULL;
+                TextFault fault;
+                must(mustache_compile(arena, wording_default(facts->message, false, facts->language), WORDING_NAMES,
+                                      WORDING_NAME_COUNT, &fallback, &fault) == 0);
+                wording = render(fallback, values, arena);
+        }
+
+        const char *label = facts->message == MESSAGE_CUSTOMER_RESOLVED      ? PHRASE("Answer yes or no")
+                            : facts->message == MESSAGE_CUSTOMER_APPOINTMENT ? PHRASE("See the progress")
+                                                                             : PHRASE("Tell us when to call");
+        wording.link = facts->link;
+        wording.label = text_from(phrase(facts->language, label));
+        return wording;
+}

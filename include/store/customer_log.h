@@ -1,0 +1,42 @@
+/* customer_log.h - per customer address: the messages of the last days, and whether it wants none.
+ * Errors and conventions: store/connection.h. */
+#pragma once
+
+#include "store/connection.h"
+
+/* The numbers are stored. */
+typedef enum CustomerLogKind {
+        CUSTOMER_LOG_MESSAGE,
+        CUSTOMER_LOG_ACKNOWLEDGEMENT,
+        CUSTOMER_LOG_UNSUBSCRIBED, /* these two are kept for ever */
+        CUSTOMER_LOG_BOUNCED,
+        CUSTOMER_LOG_KIND_MAX,
+} CustomerLogKind;
+
+static inline const char *customer_log_kind_text(CustomerLogKind kind)
+{
+        return (const char *const[]){ "message", "acknowledgement", "unsubscribed", "bounced" }[kind];
+}
+
+typedef struct CustomerLogRow {
+        int64_t row;
+        Text address; /* a keyed hash */
+        CustomerLogKind kind;
+        WallTime at;
+        int64_t case_number; /* 0: erased */
+        int64_t delivery;    /* 0: it is no message */
+} CustomerLogRow;
+
+/* Also deletes some messages from before kept_from. */
+int store_customer_log_add(Store *store, const CustomerLogRow *row, WallTime kept_from) MUST_CHECK;
+/* These return the count. */
+int store_customer_log_of_address(Store *store, Text address, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
+int store_customer_log_of_case(Store *store, int64_t case_number, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
+int store_customer_messages_count(Store *store, WallTime since, int64_t *ret) MUST_CHECK;
+/* 1: a message that left after that time was accepted. */
+int store_customer_message_succeeded(Store *store, WallTime since) MUST_CHECK;
+/* An address that wants no messages stays, without the case. */
+int store_customer_log_erase(Store *store, int64_t case_number) MUST_CHECK;
+
+/* The question whether the case is resolved has reached the customer, unless it has before. */
+int store_customer_asked(Store *store, int64_t case_number, WallTime at) MUST_CHECK;
