@@ -32,7 +32,7 @@
         X(OWNER_FIRST, "Owner", "the same at the start of a sentence")                                  \
         X(MANAGER, "manager", "the manager's name, or \"your manager\"")                                \
         X(MANAGER_FIRST, "Manager", "the same at the start of a sentence")                              \
-        X(OUR_NAME, "our_name", "in messages to the customer: brand.name")                              \
+        X(OUR_NAME, "our_name", "in messages to the customer: company.name")                              \
         X(READER, "reader", "the recipient's name")                                                     \
         X(TOLD, "told", "when the owner was notified")                                                  \
         X(ATTEMPT, "attempt", "the last attempt: \"voicemail 11:10\"")                                  \

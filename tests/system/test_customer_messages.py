@@ -31,8 +31,9 @@ class Shop(Company):
         if database == "postgresql":
             env.database = env.postgres()
             self.main |= {"store.sqlite": None, "store.postgresql": env.database.conninfo(), "store.folder": str(env.folder)}
-        self.main |= {"brand": {"name": "Northlight"}, "kafka.group": self.topic,
+        self.main |= {"kafka.group": self.topic,
                       "customer_messages": {"channel": "mail", "ask_after": "0 seconds"} | settings}
+        self.main["company"] = {"name": "Northlight"}
         self.people = {who: row | {"channels": "mail"} for who, row in self.people.items()}
         self.files["sources.d/survey.conf"]["source.fields"]["language"] = "customer.language"
         self.files["channels.d/mail.conf"] = {"channels": ({
@@ -126,7 +127,7 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     assert case["case"]["customer_confirmed"] is True and len(shop.mails(marta)) == 5
     kinds = Counter(event["kind"] for event in case["events"])
     assert (kinds["prefer"], kinds["reject"], kinds["confirm"]) == (1, 1, 1)
-    for_staff = [json.dumps(case), json.dumps(shop.ctl("deliveries")), json.dumps(shop.ctl("export", case["case"]["customer"])),
+    for_staff = [json.dumps(case), json.dumps(shop.ctl("deliveries")), json.dumps(shop.ctl("export", "--customer", case["case"]["customer"])),
                  env.logs(), *(mail.as_string() for who in ("ana", "joe") for mail in shop.mails(f"{who}@example.com"))]
     assert not any(url.rpartition("/")[2][-20:] in seen for seen in for_staff)
     for route in ("c", "me", "cases", "report"):
@@ -142,14 +143,14 @@ def test_unsubscribing_and_bounces_last_also_after_erasure(env: Env, database: s
     shop.start(complaint("Olga", "ana", mail="olga@example.org", language="ar"), complaint("Nobody", "ben", mail="nobody@example.org"))
     received = shop.mail("olga@example.org", "استلمنا")
     assert 'dir="rtl"' in Page(link(received)).body
-    assert Page(received["List-Unsubscribe"].strip("<>")).status == 200 and "unsubscribed" not in json.dumps(shop.ctl("export", "Olga"))
+    assert Page(received["List-Unsubscribe"].strip("<>")).status == 200 and "unsubscribed" not in json.dumps(shop.ctl("export", "--customer", "Olga"))
     assert one_click(received) == 200 and one_click(received) == 200
-    assert "unsubscribed" in json.dumps(shop.ctl("export", "Olga"))
-    eventually(lambda: "bounced" in json.dumps(shop.ctl("export", "Nobody")), "the refusal is recorded")
+    assert "unsubscribed" in json.dumps(shop.ctl("export", "--customer", "Olga"))
+    eventually(lambda: "bounced" in json.dumps(shop.ctl("export", "--customer", "Nobody")), "the refusal is recorded")
 
     shop.receivers.clear()
-    shop.ctl("forget", "Olga")
-    assert Page(link(received)).status == 410 and shop.ctl("export", "Olga")["beside"] == []
+    shop.ctl("forget", "--customer", "Olga")
+    assert Page(link(received)).status == 410 and shop.ctl("export", "--customer", "Olga")["beside"] == []
     shop.produce(complaint("Olga 2", "ana", mail="Olga+new@example.org"), complaint("Nobody 2", "ben", mail="nobody@example.org"))
     shop.dropped(3, "the customer has unsubscribed")
     shop.dropped(4, "the address does not exist")
