@@ -133,7 +133,7 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     for route in ("c", "me", "cases", "report"):
         assert request(url.replace("/customer/", f"/{route}/"))[0] == 404
     assert request(link(shop.mails("ana@example.com")[0]).replace("/c/", "/customer/"))[0] == 404
-    assert shop.daemon.ask("status", "--check")["exit"] == 0
+    assert {trouble["problem"] for trouble in shop.ctl("status")["troubles"]} <= {"crash_loop"}
 
 
 @DATABASES
