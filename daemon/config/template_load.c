@@ -6,7 +6,7 @@
 #include "config/loader.h"
 #include "files/file.h"
 #include "message/details.h"
-#include "message/wording.h"
+#include "message/wording_customer.h"
 
 enum {
         TEMPLATE_BYTES_MAX = 65536
@@ -58,6 +58,11 @@ static void template_read(Loader *l, Text folder, Text name, size_t language)
                 report_at(l->report, file, content, fault.offset, fault.message);
         else
                 l->config->templates[language][message][is_shared] = template;
+
+        const Mustache *read = is_for_customer(message) ? l->config->templates[language][message][is_shared] : NULL;
+        for (size_t i = 0; read && i < WORDING_NAME_COUNT + fields->count; i++)
+                if (!wording_customer_has(i) && mustache_use(read, i) != MUSTACHE_UNUSED)
+                        report_warning(l->report, file, 0, "{{%s}} is empty in messages to the customer", names[i]);
 }
 
 static void translations_read(Loader *l, Text folder, Text tag, size_t language)
@@ -87,7 +92,7 @@ static void translations_fill(Loader *l, Text folder)
                             text_equal(mustache_source(custom), wording_default(m, false, NULL)))
                                 continue;
                         *translated = custom;
-                        if (is_read)
+                        if (is_for_customer(m) ? l->config->customers.sends[m] : is_read)
                                 report_warning(
                                         l->report, folder, 0,
                                         "there is no %s/%s.mustache: readers of \"%s\" get the untranslated template",

@@ -35,6 +35,16 @@ void wording_customer_values(const Facts *facts, Arena *arena, Text *ret_values)
                 ret_values[WORDING_BY_MAIL] = TEXT("yes");
 }
 
+bool wording_customer_has(size_t name)
+{
+        static const bool HAS[WORDING_MAX] = {
+                [WORDING_NUMBER] = true, [WORDING_CUSTOMER] = true,    [WORDING_CUSTOMER_FIRST] = true,
+                [WORDING_OWNER] = true,  [WORDING_OWNER_FIRST] = true, [WORDING_OUR_NAME] = true,
+                [WORDING_ENDS] = true,   [WORDING_DUE] = true,         [WORDING_BY_MAIL] = true,
+        };
+        return name < WORDING_MAX && HAS[name];
+}
+
 static Wording render(const Mustache *template, const Text *values, Arena *arena)
 {
         Text body = mustache_render(template, values, arena, RENDERED_BYTES_MAX), title = TEXT("");

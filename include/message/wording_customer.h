@@ -8,5 +8,7 @@
 /* As wording_values(). Of the facts, reader_name is the company's name and owner_name is absent for a group. */
 void wording_customer_values(const Facts *facts, Arena *arena, Text *ret_values);
 
+bool wording_customer_has(size_t name); /* an index of WORDING_NAMES, or of a field behind them */
+
 /* template NULL: the default, which also replaces a template whose title or body comes out empty. */
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena);
