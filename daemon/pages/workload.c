@@ -6,7 +6,7 @@
 #include "web/web.h"
 
 enum {
-        UNFOLDED_MAX = 15, /* rows, when they are sorted by need */
+        UNFOLDED_MAX = 12, /* rows, when they are sorted by need */
         PROBED_MAX = 100   /* idle owners, each of whom costs a query */
 };
 
