@@ -85,6 +85,9 @@ static void translations_fill(Loader *l, Text folder)
                 bool is_read = false;
                 for (size_t i = 0; i < l->config->roster.person_count; i++)
                         is_read |= language_find(l->config->roster.persons[i].language) == language_of(language);
+                bool is_customers = l->config->customers.language == language_of(language);
+                for (size_t i = 0; i < l->config->source_count; i++)
+                        is_customers |= l->config->sources[i].place_of[FIELD_LANGUAGE] != NULL;
                 for (Message m = 0; m < MESSAGE_MAX; m++) {
                         const Mustache *custom = l->config->templates[0][m][0],
                                        **translated = &l->config->templates[language][m][0];
@@ -92,7 +95,7 @@ static void translations_fill(Loader *l, Text folder)
                             text_equal(mustache_source(custom), wording_default(m, false, NULL)))
                                 continue;
                         *translated = custom;
-                        if (is_for_customer(m) ? l->config->customers.sends[m] : is_read)
+                        if (is_for_customer(m) ? l->config->customers.sends[m] && is_customers : is_read)
                                 report_warning(
                                         l->report, folder, 0,
                                         "there is no %s/%s.mustache: readers of \"%s\" get the untranslated template",

@@ -399,7 +399,10 @@ void change_put(const Change *change, Buffer *b)
         }
         Buffer words = buffer_in(b->arena);
         const char *least = change->open_cases.is_more ? "at least " : "";
-        if (change->cases > 0)
+        if (change->cases > 0 && change->open_cases.handed > change->cases)
+                buffer_putf(&words, "%s%lld go to others; still to be called: " TEXT_F, least,
+                            (long long)change->open_cases.handed, TEXT_ARG(change->owners));
+        else if (change->cases > 0)
                 buffer_putf(&words, "%lld go to others: " TEXT_F, (long long)change->cases, TEXT_ARG(change->owners));
         else if (change->open_cases.handed > 0)
                 buffer_putf(&words, "%s%lld go to others", least, (long long)change->open_cases.handed);
@@ -408,6 +411,10 @@ void change_put(const Change *change, Buffer *b)
                             (long long)change->open_cases.retimed);
         if (words.len > 0)
                 line_put(b, "open cases", &words);
+        words = buffer_in(b->arena);
+        buffer_putf(&words, "%lld go to others", (long long)change->open_cases.commitments);
+        if (change->open_cases.commitments > 0)
+                line_put(b, "commitments", &words);
         buffer_put(b, change->open_cases.lines);
 }
 

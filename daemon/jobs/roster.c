@@ -7,6 +7,7 @@
 #include "cases/owners.h"
 #include "jobs/jobs.h"
 #include "message/wording.h"
+#include "store/case_scan.h"
 #include "store/cases.h"
 #include "store/meta.h"
 #include "store/people.h"
@@ -250,6 +251,33 @@ static int owners_plan(Txn *tx, RosterJob *job, const Roster *before, Buffer *li
         return MIN_OF(r, 0);
 }
 
+static int commitment_plan(Txn *tx, const Roster *before, const Case *c, const FollowUp *f, Buffer *lines, RosterPlan *change)
+{
+        const Party keeper = roster_party(before, f->who, tx->now);
+        const bool moves_with_case = c->state != CASE_CLOSED && text_equal(c->owner, f->who);
+        if ((f->kind != FOLLOW_UP_COMMITMENT && !f->is_appointment) || moves_with_case || !party_is_somebody(keeper))
+                return 0;
+        Txn then = *tx;
+        Party heir = { 0 };
+        then.now = wall_later(parting_at(tx, keeper), tx->now);
+        const int r = owner_is_gone(&then, f->who) ? follow_ups_heir(&then, c, &heir) : 0;
+        if (r >= 0 && party_is_somebody(heir) && ++change->commitments <= SHOWN_MAX)
+                buffer_putf(lines, "  #%lld %s from " TEXT_F " to " TEXT_F "\n", (long long)c->number,
+                            f->is_appointment ? "appointment" : "commitment", TEXT_ARG(f->who), TEXT_ARG(party_id(heir)));
+        return r;
+}
+
+static int commitments_plan(Txn *tx, const Roster *before, Buffer *lines, RosterPlan *change)
+{
+        Case *cases = NULL;
+        const int count = store_work_with_follow_ups(tx->store, tx->arena, &cases);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++)
+                for (size_t j = 0; j < cases[i].follow_ups.count && r >= 0; j++)
+                        r = commitment_plan(tx, before, &cases[i], &cases[i].follow_ups.items[j], lines, change);
+        return r;
+}
+
 /* Reads through a second session on the same connection, which has the next configuration. */
 int roster_plan(Session *session, const Config *next, WallTime now, Arena *arena, RosterPlan *ret)
 {
@@ -264,6 +292,14 @@ int roster_plan(Session *session, const Config *next, WallTime now, Arena *arena
         int r = session_reload(preview, 0);
         if (r >= 0)
                 r = owners_plan(&tx, &job, before, &lines, ret);
+        if (r >= 0)
+                r = commitments_plan(&tx, before, &lines, ret);
+        const int64_t counts[] = { ret->handed, ret->retimed, ret->commitments };
+        int64_t hidden = 0;
+        for (size_t i = 0; i < COUNT_OF(counts); i++)
+                hidden += MAX_OF(counts[i] - SHOWN_MAX, INT64_C(0));
+        if (hidden > 0)
+                buffer_putf(&lines, "  and %lld more\n", (long long)hidden);
         ret->lines = buffer_text(&lines);
         number_set_done(&job.calendars);
         (void)session_steal_store(preview);

@@ -16,6 +16,7 @@ WallTime retention_wipe(Session *session, WallTime now);
 /* What a reload would do to open cases. */
 typedef struct RosterPlan {
         int64_t handed, retimed;
+        int64_t commitments; /* of leavers, in cases that stay where they are */
         bool is_more; /* not all cases were examined */
         Text lines;
 } RosterPlan;

@@ -4,6 +4,8 @@
 #include "stats/figures.h"
 #include "venue.h"
 
+#include <stdio.h>
+
 static FigureQuery query_of(const World *w, const StoryLine *line)
 {
         FigureQuery query = { .now = w->stage.now };
@@ -44,11 +46,11 @@ void do_expect_figure(World *w, StoryLine *line)
                 fail(w, "%s is " TEXT_F " of %lld", FIGURE_KINDS[id].key, TEXT_ARG(said), (long long)f->estimate.n);
 }
 
-void do_expect_verb(World *w, StoryLine *line)
+/* Returns the reply as JSON. */
+static Text command_play(World *w, StoryLine *line, Buffer *said)
 {
         const Backend backend = { .config = &w->stage.config, .stage = &w->stage };
         const JsonValue *root;
-        Buffer said = buffer_in(w->arena);
         Request q;
         request_init(&q, &backend, w->arena, NULL, NULL);
         q.interface = INTERFACE_CLI;
@@ -59,8 +61,22 @@ void do_expect_verb(World *w, StoryLine *line)
         if (!command_line_read(&q, words, count))
                 fail(w, "expected a command");
         command_run(&PRINCIPAL_OF_ADMINISTRATOR, &q);
-        must(json_read_in(w->arena, command_line_reply(&q, w->stage.config), &root) == JSON_FAULT_NONE);
-        view_put(&said, q.error == 0 ? q.command->view : "{reason}", root);
+        const Text reply = command_line_reply(&q, w->stage.config);
+        must(json_read_in(w->arena, reply, &root) == JSON_FAULT_NONE);
+        view_put(said, q.error == 0 ? q.command->view : "{reason}", root);
+        return reply;
+}
+
+void do_print_reply(World *w, StoryLine *line)
+{
+        Buffer said = buffer_in(w->arena);
+        printf(TEXT_F "\n", TEXT_ARG(text_trim(command_play(w, line, &said))));
+}
+
+void do_expect_verb(World *w, StoryLine *line)
+{
+        Buffer said = buffer_in(w->arena);
+        (void)command_play(w, line, &said);
         if (!memmem(said.data, said.len, line->stars[1].data, line->stars[1].len))
                 fail(w, "it says:\n" TEXT_F, TEXT_ARG(buffer_text(&said)));
 }

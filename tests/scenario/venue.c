@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
+#include "query/work_queue.h"
 
 #include "../unit/postgres_sample.h"
 #include "commands/digest.h"
@@ -125,6 +126,34 @@ static void do_busy(World *w, StoryLine *line)
         world_settle(w);
 }
 
+/* Every five working minutes they do the first item that is due. Every third customer wants an appointment. */
+static void do_work(World *w, StoryLine *line)
+{
+        const Text who = line->stars[0];
+        int64_t minutes = 0;
+        for (must(text_integer(line->stars[1], &minutes)); minutes > 0; minutes -= 5) {
+                world_advance(w, wall_add(w->stage.now, span_times(SPAN_MINUTE, 5)), true);
+                const Person *person = roster_person(&w->stage.config->roster, who, w->stage.now);
+                WorkQueue *queue = NULL;
+                if (!hours_is_open(&person->hours, person->zone, w->stage.now) ||
+                    absence_at(session_absences(w->stage.session), who, w->stage.now))
+                        continue;
+                check(w, work_queues(w->stage.session, (TextList){ line->stars, 1 }, w->stage.now, w->arena, &queue), "read a queue");
+                const WorkItem *item = queue->items;
+                if (queue->count == 0 || item->section != WORK_NOW)
+                        continue;
+                Act act = { .kind = EVENT_CONTACT, .case_number = item->case_number, .by = who, .result = TEXT("spoke") };
+                if (item->kind == WORK_CALL && item->case_number % 3 == 0)
+                        act = (Act){ EVENT_APPOINTMENT, item->case_number, who, .due = wall_add(w->stage.now, SPAN_DAY) };
+                else if (item->kind == WORK_RESULT)
+                        act = (Act){ EVENT_CLOSE, item->case_number, who, .outcome = OUTCOME_RECOVERED };
+                batch_add(stage_batch(&w->stage), INPUT_ACT)->act = &act;
+                world_settle(w);
+                if (!act.is_done)
+                        fail(w, "the first item of the queue, of case %lld, is refused", (long long)act.case_number);
+        }
+}
+
 static const StoryStatement STATEMENTS[] = {
         { "the service is busy", do_busy },
         { "the service is free again", do_busy },
@@ -136,6 +165,8 @@ static const StoryStatement STATEMENTS[] = {
         { "expect no trace of ...", do_expect_erased },
         { "expect figure * is * of *", do_expect_figure },
         { "expect closedloopctl * says *", do_expect_verb },
+        { "print closedloopctl *", do_print_reply },
+        { "* works for * minutes", do_work },
         { "there are * instances", do_instances },
         { "there is one machine", do_one_machine },
         { "instance * ...", do_instance },

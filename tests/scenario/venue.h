@@ -18,6 +18,7 @@ void do_expect_duty(World *w, StoryLine *line);
 /* figure.c */
 void do_expect_figure(World *w, StoryLine *line);
 void do_expect_verb(World *w, StoryLine *line);
+void do_print_reply(World *w, StoryLine *line);
 
 /* promise.c: what must hold after each turn, and of each message */
 void promises_check(World *w);
