@@ -153,7 +153,7 @@ int case_outcome_find(Txn *tx, const Case *c, WallTime recorded_at, AuditOutcome
         const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         bool is_known = wall_is_set(c->told_at) || c->attempts > 0, is_queued = false, has_failed = false;
         for (const Delivery *d = rows; count > 0 && d < rows + count; d++) {
-                if (!is_person(d->recipient))
+                if (!is_person(d->recipient) || is_for_customer(d->message))
                         continue;
                 /* An alert from before the case was reopened says nothing about this response. */
                 is_known |= d->state == DELIVERY_ACCEPTED &&

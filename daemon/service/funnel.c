@@ -36,7 +36,7 @@ static void answer_count(FunnelCounts *counts, const Answer *answer)
 static bool has_reached_person(const Delivery *d)
 {
         return d->fate.kind == FATE_ACCEPTED && (d->case_number > 0 || d->message == MESSAGE_LIST) &&
-               !d->changes.data && !text_starts(d->recipient, TEXT("channel:"));
+               !d->changes.data && !is_for_customer(d->message) && !text_starts(d->recipient, TEXT("channel:"));
 }
 
 void funnel_count_batch(Funnel *funnel, const Batch *batch)

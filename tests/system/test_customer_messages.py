@@ -229,3 +229,11 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     shop.dropped(1, "the mail came back: 5.1.1")
     shop.ctl("attempt", 1, "--by", "ana")
     shop.dropped(1, "the address does not exist")
+
+
+def test_the_audit_does_not_take_the_customer_for_a_notified_person(env: Env) -> None:
+    shop = Shop(env)
+    shop.receivers.smtp("RCPT", {"match": "@example.com", "reply": "550 5.1.1 no such user"})
+    shop.start(complaint("Marta", "ana", mail="marta@example.org")).mail("marta@example.org", "received")
+    eventually(lambda: shop.daemon.is_settled() and shop.ctl("deliveries", "--failed"), "the alert has failed")
+    assert [missing["reason"] for missing in shop.daemon.ask("audit")["data"]["missing"]] == ["undelivered"]
