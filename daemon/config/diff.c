@@ -56,6 +56,7 @@ static void values_compare(Differ *d, Text path, const Setting *was, const Setti
 
 static void groups_compare(Differ *d, Text path, const Setting *was, const Setting *is)
 {
+        must(was || is);
         const size_t count = d->diff.count;
         /* The path has the name. The defaults of a new or removed group would bury what was written. */
         const bool has_name = text_ends(path, TEXT("]")), skips_defaults = !was || !is;
@@ -182,6 +183,7 @@ static Text row_text(const Differ *d, const ListTable *table, const Text *row)
 
 static void rows_compare(Differ *d, ListId list, const ListTable *table, const Text *was, const Text *is)
 {
+        must(was || is);
         const Text path = path_index(d, text_from(list_name(list)), is ? is[0] : was[0]);
         if (!was || !is)
                 edit_add(d, (ConfigEdit){ list_name(list), path, row_text(d, table, was), row_text(d, table, is) });

@@ -161,7 +161,7 @@ static bool mapping_ask(MappingDialog *x)
                                     (score = preset_score(plan->preset, x->sample));
         if (!score && !score_choose(x, &score))
                 return false;
-        if (x->prompt->is_interactive && score->filled > 0)
+        if (x->prompt->is_interactive && score && score->filled > 0)
                 fprintf(stderr, "The score is read from:%s\n", leaves_text(x->q->arena, (LeafList){ &score, 1 }));
         plan->detected = fields_detect(x->sample, score, clock_wall());
         return is_from_preset && preset_scale_fits(x, score) ? preset_rule_take(x) : rule_ask(x, score);

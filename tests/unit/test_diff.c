@@ -141,12 +141,12 @@ static void every_option_is_found_with_its_old_and_new_value(void **state UNUSED
                 const char *old = value_of(o, 0), *new = value_of(o, 1);
                 if (o->kind == OPTION_GROUP && o->fallback)
                         continue; /* it is always there; its members have their own rows */
-                CLEANUP(config_unrefp) Config *before = load_partial(settings_of(o, old));
-                CLEANUP(config_unrefp) Config *next = load_partial(settings_of(o, new));
-                const ConfigDiff forth = config_diff(before, next, arena), back = config_diff(next, before, arena);
+                CLEANUP(config_unrefp) Config *a = load_partial(settings_of(o, old));
+                CLEANUP(config_unrefp) Config *b = load_partial(settings_of(o, new));
+                const ConfigDiff forth = config_diff(a, b, arena), back = config_diff(b, a, arena);
                 if (!shows(&forth, o, old, new) || !shows(&back, o, old ? new : NULL, old))
                         fail_msg("%s is missing from the plan:\n%s", o->path, diff_text(&forth));
-                assert_int_equal(config_diff(next, next, arena).count, 0);
+                assert_int_equal(config_diff(b, b, arena).count, 0);
         }
 }
 
