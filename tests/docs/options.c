@@ -38,7 +38,7 @@ static const Chapter CHAPTERS[] = {
         { "Web pages, API and webhooks", "web|company|outcomes|api|intake",
           "web = { url = \"https://loop.example.com\";\n"
           "        key = { credential = \"link-key\"; }; };\n" },
-        { "Email replies", "inbox",
+        { "Email replies and messages to customers", "inbox|customer_messages",
           "inbox = { imap = \"imaps://mail.example.com/INBOX\";\n"
           "  user = \"loop@example.com\"; password = { credential = \"imap\"; }; };\n" },
         { "Grouping, rate limits and cooldown", "quiet", "quiet = { together = \"10m\"; quarantine = \"30d\"; };\n" },
