@@ -6,6 +6,7 @@
 enum {
         VALUES_SHOWN = 11,
         OFF_SCALE_SHOWN = 3,
+        JOINED_COMMENTS_MAX = 3,
 };
 
 /* ---- Scores ---- */
@@ -147,9 +148,24 @@ static void warnings_write(const Writer *x)
                                 json_put_text(x->w, score_phrase(score, leaf_title(score->leaf), phrases[j],
                                                                  x->notation.language, x->arena));
         }
-        if (a->duplicates * 10 > a->responses && !x->plan->chosen[FIELD_ID])
-                json_put_text(x->w, words(x, PHRASE("Many rows repeat a response ID and are not counted. If they are "
-                                                    "different responses, use --id none")));
+        const struct {
+                bool applies;
+                FieldId field;
+                const char *text;
+        } doubts[] = {
+                { a->duplicates * 10 > a->responses, FIELD_ID,
+                  PHRASE("Many rows repeat a response ID and are not counted. If they are different responses, use "
+                         "--id none") },
+                { a->undated * 4 > a->all.scored, FIELD_SUBMITTED,
+                  PHRASE("Many responses have no date, so the trend and the figures per week may be wrong; check "
+                         "--time") },
+                { x->plan->detected.comments.count > JOINED_COMMENTS_MAX, FIELD_COMMENT,
+                  PHRASE("The topics join the answers to many questions. If some do not ask for complaints, choose one "
+                         "with --comment") },
+        };
+        for (size_t i = 0; i < COUNT_OF(doubts); i++)
+                if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
+                        json_put_text(x->w, words(x, doubts[i].text));
         for (size_t i = 0; i < a->file->warnings.count; i++)
                 json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
         json_close(x->w, ']');

@@ -76,7 +76,7 @@ bool words_ask_for_praise(Text question)
 {
         static const char LIKED[] =
                 "most sat*|most useful|most valuable|most helpful|like most|like best|like the most|like "
-                "about|liked|did you like|do you like|enjoy*|love about|loved|"
+                "about|liked|did you like|do you like|enjoy*|love|loved|"
                 "favo*|appreciate*|did well|do well|does well|doing well|done well|went well|worked well|was good|"
                 "best part|best thing*|highlight*|positive*|positivo*|positif*|praise|compliment*|strengths|pros|"
                 "gefallen|gefiel|gefallt|war gut|besonders gut|lob|gusto|gustado|gusta|lo mejor|elogio*|"

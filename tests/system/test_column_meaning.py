@@ -116,7 +116,7 @@ def test_revenue_and_units_need_a_reason(env: Env) -> None:
                             "Numéro de ventes", "arr_delay", "Amount of visits"), amounts)
     others |= {"Order amount": [1 + i % 3 for i in range(100)], "Sales": [2020 + i % 5 for i in range(100)]}
     others |= {subject: [1 + i % 5 for i in range(100)] for subject in ("Service", "Location", "Food")}
-    result = ctl("assess", export(env, {"NPS": NPS} | others), "--unit", "none")
+    result = ctl("assess", export(env, {"NPS": NPS} | others))
     assert result["revenue_at_risk"] is None and "value" in {item["option"] for item in result["left_out"]}
     assert ctl("assess", export(env, {"NPS": NPS, "Service": others["Service"], "Food": others["Food"]}))["units"] == []
 
@@ -134,6 +134,12 @@ def test_topics_and_alerts_use_neither_praise_nor_choices(env: Env) -> None:
         assert re.search(r"comment += (.*);", initialised(file)[1])[1].strip("\"'") == improve
     found = export(env, {"Survey Question 1": NPS, "Survey Question 2": [f"The invoice was wrong in week {i}" for i in range(100)]})
     assert ctl("assess", found)["comments"] == 20 and "Survey Question 2" in initialised(found)[1]
+
+
+def test_doubtful_ids_dates_and_comments_are_warned_of(env: Env) -> None:
+    for option, columns in (("--id", {"Response ID": [i // 2 for i in range(100)]}), ("--time", {"End date": ["2026-03-01", ""] * 50}),
+                            ("--comment", {f"Why {n}?": [f"It was late on day {i}" for i in range(100)] for n in "CDEF"})):
+        assert option in ctl("assess", export(env, {"NPS": NPS} | columns))["warnings"][0]
 
 
 def test_na_is_an_empty_cell_except_in_units(env: Env) -> None:
