@@ -6,7 +6,7 @@
 enum {
         VALUES_SHOWN = 11,
         OFF_SCALE_SHOWN = 3,
-        JOINED_COMMENTS_MAX = 3,
+        JOINED_COMMENTS_MAX = 2,
 };
 
 /* ---- Scores ---- */

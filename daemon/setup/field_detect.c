@@ -334,9 +334,11 @@ static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text w
         };
         const bool is_open =
                 words_have(words, OPEN_WORDS) || words_are_all(leaf->words, "reason|feedback|text|customer");
-        const bool is_coding = words_have(words_last(leaf->words), "insight|label|category|theme|tags");
-        if (!is_coding && (words_have(words, COMMENT_WORDS) ||
-                           (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN)))
+        if (!text_ends(leaf->name, TEXT("?")) &&
+            words_have(words_last(leaf->words), "insight|label|category|theme|tags")) /* an analyst's coding */
+                return true;
+        if (words_have(words, COMMENT_WORDS) ||
+            (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN))
                 return false;
         return has_only_choices(d->sample, leaf);
 }
