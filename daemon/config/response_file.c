@@ -278,7 +278,8 @@ static Layout text_layout(const Pass *p, Text text)
                 return LAYOUT_JSON;
         if (p->source->format && p->source->format->schema) /* a record may lack control characters */
                 return LAYOUT_ENCODED;
-        return memmem(text.data, text.len, "\n{", 2) && !p->f->options.wanted ? LAYOUT_JSON : LAYOUT_CSV;
+        const char *object = memmem(text.data, text.len - 1, "\n{", 2); /* after a tool's messages */
+        return object && strchr("\" \r\n", object[2]) ? LAYOUT_JSON : LAYOUT_CSV;
 }
 
 /* ---- Pieces ---- */

@@ -26,7 +26,7 @@ enum {
 /* Text in an unknown encoding would validate well, and the model would recognise no real comment. */
 static bool file_check(Request *q, Text path, ResponseFile *f, const char *fault)
 {
-        if (!fault && f->has_unknown_encoding)
+        if (f->has_unknown_encoding)
                 fault = f->warnings.texts[0].data;
         f->warnings.count = fault ? 0 : f->warnings.count;
         return input_file_check(q, path, fault);

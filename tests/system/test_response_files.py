@@ -168,6 +168,8 @@ def test_a_response_that_lists_something_is_no_page(env: Env) -> None:
     for listed in {"items": [{"sku": 1}, {"sku": 2}]}, {"responses": [{"question": "Q1", "answer": "a"}]}, {"data": []}:
         file.write_bytes(documents(*(listed | record for record in RECORDS)))
         assert ctl("assess", file)["scored"] == len(ctl("map", "test", "-c", BASE, "s", file)) == 60, listed
+    file.write_bytes(b"% Reached end of topic\n" + READABLE["JSON lines"])
+    assert Commands(env).read(file.read_bytes())["train by column"] == 60
     file.write_bytes(b"[null, " + b",".join(LINES))
     result = ctl("assess", file)
     assert result["scored"] == 60 and "truncated" in result["warnings"][0], result
