@@ -22,11 +22,11 @@ enum {
         DOMINANCE = 4, /* a sheet is chosen if it has so many times the cells of any other */
 };
 
-typedef enum CellFormat {
+typedef enum NumberFormat {
         FORMAT_NUMBER,
         FORMAT_DATE,
         FORMAT_TIME,
-} CellFormat;
+} NumberFormat;
 
 typedef struct Sheet {
         Text name, relation, path;
@@ -43,8 +43,8 @@ typedef struct Workbook {
         Sheet *sheets;
         size_t sheet_count, sheet_capacity;
         bool counts_from_1904, is_uncalculated;
-        uint8_t formats[FORMATS_MAX]; /* CellFormat by numFmtId */
-        Buffer styles;                /* CellFormat by the cells' style number */
+        uint8_t formats[FORMATS_MAX]; /* NumberFormat by numFmtId */
+        Buffer styles;                /* NumberFormat by the cells' style number */
         bool is_in_styles, is_phonetic;
         Text *strings;
         size_t string_count, string_capacity;
@@ -119,7 +119,7 @@ static const char *index_read(Workbook *w)
 /* ---- Number formats and strings ---- */
 
 /* Quoted and escaped characters are literal, and brackets hold a colour, a condition or a locale. */
-static CellFormat format_of_code(Text code)
+static NumberFormat format_of_code(Text code)
 {
         bool has_day = false, has_month = false, has_time = false;
         for (size_t i = 0; i < code.len; i++) {
@@ -216,7 +216,7 @@ typedef struct SheetPass {
         int64_t row, filled_rows, bytes, uncalculated;
         int64_t column, written_columns; /* from 1 */
         char type;                       /* of the cell: n(umber), s(hared), b(oolean), e(rror) or t(ext) */
-        CellFormat format;
+        NumberFormat format;
         bool has_formula;
         const char *fault;
 } SheetPass;
@@ -315,7 +315,7 @@ static void cell_start(SheetPass *p, const char **attributes)
         if (p->column > CSV_COLUMNS_MAX)
                 p->fault = "too many columns (limit: 16384)";
         p->type = type.len == 0 ? 'n' : type.len == 1 ? type.data[0] : 't';
-        p->format = style < p->w->styles.len ? (CellFormat)p->w->styles.data[style] : FORMAT_NUMBER;
+        p->format = style < p->w->styles.len ? (NumberFormat)p->w->styles.data[style] : FORMAT_NUMBER;
         p->has_formula = false;
         p->w->text.len = 0;
 }

@@ -19,7 +19,7 @@ struct XmlArchive {
         zip_t *zip;
 };
 
-typedef struct PartReader {
+typedef struct XmlReader {
         XML_Parser parser;
         const XmlHandlers *handlers;
         void *userdata;
@@ -28,7 +28,7 @@ typedef struct PartReader {
         int64_t last_tag_at;
         bool is_stopped;
         const char *fault;
-} PartReader;
+} XmlReader;
 
 const char *xml_archive_open(int fd, Arena *arena, XmlArchive **ret)
 {
@@ -71,7 +71,7 @@ Text xml_attribute(const char **attributes, const char *name)
         return TEXT_NONE;
 }
 
-static void reader_stop(PartReader *r, const char *fault)
+static void reader_stop(XmlReader *r, const char *fault)
 {
         r->fault = fault;
         r->is_stopped = true;
@@ -80,7 +80,7 @@ static void reader_stop(PartReader *r, const char *fault)
 
 static void element_start(void *userdata, const char *name, const char **attributes)
 {
-        PartReader *r = userdata;
+        XmlReader *r = userdata;
         r->content.len = 0;
         r->last_tag_at = XML_GetCurrentByteIndex(r->parser);
         if (++r->depth > DEPTH_MAX)
@@ -91,7 +91,7 @@ static void element_start(void *userdata, const char *name, const char **attribu
 
 static void element_end(void *userdata, const char *name)
 {
-        PartReader *r = userdata;
+        XmlReader *r = userdata;
         r->depth--;
         if (!r->is_stopped && r->handlers->end &&
             !r->handlers->end(r->userdata, local_name(name), buffer_text(&r->content)))
@@ -101,7 +101,7 @@ static void element_end(void *userdata, const char *name)
 
 static void content_add(void *userdata, const char *text, int len)
 {
-        buffer_put(&((PartReader *)userdata)->content, (Text){ text, (size_t)len });
+        buffer_put(&((XmlReader *)userdata)->content, (Text){ text, (size_t)len });
 }
 
 /* The format has none, and entities could multiply the text. */
@@ -112,7 +112,7 @@ static void doctype_refuse(void *userdata, const char *name UNUSED, const char *
 }
 
 /* The size in the archive's directory may be false, so the bytes are counted too. */
-static const char *part_parse(PartReader *r, zip_file_t *file, uint64_t declared_bytes, Arena *arena)
+static const char *part_parse(XmlReader *r, zip_file_t *file, uint64_t declared_bytes, Arena *arena)
 {
         const int64_t bytes_max = (int64_t)r->handlers->bytes_max_mib << 20;
         for (int64_t total = 0, got = 1; got > 0;) {
@@ -138,7 +138,7 @@ static const char *part_parse(PartReader *r, zip_file_t *file, uint64_t declared
 const char *xml_part_read(XmlArchive *archive, Text path, const XmlHandlers *handlers, void *userdata)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        PartReader r = { XML_ParserCreate(NULL), handlers, userdata, buffer_in(scratch) };
+        XmlReader r = { XML_ParserCreate(NULL), handlers, userdata, buffer_in(scratch) };
         zip_stat_t info;
         must(r.parser != NULL);
         XML_SetUserData(r.parser, &r);
