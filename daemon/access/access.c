@@ -107,8 +107,9 @@ static AccessLevel comment_level(const Principal *p, const Case *c)
                 return ACCESS_PARTIAL;
         if (reading_level(p, c) == ACCESS_FULL)
                 return ACCESS_FULL;
-        const bool is_theirs = !case_mode_tells_nobody(c->mode) &&
-                               (p->has_counted_cases || roster_is_under(&p->config->roster, c->owner, p->person, p->now));
+        const bool is_theirs =
+                !case_mode_tells_nobody(c->mode) &&
+                (p->has_counted_cases || roster_is_under(&p->config->roster, c->owner, p->person, p->now));
         return (p->is_feedback_reader || is_theirs) && !c->is_drill ? ACCESS_PARTIAL : ACCESS_NONE;
 }
 

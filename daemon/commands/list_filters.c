@@ -18,9 +18,12 @@ static const FilterChoice SCOPES[] = {
         { 0 },
 };
 static const FilterChoice STATES[] = {
-        { "open", PHRASE("Open") },       { "waiting", PHRASE("Waiting for a call") },
-        { "overdue", PHRASE("Overdue") }, { "contacted", PHRASE("Contacted") },
-        { "closed", PHRASE("Closed") },   { "unresolved", PHRASE("Unresolved") },
+        { "open", PHRASE("Open") },
+        { "waiting", PHRASE("Waiting for a call") },
+        { "overdue", PHRASE("Overdue") },
+        { "contacted", PHRASE("Contacted") },
+        { "closed", PHRASE("Closed") },
+        { "unresolved", PHRASE("Unresolved") },
         { 0 },
 };
 static const FilterChoice SEVERITIES[] = {
