@@ -116,8 +116,8 @@ def test_a_filter_means_the_same_with_any_order_and_route(env: Env) -> None:
         if name != "customer":
             assert exported_numbers(company.page("ines", "cases", urlencode({name: value, "sort": "newest", "export": ""})).body) == found
     for more in ([], ["--sort=newest"], ["--search=late"], ["--csv"]):
-        refused = company.daemon.ask("cases", "--owner=anna", *more)
-        assert refused["exit"] == 64 and "anna" in refused["reason"]
+        answer = company.daemon.ask("cases", "--owner=anna", *more)
+        assert answer["exit"] == 0 and "anna" in answer["warning"] and not (answer["data"] and answer["data"]["rows"])
     assert api_numbers(api["ana"], "owner=Ana+Lima") == api_numbers(api["ana"], "owner=") == [1]
     assert api_numbers(api["south"], "territory=Dan") == api_numbers(api["south"], "territory=DAN") == [2]
 
