@@ -83,6 +83,8 @@ static bool plan_party(Plan *p, Party party, Step step, bool owner_counts)
 {
         bool somebody = false;
         Step at = step;
+        if (party.person && !wall_before(p->scene->now, party.person->until)) /* a catch-all without a successor */
+                return false;
         if (party.person && (owner_counts || !is_owner(p->scene, party.person->id))) {
                 at.recipient = party.person->id;
                 if (!p->any_time)
@@ -504,9 +506,15 @@ static void steps_hurry(const LadderScene *scene, StepList *list)
                         list->items[i].due_at = wall_earlier(list->items[i].due_at, scene->now);
 }
 
-static bool has_left(const LadderScene *scene, const Step *s)
+/* Its recipient has left, or is no longer the owner's manager or director. */
+static bool is_outdated(const LadderScene *scene, const Step *s)
 {
-        return !is_channel(s->recipient) && !roster_person(scene->roster, s->recipient, scene->now);
+        if (!is_channel(s->recipient) && !roster_person(scene->roster, s->recipient, scene->now))
+                return true;
+        if (s->why != RECIPIENT_MANAGER && s->why != RECIPIENT_DIRECTOR)
+                return false;
+        const Text id = s->why == RECIPIENT_MANAGER ? party_manager(scene->owner) : party_director(scene->owner);
+        return !text_equal(id, s->recipient) && !group_has(roster_group(scene->roster, id), s->recipient);
 }
 
 /* Their rung goes to whom it names today, at the time that it has; who has it already is not told twice. */
@@ -524,21 +532,21 @@ static void step_replace(const LadderScene *scene, const Step *gone, StepList to
         }
 }
 
-/* The waiting steps; what was for people who have left since goes to others. */
+/* The waiting steps; the outdated ones go to others. */
 static StepList steps_today(const LadderScene *scene, const Case *c, Arena *arena)
 {
         size_t gone = 0;
         for (size_t i = 0; i < c->steps.count; i++)
-                gone += has_left(scene, &c->steps.items[i]);
+                gone += is_outdated(scene, &c->steps.items[i]);
         if (gone == 0 || scene->holds)
                 return steps_copy(c->steps, 0, arena);
         StepList today = ladder_plan(scene, arena);
         StepList list = { arena_array(arena, Step, c->steps.count + today.count + 1), 0 };
         for (size_t i = 0; i < c->steps.count; i++)
-                if (!has_left(scene, &c->steps.items[i]))
+                if (!is_outdated(scene, &c->steps.items[i]))
                         list.items[list.count++] = c->steps.items[i];
         for (size_t i = 0; i < c->steps.count; i++)
-                if (has_left(scene, &c->steps.items[i]))
+                if (is_outdated(scene, &c->steps.items[i]))
                         step_replace(scene, &c->steps.items[i], today, &list);
         return list;
 }

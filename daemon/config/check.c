@@ -92,6 +92,36 @@ static void collect_groups(CrossCheck *c)
                         arena_textf(c->l->scratch, "they are in group %s", quoted(c->l, roster->groups[i].id)).data);
 }
 
+/* Is there a day, from today on, on which all of these people have left? */
+static bool all_leave(const Loader *l, const Text *ids, size_t count)
+{
+        for (WallTime at = l->now; wall_before(at, WALL_NEVER);) {
+                WallTime until = at;
+                for (size_t i = 0; i < count; i++) {
+                        const Person *person = roster_person(&l->config->roster, ids[i], at);
+                        until = person ? wall_later(until, person->until) : until;
+                }
+                if (until.us == at.us)
+                        return count > 0;
+                at = until;
+        }
+        return false;
+}
+
+/* A last day that has passed must not keep the daemon from starting with the tables that it has accepted. */
+static void catch_all_check(Loader *l, const Setting *route, Text id, bool is_there)
+{
+        size_t count;
+        const Text *persons = persons_of(l, &id, &count);
+        if (!is_there && !((l->lists || l->purpose.own) && roster_knows_person(l, id)))
+                setting_error(l, route, "owner %s of the last route is not there today; cases would be without an owner",
+                              quoted(l, id));
+        else if (all_leave(l, persons, count))
+                setting_warning(l, route,
+                                "owner %s of the last route has a last day (until) in people.csv; name a successor here",
+                                quoted(l, id));
+}
+
 static void collect_routes(CrossCheck *c)
 {
         const RouteTable *table = &c->l->config->routes;
@@ -104,10 +134,9 @@ static void collect_routes(CrossCheck *c)
                 if (route->owner_kind != ROUTE_OWNER_PARTY || !route->owner.data)
                         continue;
                 party_must_be_reached(c, route->owner, reason);
-                if (!party_owns(c, route->owner) && i + 1 == table->count && !c->l->people_are_incomplete)
-                        setting_error(c->l, group,
-                                      "owner %s of the last route is not there today; cases would be without an owner",
-                                      quoted(c->l, route->owner));
+                const bool is_there = party_owns(c, route->owner);
+                if (i + 1 == table->count && !c->l->people_are_incomplete)
+                        catch_all_check(c->l, group, route->owner, is_there);
         }
 }
 
@@ -390,6 +419,10 @@ void check_people(Loader *l)
         collect_routes(&c);
         l->config->operators =
                 readers_collect(&c, l->tree->main, "operators", "they are an operator", &l->config->operator_count);
+        if (all_leave(l, l->config->operators, l->config->operator_count))
+                setting_warning(l, setting_get(l->tree->main, "operators"),
+                                "every operator has a last day (until) in people.csv; after it, nobody is notified of "
+                                "problems");
         collect_signals(&c);
         collect_reports(&c);
         collect_digests(&c);

@@ -329,20 +329,14 @@ static int catch_all_check(Rehearsal *r)
 {
         const Config *config = r->stage.config;
         const Text id = config->routes.routes[config->routes.count - 1].owner;
-        for (WallTime at = r->from; wall_before(at, r->until);) {
-                const Party party = roster_party(&config->roster, id, at);
-                if (!party_is_somebody(party)) {
-                        r->stage.fault =
-                                arena_textf(r->stage.arena,
-                                            TEXT_F ": the catch-all " TEXT_F " is not in people.csv on " TEXT_F
-                                                   "; begin later, or let their row begin sooner",
-                                            TEXT_ARG(config->path), TEXT_ARG(id),
-                                            TEXT_ARG(tally_day_text(r->stage.arena, zone_day(config->zone, at))));
-                        return -EINVAL;
-                }
-                at = party.person ? party.person->until : WALL_NEVER;
-        }
-        return 0;
+        if (party_is_somebody(roster_party(&config->roster, id, r->from)))
+                return 0;
+        r->stage.fault = arena_textf(r->stage.arena,
+                                     TEXT_F ": the catch-all " TEXT_F " is not in people.csv on " TEXT_F
+                                            "; begin later, or let their row begin sooner",
+                                     TEXT_ARG(config->path), TEXT_ARG(id),
+                                     TEXT_ARG(tally_day_text(r->stage.arena, zone_day(config->zone, r->from))));
+        return -EINVAL;
 }
 
 /* To erase words changes nothing of what is counted, and most rehearsals are over before anybody is forgotten. */

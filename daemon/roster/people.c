@@ -283,6 +283,21 @@ Party roster_owner(const Roster *roster, Text id, WallTime at)
         return roster_can_tell(roster, party, at) ? party : (Party){ 0 };
 }
 
+Party roster_catch_all(const Roster *roster, Text id, WallTime at)
+{
+        Party party = roster_party(roster, id, at);
+        if (party_is_somebody(party))
+                return party;
+        const Person *last = roster_person_last(roster, id, at);
+        if (!last) /* the clock is before their first day */
+                last = roster_person_last(roster, id, WALL_NEVER);
+        must(last != NULL);
+        party = roster_owner(roster, last->manager, at);
+        if (!party_is_somebody(party))
+                party = roster_owner(roster, last->director, at);
+        return party_is_somebody(party) ? party : (Party){ .person = last };
+}
+
 bool roster_has(const Roster *roster, Text id, WallTime at)
 {
         return roster_can_tell(roster, roster_party(roster, id, at), at);

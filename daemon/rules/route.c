@@ -27,16 +27,6 @@ static Text field_name(const Router *router, FieldId field)
         return router->r->fields->fields[field].name;
 }
 
-/* For somebody who has to be named even so: the newest row of that id, whatever its dates say. */
-static Party party_ever(const Roster *roster, Text id)
-{
-        Party p = { NULL, roster_group(roster, id) };
-        for (size_t i = 0; i < roster->person_count; i++)
-                if (text_equal(roster->persons[i].id, id))
-                        p = (Party){ &roster->persons[i], NULL };
-        return p;
-}
-
 static Party party_owner(const Router *router, Text id, Text *ret_why)
 {
         Party owner = roster_owner(router->roster, id, router->at);
@@ -197,11 +187,8 @@ static Party catch_all_owner(Router *router, Text *ret_why)
 {
         const Route *route = &router->table->routes[router->table->count - 1];
         must(route->owner_kind == ROUTE_OWNER_PARTY);
-        Party owner = party_owner(router, route->owner, ret_why);
-        if (!party_is_somebody(owner))
-                owner = party_ever(router->roster, route->owner);
-        must(party_is_somebody(owner));
-        return owner;
+        const Party owner = party_owner(router, route->owner, ret_why);
+        return party_is_somebody(owner) ? owner : roster_catch_all(router->roster, route->owner, router->at);
 }
 
 /* The route that matched could name nobody: whether people are told, and who else, is still its to say. */
@@ -253,7 +240,7 @@ Party route_party(const RouteTable *table, const Roster *roster, Response *r, Wa
                 id = row ? row->owner : TEXT_NONE;
         }
         Party party = roster_owner(roster, roster_canonical_id(roster, id), at);
-        return party_is_somebody(party) ? party : roster_party(roster, last->owner, at);
+        return party_is_somebody(party) ? party : roster_catch_all(roster, last->owner, at);
 }
 
 bool routes_have_owner(const RouteTable *table, RouteOwnerKind kind)

@@ -182,6 +182,9 @@ static void data_look(const Overview *o, Problems *list)
 static void upkeep_look(const Service *s, Problems *list)
 {
         const Text backup = backup_trouble(&s->maintenance);
+        const Text catch_all = s->config->routes.routes[s->config->routes.count - 1].owner;
+        if (!roster_has(&s->config->roster, catch_all, clock_wall()))
+                problems_add(list, NOTICE_CATCH_ALL_LEFT, "the configuration", catch_all, WALL_NONE);
         if (s->overview.drill.fault.data)
                 problems_add(list, NOTICE_DRILL_FAILED, "the stage named in the detail", s->overview.drill.fault,
                              s->overview.drill.began_at);

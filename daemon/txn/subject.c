@@ -12,9 +12,7 @@ Party txn_catch_all(Txn *tx)
 {
         const RouteTable *routes = &tx->config->routes;
         must(routes->count > 0);
-        Party party = roster_party(&tx->config->roster, routes->routes[routes->count - 1].owner, tx->now);
-        must(party_is_somebody(party)); /* checked at load: the catch-all has no end date */
-        return party;
+        return roster_catch_all(&tx->config->roster, routes->routes[routes->count - 1].owner, tx->now);
 }
 
 Staff txn_staff(Txn *tx)

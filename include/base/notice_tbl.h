@@ -44,6 +44,10 @@
           "The new configuration has errors, each listed with file and line.", \
           "Fix the errors, check with closedloopd -t, then run closedloopctl reload. A new credential needs " \
           "systemctl restart closedloopd instead.") \
+        X(CATCH_ALL_LEFT, WARNING, "101bcad8697d438db0392f8185cd74a1", \
+          "the owner of the last route has left", \
+          "Their last day in people.csv has passed. Their manager or director, if there is one, is notified instead.", \
+          "Name another owner in the last route of closedloopd.conf, then run closedloopctl reload.") \
         X(STORIES_FAIL, WARNING, "308a56e4ff924b9d9c5e2ba955117a2a", \
           "started with failing scenario tests", \
           "The active configuration fails a scenario test in stories.d. Until that test passes again, reloads " \

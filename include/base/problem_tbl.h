@@ -18,6 +18,7 @@
         X(DATABASE_CLOCK,       "database_clock_suspect",   OWN,       SHARED) \
         X(RELOAD_REFUSED,       "reload_failed",            LATER,     INSTANCE) \
         X(PART_KEPT,            "config_partly_rejected",   OWN_START, INSTANCE) \
+        X(CATCH_ALL_LEFT,       "catch_all_left",           LATER,     SHARED) \
         X(CONFIG_DIFFERS,       "config_differs",           OWN_START, SHARED) \
         X(INSTANCE_UNWELL,      "other_instance_unhealthy", OWN,       SHARED) \
         X(OAUTH_FAILED,         "oauth_failed",             LATER,     INSTANCE) \

@@ -114,6 +114,9 @@ static inline bool party_is_somebody(Party p)
 bool roster_can_tell(const Roster *roster, Party p, WallTime at);
 
 Party roster_owner(const Roster *roster, Text id, WallTime at); /* roster_party(), if it can be told */
+/* Always somebody, for the owner of the last route: once that person has left, their manager or director, or else
+ * their last row. */
+Party roster_catch_all(const Roster *roster, Text id, WallTime at);
 bool roster_has(const Roster *roster, Text id, WallTime at); /* somebody of this id, who can be told */
 /* Has it somebody of its own? The row for any territory does not count, but for itself. */
 bool roster_covers(const Roster *roster, Text territory, WallTime at);

@@ -56,7 +56,8 @@ def test_the_plan_names_each_edit_and_its_effect(env: Env):
         ({SOURCE: {"source.fields.nps.at": "answers.score"}}, 'fields.nps.at = "answers.nps" -> "answers.score"', "without a score 0 4"),
         ({SOURCE: {"source.fields.customer": "client"}}, '"customer.id" -> "client"', "no customer ID 0 3", "simulated alerts 3 0"),
         ({SOURCE: {"source.split": "items"}}, '+ source[survey].split = "items"', "decodes records with the running settings"),
-        ({POLICY: {"policy.version": 2, "policy.window": "48h"}}, '~ policy[one-day].window = "24 hours" -> "48h"', "2 edits"),
+        ({POLICY: {"policy.version": 2, "policy.window": "48h"}}, '~ policy[one-day].window = "24 hours" -> "48h"', "2 edits",
+         "one-day: version 2 is for new cases; open cases keep their version"),
         ({MAIN: {"retention.comments": "1d"}}, '+ retention.comments = "1d"', "permanently erases comments", "at once in 1 case,"),
         ({MAIN: {"retention.people": "3d"}}, "permanently erases customer identities", "at once in 0 cases"),
         ({MAIN: {"quiet.quarantine": "30d"}}, '+ quiet.quarantine = "30d"'),
@@ -110,3 +111,28 @@ def test_tables_and_channels_that_nothing_uses_cause_warnings(env: Env):
     env.config("127.0.0.1:9", "nothing", None, room | territories(UKI="desk") | {MAIN: {"reports.wins": "room"}})
     assert subprocess.run([DAEMON, "-t", "-c", daemon.config], capture_output=True, text=True, check=True).stderr == ""
     assert "No recent responses were compared" in ctl(env, "reload", "--plan")
+
+
+def test_a_territory_moves_only_when_a_route_uses_the_table(env: Env):
+    daemon, configure = started(env, {MAIN: {"routes": ({"owner": "joe"},)}} | territories(South="joe"), (1, "North"))
+    configure(territories(North="ben", South="joe"))
+    assert "joe to ben" not in ctl(env, "reload")
+    configure(territories(North="ben", South="joe") | {MAIN: {"routes": ({"when": "exists territory", "owner": "territory"}, {"owner": "joe"})}})
+    assert "North: joe to ben; 1 open case stays with joe" in ctl(env, "reload", "--plan")
+    assert daemon.stop() == 0
+
+
+def test_the_last_day_of_the_catch_all_is_announced_and_stops_nothing(env: Env):
+    daemon, configure = started(env, {MAIN: {"operators": ["joe"]}}, (1, "Nowhere"))
+    configure({"people.csv": [p | {"until": "2090-01-31"} if p["id"] == "joe" else p for p in PEOPLE]})
+    said = ctl(env, "reload")
+    assert 'owner "joe" of the last route has a last day' in said and "every operator has a last day" in said, said
+    assert daemon.stop() == 0
+
+    for path in (env.folder / "closedloop.db.in-force/people.csv", daemon.config.parent / "people.csv"):
+        path.write_text(path.read_text().replace("2090", "2020"))  # the day passes
+    daemon.start()
+    eventually(lambda: daemon.ctl("cases")[0]["owner"] == "ines", "his manager has the case")
+    assert "catch_all_left" in [trouble["problem"] for trouble in daemon.ctl("status")["troubles"]]
+    assert "is not there today" in ctl(env, "reload", code=78)
+    assert daemon.stop() == 0
