@@ -172,7 +172,13 @@ void command_why(Request *q, const WhyArgs *a, Session *session, WallTime now)
                 traces_find(q, a, session, now);
                 return;
         }
-        if (!store_answered(q, session, store_case_load(session_store(session), number, q->arena, &c)) ||
+        const int r = store_case_load(session_store(session), number, q->arena, &c);
+        if (r == -ENOENT) {
+                (void)request_fail(q, ERROR_NOT_FOUND, "there is no case %lld; for a customer ID, use --customer " TEXT_F,
+                                   (long long)number, TEXT_ARG(text_from_offset(a->who, a->who.data[0] == '#')));
+                return;
+        }
+        if (!store_answered(q, session, r) ||
             !store_answered(q, session, diagnose_case(session, number, now, q->arena, &diagnosis)))
                 return;
         json_open(&q->json, '{');

@@ -317,12 +317,24 @@ static void on_read(RecentScan *recent)
         viewer_ask(backend->viewer, *backend->config, (Call){ result_write, trace_end, recent->userdata });
 }
 
+/* Mail programs copy an address as "Name <address>" or "mailto:address". */
+static Text address_unwrap(Text who)
+{
+        const char *open = memchr(who.data, '<', who.len);
+        if (!memchr(who.data, '@', who.len))
+                return who;
+        if (open && text_ends(who, TEXT(">")))
+                who = (Text){ open + 1, (size_t)(who.data + who.len - open) - 2 };
+        (void)text_scan(&who, "mailto:");
+        return who;
+}
+
 static Trace *trace_new(Request *q)
 {
         Trace *t = arena_new_of(q->arena, Trace);
         const WhyArgs *a = t->args = q->arguments;
         t->recent = (RecentScan){ q, a->since, on_record, on_read, t };
-        t->wanted = a->response.data ? a->response : a->customer.data ? a->customer : text_trim(a->who);
+        t->wanted = a->response.data ? a->response : a->customer.data ? a->customer : address_unwrap(text_trim(a->who));
         t->search = search_parse(t->wanted, q->arena);
         return t;
 }

@@ -183,7 +183,7 @@ static const char WHY[] =
         "  fields\n{%fields}    {@:20} {~}{.}{/}\n{/}"
         "{?trail.erased}  erased: what they wrote{?trail.erased=person}, who they are{/}, and what was tried\n{;}"
         "  rules\n" TRAIL("trail.rules", "rule", "{?note} [{note}]{/}")
-        "  routes\n" TRAIL("trail.routes", "route", "{?note} [{note}]{/}") "{/}{/}" PAGE
+        "  routes\n" TRAIL("trail.routes", "route", "{?why}; {why}{/}") "{/}{/}" PAGE
         "{?acts}actions\n{*acts}" EVENT_LINE "{/}{/}"
 
         "{;}{*answers}{~4}" ANSWER ": {?settles_at}" WAITS "{;}{?changes}in case {case}, with {changes:+change}{;}"

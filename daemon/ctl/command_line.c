@@ -13,6 +13,13 @@ static bool option_reject(Request *q, Text name)
                                               suggestion_text(&nearest, q->arena)));
 }
 
+static bool word_reject(Request *q, Text word)
+{
+        return request_misused(q,
+                               arena_textf(q->arena, "unexpected argument \"" TEXT_F "\"%s", TEXT_ARG(word),
+                                           text_starts(word, TEXT("-")) ? "" : "; a value with spaces needs quotes"));
+}
+
 /* Sets an option. If its value is wrong, but the command may turn out not to use it, *unused takes the error. */
 static bool option_set(Request *q, const Parameter *p, Text value, const Parameter **unused)
 {
@@ -62,7 +69,7 @@ bool command_line_read(Request *q, const Text *words, size_t count)
                 if (is_short || text_starts(words[i], TEXT("--")))
                         (void)option_read(q, words, count, &i, &unused);
                 else
-                        (void)(operand->member ? arguments_set(q, operand++, words[i]) : request_misused(q, TEXT("")));
+                        (void)(operand->member ? arguments_set(q, operand++, words[i]) : word_reject(q, words[i]));
         }
         const Text fault = q->warning;
         q->warning = TEXT_NONE;

@@ -31,6 +31,7 @@ typedef struct InitRun {
         InitInput input;
         Config *config; /* by the answers so far */
         Preview preview;
+        bool webhook_has_token;
 } InitRun;
 
 /* ---- Questions ---- */
@@ -229,6 +230,7 @@ static bool webhook_ask(InitRun *x)
                 return false;
         if (text_is(signature, "none"))
                 return true;
+        x->webhook_has_token = text_is(signature, "token");
         x->answers.webhook_secret = text_is(signature, "standard")
                                             ? arena_join(arena, TEXT("whsec_"), secret_make(arena, true))
                                             : secret_make(arena, false);
@@ -355,10 +357,12 @@ static void next_steps_print(const InitRun *x)
         if (x->answers.webhook_secret.data)
                 fprintf(x->prompt.out,
                         "\nIn the survey platform, set up a webhook:\n  URL     %s\n  Secret  the content of "
-                        "%s/credentials/webhook\n"
-                        "Forward that URL with an HTTPS reverse proxy to port %s.\n\n",
+                        "%s/credentials/webhook%s\n"
+                        "Forward that URL with an HTTPS reverse proxy to port %s.\n"
+                        "Webhooks are written to the Kafka topic " TEXT_F ", which must exist.\n\n",
                         webhook_url(x).data, directory.data,
-                        strrchr(init_webhook_listen(x->q->arena, &x->answers), ':') + 1);
+                        x->webhook_has_token ? ",\n          as a bearer token or as ?token=SECRET in the URL" : "",
+                        strrchr(init_webhook_listen(x->q->arena, &x->answers), ':') + 1, TEXT_ARG(x->source.topic));
         if (x->answers.is_container)
                 fprintf(x->prompt.out, "Next: start the container with this directory at /etc/closedloop, as by docker "
                                        "compose up -d\n");

@@ -124,6 +124,16 @@ static void models_compare(const FieldTable *before, const FieldTable *next, Are
         }
 }
 
+static void policies_compare(const Config *before, const Config *next, Arena *arena, Change *change)
+{
+        for (const Policy *is = next->policies; is < next->policies + next->policy_count; is++)
+                for (const Policy *was = before->policies; was < before->policies + before->policy_count; was++)
+                        if (text_equal(was->name, is->name) && was->version != is->version)
+                                buffer_putf(detail_add(change, "policy", arena),
+                                            TEXT_F ": version %d is for new cases; open cases keep their version",
+                                            TEXT_ARG(is->name), is->version);
+}
+
 static bool adds_source(const Config *before, const Config *next)
 {
         for (size_t i = 0; i < next->source_count; i++)
@@ -189,11 +199,19 @@ typedef struct Handovers {
         size_t count, capacity;
 } Handovers;
 
+/* NULL also if no route uses the table. */
+static const Territory *routed_territory(const Config *config, Text territory, WallTime now)
+{
+        return routes_have_owner(&config->routes, ROUTE_OWNER_TERRITORY)
+                       ? roster_territory(&config->roster, territory, now)
+                       : NULL;
+}
+
 /* NULL: it keeps its owner. A territory without a row was the catch-all's. */
 static Handover *handover_of(Handovers *h, Text territory)
 {
-        const Territory *was = roster_territory(&h->before->roster, territory, h->now),
-                        *is = roster_territory(&h->next->roster, territory, h->now);
+        const Territory *was = routed_territory(h->before, territory, h->now),
+                        *is = routed_territory(h->next, territory, h->now);
         const Text former = was ? was->owner : h->before->routes.routes[h->before->routes.count - 1].owner;
         if (!is || text_equal(former, is->owner))
                 return NULL;
@@ -240,7 +258,8 @@ static int territories_compare(Session *session, const Config *next, WallTime no
 {
         Handovers h = { session_config(session), next, now, arena };
         const Roster *before = &h.before->roster;
-        if (text_equal(h.before->lists[LIST_TERRITORIES], next->lists[LIST_TERRITORIES]) && !h.before->rescued.data)
+        if (text_equal(h.before->lists[LIST_TERRITORIES], next->lists[LIST_TERRITORIES]) && !h.before->rescued.data &&
+            routes_have_owner(&h.before->routes, ROUTE_OWNER_TERRITORY))
                 return 0;
         for (size_t i = 0; i < before->territory_count; i++)
                 (void)handover_of(&h, before->territories[i].pattern);
@@ -306,6 +325,7 @@ int change_details_find(Session *session, const Config *next, WallTime now, Aren
         for (const Channel *is = next->channels; is < next->channels + next->channel_count; is++)
                 if (config_channel(before, is->name))
                         channel_compare(config_channel(before, is->name), is, arena, change);
+        policies_compare(before, next, arena, change);
         models_compare(&before->fields, &next->fields, arena, change);
         people_compare(&before->roster, &next->roster, now, arena, change);
         for (const Source *is = next->sources; is < next->sources + next->source_count; is++)

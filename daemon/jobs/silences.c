@@ -196,7 +196,7 @@ int silence_request(Session *session, Silence *s, WallTime now, Arena *arena, co
 {
         Txn tx = txn_new(session, arena, now);
         if (!roster_person(&session_config(session)->roster, s->author, now)) {
-                *ret_refusal = "it takes somebody of people.csv who answers for it";
+                *ret_refusal = "--by must name the person in people.csv who answers for it";
                 return 0;
         }
         *ret_refusal = NULL;

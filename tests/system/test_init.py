@@ -154,6 +154,7 @@ def test_init_sets_up_each_kind_of_webhook(env: Env) -> None:
         done = init(etc, "--preset", "typeform", "--webhook", signature)
         assert "https://YOUR_HOST/intake/typeform" in done.stdout and "port 8081" in done.stdout, done
         assert (etc / "credentials/webhook").read_text().strip() not in done.stdout
+        assert "survey-responses, which must exist" in done.stdout and ("?token=" in done.stdout) == (signature == "token")
 
 
 def test_init_never_overwrites_and_leaves_nothing_after_a_failure(env: Env) -> None:

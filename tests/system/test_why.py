@@ -49,9 +49,12 @@ def test_responses_without_a_case_are_found_and_explained(env: Env):
     eventually(lambda: daemon.ctl("status")["answers_read"] == 6 and daemon.is_settled(), "all are read")
 
     for words in (["Zoë Content"], ["content, zoe"], ["ZOë@Example.org"], ["030 901820"], ["4930901820"], ["c-zoë"], ["r-zoë"],
-                  ["--customer", "Zoe"], ["--response", "r-zoë"], ["020 7946 0000"]):
+                  ["--customer", "Zoe"], ["--response", "r-zoë"], ["020 7946 0000"],
+                  ["Z. Content <zoë@example.org>"], ["mailto:zoë@example.org"]):
         assert first_line(daemon, *words) == "Zoë Content: no rule asks for a call (nps = 7)", words
     assert "no score that the rules use could be read (nps: not in the message at answers.nps" in first_line(daemon, "Sam")
+    assert first_line(daemon, 4711, code=66) == "there is no case 4711; for a customer ID, use --customer 4711"
+    assert 'unexpected argument "Content"; a value with spaces needs quotes' in first_line(daemon, "Zoë", "Content", code=64)
     assert "cannot be read: no id" in first_line(daemon, "uli@example.org")
     assert "another customer's response has the same id" in first_line(daemon, "Ida Twin")
     assert "before the source's start" in first_line(daemon, "--response", "r-eva")
@@ -92,6 +95,8 @@ def test_cases_say_what_keeps_the_call_from_happening(env: Env):
     assert "the alert to ben failed on channel hook-ben: " in first_line(daemon, 2) and "400" in first_line(daemon, 2)
     assert 'mode = "shadow"' in first_line(daemon, "Shay") and "source.max_age" in first_line(daemon, "Olga")
     daemon.ctl(*shlex.split(reason(daemon, "Shay")["command"])[1:])
+    routing = subprocess.run([CTL, "-s", daemon.socket, "why", "2"], capture_output=True, text=True, check=True).stdout
+    assert "territory EMEA-* belongs to ben" in " ".join(routing.split())
     assert "ana was alerted" in first_line(daemon, 5) and "has not recorded a call" in first_line(daemon, 5)
     daemon.ctl("attempt", 5, "--by", "ana", "--result", "voicemail")
     daemon.ctl("correct", 5, "--by", "ana", "--phone", "+1 415 555 0141")

@@ -62,7 +62,7 @@ static void a_command_has_the_options_of_its_row_and_no_other(void **state)
         assert_asked("cases --ope", ERROR_USAGE, "unknown option \"--ope\"; did you mean \"--open\"?");
         assert_asked("cases --limit", ERROR_USAGE, "option \"--limit\" needs a value");
         assert_asked("case", ERROR_USAGE, "");
-        assert_asked("case 1 2", ERROR_USAGE, "");
+        assert_asked("case 1 2", ERROR_USAGE, "unexpected argument \"2\"; a value with spaces needs quotes");
 }
 
 static void a_command_is_known_by_all_its_words(void **state)
