@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import os
 import subprocess
+from contextlib import closing
 
 import pytest
 from harness import CTL, Env, answers, eventually, unhappy
 from postgres import Postgres, conninfo
 from upgrade import FIXTURES
+from wire import Wire
 
 # The commit of an event waits for a standby that never comes: it is on the disk, and its answer does not leave.
 UNANSWERED = """CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN SET LOCAL synchronous_commit = on; RETURN NEW; END $$;
@@ -55,14 +57,16 @@ def test_it_is_waited_for_and_nobody_is_told_that_nothing_changed_when_that_is_n
     assert daemon.stop() == 0, daemon.log_tail()
 
 
-@pytest.mark.parametrize("is_pooled", [False, True])
-def test_reads_follow_the_writer_after_a_switchover(env: Env, is_pooled: bool):
+@pytest.mark.parametrize("way", ["two hosts", "pooler", "one address"])
+def test_reads_follow_the_writer_after_a_switchover(env: Env, way: str):
     """The old primary keeps running, and keeps answering queries."""
     old, kafka = env.postgres(), env.kafka()
     new = env.cleanup.enter_context(old.standby(is_synchronous=False))
-    door = env.cleanup.enter_context(old.bouncer()) if is_pooled else old
+    door = env.cleanup.enter_context(old.bouncer()) if way == "pooler" else old
+    address = env.cleanup.enter_context(closing(Wire("127.0.0.2", old.port)))
+    hosts = old.conninfo().replace("127.0.0.1", "127.0.0.2") if way == "one address" else conninfo(door.port, new.port)
     topic, receivers = env.topic(kafka), env.receivers()
-    daemon = env.instance("a", conninfo(door.port, new.port), kafka, topic, receivers).start()
+    daemon = env.instance("a", hosts, kafka, topic, receivers).start()
     first, *later = [answer for answer in answers() if unhappy(answer)][:3]
     kafka.produce(topic, [first])
     eventually(lambda: [row["state"] for row in daemon.ctl("deliveries")] == ["accepted"], "the first alert is sent")
@@ -72,6 +76,7 @@ def test_reads_follow_the_writer_after_a_switchover(env: Env, is_pooled: bool):
     written = old.sql("SELECT pg_current_wal_flush_lsn()")
     eventually(lambda: new.sql(f"SELECT pg_last_wal_replay_lsn() >= '{written}'") == "t", "the standby has caught up")
     new.promote()
+    address.port = new.port
     kafka.produce(topic, later)
     receivers.await_records(3)
     daemon.ctl("contact", 1, "--by", "joe")
