@@ -110,6 +110,7 @@ void audit_add(const Audit *a, AuditBatch *batch, Judge *judge, const Place *pla
         const char *reason;
         const Judged judged = judge_record(judge, a->config, a->source, place, json, now, &answer, &reason);
         AuditItem *item = audit_add_known(batch, place, OUTCOMES[judged]);
+        item->fault = judged == JUDGED_DEAD ? text_from(reason) : TEXT_NONE;
         item->json = a->repairs ? TEXT_NONE : arena_text(batch->arena, json);
         if (answer.memory && (judged == JUDGED_FLAGGED || source_has_updates(a->source)))
                 item->answer = answer;

@@ -11,15 +11,16 @@ enum {
         WEEK_RECORDS = 40, /* in each of them, at least */
 };
 
-static int mark_store(Store *store, const Zone *zone, const OffsetMark *mark, int64_t last_offset)
+static int mark_store(Store *store, const Config *config, const OffsetMark *mark, int64_t last_offset)
 {
-        const int64_t today = zone_day(zone, mark->at);
-        if (last_offset == mark->next_offset)
+        const Source *source = config_source_of(config, mark->topic);
+        const int64_t today = zone_day(config->zone, mark->at);
+        if (!source || source == config->acts || last_offset == mark->next_offset)
                 return 0;
         const int r = store_offset_mark_add(store, mark, wall_sub(mark->at, MARKS_KEPT));
         if (r < 0 || last_offset < 0 || last_offset > mark->next_offset)
                 return r;
-        return store_topic_day_add(store, mark->topic, today, mark->next_offset - last_offset, today - RHYTHM_DAYS);
+        return store_source_day_add(store, source->name, today, mark->next_offset - last_offset, today - RHYTHM_DAYS);
 }
 
 int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t count)
@@ -35,7 +36,7 @@ int audit_record_arrivals(Session *session, const OffsetMark *marks, size_t coun
                 for (int j = 0; j < last_count; j++)
                         last_offset = last[j].partition == marks[i].partition ? last[j].next_offset : last_offset;
                 if (r >= 0)
-                        r = mark_store(store, session_config(session)->zone, &marks[i], last_offset);
+                        r = mark_store(store, session_config(session), &marks[i], last_offset);
         }
         return store_end(store, r);
 }
@@ -82,7 +83,7 @@ int volume_judge(const Audit *a, Store *store, Text *ret_warning)
                 a->arrival_count > 0 ? wall_later(a->arrivals->at, a->state.configured_at) : a->began_at;
         const Tally nothing_yet = { TALLY_SOURCE, .day = zone_day(a->config->zone, watched_since) };
         Tally *rows = NULL;
-        const int count = store_topic_days(store, a->source->topic, a->arena, &rows);
+        const int count = store_source_days(store, a->source->name, a->arena, &rows);
         *ret_warning = TEXT_NONE;
         if (count < 0 || a->source->is_of_churn)
                 return MIN_OF(count, 0);

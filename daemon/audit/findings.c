@@ -128,6 +128,8 @@ static int warnings_notify(Audit *a, Txn *tx, int32_t new_warnings)
 static int warnings_update(Audit *a, Txn *tx, AuditRow *state, bool is_whole, Span *ret_reach)
 {
         SharesVerdict v;
+        if (state->dismissed_at.us != a->state.dismissed_at.us)
+                return 0; /* it has counted records that were dismissed meanwhile */
         int r = shares_judge(a, tx->store, state, &v);
         const bool is_inconclusive = !v.is_conclusive && wall_since(a->began_at, a->since).us < LOOK_BACK.us;
         const bool is_normal = v.warnings == 0 && !is_inconclusive;

@@ -16,6 +16,7 @@ enum {
         SAMPLE_SCORED = 8,
         SAMPLED_AT_FIRST = 256, /* responses of each kind; later one in SAMPLED_EVERY */
         SAMPLED_EVERY = 100,
+        SEARCHED_AT_FIRST = 1000,
         TEXTS_MAX = 8, /* that are searched for a threat if the comment is not where it should be */
         TEXT_BYTES_MIN = 12,
         PATH_SHOWN_BYTES = 80,
@@ -38,9 +39,10 @@ typedef struct KnownGuess {
 
 struct AuditOpinion {
         const ThreatFinder *threats;
+        uint64_t harmless[256]; /* hashes of texts */
         KnownGuess guesses[GUESSES_MAX];
         size_t guess_count;
-        int64_t seen, sampled[2];
+        int64_t seen, sampled[2], searched;
 };
 
 /* One response of the batch. */
@@ -199,24 +201,40 @@ static void sample_detect(const Audit *a, const AuditBatch *batch, const Look *l
 
 /* ---- threats ---------------------------------------------------------------------------------------------------- */
 
-static bool has_threat_in(const ThreatFinder *finder, const JsonValue *value, int *left, Arena *scratch)
+/* Records often repeat their questions, so the result for a text is remembered. */
+static bool is_threat(AuditOpinion *o, Text text, Arena *scratch)
+{
+        const uint64_t hash = text_hash(text);
+        uint64_t *known = &o->harmless[hash % COUNT_OF(o->harmless)];
+        o->searched += *known != hash;
+        if (*known != hash && threat_find(o->threats, text, scratch).data)
+                return true;
+        *known = hash;
+        return false;
+}
+
+static bool has_threat_in(AuditOpinion *o, const JsonValue *value, int *left, Arena *scratch)
 {
         const Text text = json_text(value);
         if (text.len >= TEXT_BYTES_MIN && memchr(text.data, ' ', text.len) && (*left)-- > 0)
-                return threat_find(finder, text, scratch).data != NULL;
+                return is_threat(o, text, scratch);
         for (JsonWalk walk = json_walk(value); *left > 0 && json_next(&walk);)
-                if (has_threat_in(finder, walk.value, left, scratch))
+                if (has_threat_in(o, walk.value, left, scratch))
                         return true;
         return false;
 }
 
-static bool has_threat(const Audit *a, Response *r)
+/* A search costs as much as fifty responses, so a long audit searches only some, and prefers those without a score. */
+static bool has_threat(const Audit *a, Response *r, Mood mood)
 {
+        const AuditOpinion *o = a->opinion;
+        if (mood == MOOD_HIGH || o->searched > SEARCHED_AT_FIRST + o->seen / (mood == MOOD_UNKNOWN ? 8 : 32))
+                return false;
         const Value *comment = response_value(r, FIELD_COMMENT);
         int left = TEXTS_MAX;
         if (comment->type == VALUE_TEXT)
-                return threat_find(a->opinion->threats, comment->text, r->arena).data != NULL;
-        return comment->why != WHY_NULL && has_threat_in(a->opinion->threats, r->root, &left, r->arena);
+                return is_threat(a->opinion, comment->text, r->arena);
+        return comment->why != WHY_NULL && has_threat_in(a->opinion, r->root, &left, r->arena);
 }
 
 /* ---- signs and causes ------------------------------------------------------------------------------------------- */
@@ -287,12 +305,12 @@ static int unflagged_judge(const Audit *a, Txn *tx, AuditItem *item, const Look 
                    mood = MAX_OF(guessed, look->mapped);
         if (item->unchecked == AUDIT_UNCLASSIFIED)
                 item->cause = lack_text(a, &r, look);
-        if (item->unchecked == AUDIT_UNREADABLE && unreadable)
-                item->cause = text_is(TEXT("no id"), unreadable) ? unknown_text(&r, FIELD_ID) : text_from(unreadable);
+        if (text_is(item->fault, "no id"))
+                item->cause = unknown_text(&r, FIELD_ID);
         if (guessed != MOOD_UNKNOWN && item->unchecked != AUDIT_IGNORED)
                 item->cause = guess_text(guess, item->cause, tx->arena);
         item->is_exempt = item->unchecked == AUDIT_UNCLASSIFIED && answer_is_complete(&r, tx->arena) == TRUTH_FALSE;
-        item->is_dissatisfied = mood == MOOD_LOW || (mood != MOOD_HIGH && has_threat(a, &r));
+        item->is_dissatisfied = mood == MOOD_LOW || has_threat(a, &r, mood);
         if (unreadable)
                 r.id = TEXT_NONE;
         const int is_known = item->is_dissatisfied ? is_accounted_for(a, tx, item, &r) : 1;
@@ -372,7 +390,7 @@ int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
         for (size_t i = 0; i < batch->count && r >= 0; i++) {
                 AuditItem *item = &batch->items[i];
                 item->sign = SIGN_MAX;
-                item->cause = TEXT_NONE;
+                item->cause = item->fault.data ? arena_join(tx->arena, TEXT("the fault is: "), item->fault) : TEXT_NONE;
                 item->is_dissatisfied = is_flagged(item);
                 if (item->is_dissatisfied)
                         item->sign = flagged_sign(a, item, tx->arena);

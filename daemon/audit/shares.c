@@ -17,6 +17,7 @@ enum {
         PAST_MIN = 100,    /* fewer are no past */
         PAST_ENOUGH = 500, /* from here on, older days fade */
         CONCLUSIVE = 50,   /* dissatisfied customers */
+        OFTEN = 10,
         PER_MILLE = 1000,
 };
 static const double RISE = 0.07;   /* so that a tenth is still found in a noisy sample */
@@ -206,27 +207,34 @@ static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio r
         return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
 }
 
-/* Finds the most surprising run of slots, and renews a dismissal that still applies. */
+/* 0: it is no rise. A sign that was never seen before needs less proof, if it is now seen often. */
+static double rise_surprise(AuditSign sign, Ratio past, Ratio run)
+{
+        if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
+            fraction(run) < fraction(past) + rise_needed(sign, fraction(past)))
+                return 0;
+        const double surprise = estimate_surprise(past.count, past.base, run.count, run.base);
+        return surprise > (past.count == 0 && run.count >= OFTEN ? SURPRISE / 2 : SURPRISE) ? surprise : 0;
+}
+
+/* Finds the most surprising run of slots, and renews a dismissal that still applies. A few in a row are not a run. */
 static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
 {
         Evidence *e = &s->of[sign];
         const Ratio whole = slots_ratio(s, sign, 0, SLOTS);
         const int64_t base_min = MIN_OF(whole.base, SIGNS[sign].base == OF_DISSATISFIED ? INT64_C(30) : INT64_C(100));
-        double most = SURPRISE;
-        Ratio before = { 0 };
+        double most = 0;
         for (size_t from = 0; from < SLOTS; from++) {
+                const Ratio before = slots_ratio(s, sign, 0, from);
                 Ratio run = { 0 };
                 for (size_t to = from; to < SLOTS; to++) {
                         run = ratio_join(run, slots_ratio(s, sign, to, to + 1));
-                        if (run.base < base_min || run.count == 0)
+                        if (run.count == 0 || (run.base < base_min && run.count * 2 < base_min))
                                 continue;
                         if (fraction(run) * PER_MILLE * 2 >= e->row.accepted)
                                 e->row.accepted_at = now;
                         const Ratio past = past_of(s, sign, before, run, whole);
-                        if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
-                            fraction(run) < fraction(past) + rise_needed(sign, fraction(past)))
-                                continue;
-                        const double surprise = estimate_surprise(past.count, past.base, run.count, run.base);
+                        const double surprise = rise_surprise(sign, past, run);
                         if (surprise <= most)
                                 continue;
                         most = surprise;
@@ -234,18 +242,17 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                         e->usual = fraction(past);
                         e->is_rise = true;
                 }
-                before = ratio_join(before, slots_ratio(s, sign, from, from + 1));
         }
 }
 
-/* Where the sign is known to be common, only a rise counts. */
+/* A small sample must exceed the threshold by more, and so must a sign that is common in this source. */
 static bool is_beyond(const Evidence *e, AuditSign sign, Ratio whole, Threshold t)
 {
-        const bool is_common = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0 &&
-                               fraction((Ratio){ e->row.count, e->row.base }) >= t.share / 4 &&
-                               !(sign == SIGN_LOST && estimate_share(whole.count, whole.base).low > t.share);
-        return t.count > 0 && e->row.accepted == 0 && !is_common && whole.count >= t.count &&
-               fraction(whole) >= t.share && estimate_share(whole.count, whole.base).low >= t.share * 0.55;
+        const bool has_past = e->row.base >= PAST_MIN && SIGNS[sign].rise_count > 0;
+        const double usual = has_past ? fraction((Ratio){ e->row.count, e->row.base }) : 0;
+        const double above_usual = sign == SIGN_LOST ? MIN_OF(usual * 3, t.share) : usual * 3;
+        return t.count > 0 && e->row.accepted == 0 && whole.count >= t.count && fraction(whole) >= t.share &&
+               estimate_share(whole.count, whole.base).low >= MAX_OF(t.share * 0.55, above_usual);
 }
 
 static void causes_put(Buffer *b, Evidence *e)
@@ -260,13 +267,15 @@ static void causes_put(Buffer *b, Evidence *e)
         }
 }
 
-static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole)
+static void evidence_put(Buffer *b, const Audit *a, AuditSign sign, Ratio whole, bool is_brief)
 {
         Evidence *e = &a->shares->of[sign];
         buffer_putf(b, "%s%lld of %lld %s", b->len > 0 ? ". " : "", (long long)whole.count, (long long)whole.base,
                     SIGNS[sign].finding);
         if (e->is_rise)
                 buffer_putf(b, " (up to %.0f %%, against a usual %.0f %%)", fraction(e->found) * 100, e->usual * 100);
+        if (is_brief)
+                return;
         buffer_put_char(b, '.');
         causes_put(b, e);
         buffer_put_literal(b, " Examples (partition/offset):");
@@ -300,15 +309,15 @@ static void sign_judge(Audit *a, AuditSign sign, SharesVerdict *v)
         const int32_t level = (int32_t)(fraction(e->found) * PER_MILLE);
         if (e->is_rise || is_beyond(e, sign, whole, SIGNS[sign].warn)) {
                 /* Dismissing a loss covers its records, not the next ones. */
-                const bool is_loss = sign == SIGN_LOST || sign == SIGN_RULE_CHANGED ||
-                                     (SIGNS[sign].base == OF_RECORDS && (v->warnings & 1 << SIGN_LOST));
-                e->row.found = is_loss ? 0 : level;
+                const bool is_part_of_loss =
+                        (sign == SIGN_UNCLASSIFIED || sign == SIGN_UNREADABLE) && (v->warnings & 1 << SIGN_LOST);
+                e->row.found = sign == SIGN_LOST || sign == SIGN_RULE_CHANGED || is_part_of_loss ? 0 : level;
                 v->warnings |= 1 << sign;
-                evidence_put(&v->warning, a, sign, whole);
+                evidence_put(&v->warning, a, sign, whole, is_part_of_loss);
         } else if (is_beyond(e, sign, whole, SIGNS[sign].mention)) {
                 e->row.accepted = level;
                 e->row.accepted_at = a->began_at;
-                evidence_put(&v->mention, a, sign, whole);
+                evidence_put(&v->mention, a, sign, whole, false);
         }
 }
 

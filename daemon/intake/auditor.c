@@ -351,7 +351,8 @@ static Text record_add(Auditor *x, const Record *record)
         if (recheck_is_due(&x->recheck, &d))
                 return d.schema_url;
         if (d.error || d.count == 0)
-                audit_add_known(&x->batch, &record->place, d.error ? AUDIT_UNREADABLE : AUDIT_IGNORED);
+                audit_add_known(&x->batch, &record->place, d.error ? AUDIT_UNREADABLE : AUDIT_IGNORED)->fault =
+                        arena_text(x->batch.arena, text_from(d.error));
         Place place = record->place;
         for (Text json; decoded_next(&d, &json); place.item++)
                 audit_add(&x->audit, &x->batch, x->judge, &place, json, clock_wall());

@@ -127,28 +127,28 @@ int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, 
                          VALUES(V_INTEGER(number), V_INTEGER(since.us), V_INTEGER(max_age.us)), arena, ret_rows);
 }
 
-STATEMENT(SQL_TOPIC_DAYS_TRIM, KEYED, "DELETE FROM topic_day WHERE topic = ? AND day < ?");
-STATEMENT(SQL_TOPIC_DAY_ADD, KEYED,
-          "INSERT INTO topic_day (topic, day, records) VALUES (?, ?, ?) "
-          "ON CONFLICT (topic, day) DO UPDATE SET records = topic_day.records + excluded.records");
+STATEMENT(SQL_SOURCE_DAYS_TRIM, KEYED, "DELETE FROM source_day WHERE source = ? AND day < ?");
+STATEMENT(SQL_SOURCE_DAY_ADD, KEYED,
+          "INSERT INTO source_day (source, day, records) VALUES (?, ?, ?) "
+          "ON CONFLICT (source, day) DO UPDATE SET records = source_day.records + excluded.records");
 
-int store_topic_day_add(Store *store, Text topic, int64_t day, int64_t records, int64_t expired_day)
+int store_source_day_add(Store *store, Text source, int64_t day, int64_t records, int64_t expired_day)
 {
         const int r =
-                statement_run(store->db, &SQL_TOPIC_DAYS_TRIM, NULL, VALUES(V_TEXT(topic), V_INTEGER(expired_day)));
+                statement_run(store->db, &SQL_SOURCE_DAYS_TRIM, NULL, VALUES(V_TEXT(source), V_INTEGER(expired_day)));
         return r < 0 ? r
-                     : statement_run(store->db, &SQL_TOPIC_DAY_ADD, NULL,
-                                     VALUES(V_TEXT(topic), V_INTEGER(day), V_INTEGER(records)));
+                     : statement_run(store->db, &SQL_SOURCE_DAY_ADD, NULL,
+                                     VALUES(V_TEXT(source), V_INTEGER(day), V_INTEGER(records)));
 }
 
 _Static_assert(TALLY_SOURCE == 0, "the kind of these tallies");
-ROW_TYPE(TOPIC_TALLY, "topic_tally", Tally, { OF(Tally, day) }, { AS("records", Tally, answers) });
-STATEMENT(SQL_TOPIC_DAYS, KEYED, "SELECT {topic_tally} FROM topic_day WHERE topic = ? ORDER BY day DESC",
-          .rows = &TOPIC_TALLY);
+ROW_TYPE(SOURCE_TALLY, "source_tally", Tally, { OF(Tally, day) }, { AS("records", Tally, answers) });
+STATEMENT(SQL_SOURCE_DAYS, KEYED, "SELECT {source_tally} FROM source_day WHERE source = ? ORDER BY day DESC",
+          .rows = &SOURCE_TALLY);
 
-int store_topic_days(Store *store, Text topic, Arena *arena, Tally **ret_rows)
+int store_source_days(Store *store, Text source, Arena *arena, Tally **ret_rows)
 {
-        return rows_find(store->db, &SQL_TOPIC_DAYS, VALUES(V_TEXT(topic)), arena, ret_rows);
+        return rows_find(store->db, &SQL_SOURCE_DAYS, VALUES(V_TEXT(source)), arena, ret_rows);
 }
 
 /* ---- findings --------------------------------------------------------------------------------------------------- */

@@ -102,6 +102,7 @@ typedef struct AuditItem {
 
         /* for the shares */
         Text json;
+        Text fault; /* why it is unreadable */
         bool is_drill;
         bool is_exempt; /* history, a copy, a part of a response, or dismissed */
         bool is_dissatisfied;

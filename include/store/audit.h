@@ -62,8 +62,8 @@ int store_offset_marks(Store *store, Text topic, WallTime at, Arena *arena, Offs
 /* For each partition, the lowest offset of the responses that were stored since then and were not too old. Scans them. */
 int store_first_offsets(Store *store, Text topic, WallTime since, Span max_age, Arena *arena,
                         OffsetMark **ret_rows) MUST_CHECK;
-int store_topic_day_add(Store *store, Text topic, int64_t day, int64_t records, int64_t expired_day) MUST_CHECK;
-int store_topic_days(Store *store, Text topic, Arena *arena, Tally **ret_rows) MUST_CHECK; /* newest first */
+int store_source_day_add(Store *store, Text source, int64_t day, int64_t records, int64_t expired_day) MUST_CHECK;
+int store_source_days(Store *store, Text source, Arena *arena, Tally **ret_rows) MUST_CHECK; /* newest first */
 
 typedef enum FindingState {
         FINDING_NEW,

@@ -94,6 +94,12 @@ def test_damage_to_a_part_is_reported_and_a_dismissal_hides_no_later_one(env: En
     site.reported("12 of 120 records could not be classified")
 
 
+def test_records_that_are_no_json_objects(env: Env):
+    site = Survey(env).start()
+    site.send([json.dumps(each) if i % 8 == 0 else each for i, each in enumerate(batch("a"))])
+    site.reported("15 of 120 records are unreadable", "not a JSON object")
+
+
 def test_a_live_warning_of_the_mapping_can_be_dismissed(env: Env):
     site = Survey(env).start()
     site.send(batch("a", lambda r: r.pop("territory"), every=1, count=30))
@@ -115,6 +121,12 @@ def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
     site.reported("exempted by a rule", 'rule "declines"', "against a usual")
     site.send(batch("d", lambda r: r.update(call_me=False), every=2))
     site.is_quiet()
+
+
+def test_a_route_that_newly_takes_a_quarter_into_the_shadow(env: Env):
+    site = Survey(env, {MAIN: {"routes": ({"when": "territory = 'Lab'", "owner": "ben", "mode": "shadow"}, {"owner": "ana"})}}).start()
+    site.send(batch("a") + batch("b", lambda r: r.update(territory="Lab")))
+    site.reported("10 of 80 dissatisfied responses took a shadow")
 
 
 def test_ignore_takes_most_records(env: Env):
@@ -287,8 +299,8 @@ def test_a_source_that_falls_silent(env: Env):
     site, today = Survey(env).start(), int(time.time()) // 86400
     for counts, words in (([50] * 34 + [0] * 6, "no record has arrived for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last week")):
         assert site.daemon.stop() == 0
-        site.sql("DELETE FROM topic_day")
-        site.sql("INSERT INTO topic_day VALUES " + ", ".join(f"('answers', {today - 40 + i}, {n})" for i, n in enumerate(counts) if n))
+        site.sql("DELETE FROM source_day")
+        site.sql("INSERT INTO source_day VALUES " + ", ".join(f"('survey', {today - 40 + i}, {n})" for i, n in enumerate(counts) if n))
         if words:
             site.start().reported(words, "still writes to the topic")
         else:

@@ -781,7 +781,7 @@ static const Column RULE_HISTORY[] = { { OF(RuleHistoryRow, since) }, { OF(RuleH
 /* No struct has their rows. */
 static const Column DISCARDED[] = { { .name = "mark", OURS } };
 static const Column FUNNEL[] = { { .name = "stage", OURS } };
-static const Column TOPIC_DAY[] = { { .name = "topic", OURS } };
+static const Column SOURCE_DAY[] = { { .name = "source", OURS } };
 static const Column FORGOTTEN[] = { { .name = "mark", OURS } };
 static const Column META[] = { { .name = "key", OURS }, { .name = "value", OURS } };
 static const Column NAME[] = { { .name = "text", OURS } };
@@ -870,7 +870,7 @@ const Table store_tables[] = {
         { TABLE(AUDIT_SHARE, "audit_share", ShareRow, "share") },
         { TABLE(AUDIT_OFFSET, "audit_offset", AuditOffset, "offset") },
         { TABLE(OFFSET_MARK, "offset_mark", OffsetMark, "offset") },
-        { TABLE(TOPIC_DAY, "topic_day", Text, "count") },
+        { TABLE(SOURCE_DAY, "source_day", Text, "count") },
         { TABLE(PROBLEM, "problem", ProblemRow, "problem") },
         { TABLE(RULE_HISTORY, "rule_history", RuleHistoryRow, "rule set") },
         { TABLE(DISCARDED, "discarded", Text, "mark") },
