@@ -32,14 +32,16 @@ typedef enum Mood {
 typedef struct KnownGuess {
         ScoreGuess guess;
         bool is_for_scored; /* it contradicts a mapped score */
+        bool is_ordinary;   /* responses with a mapped score have it too, so it does not stand in for one */
         int64_t values, above_10;
         double first;
         bool varies;
 } KnownGuess;
 
 struct AuditOpinion {
-        const ThreatFinder *threats;
-        uint64_t harmless[256]; /* hashes of texts */
+        Arena *arena;
+        const ThreatFinder *threats; /* NULL until it is needed */
+        uint64_t harmless[256];      /* hashes of texts */
         KnownGuess guesses[GUESSES_MAX];
         size_t guess_count;
         int64_t seen, sampled[2], searched;
@@ -123,7 +125,8 @@ static bool guess_read(const ScoreGuess *guess, const JsonValue *root, double *r
 static KnownGuess *guess_find(AuditOpinion *o, const Look *look, double *ret_score)
 {
         for (KnownGuess *k = o->guesses; look->root && k < o->guesses + o->guess_count; k++)
-                if (k->is_for_scored == (look->mapped != MOOD_UNKNOWN) && guess_read(&k->guess, look->root, ret_score))
+                if (k->is_for_scored == (look->mapped != MOOD_UNKNOWN) && !k->is_ordinary &&
+                    guess_read(&k->guess, look->root, ret_score))
                         return k;
         return NULL;
 }
@@ -157,6 +160,14 @@ static bool is_mapped_score(const Source *source, const Path *path, const JsonVa
                         if (path_find(&p->paths[i], root) == value)
                                 return true;
         return false;
+}
+
+static void guesses_compare(const Audit *a, const Look *look)
+{
+        AuditOpinion *o = a->opinion;
+        for (KnownGuess *k = o->guesses; look->mapped != MOOD_UNKNOWN && k < o->guesses + o->guess_count; k++)
+                k->is_ordinary |= !k->is_for_scored && !k->guess.is_overall && path_find(&k->guess.path, look->root) &&
+                                  !is_mapped_score(a->source, &k->guess.path, look->root);
 }
 
 static void guess_keep(const Audit *a, const ScoreGuess *guess, bool is_for_scored)
@@ -206,6 +217,7 @@ static bool is_threat(AuditOpinion *o, Text text, Arena *scratch)
 {
         const uint64_t hash = text_hash(text);
         uint64_t *known = &o->harmless[hash % COUNT_OF(o->harmless)];
+        o->threats = o->threats ? o->threats : threat_finder_new(o->arena);
         o->searched += *known != hash;
         if (*known != hash && threat_find(o->threats, text, scratch).data)
                 return true;
@@ -368,7 +380,7 @@ static Look look_at(const Audit *a, AuditItem *item, uint64_t fields, Arena *are
 void opinion_open(Audit *a)
 {
         a->opinion = arena_new_of(a->arena, AuditOpinion);
-        a->opinion->threats = threat_finder_new(a->arena);
+        a->opinion->arena = a->arena;
 }
 
 int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
@@ -383,6 +395,7 @@ int opinion_give(const Audit *a, Txn *tx, AuditBatch *batch)
         sample_detect(a, batch, looks, false, tx->arena);
         sample_detect(a, batch, looks, true, tx->arena);
         for (size_t i = 0; i < batch->count; i++) {
+                guesses_compare(a, &looks[i]);
                 KnownGuess *guess = guess_find(a->opinion, &looks[i], &score);
                 if (guess)
                         guess_learn(guess, score);

@@ -65,7 +65,7 @@ static int unnotified_load(AuditSummary *s, Store *store, WallTime now)
                 s->cached && s->cached->source_count == s->source_count && mono_before(began, s->cached->rests_until);
         int r = 0;
         for (size_t i = 0; i < s->source_count && r >= 0; i++)
-                if (is_cached)
+                if (is_cached && s->sources[i].row.dismissed_at.us == s->cached->sources[i].row.dismissed_at.us)
                         s->sources[i].unnotified = s->cached->sources[i].unnotified;
                 else
                         r = unnotified_find(store, s->sources[i].row.source, now, &s->sources[i].unnotified);

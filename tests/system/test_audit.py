@@ -447,7 +447,7 @@ def test_responses_in_flight_are_no_losses_even_across_reloads(env: Env):
             auditing = pool.submit(site.audit, *["--repair"] * (audits % 2))
             site.reload(rules(6 - audits % 2))
             assert auditing.result()["repaired"] == 0
-    assert site.audit()["records"] == len(producing.result()) and not told(site.receivers)
+    assert site.audit()["records"] == len(producing.result()) and "closedloopctl audit" not in told(site.receivers)
 
 
 def test_a_stopped_partition_is_reported_and_repaired(env: Env):

@@ -114,7 +114,7 @@ def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
         ("anonymous", {"customer": None, "name": None, "phone": None}), ("declines", {"call_me": False}))]
     site.send(batch("a") + noise + [record(f"declines-too{i}", call_me=False) for i in range(3)])
     site.is_quiet()
-    site.send(batch("b", count=240))
+    site.send([each | {"visits": 4 + i % 7} for i, each in enumerate(batch("b", lambda r: r.update(nps=None), every=19, count=240))])
     site.is_quiet()
     assert not site.notes("")
     site.send(batch("c", lambda r: r.update(call_me=False), every=2))
