@@ -188,12 +188,12 @@ static Ratio slots_ratio(const AuditShares *s, AuditSign sign, size_t from, size
         return sum;
 }
 
-/* An unreadable record shows no score, so a few of them may be many of the dissatisfied. */
+/* A few records that show no score may be many of the dissatisfied. */
 static double rise_needed(AuditSign sign, double usual)
 {
         if (sign == SIGN_FEW_FLAGGED)
                 return MAX_OF((1 - usual) / 2, RISE / 2);
-        return (sign == SIGN_UNREADABLE ? RISE / 4 : RISE) + usual / 4;
+        return SIGNS[sign].base == OF_RECORDS ? RISE / 4 + usual / 2 : RISE + usual / 4;
 }
 
 static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio run, Ratio whole)

@@ -88,7 +88,8 @@ int store_inconsistencies(Store *store, WallTime overdue_before, Text catch_all,
 }
 
 _Static_assert(RECIPIENT_CUSTOMER == 10, "in the SQL");
-#define TO_PERSON "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%' AND d.why <> 10"
+#define TO_PERSON \
+        "FROM delivery AS d WHERE d.case_number = c.number AND d.recipient NOT LIKE 'channel:%' AND d.why <> 10"
 #define UNNOTIFIED                                                                                                   \
         " FROM (SELECT number, " EITHER(                                                                             \
                 "max", "greatest") "(opened_at, submitted_at) AS since, coalesce("                                   \
