@@ -165,13 +165,13 @@ static bool quote_offer(Counter *x, size_t topic, Response *r, Text comment)
         return true;
 }
 
-/* Replaces the response's comment, in which a source would keep "NA" and the like. */
+/* Replaces the response's comment, in which a source would keep "NA", "." and the like. */
 static Text comment_join(Counter *x, Response *r)
 {
         Text all = TEXT_NONE;
         for (size_t i = 0; i < x->comment_count; i++) {
                 const Text part = cell_text(x, &x->comments[i], r);
-                if (part.len > 0 && !text_equal(part, all))
+                if (part.len > 0 && strspn(part.data, " .,;:-_*/?!") < part.len && !text_equal(part, all))
                         all = all.data ? arena_join(x->scratch, all, TEXT(" / "), part) : arena_text(x->scratch, part);
         }
         r->values[FIELD_COMMENT] = (Value){ .type = VALUE_TEXT, .text = all };

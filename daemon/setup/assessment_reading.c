@@ -136,7 +136,8 @@ static void warnings_write(const Writer *x)
                 const ScoreChoice *score = &x->plan->scores[i];
                 const char *const phrases[] = {
                         score_warning(score),
-                        a->tallies[i].unknown_count * 10 > a->all.scored ||
+                        /* An unknown label may be the one that the dissatisfied chose. */
+                        a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
                                         (a->tallies[i].exceeds_scale &&
                                          (score->is_range_guessed || score->field == FIELD_NPS))
                                 ? PHRASE("Some values of “%question%” are not on the scale and are not counted; check "
@@ -162,6 +163,11 @@ static void warnings_write(const Writer *x)
                 { x->plan->detected.comments.count > JOINED_COMMENTS_MAX, FIELD_COMMENT,
                   PHRASE("The topics join the answers to many questions. If some do not ask for complaints, choose one "
                          "with --comment") },
+                { x->plan->detected.comments.count <= JOINED_COMMENTS_MAX &&
+                          x->plan->detected.guessed_comments.count > 0,
+                  FIELD_COMMENT,
+                  PHRASE("The topics use a column whose heading does not ask for comments. If it is about something "
+                         "else, use --comment") },
         };
         for (size_t i = 0; i < COUNT_OF(doubts); i++)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
@@ -198,7 +204,9 @@ static void columns_write(const Writer *x)
         column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, false);
         column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value, x->a->columns->is_value_guessed);
         for (size_t i = 0; i < comments.count; i++)
-                column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i], false);
+                column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],
+                             !x->plan->chosen[FIELD_COMMENT] &&
+                                     leaves_have(x->plan->detected.guessed_comments, comments.items[i]));
         json_close(x->w, ']');
 }
 

@@ -300,9 +300,37 @@ static bool is_mapped(const Detector *d, const SampleLeaf *leaf)
 
 #define COMMENT_WORDS \
         "comment*|*kommentar*|coment*|verbatim|remark*|anmerkung*|bemerkung*|freitext|opmerking*|*تعليق*|*ملاحظ*"
-#define OPEN_WORDS                                                                                                \
-        "why|improve*|suggestion*|anything else|tell us|begrundung|warum|verbesser*|mejorar|sugerencia*|por que|" \
-        "remarque*|pourquoi|ameliorer|melhorar|sugest*|toelichting|لماذا|تحسين*|*اقتراح*"
+#define WHY_WORDS "why|begrundung|warum|por que|pourquoi|لماذا"
+#define OPEN_WORDS                                                                \
+        "improve*|suggestion*|anything else|tell "                                \
+        "us|verbesser*|mejorar|sugerencia*|remarque*|ameliorer|melhorar|sugest*|" \
+        "toelichting|تحسين*|*اقتراح*"
+#define REASON_WORDS WHY_WORDS "|reason|reasons|motivo"
+
+/* The words of its heading and question, without the French "comment", which means "how". */
+static Text heading_words(const Detector *d, const SampleLeaf *leaf)
+{
+        const Text words = arena_join(d->arena, leaf->words, leaf->about);
+        const char *how = strstr(words.data, " comment ");
+        if (!how || !words_have(words, "vous|nous|votre|vos|tu|est|etait"))
+                return words;
+        const size_t at = (size_t)(how - words.data);
+        return arena_join(d->arena, (Text){ words.data, at }, text_from_offset(words, at + strlen(" comment")));
+}
+
+/* A long question that asks why must be about the score, and not about why the customer came. */
+static bool asks_for_comments(const SampleLeaf *leaf, Text words)
+{
+        static const char ASKING[] = COMMENT_WORDS "|" OPEN_WORDS "|feedback|complaint*|like least|dislike*|not like|"
+                                                   "better|went wrong|besser|melhoria*|mejora*|amelioration*|mejorarse";
+        static const char SCORE[] = "*score|*rating|rate|rated|answer*|response|above|*bewertung|note|nota|puntuacion|"
+                                    "calificacion|avaliacao|respuesta|resposta|reponse|*تقييم*";
+        if (words_have(words, ASKING))
+                return true;
+        if (!words_are_question(leaf->words))
+                return words_have(words, REASON_WORDS "|review|text|message");
+        return words_have(words, REASON_WORDS) && (words_have(words, SCORE) || score_kind(leaf) != FIELD_KNOWN_MAX);
+}
 
 /* Hardly any response has a part of its own; several choices are separated by commas or semicolons. */
 static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
@@ -326,24 +354,28 @@ static bool has_only_choices(const ResponseSample *s, const SampleLeaf *leaf)
         return leaf->filled >= FILLED_MIN && unique * 10 < leaf->filled;
 }
 
-/* A column that is called a comment is believed, and so is one that asks openly and gets a few recurring sentences. */
+/* A column that is called a comment is believed, and so is one that asks openly and gets a few recurring sentences.
+ * The rows of a grid, "Question [row]", are not. */
 static bool is_closed_question(const Detector *d, const SampleLeaf *leaf, Text words)
 {
         enum {
                 COMBINATIONS_MIN = 20
         };
-        const bool is_open =
-                words_have(words, OPEN_WORDS) || words_are_all(leaf->words, "reason|feedback|text|customer");
+        const bool is_open = (words_have(words, OPEN_WORDS "|" WHY_WORDS) && asks_for_comments(leaf, words)) ||
+                             words_are_all(leaf->words, "reason|feedback|text|customer");
+        const bool is_called_comment =
+                words_have(words, COMMENT_WORDS) && (leaf->sentences > 0 || !words_are_question(leaf->words));
         if (!text_ends(leaf->name, TEXT("?")) &&
             words_have(words_last(leaf->words), "insight|label|category|theme|tags")) /* an analyst's coding */
                 return true;
-        if (words_have(words, COMMENT_WORDS) ||
-            (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN))
+        if (!text_ends(leaf->name, TEXT("]")) &&
+            (is_called_comment ||
+             (is_open && leaf_is_mostly(leaf, leaf->sentences) && leaf->distinct < COMBINATIONS_MIN)))
                 return false;
         return has_only_choices(d->sample, leaf);
 }
 
-static const char COMMENT_NAMES[] = COMMENT_WORDS "|" OPEN_WORDS "|reason|reasons|feedback|complaint|motivo";
+static const char COMMENT_NAMES[] = COMMENT_WORDS "|" OPEN_WORDS "|" REASON_WORDS "|feedback|complaint";
 
 /* Beside a question that asks for comments, other free text needs complaints in it to count. */
 static bool holds_complaints(const Detector *d, const SampleLeaf *leaf)
@@ -362,8 +394,8 @@ static void comments_sort(Detector *d, LeafList texts)
         bool has_named = false;
         for (int is_named = 1; is_named >= 0; is_named--) {
                 for (const SampleLeaf **leaf = texts.items; leaf < texts.items + texts.count; leaf++) {
-                        const Text words = arena_join(d->arena, (*leaf)->words, (*leaf)->about);
-                        if (words_have(words, COMMENT_NAMES) != is_named)
+                        const Text words = heading_words(d, *leaf);
+                        if (asks_for_comments(*leaf, words) != is_named)
                                 continue;
                         const bool is_other = words_ask_for_praise(words) || is_closed_question(d, *leaf, words) ||
                                               (!is_named && has_named && d->sample->count >= SAMPLE_TELLING &&
@@ -372,6 +404,8 @@ static void comments_sort(Detector *d, LeafList texts)
                         has_named |= is_named && !is_other && (*leaf)->filled > 0;
                         if (is_other)
                                 leaves_add(d->arena, &d->found.other_texts, *leaf);
+                        else if (!is_named)
+                                leaves_add(d->arena, &d->found.guessed_comments, *leaf);
                 }
         }
         for (const SampleLeaf **leaf = texts.items; leaf < texts.items + texts.count; leaf++)

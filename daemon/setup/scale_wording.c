@@ -134,6 +134,8 @@ static int labels_direction(const ResponseSample *s, const SampleLeaf *leaf, Are
         }
         if (counts[0] + counts[2] == 0)
                 return 0;
+        if (counts[0] + counts[1] == 0 && counts[2] == 2 && sums[2] == 1 + 2) /* "1: very good" and "2: good" */
+                return -1;
         const int bad = counts[0] > 0 ? 0 : 1, good = counts[2] > 0 ? 2 : 1;
         if (counts[bad] == 0 || counts[good] == 0)
                 return 0;

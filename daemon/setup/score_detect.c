@@ -34,6 +34,11 @@ static const struct {
         { "muito insatisfeito|insatisfeito|neutro,indiferente|satisfeito|muito satisfeito", true },
         { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا|غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
           true },
+        { "sehr schlecht|schlecht|mittel,mittelmäßig|gut|sehr gut,ausgezeichnet" },
+        { "très mauvais,très mauvaise|mauvais,mauvaise|moyen,moyenne|bien,bon,bonne|très bien,très bon,très "
+          "bonne,excellent,excellente" },
+        { "muy malo,muy mala,pésimo,pésima|malo,mala|regular|bueno,buena|muy bueno,muy buena,excelente" },
+        { "muito ruim,péssimo,péssima|ruim,mau|regular|bom,boa|muito bom,muito boa,ótimo,ótima,excelente" },
         { "very unhappy|unhappy|neutral|happy|very happy" },
         { "bad,not good,negative|okay,ok,neutral|good,great,positive" },
 };
@@ -447,6 +452,8 @@ bool score_scale_set(ScoreChoice *score, Text scale)
         if (!dash || !text_integer((Text){ scale.data, at }, &worst) ||
             !text_integer(text_from_offset(scale, at + 1), &best) || worst == best || MIN_OF(worst, best) < -1000 ||
             MAX_OF(worst, best) > 1000)
+                return false;
+        if (detected.labels && (MIN_OF(worst, best) > detected.min || MAX_OF(worst, best) < detected.max))
                 return false;
         *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
         score->labels = detected.labels;

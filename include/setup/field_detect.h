@@ -10,6 +10,7 @@ typedef struct Detection {
         const char *doubts[FIELD_KNOWN_MAX];       /* why a field may be wrong; NULL: it is certain */
         const SampleLeaf *first_name, *last_name;
         LeafList comments;
+        LeafList guessed_comments; /* those of them whose headings do not ask for comments */
         LeafList other_texts; /* like comments, but praise, choices or unrelated */
         const SampleLeaf *test_flag, *channel; /* these tell previews from real responses */
 } Detection;

@@ -136,6 +136,38 @@ def test_topics_and_alerts_use_neither_praise_nor_choices(env: Env) -> None:
     assert ctl("assess", found)["comments"] == 20 and "Survey Question 2" in initialised(found)[1]
 
 
+def test_a_keyword_in_a_heading_does_not_make_a_comment(env: Env) -> None:
+    rng, late = random.Random(1), [f"The delivery was late on day {i}" for i in range(100)]
+    others = {"What matters most to you? [Improve the staff rota]": ("It matters to me", "It does not matter to me"),
+              "Comment jugez-vous le personnel ?": ("Il est assez présent", "Il devrait être plus présent"),
+              "Would you like to leave a comment?": ("Yes", "No"),
+              "What is the main reason why you joined the club?": [f"To meet the staff of team {i}" for i in range(1000)]}
+    for heading, answers in others.items():
+        file = export(env, {"NPS": NPS, heading: rng.choices(answers, k=100), "What do you like least?": late})
+        result = ctl("assess", file)
+        assert (result["not_comments"], result["warnings"]) == ([heading], []), heading
+        assert re.search(r"comment += (.*);", initialised(file)[1])[1].strip("\"'") == "What do you like least?"
+    for heading in "Why?", "What is the main reason for your score?", "Comment pouvons-nous nous améliorer ?", "Comments [Delivery]", "Review":
+        result = ctl("assess", export(env, {"NPS": NPS, heading: late}))
+        assert (result["comments"], result["warnings"]) == (20, []), heading
+    for heading in "Q7", "Describe what you do at work", "Why did you first come to our town?":
+        result = ctl("assess", export(env, {"NPS": NPS, heading: late}))
+        assert result["columns"][-1]["is_guess"] and "--comment" in result["warnings"][0], heading
+    assert ctl("assess", export(env, {"NPS": NPS, "Comment": late[:50] + [".", "..?"] * 25}))["comments"] == 10
+
+
+def test_labels_are_neither_dropped_nor_reversed_unnoticed(env: Env) -> None:
+    file = export(env, {"Satisfaction": ["Very satisfied", "Satisfied"] * 48 + ["Not at all satisfied"] * 4})
+    assert "not counted" in ctl("assess", file)["warnings"][0]
+    assert "bad|okay|good" in run(CTL, "assess", file, "--scale", "1-4").stderr
+    for labels in ("Excelente", "Buena", "Regular", "Mala"), ("Très bien", "Bien", "Moyen", "Mauvais"), ("Ótimo", "Bom", "Regular", "Ruim"), \
+            ("Sehr gut", "Gut", "Mittel", "Schlecht"):
+        result = ctl("assess", export(env, {"Rating": labels * 25}))
+        assert (result["flagged"], result["csat"], result["warnings"]) == (25, 50, []), labels
+    content = export(env, {"Q1": ["1 : Very satisfied", "2 : Satisfied"] * 20})
+    assert "best guess is --scale 5-1" in run(CTL, "assess", content, "--score", "Q1").stderr
+
+
 def test_doubtful_ids_dates_and_comments_are_warned_of(env: Env) -> None:
     for option, columns in (("--id", {"Response ID": [i // 2 for i in range(100)]}), ("--time", {"End date": ["2026-03-01", ""] * 50}),
                             ("--comment", {f"Why {n}?": [f"It was late on day {i}" for i in range(100)] for n in "CDEF"})):
