@@ -4,9 +4,12 @@ BENCH_PROGRAMS := $(addprefix $(B)/bench/,bare_consumer bare_post feed sink)
 $(BENCH_PROGRAMS): %: %.o
 	$(LINK)
 
+$(B)/bench/preload.so: bench/sql_counter.c bench/slow_clock.c
+	$(call STEP,LINK) mkdir -p $(@D); $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -O2 -fPIC -shared -o $@ $^ -lsqlite3
+
 bench: ## run the benchmarks and their baselines; PAGE=1 updates docs/performance.md, AGAINST=PROGRAM adds an earlier release, ONLY=PART,...
-	@tests/deps check
-	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS)
+	@tests/deps bench
+	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(B)/bench/preload.so
 	@$(MAKE) --no-print-directory B=build/lto LTO=-flto=auto build/lto/closedloopd build/lto/closedloopctl
 	@CLOSEDLOOPD=build/lto/closedloopd bench/run $(if $(PAGE),--page) $(AGAINST:%=--against %) $(ONLY:%=--only %)
 
