@@ -260,14 +260,19 @@ static void webhook_request(const Delivery *d, Exchange *x)
         char id[ID_TEXT_BYTES];
         int64_t seconds = x->now.us / SPAN_SECOND.us;
         Buffer b = buffer_in(x->arena);
-        buffer_putf(&b, "content-type: %s\r\n",
-                    channel->content_type.data ? channel->content_type.data : "application/json");
+        buffer_put_literal(&b, "content-type: ");
+        buffer_put(&b, channel->content_type.data ? channel->content_type : TEXT("application/json"));
         if (d->about->response && traceparent_is_good(d->about->response->traceparent))
-                buffer_putf(&b, "traceparent: " TEXT_F "\r\n", TEXT_ARG(d->about->response->traceparent));
-        buffer_putf(&b, "webhook-id: %s\r\nwebhook-timestamp: %lld\r\n", id_text(d->id, id).data, (long long)seconds);
-        if (channel->secret.value.len > 0)
-                buffer_putf(&b, "webhook-signature: %s\r\n",
-                            webhook_sign(channel->secret.value, text_from(id), seconds, x->body, x->arena).data);
+                buffer_put(&b, arena_join(x->arena, TEXT("\r\ntraceparent: "), d->about->response->traceparent));
+        buffer_put_literal(&b, "\r\nwebhook-id: ");
+        buffer_put(&b, id_text(d->id, id));
+        buffer_put_literal(&b, "\r\nwebhook-timestamp: ");
+        buffer_put_integer(&b, seconds);
+        if (channel->secret.value.len > 0) {
+                buffer_put_literal(&b, "\r\nwebhook-signature: ");
+                buffer_put(&b, webhook_sign(channel->secret.value, text_from(id), seconds, x->body, x->arena));
+        }
+        buffer_put_literal(&b, "\r\n");
         buffer_put(&b, channel->headers);
         x->headers = buffer_text(&b);
         x->method = channel->method;

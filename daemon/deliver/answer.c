@@ -13,7 +13,7 @@
 static void words_keep(char to[static FATE_DETAIL_BYTES], Text words)
 {
         Text kept = text_cut(words, FATE_DETAIL_BYTES - 1);
-        (void)snprintf(to, FATE_DETAIL_BYTES, TEXT_F, TEXT_ARG(kept));
+        *(char *)mempcpy(to, kept.data ?: "", kept.len) = '\0';
 }
 
 Text secret_hide(Text secret, Text text, Arena *arena)
@@ -260,7 +260,10 @@ static Text status_words(const Reply *a, const Channel *channel, Arena *arena, c
         if (result->retry_after.us > 0 && result->kind == FATE_TEMPORARY)
                 return arena_textf(arena, "HTTP %d, asks to wait for %lld s", a->status,
                                    (long long)result->retry_after.us / 1000000);
-        return arena_textf(arena, "HTTP %d", a->status);
+        Buffer b = buffer_in(arena);
+        buffer_put_literal(&b, "HTTP ");
+        buffer_put_integer(&b, a->status);
+        return buffer_text(&b);
 }
 
 static void scope_apply(RefusalScope scope, Fate *result)

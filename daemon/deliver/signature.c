@@ -26,7 +26,9 @@ Text webhook_sign(Text secret, Text id, int64_t timestamp_seconds, Text body, Ar
         must(webhook_secret_is_good(secret));
         must(memchr(id.data, '.', id.len) == NULL);
         Text key = base64_read(text_from_offset(secret, strlen("whsec_")), arena);
-        Text input = arena_join(arena, id, arena_textf(arena, ".%lld.", (long long)timestamp_seconds), body);
+        Buffer digits = buffer_in(arena);
+        buffer_put_integer(&digits, timestamp_seconds);
+        Text input = arena_join(arena, id, TEXT("."), buffer_text(&digits), TEXT("."), body);
         unsigned char mac[EVP_MAX_MD_SIZE];
         size_t bytes = 0;
         EVP_MAC_CTX *context = hmac_context();

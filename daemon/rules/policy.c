@@ -1,5 +1,6 @@
 #include "rules/policy.h"
 
+#include "base/buffer.h"
 #include "values/spelling.h"
 
 /* Ten years: longer than any promise to a customer, and far from where microseconds overflow. */
@@ -99,7 +100,9 @@ bool delay_parse(Text text, bool allows_window, bool allows_working, Delay *ret)
 
 static Text counted(Arena *arena, int64_t number, Text unit)
 {
-        return arena_textf(arena, "%lld " TEXT_F, (long long)number, TEXT_ARG(unit_name(unit, number)));
+        Buffer digits = buffer_in(arena);
+        buffer_put_integer(&digits, number);
+        return arena_join(arena, buffer_text(&digits), TEXT(" "), unit_name(unit, number));
 }
 
 /* The largest unit that leaves no rest; nothing at all is "0 minutes". */
