@@ -148,6 +148,9 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
                 return p->scope == API_READ ? ACCESS_NONE : case_level(p, c);
         case OPERATION_SETTLE:
                 return p->scope == API_READ ? ACCESS_NONE : commitment_level(p, c);
+        case OPERATION_AMEND:
+                return p->scope == API_READ || (c && owner_level(p, c->owner) == ACCESS_NONE) ? ACCESS_NONE
+                                                                                              : case_level(p, c);
         case OPERATION_READ_COMMENTS:
                 return comment_level(p, c);
         case OPERATION_READ_REPORTS:

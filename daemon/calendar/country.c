@@ -11,15 +11,25 @@ enum {
         ZONE_TABLE_BYTES_MAX = 1 << 20,
 };
 
-static Text name_in(const char *language, const char *code, Arena *arena)
+typedef int32_t DisplayName(const char *locale, const char *language, UChar *name, int32_t room, UErrorCode *status);
+
+static Text name_in(DisplayName *display, const char *language, Text locale, Arena *arena)
 {
         UChar name[COUNTRY_NAME_BYTES_MAX];
         char utf8[COUNTRY_NAME_BYTES_MAX];
         UErrorCode status = U_ZERO_ERROR;
-        int32_t len = uloc_getDisplayCountry(arena_textf(arena, "_%s", code).data, language, name,
-                                             COUNTRY_NAME_BYTES_MAX, &status);
+        int32_t len = display(arena_text(arena, locale).data, language, name, COUNTRY_NAME_BYTES_MAX, &status);
         (void)u_strToUTF8(utf8, COUNTRY_NAME_BYTES_MAX, &len, name, len, &status);
         return U_SUCCESS(status) ? arena_text(arena, (Text){ utf8, (size_t)len }) : TEXT_NONE;
+}
+
+Text language_name(Text tag, const Language *language, Arena *arena)
+{
+        const Text name = tag.len > 0 && text_is_word(tag, "-_")
+                                  ? name_in(uloc_getDisplayLanguage, language_tag(language), tag, arena)
+                                  : TEXT_NONE;
+        /* ICU echoes an unknown code in lower case. */
+        return name.len == 0 || text_starts(arena_lower(arena, tag), name) ? tag : name;
 }
 
 static NameIndex *codes_index(Arena *arena)
@@ -40,10 +50,11 @@ static NameIndex *codes_index(Arena *arena)
         NameIndex *index = name_index_new(arena);
         for (const char *const *iso = uloc_getISOCountries(); *iso; iso++) {
                 const Text code = arena_lower(arena, text_from(*iso));
+                const Text locale = arena_textf(arena, "_%s", *iso);
                 name_index_add(index, code, code);
-                name_index_add(index, text_from(uloc_getISO3Country(arena_textf(arena, "_%s", *iso).data)), code);
+                name_index_add(index, text_from(uloc_getISO3Country(locale.data)), code);
                 for (size_t i = 0; i < COUNT_OF(LANGUAGES); i++)
-                        name_index_add(index, name_in(LANGUAGES[i], *iso, arena), code);
+                        name_index_add(index, name_in(uloc_getDisplayCountry, LANGUAGES[i], locale, arena), code);
         }
         for (size_t i = 0; i < COUNT_OF(ALIASES); i++)
                 for (Text rest = text_from(ALIASES[i][1]), name; text_split(&rest, '|', &name);)

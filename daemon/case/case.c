@@ -587,9 +587,9 @@ static const char *end_refusal(const Case *c, const CaseEvent *e)
 {
         bool is_contacted = wall_is_set(c->contacted_at);
         if (e->outcome <= OUTCOME_LOST && !is_contacted)
-                return "this outcome needs a contact: nobody has reached the customer yet";
+                return PHRASE("this outcome needs a contact: nobody has reached the customer yet");
         if (e->outcome == OUTCOME_UNREACHABLE && is_contacted)
-                return "the customer has been reached";
+                return PHRASE("the customer has been reached");
         if (e->outcome == OUTCOME_UNREACHABLE && c->attempts_apart < e->attempts_needed)
                 return "the policy asks for more attempts, with its pause between them, before a customer counts as "
                        "unreachable";

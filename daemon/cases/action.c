@@ -121,23 +121,33 @@ static void asked_look(Txn *tx, Subject *s, const Delivery *row, Message message
                 asked_add(tx, s, ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena));
 }
 
+static void unsent_look(Txn *tx, Subject *s, const Delivery *row, Message message)
+{
+        if (row->message != MESSAGE_CONTACTED || row->state != DELIVERY_PENDING || row->changes.data)
+                return;
+        asked_add(tx, s,
+                  text_equal(row->recipient, s->c.owner) ? ladder_tell_owner(&s->scene, message, tx->arena)
+                                                         : ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena));
+}
+
 /* Who was asked to help, or heard that the promise was missed, since the ladder was started, and the pagers: they need
- * not ask any more whether somebody has called. */
+ * not ask any more whether somebody has called. A close drops the unsent news of the contact, so it takes their place. */
 static int asked_find(Txn *tx, Subject *s, const CaseEvent *event)
 {
         Message message = event->kind == EVENT_CONTACT ? MESSAGE_CONTACTED
                           : event->kind == EVENT_CLOSE ? MESSAGE_CLOSED
                                                        : MESSAGE_CLAIMED;
-        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || s->c.state != CASE_OPEN ||
+        const bool drops_news = event->kind == EVENT_CLOSE && s->c.state == CASE_CONTACTED;
+        if (event->kind == EVENT_ASSIGN || event->kind == EVENT_UNDO || (s->c.state != CASE_OPEN && !drops_news) ||
             s->c.mode != MODE_LIVE)
                 return 0;
-        if (s->c.epoch == 1 && s->c.level == 0 && !tx->config->has_pager) /* most cases: only the owner was asked */
+        if (!drops_news && s->c.epoch == 1 && s->c.level == 0 && !tx->config->has_pager) /* only the owner was asked */
                 return 0;
         Delivery *rows;
         const DeliveryFilter filter = { .case_number = s->c.number, .limit = ASKED_ROWS_MAX };
         int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++)
-                asked_look(tx, s, &rows[i], message);
+                (drops_news ? unsent_look : asked_look)(tx, s, &rows[i], message);
         return MIN_OF(count, 0);
 }
 
@@ -380,7 +390,7 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         r = case_apply(tx, s, &event, &outcome);
         act->is_done = r >= 0 && !outcome.refusal;
         act->reason = outcome.refusal;
-        if (r >= 0 && act->reason && !act->record)
+        if (r >= 0 && act->reason && !act->record && event.kind != EVENT_AMEND)
                 r = settled_say(tx, &s->c, act);
         if (act->is_done && event.kind == EVENT_CORRECT)
                 r = correction_reopen(tx, s, &event, act);
@@ -458,7 +468,9 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
         if (!is_said && !wall_is_set(act->told_at))
                 return 0;
         if (is_said && at.us > wall_add(tx->now, little).us)
-                return act_refuse(tx->batch, act, PHRASE("this time is still to come"));
+                return act_reject(act, "at", PHRASE("this time is still to come"));
+        if (is_said && at.us < asked_at.us)
+                (void)act_reject(act, "at", PHRASE("this time is before the customer's response"));
         if (at.us < asked_at.us)
                 return act_refuse(tx->batch, act,
                                   "%s before the answer that the case is about, or before it was opened again: " TEXT_F,
@@ -508,7 +520,20 @@ static int identity_check(Txn *tx, const Case *c, Act *act)
         return act_refuse(tx->batch, act, "the action predates a restore, and its case number has been reused");
 }
 
-static int act_perform(Txn *tx, Subject *s, Act *act)
+/* Like act_decide(), but only the subject changes. */
+static int act_try(Txn *tx, Subject *s, CaseEvent event, Act *act)
+{
+        CaseOutcome outcome;
+        const int r = resolvers[event.kind](tx, s, act, &event);
+        if (r < 0 || act->reason)
+                return r;
+        case_step(&s->c, &event, tx->arena, &outcome);
+        act->reason = outcome.refusal;
+        s->c = outcome.next;
+        return 0;
+}
+
+static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subject *, CaseEvent, Act *))
 {
         CaseEvent event = act_event(tx, s, act);
         int r = identity_check(tx, &s->c, act);
@@ -534,7 +559,7 @@ static int act_perform(Txn *tx, Subject *s, Act *act)
                                   "this case is a unit's, nobody is called in it: note, commit, refer, assign, or "
                                   "close it as already-handled or not-a-complaint");
         r = time_look(tx, s, act, &event);
-        return r < 0 || act->reason ? r : act_decide(tx, s, event, act);
+        return r < 0 || act->reason ? r : decide(tx, s, event, act);
 }
 
 /* Whom it is about, for whoever has mistyped a number. */
@@ -567,6 +592,25 @@ void act_clear(Act *act)
         act->next_at = WALL_NONE;
         act->customer = act->stands_by = TEXT_NONE;
         act->stands = 0;
+        if (act->next)
+                act_clear(act->next);
+}
+
+int case_check_actions(Txn *tx, Act *first)
+{
+        Subject s;
+        act_clear(first);
+        int r = subject_load(tx, first->case_number, true, &s);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        first->after = case_copy(tx->batch->arena, &s.c);
+        for (Act *act = first; act && r >= 0 && !first->reason; act = act->next) {
+                r = act_perform(tx, &s, act, act_try);
+                first->reason = act->reason;
+        }
+        first->is_done = first->is_repeated = false;
+        subject_done(&s);
+        return r;
 }
 
 int case_on_action(Txn *tx, Act *act)
@@ -583,7 +627,7 @@ int case_on_action(Txn *tx, Act *act)
         if (r < 0)
                 return r;
         act->reached_before = case_reached_at(&s.c);
-        r = act_perform(tx, &s, act);
+        r = act_perform(tx, &s, act, act_decide);
         if (r >= 0 && act->is_done && s.c.is_corrected && (act->kind == EVENT_CORRECT || act->kind == EVENT_UNDO)) {
                 s.response = NULL; /* the confirmation has the name as it is now */
                 r = subject_answer(tx, &s);

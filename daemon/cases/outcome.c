@@ -11,7 +11,7 @@ static bool cause_is_known(const Txn *tx, Text cause)
                text_is_among(cause, tx->config->causes, tx->config->cause_count);
 }
 
-static const char *close_warning(const Case *c, Outcome outcome)
+const char *outcome_warning(const Case *c, Outcome outcome)
 {
         if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
                 return outcome == OUTCOME_PARTLY ? NULL : PHRASE("a commitment is still open, and has to be kept");
@@ -36,7 +36,7 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (!text_equal(event->cause, s->c.cause) && !cause_is_known(tx, event->cause))
                 return act_refuse(tx->batch, act, "this root cause is not in the configuration (outcomes.causes)");
         if (act->kind == EVENT_CLOSE && !s->c.is_drill)
-                act->warning = close_warning(&s->c, event->outcome);
+                act->warning = outcome_warning(&s->c, event->outcome);
         return 0;
 }
 

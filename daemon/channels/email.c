@@ -9,6 +9,7 @@
 #include "config/loader.h"
 #include "deliver/about.h"
 #include "deliver/transport.h"
+#include "message/body.h"
 #include "reply/reply.h"
 #include "store/id.h"
 #include "text/sink.h"
@@ -216,25 +217,81 @@ static void put_row(Buffer *b, const char *style, Text text)
 static const char *line_style(const Wording *wording, Text line)
 {
         if (wording->comment.len > 0 && text_equal(line, wording->comment))
-                return "padding:2px 0 2px 12px;border-left:4px solid #c08a3e;font-size:18px;line-height:26px";
+                return "padding:12px 16px;border:1px solid #a9b4b1;border-radius:10px;font-size:18px;line-height:26px";
         if (text_starts(line, TEXT("closedloopctl ")))
                 return "padding:0 0 12px 0;font-family:monospace;font-size:12px;white-space:nowrap";
-        return "padding:8px 0 4px 0";
+        return "padding:8px 0";
 }
 
 /* As wide as the text and 52 pixels high, for a thumb. Its own colours, which light and dark backgrounds bear. */
-static void put_button(Buffer *b, const Wording *wording, const char *color)
+static void put_button(Buffer *b, Text url, Text label, const char *color, bool is_main)
 {
-        if (wording->lead.data)
+        buffer_putf(b,
+                    "<tr><td style=\"padding:10px 0 0 0\">" CRLF
+                    "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\"><tr>"
+                    "<td align=\"center\" bgcolor=\"%s\" style=\"padding:0;border:2px solid %s;border-radius:8px\">" CRLF
+                    "<a href=\"" TEXT_F "\" style=\"display:block;padding:12px;color:%s;text-decoration:none;font-weight:bold\">" TEXT_F
+                    "</a></td></tr></table></td></tr>" CRLF,
+                    is_main ? color : "#ffffff", color, TEXT_ARG(sink_html(b->arena, url)), is_main ? "#ffffff" : color,
+                    TEXT_ARG(sink_html(b->arena, label)));
+}
+
+/* A group's member has to take the case before calling, so the link comes first for them. */
+static void put_buttons(Buffer *b, const Delivery *d, const Wording *wording, const char *color)
+{
+        Arena *arena = b->arena;
+        const Language *language = delivery_language(d);
+        const bool can_reach = wording->phone.data || wording->email.data;
+        const bool is_link_first = !can_reach || d->about->c->owner_is_group;
+        if (wording->lead.data && !can_reach)
                 put_row(b, "padding:16px 0 0 0;font-weight:bold", wording->lead);
-        buffer_putf(
-                b,
-                "<tr><td style=\"padding:12px 0 4px 0\">" CRLF
-                "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\"><tr>"
-                "<td align=\"center\" bgcolor=\"%s\" style=\"padding:0\">" CRLF "<a href=\"" TEXT_F
-                "\" style=\"display:block;padding:14px;color:#ffffff;text-decoration:none;font-weight:bold\">" TEXT_F
-                "</a></td></tr></table></td></tr>" CRLF,
-                color, TEXT_ARG(sink_html(b->arena, wording->link)), TEXT_ARG(sink_html(b->arena, wording->label)));
+        if (wording->link.data && is_link_first)
+                put_button(b, wording->link, wording->label, color, true);
+        if (wording->phone.data)
+                put_button(b, arena_join(arena, TEXT("tel:"), phone_dialled(arena, wording->phone)),
+                           phrase_with(arena, language, PHRASE("Call %phone%"), { "phone", wording->phone }), color, !is_link_first);
+        if (wording->email.data)
+                put_button(b, arena_join(arena, TEXT("mailto:"), sink_mailto(arena, wording->email)),
+                           phrase_with(arena, language, PHRASE("Email %email%"), { "email", wording->email }), color, !is_link_first);
+        if (wording->link.data && !is_link_first)
+                put_button(b, wording->link, wording->label, color, false);
+}
+
+/* The severity, from "[Critical] Call ...", and the account's value stand above the title. */
+static void put_heading(Buffer *b, const Wording *wording, bool has_value)
+{
+        const Text mark = arena_join(b->arena, TEXT("["), wording->severe, TEXT("] "));
+        const bool is_marked = wording->severe.data && text_starts(wording->title, mark);
+        if (is_marked || has_value) {
+                buffer_put_literal(b, "<tr><td style=\"padding:0 0 8px 0;font-size:14px\">");
+                if (is_marked)
+                        buffer_putf(b, "<b style=\"padding:3px 10px;border-radius:12px;color:#ffffff;background-color:#9c1f19\">" TEXT_F "</b> &nbsp;",
+                                    TEXT_ARG(sink_html(b->arena, wording->severe)));
+                buffer_putf(b, TEXT_F "</td></tr>" CRLF, TEXT_ARG(sink_html(b->arena, has_value ? wording->value : TEXT(""))));
+        }
+        put_row(b, "padding:0 0 8px 0;font-size:22px;line-height:28px;font-weight:bold",
+                text_from_offset(wording->title, is_marked ? mark.len : 0));
+}
+
+/* Is this value alone in the line? Right-to-left templates put isolation marks around it. */
+static bool line_is(Text line, Text value, Arena *arena)
+{
+        return value.data && (text_equal(line, value) || text_equal(line, arena_join(arena, TEXT("\u2068"), value, TEXT("\u2069"))));
+}
+
+static void put_text(Buffer *b, const Wording *wording, Text body)
+{
+        Buffer rows = buffer_in(b->arena);
+        bool has_value = false;
+        for (Text line; text_split(&body, '\n', &line);) {
+                line = text_trim(line);
+                if (line_is(line, wording->value, b->arena))
+                        has_value = true;
+                else if (line.len > 0 && !line_is(line, wording->phone, b->arena) && !line_is(line, wording->email, b->arena))
+                        put_row(&rows, line_style(wording, line), line);
+        }
+        put_heading(b, wording, has_value);
+        buffer_put(b, buffer_text(&rows));
 }
 
 static void put_ready_replies(Buffer *b, const Delivery *d, const Wording *wording, const char *color)
@@ -249,13 +306,7 @@ static void put_ready_replies(Buffer *b, const Delivery *d, const Wording *wordi
                                          ? PHRASE("Or answer this mail, with one tap:")
                                          : PHRASE("After the call, answer this mail, with one tap:"))));
         for (size_t i = 0; i < count; i++)
-                buffer_putf(b,
-                            "<tr><td style=\"padding:8px 0 0 0\"><a href=\"" TEXT_F
-                            "\" style=\"display:block;padding:12px;"
-                            "border:2px solid %s;text-align:center;font-weight:bold;text-decoration:none;"
-                            "color:%s;background-color:#ffffff\">" TEXT_F "</a></td></tr>" CRLF,
-                            TEXT_ARG(sink_html(b->arena, replies[i].url)), color, color,
-                            TEXT_ARG(sink_html(b->arena, replies[i].words)));
+                put_button(b, replies[i].url, replies[i].words, color, false);
 }
 
 /* Tables and inline styles only: what all mail programs show, and no colour that only a light or a dark background
@@ -271,25 +322,21 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                     "<body style=\"margin:0;padding:0\">" CRLF
                     "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\">"
                     "<tr><td style=\"padding:16px\">" CRLF
-                    "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\" "
-                    "style=\"max-width:600px;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:"
+                    "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\" "
+                    "style=\"max-width:600px;overflow-wrap:anywhere;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:"
                     "24px\">" CRLF,
                     language_tag(delivery_language(d)),
                     language_is_from_right(delivery_language(d)) ? " dir=\"rtl\"" : "",
                     TEXT_ARG(sink_html(arena, wording->title)));
         if (brand && brand->name.data)
                 put_row(&b, "padding:0 0 12px 0;font-size:14px;font-weight:bold;opacity:0.7", brand->name);
-        put_row(&b, "padding:0 0 8px 0;font-size:20px;line-height:28px;font-weight:bold", wording->title);
-        Text rest = wording->body.len > 0 ? wording->body : TEXT_NONE, line;
+        Text body = wording->body.len > 0 ? wording->body : TEXT_NONE;
         if (d->about->digest) /* the body ends with its text */
-                rest.len -= d->about->digest->text.len;
-        while (text_split(&rest, '\n', &line))
-                if (text_trim(line).len > 0)
-                        put_row(&b, line_style(wording, text_trim(line)), text_trim(line));
+                body.len -= d->about->digest->text.len;
+        put_text(&b, wording, body);
         if (d->about->digest)
                 buffer_put(&b, sink_mail_text(arena, d->about->digest->html));
-        if (wording->link.data)
-                put_button(&b, wording, brand_color(brand));
+        put_buttons(&b, d, wording, brand_color(brand));
         put_ready_replies(&b, d, wording, brand_color(brand));
         if (small_print.len > 0)
                 put_row(&b, "padding:12px 0 0 0;font-size:13px;line-height:18px;opacity:0.7", small_print);

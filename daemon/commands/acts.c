@@ -126,6 +126,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .omits_channel = !a->channel.data,
                 .omits_result = !a->result.data,
                 .omits_outcome = !a->outcome.data,
+                .next = q->next_act,
         };
         if (kind == EVENT_ATTEMPT || kind == EVENT_CONTACT) {
                 act->channel = a->channel.data ? a->channel : TEXT("phone");
@@ -153,7 +154,8 @@ bool command_action(Request *q, const ActionArgs *a)
                 return request_misused(q, TEXT("--phone, --email or --name is required"));
         if (q->command->id == COMMAND_AMEND && !a->outcome.data && !a->cause.data && !a->note.data)
                 return request_misused(q, TEXT("--outcome, --cause or --note is required"));
-        if (!act_fill(q, a, &q->act) || q->interface == INTERFACE_KAFKA) /* intake commits that with its offset */
+        /* Intake commits an action from Kafka with its offset. */
+        if (!act_fill(q, a, &q->act) || q->is_deferred || q->interface == INTERFACE_KAFKA)
                 return false;
         q->is_quick = true;
         q->act.done = act_answer;

@@ -9,7 +9,8 @@
 /* Only tokens get to read these; a page answers "not found". */
 static const char *denial(Operation operation)
 {
-        return operation == OPERATION_ACT || operation == OPERATION_SETTLE ? "this token may only read"
+        return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND
+                       ? "this token may only read"
                : operation == OPERATION_READ_REPORTS      ? "statistics need a token that sees all cases"
                : operation == OPERATION_READ_IMPROVEMENTS ? "improvements need a token without a territory"
                : operation == OPERATION_EDIT_IMPROVEMENTS ? "this needs a token that may act and has no territory"

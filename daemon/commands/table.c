@@ -21,7 +21,8 @@ enum {
 
 /* clang-format off */
 #define OPERATION_OF(kind) \
-        ((kind) == EVENT_KEPT || (kind) == EVENT_RESCHEDULE || (kind) == EVENT_DECLINE ? OPERATION_SETTLE : OPERATION_ACT)
+        ((kind) == EVENT_KEPT || (kind) == EVENT_RESCHEDULE || (kind) == EVENT_DECLINE ? OPERATION_SETTLE \
+         : (kind) == EVENT_AMEND ? OPERATION_AMEND : OPERATION_ACT)
 /* _Generic rejects a member of another type. */
 #define ARG(type, member, ...) \
         { PARAMETER_##type, _Generic(((Args *)0)->member, Argument##type: offsetof(Args, member)), \

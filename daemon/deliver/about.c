@@ -286,6 +286,7 @@ static Facts facts_of(const Delivery *d, WallTime now, Arena *arena)
                 .reader_name = d->about->reader ? d->about->reader->name : TEXT_NONE,
                 .reader_zone = d->about->reader ? d->about->reader->zone : NULL,
                 .language = delivery_language(d),
+                .currency = d->about->config ? d->about->config->reports.currency : TEXT_NONE,
                 .owner_name = d->about->owner_name,
                 .manager_name = d->about->manager_name,
                 .why = d->why,

@@ -72,8 +72,15 @@ static int response_apply(Txn *tx, Answer *answer)
 
 static int act_follow(Txn *tx, Act *act)
 {
-        int r = case_on_action(tx, act);
-        return r < 0 ? r : cooldown_on_action(tx, act);
+        int r = act->next ? case_check_actions(tx, act) : 0;
+        if (act->next && act->reason)
+                return r;
+        for (; act && r >= 0; act = act->is_done ? act->next : NULL) {
+                r = case_on_action(tx, act);
+                if (r >= 0)
+                        r = cooldown_on_action(tx, act);
+        }
+        return r;
 }
 
 /* A record that tells what is not possible is set aside like one that cannot be read. */

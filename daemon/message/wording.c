@@ -27,8 +27,8 @@ static const Shrink TITLE_SHRINKS[] = {
 
 static const Shrink BODY_SHRINKS[] = {
         { WORDING_COMMENT, 1, 20, true },   { WORDING_FLAGGED_FOR, 1, 30, true }, { WORDING_IN_FULL, 1, 20, true },
-        { WORDING_ANSWER, 1, 20, true },    { WORDING_LINKED, 1, 40, true },      { WORDING_NOTE, 1, 20, false },
-        { WORDING_CUSTOMER, 2, 10, false }, { WORDING_OWNER, 2, 10, false },
+        { WORDING_ANSWER, 1, 20, true },    { WORDING_RATING, 1, 30, true },      { WORDING_LINKED, 1, 40, true },
+        { WORDING_NOTE, 1, 20, false },     { WORDING_CUSTOMER, 2, 10, false },   { WORDING_OWNER, 2, 10, false },
 };
 
 typedef struct WordingPage { /* one message while it is made to fit */
@@ -124,14 +124,25 @@ static Wording drill_marks(WordingPage *page, const Facts *facts)
         return (Wording){ .title = TEXT(DRILL_MARK), .body = arena_textf(page->arena, DRILL_MARK "%s\n", words) };
 }
 
+static Text if_contained(Text text, Text part)
+{
+        return part.len > 0 && memmem(text.data, text.len, part.data, part.len) ? part : TEXT_NONE;
+}
+
 static Wording page_make(WordingPage page, const Facts *facts)
 {
         const Wording marks = drill_marks(&page, facts);
         if (mustache_quotes(page.template, WORDING_COMMENT))
                 page.values[WORDING_COMMENT] = outside_words_bare(page.values[WORDING_COMMENT]);
         WordingPage shortened = page;
-        Text title =
-                page_fit(&shortened, true, TITLE_CHARACTERS - marks.title.len, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
+        const Text name = page.values[WORDING_CUSTOMER];
+        const size_t room = TITLE_CHARACTERS - marks.title.len;
+        Text title = page_fit(&shortened, true, room, TITLE_SHRINKS, COUNT_OF(TITLE_SHRINKS));
+        if (facts->is_mail && !text_equal(name, shortened.values[WORDING_CUSTOMER])) {
+                shortened = page;
+                title = page_fit(&shortened, true, room + grapheme_count(page.arena, name), TITLE_SHRINKS,
+                                 COUNT_OF(TITLE_SHRINKS));
+        }
         page.values[WORDING_IN_FULL] = in_full(&page, &shortened);
         const size_t body_characters = facts->message == MESSAGE_OPERATOR ? OPERATOR_BODY_CHARACTERS : BODY_CHARACTERS;
         Text body = page_fit(&page, false, body_characters - marks.body.len, BODY_SHRINKS, COUNT_OF(BODY_SHRINKS));
@@ -139,9 +150,11 @@ static Wording page_make(WordingPage page, const Facts *facts)
                 title = arena_join(page.arena, marks.title, title);
                 body = arena_join(page.arena, marks.body, body);
         }
-        Text comment = page.values[WORDING_COMMENT];
-        bool is_said = comment.len > 0 && memmem(body.data, body.len, comment.data, comment.len);
-        return (Wording){ .title = title, .body = body, .comment = is_said ? comment : TEXT_NONE };
+        return (Wording){ .title = title,
+                          .body = body,
+                          .comment = if_contained(body, page.values[WORDING_COMMENT]),
+                          .severe = if_contained(title, page.values[WORDING_SEVERE]),
+                          .value = if_contained(body, page.values[WORDING_VALUE]) };
 }
 
 /* What a message asks of its case's owner. */
@@ -160,6 +173,19 @@ static const Asks ASKS[MESSAGE_MAX] = {
         [MESSAGE_RESOLUTION_DUE] = ASKS_HOW_IT_WENT, [MESSAGE_UNRESOLVED] = ASKS_HOW_IT_WENT,
 };
 
+/* Only what the template shows gets a button, and not a number or address that has just failed. */
+static void reach_put(Wording *wording, const Facts *facts, const Text *values)
+{
+        const Case *c = facts->c;
+        if (!c || c->state == CASE_CLOSED || c->is_drill)
+                return;
+        const Text failed = text_is(c->last_attempt_result, "bounced") && !c->is_corrected ? c->last_attempt_channel : TEXT_NONE;
+        if (!text_is(failed, "phone"))
+                wording->phone = if_contained(wording->body, values[WORDING_PHONE]);
+        if (!text_is(failed, "email") && !wording->phone.data)
+                wording->email = if_contained(wording->body, values[WORDING_EMAIL]);
+}
+
 /* Of a group's case there is something to decide first: who takes it. */
 static void button_put(Wording *wording, const Facts *facts, const Text *values)
 {
@@ -174,7 +200,7 @@ static void button_put(Wording *wording, const Facts *facts, const Text *values)
                             : facts->message == MESSAGE_IMPROVEMENT ? PHRASE("Open the improvement")
                             : facts->message == MESSAGE_LIST ? PHRASE("Open the list")
                             : asks == ASKS_NOTHING           ? PHRASE("Open the case")
-                                                             : PHRASE("Say what happened");
+                                                             : PHRASE("Record what happened");
         wording->label = text_from(phrase(facts->language, label));
         wording->lead = asks == ASKS_FOR_CALL
                                 ? text_from(phrase(facts->language, PHRASE("After the call, tell us here:")))
@@ -245,6 +271,7 @@ Wording wording_make(const Facts *facts, const Mustache *template, Arena *arena)
                 page.template = default_compile(facts, arena);
                 wording = page_make(page, facts);
         }
+        reach_put(&wording, facts, page.values);
         button_put(&wording, facts, page.values);
         foot_put(&wording, facts, page.values, arena);
         return wording;

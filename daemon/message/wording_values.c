@@ -11,6 +11,7 @@
 enum {
         COMMENT_CHARACTERS = 140,
         NAME_CHARACTERS = 40,
+        CUSTOMER_CHARACTERS = 120, /* a person's whole name */
         SHORT_CHARACTERS = 30, /* touchpoint, territory */
         EMAIL_CHARACTERS = 64, /* a longer one is none that anybody types */
         NOTE_CHARACTERS = 300,
@@ -253,20 +254,25 @@ static Text score_of(const Values *v, FieldId field)
         return say_with(v, PHRASE("%n% of %to%"), { "n", number_text(v, value->number) }, { "to", number_text(v, to) });
 }
 
-static Text score_text(const Values *v)
+static Text score_text(const Values *v, bool with_question)
 {
-        static const FieldId fields[] = { FIELD_NPS, FIELD_CSAT, FIELD_CES };
-        for (size_t i = 0; i < COUNT_OF(fields) && v->facts->response; i++) {
-                Text score = score_of(v, fields[i]);
+        static const struct {
+                FieldId field;
+                const char *words;
+        } SCORES[] = { { FIELD_NPS, PHRASE("Would recommend us: %score%") },
+                       { FIELD_CSAT, PHRASE("Satisfaction: %score%") },
+                       { FIELD_CES, PHRASE("Customer effort: %score%") } };
+        for (size_t i = 0; i < COUNT_OF(SCORES) && v->facts->response; i++) {
+                Text score = score_of(v, SCORES[i].field);
                 if (score.data)
-                        return score;
+                        return with_question ? say_with(v, SCORES[i].words, { "score", score }) : score;
         }
         return TEXT_NONE;
 }
 
 Text wording_score(Arena *arena, const Language *language, Response *response)
 {
-        return score_text(&(Values){ &(Facts){ .response = response }, language, .arena = arena });
+        return score_text(&(Values){ &(Facts){ .response = response }, language, .arena = arena }, false);
 }
 
 static bool asks_for_call(const Values *v)
@@ -301,7 +307,7 @@ static void subject_put(Values *v, int value, const char *words, Text name)
 
 static void customer_put(Values *v)
 {
-        Text name = field_name(v, FIELD_NAME, NAME_CHARACTERS);
+        Text name = field_name(v, FIELD_NAME, CUSTOMER_CHARACTERS);
         Text id = v->c ? v->c->customer : field_text(v, FIELD_CUSTOMER);
         if (v->facts->is_shared)
                 name = id = TEXT_NONE;
@@ -348,9 +354,10 @@ static void contact_put(Values *v)
 static void answer_put(Values *v)
 {
         v->texts[WORDING_ACCOUNT] = field_name(v, FIELD_ACCOUNT, NAME_CHARACTERS);
-        v->texts[WORDING_SCORE] = score_text(v);
+        v->texts[WORDING_SCORE] = score_text(v, false);
         v->texts[WORDING_TOUCHPOINT] = touchpoint_text(v);
         v->texts[WORDING_ANSWER] = answer_text(v, v->texts[WORDING_SCORE], v->texts[WORDING_TOUCHPOINT]);
+        v->texts[WORDING_RATING] = answer_text(v, score_text(v, true), v->texts[WORDING_TOUCHPOINT]);
         if (v->is_asked)
                 contact_put(v);
 }
@@ -494,6 +501,8 @@ static void follow_up_put(Values *v)
                 return;
         v->texts[WORDING_PROMISED] = inside_text(v, f->what, NOTE_CHARACTERS);
         v->texts[WORDING_DUE] = time_text(v, f->due_at, false);
+        if (f->is_appointment)
+                v->texts[WORDING_APPOINTMENT] = TEXT("yes");
         if (!is_theirs)
                 v->texts[WORDING_KEEPER] = inside_text(v, v->facts->keeper_name, NAME_CHARACTERS);
 }
@@ -541,6 +550,21 @@ static void commands_put(Values *v)
 
 /* --- all of it --- */
 
+static void urgency_put(Values *v)
+{
+        const Text currency = v->facts->currency;
+        v->texts[WORDING_SEVERITY] = say(v, severity_text(v->c->severity));
+        if (v->c->severity >= SEVERITY_HIGH)
+                v->texts[WORDING_SEVERE] = arena_capital(v->arena, v->texts[WORDING_SEVERITY]);
+        if (!v->is_asked || !v->c->measure.value.is_known)
+                return;
+        const Text amount = arena_join(v->arena, localize_whole(v->c->measure.value.number, v->arena),
+                                       currency.len > 0 ? TEXT(" ") : TEXT(""), currency);
+        const bool is_turned = language_is_from_right(v->language); /* its groups of digits would change places */
+        v->texts[WORDING_VALUE] = arena_textf(v->arena, "%s %s" TEXT_F "%s", say(v, PHRASE("Account value:")).data,
+                                              is_turned ? "\u2066" : "", TEXT_ARG(amount), is_turned ? "\u2069" : "");
+}
+
 static void case_put(Values *v)
 {
         if (v->c->number > 0)
@@ -551,7 +575,7 @@ static void case_put(Values *v)
         outcome_put(v);
         follow_up_put(v);
         commands_put(v);
-        v->texts[WORDING_SEVERITY] = say(v, severity_text(v->c->severity));
+        urgency_put(v);
         v->texts[WORDING_RULE] = inside_text(v, v->c->rule, NAME_CHARACTERS);
         history_put(v);
         if (v->facts->linked)

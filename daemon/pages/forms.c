@@ -54,11 +54,13 @@ static Text due_read(Visit *v, const char *field)
         return arena_textf(v->request->arena, TEXT_F " %s", TEXT_ARG(due), day_end(v, due));
 }
 
-/* Runs first: if it is refused, nothing is recorded and the form comes back with everything that was typed. */
+static bool promise_is_typed(const Visit *v)
+{
+        return text_trim(web_field(v->request, "promise")).len > 0 || text_trim(web_field(v->request, "due")).len > 0;
+}
+
 static void promise_take(Visit *v)
 {
-        if (text_trim(web_field(v->request, "promise")).len == 0 && text_trim(web_field(v->request, "due")).len == 0)
-                return;
         ActionArgs *a = action_add(v, COMMAND_COMMIT);
         a->what = form_field(v, "promise", PHRASE("Say what needs to be done"));
         a->due = due_read(v, "due");
@@ -81,9 +83,10 @@ static Text colleague_id(const Visit *v, Text typed)
         return matches == 1 && !roster_has(roster, typed, now) ? found : typed;
 }
 
-static void closing_fill(Visit *v, ActionArgs *a)
+static void closing_fill(Visit *v, ActionArgs *a, Text outcome)
 {
         double amount;
+        a->outcome = outcome;
         a->cause = form_field(v, "cause", NULL);
         a->amount = form_field(v, "amount", NULL);
         if (a->amount.data && amount_parse(a->amount, &amount))
@@ -113,36 +116,52 @@ static void correction_fill(Visit *v, ActionArgs *a)
                 v->action_count = 0; /* nothing to save */
 }
 
-/* The choices on the case page. In those about a commitment, its event number follows the result and the field names. */
+/* An empty cause removes it, unless the form has no such field. */
+static void amendment_fill(Visit *v, ActionArgs *a)
+{
+        a->outcome = form_field(v, "outcome", NULL);
+        a->cause = form_field(v, "cause", NULL);
+        if (!a->cause.data && web_field(v->request, "cause").data)
+                a->cause = TEXT("");
+        if (!a->outcome.data && !a->cause.data && !a->note.data)
+                v->action_count = 0; /* nothing to save */
+}
+
+/* The choices on the case page. In those about a commitment, its event number follows the result, the form and the field names. */
 typedef struct FormChoice {
         const char *results; /* "a|b" */
+        const char *form;
         CommandId command;
-        const char *note, *missing; /* the field with its text, and the error if that is empty */
-        const char *due;            /* the field with its day or time */
-        const char *email_result;   /* what is recorded, with email as the channel */
+        const char *note, *missing;   /* the field with its text, and the error if that is empty */
+        const char *time;             /* the field with its day or time */
+        const char *channel, *result; /* what is recorded; NULL: phone, and the choice itself */
 } FormChoice;
 
 static const FormChoice CHOICES[] = {
-        { "spoke", COMMAND_CONTACT, "spoke-note" },
-        { "voicemail|no-answer|bounced", COMMAND_ATTEMPT },
-        { "email-sent", COMMAND_ATTEMPT, .email_result = "no-answer" },
-        { "email-bounced", COMMAND_ATTEMPT, .email_result = "bounced" },
-        { "email-replied", COMMAND_CONTACT, "reply-note", .email_result = "customer-replied" },
-        { "appointment", COMMAND_APPOINTMENT, .due = "appointment-at" },
-        { "later", COMMAND_PLAN, .due = "when" },
-        { "note", COMMAND_NOTE, "note", PHRASE("Write your note") },
-        { "commit", COMMAND_COMMIT, "commit-what", PHRASE("Say what needs to be done"), "commit-due" },
-        { "refer", COMMAND_REFER, "refer-what", PHRASE("Say what needs to be done"), "refer-due" },
-        { "kept-", COMMAND_KEPT },
-        { "reschedule-", COMMAND_RESCHEDULE, "reschedule-note-", PHRASE("Say why, in a few words"), "reschedule-due-" },
-        { "decline-", COMMAND_DECLINE, "decline-note-", PHRASE("Say why, in a few words") },
-        { "correct", COMMAND_CORRECT },
-        { "help", COMMAND_ESCALATE, "help-note", PHRASE("Say why, in a few words") },
-        { "mine", COMMAND_CLAIM },
-        { "not-mine", COMMAND_NOT_MINE, "assign-note" },
-        { OUTCOME_NAMES, COMMAND_CLOSE, "close-note" },
-        { "undo", COMMAND_UNDO },
-        { "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Say why, in a few words") },
+        { "spoke", "reached", COMMAND_CONTACT, "spoke-note", NULL, "at" },
+        { "email-replied", "reached", COMMAND_CONTACT, "reply-note", NULL, "at", "email", "customer-replied" }, /* up to 0.3.0 */
+        { "voicemail|no-answer|bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at" },
+        { "email-sent", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "no-answer" },
+        { "email-bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "bounced" },
+        { "visit-missed", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "visit", "no-answer" },
+        { "appointment", "plan", COMMAND_APPOINTMENT, .time = "appointment-at" },
+        { "later", "later", COMMAND_PLAN, .time = "when" },
+        { "note", "note", COMMAND_NOTE, "note", PHRASE("Write your note") },
+        { "answer", "answer", COMMAND_NOTE, "answer-note", PHRASE("Write your answer") },
+        { "commit", "plan", COMMAND_COMMIT, "commit-what", PHRASE("Say what needs to be done"), "commit-due" },
+        { "refer", "plan", COMMAND_REFER, "refer-what", PHRASE("Say what needs to be done"), "refer-due" },
+        { "kept-", "commitment-", COMMAND_KEPT },
+        { "reschedule-", "commitment-", COMMAND_RESCHEDULE, "reschedule-note-", PHRASE("Say why, in a few words"),
+          "reschedule-due-" },
+        { "decline-", "commitment-", COMMAND_DECLINE, "decline-note-", PHRASE("Say why, in a few words") },
+        { "correct", "note", COMMAND_CORRECT },
+        { "help", "help", COMMAND_ESCALATE, "help-note", PHRASE("Say why, in a few words") },
+        { "mine", "claim", COMMAND_CLAIM },
+        { "not-mine", "help", COMMAND_NOT_MINE, "assign-note" },
+        { OUTCOME_NAMES, "close", COMMAND_CLOSE, "close-note" },
+        { "amend", "amend", COMMAND_AMEND, "amend-note" },
+        { "undo", "", COMMAND_UNDO },
+        { "reopen", "reopen", COMMAND_REOPEN, "reopen-note", PHRASE("Say why, in a few words") },
 };
 
 /* The "7" of "kept-7"; empty for other results. */
@@ -168,55 +187,95 @@ static const FormChoice *choice_find(const Visit *v)
         return NULL;
 }
 
-static void choice_fill(Visit *v, const FormChoice *choice, Text result)
+/* The field that names a hand-over's new owner; NULL: the routes decide. */
+static const char *new_owner_field(const Visit *v)
 {
-        const bool has_new_owner = choice->command == COMMAND_NOT_MINE && web_field(v->request, "to").len > 0;
-        const CommandId id = has_new_owner ? COMMAND_ASSIGN : choice->command;
-        if (text_is(result, "spoke") || id == COMMAND_CLOSE)
-                promise_take(v);
+        return text_trim(web_field(v->request, "to-name")).len > 0 ? "to-name" : web_field(v->request, "to").len > 0 ? "to" : NULL;
+}
+
+static void call_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
+{
+        a->at = form_field(v, choice->time, NULL);
+        a->channel = text_from(choice->channel);
+        a->result = choice->result ? text_from(choice->result) : web_field(v->request, "result");
+        if (!text_is(a->result, "spoke"))
+                return;
+        a->channel = form_field(v, "channel", NULL);
+        if (text_is(a->channel, "email") || text_is(a->channel, "visit"))
+                a->result = text_is(a->channel, "email") ? TEXT("customer-replied") : TEXT("visited");
+        number_take(v, &a->minutes, web_field(v->request, "minutes"));
+}
+
+static void choice_fill(Visit *v, const FormChoice *choice)
+{
+        const CommandId id = choice->command == COMMAND_NOT_MINE && new_owner_field(v) ? COMMAND_ASSIGN : choice->command;
         ActionArgs *a = action_add(v, id);
-        a->to = id == COMMAND_REFER ? colleague_id(v, form_field(v, "refer-to", PHRASE("Choose a colleague")))
-                : has_new_owner     ? form_field(v, "to", NULL)
-                                    : TEXT_NONE;
+        if (id == COMMAND_REFER || id == COMMAND_ASSIGN)
+                a->to = colleague_id(v, form_field(v, id == COMMAND_REFER ? "refer-to" : new_owner_field(v),
+                                                   PHRASE("Choose a colleague")));
         if (choice->note)
                 a->note = form_field(v, choice_field(v, choice->note), choice->missing);
-        if (id == COMMAND_PLAN || id == COMMAND_APPOINTMENT)
-                a->at = form_field(v, choice->due, PHRASE("Enter a date and time"));
-        else if (choice->due)
-                a->due = due_read(v, choice_field(v, choice->due));
-        if (id == COMMAND_CONTACT || id == COMMAND_ATTEMPT || id == COMMAND_CLOSE)
-                *(id == COMMAND_CLOSE ? &a->outcome : &a->result) = result;
-        if (choice->email_result) {
-                a->channel = TEXT("email");
-                a->result = text_from(choice->email_result);
-        } else if (id == COMMAND_CONTACT)
-                number_take(v, &a->minutes, web_field(v->request, "minutes"));
-        else if (id == COMMAND_UNDO)
+        if (id == COMMAND_CONTACT || id == COMMAND_ATTEMPT)
+                call_fill(v, choice, a);
+        else if (id == COMMAND_PLAN || id == COMMAND_APPOINTMENT)
+                a->at = form_field(v, choice->time, PHRASE("Enter a date and time"));
+        else if (choice->time)
+                a->due = due_read(v, choice_field(v, choice->time));
+        if (id == COMMAND_UNDO)
                 number_take(v, &a->event, web_field(v->request, "event"));
         else if (choice_event(v).len > 0)
                 number_take(v, &a->event, choice_event(v));
         else if (id == COMMAND_CLOSE)
-                closing_fill(v, a);
+                closing_fill(v, a, web_field(v->request, "result"));
         else if (id == COMMAND_CORRECT)
                 correction_fill(v, a);
+        else if (id == COMMAND_AMEND)
+                amendment_fill(v, a);
+}
+
+/* What follows a contact. Hidden fields are posted too, so a commitment counts only if nothing else was chosen. */
+static void next_take(Visit *v)
+{
+        const Text next = web_field(v->request, "next");
+        if (text_is(next, "commit") || (!next.data && promise_is_typed(v)))
+                promise_take(v);
+        else if (text_is(next, "appointment"))
+                ((ActionArgs *)action_add(v, COMMAND_APPOINTMENT))->at = form_field(v, "next-at", PHRASE("Enter a date and time"));
+        else if (choices_have(OUTCOME_NAMES, next))
+                closing_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
 
 static void choice_take(Visit *v)
 {
         const FormChoice *choice = choice_find(v);
-        if (choice)
-                choice_fill(v, choice, web_field(v->request, "result"));
-        else
+        const Text result = web_field(v->request, "result");
+        v->form = choice ? text_from(choice_field(v, choice->form)) : web_field(v->request, "form-name");
+        if (!choice) {
                 visit_error(v, "result", PHRASE("Choose what happened"));
+                return;
+        }
+        /* The page's form shows the commitment's fields only under "partly". */
+        if (choice->command == COMMAND_CLOSE && promise_is_typed(v) &&
+            (text_is(result, "partly") || !web_field(v->request, "form-name").data))
+                promise_take(v);
+        if (choice->command == COMMAND_UNDO && web_field(v->request, "earlier").data)
+                number_take(v, &((ActionArgs *)action_add(v, COMMAND_UNDO))->event, web_field(v->request, "earlier"));
+        choice_fill(v, choice);
+        if (text_is(result, "spoke"))
+                next_take(v);
 }
 
 /* The form's field for the argument that an action was refused for. */
-static const char *refused_field(const Visit *v, const char *argument)
+static const char *refused_field(const Visit *v, const Request *q)
 {
         const FormChoice *choice = choice_find(v);
-        if (strcmp(argument, "due") == 0 && choice->due)
-                return choice_field(v, choice->due);
-        return strcmp(argument, "to") == 0 && choice->command == COMMAND_REFER ? "refer-to" : argument;
+        const CommandId id = q->command->id;
+        const char *argument = q->act.invalid;
+        if (strcmp(argument, "to") == 0)
+                return id == COMMAND_REFER ? "refer-to" : new_owner_field(v) ?: argument;
+        if (strcmp(argument, "due") != 0)
+                return argument;
+        return id == choice->command ? choice_field(v, choice->time) : id == COMMAND_APPOINTMENT ? "next-at" : argument;
 }
 
 /* The same form sent twice is one action. Keys are global, so this one names the case; and it depends on what was entered,
@@ -242,17 +301,21 @@ static void redirect_back(Visit *v)
         visit_redirect(v, keeps_query ? arena_join(r->arena, r->path, TEXT("?"), r->query) : r->path);
 }
 
+/* From the last to the first: a later action is only checked, and the first takes it into its transaction, so that all or
+ * none are recorded. Undoing needs that order too, but one transaction each. */
 static void act_next(Visit *v)
 {
         if (v->done == v->action_count) {
                 redirect_back(v);
                 return;
         }
-        Request *q = &v->actions[v->done++];
-        if (q->command->is_action) {
-                ActionArgs *a = q->arguments;
-                a->number = v->link.case_number;
-                a->key = action_key(v, q, a);
+        Request *q = &v->actions[v->action_count - ++v->done];
+        ActionArgs *a = q->arguments;
+        a->number = v->link.case_number;
+        a->key = action_key(v, q, a);
+        if (q->command->id != COMMAND_UNDO) {
+                q->is_deferred = q > v->actions;
+                q->next_act = v->done > 1 ? &q[1].act : NULL;
         }
         visit_command_run(v, q);
 }
@@ -260,11 +323,25 @@ static void act_next(Visit *v)
 static void on_act(Request *q)
 {
         Visit *v = q->userdata;
-        if (q->error && q->act.invalid)
-                visit_error(v, refused_field(v, q->act.invalid), q->act.problem);
-        else if (q->error)
-                v->refused = q->act.problem ? text_from(q->act.problem) : request_refusal(q);
-        (q->error ? visit_show : act_next)(v);
+        const Request *refused = q->next_act && q->next_act->reason ? q + 1 : q->error ? q : NULL;
+        if (refused && refused->act.invalid)
+                visit_error(v, refused_field(v, refused), refused->act.problem);
+        else if (refused)
+                v->refused = refused->act.problem ? text_from(refused->act.problem) : request_refusal(refused);
+        (refused ? visit_show : act_next)(v);
+}
+
+/* What only the case can tell to be missing. */
+static void closing_check(Visit *v, const JsonValue *page)
+{
+        const Text result = web_field(v->request, "result");
+        Outcome outcome;
+        if (json_is_true(json_get(page, TEXT("needs_cause"))) &&
+            outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) && outcome <= OUTCOME_LOST)
+                (void)form_field(v, "cause", PHRASE("Say what the cause was"));
+        if (text_is(result, "partly") && web_field(v->request, "form-name").data && !promise_is_typed(v) &&
+            json_count(json_get(page, TEXT("commitments"))) == 0)
+                promise_take(v);
 }
 
 /* The case may have changed hands since the form was opened: then the page says who has it. */
@@ -281,12 +358,12 @@ static void on_looked(Request *q)
                 v->refused = text_from(PHRASE("You can read this case, but not change it."));
         else if (json_is_true(json_get(page, TEXT("is_former_owner"))) && (hands_over || text_is(result, "mine")))
                 v->refused = text_from(PHRASE("somebody else has it now"));
-        else if (is_theirs && hands_over && !json_is_true(json_get(page, TEXT("can_reroute"))))
-                (void)form_field(v, "to", PHRASE("Choose a colleague"));
-        Outcome outcome;
-        if (json_is_true(json_get(page, TEXT("needs_cause"))) && outcome_parse(result, &outcome) &&
-            outcome <= OUTCOME_LOST)
-                (void)form_field(v, "cause", PHRASE("Say what the cause was"));
+        else if (is_theirs && text_is(result, "amend") && text_is(json_text(json_get(page, TEXT("state"))), "closed") &&
+                 !json_is_true(json_get(page, TEXT("can_amend"))))
+                v->refused = text_from(PHRASE("only the owner and their managers can correct the outcome"));
+        else if (is_theirs && hands_over && !new_owner_field(v) && !json_is_true(json_get(page, TEXT("can_reroute"))))
+                visit_error(v, "to", PHRASE("Choose a colleague"));
+        closing_check(v, page);
         if (is_theirs && v->errors.len == 0 && !v->refused.data)
                 act_next(v);
         else if (q->error)

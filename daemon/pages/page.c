@@ -2,19 +2,20 @@
 #include <errno.h>
 
 #include "access/link.h"
+#include "calendar/country.h"
 #include "config/taxonomy.h"
 #include "message/details.h"
 #include "page_parts.h"
-#include "query/work_queue.h"
 #include "stats/shifts.h"
 #include "store/cases.h"
 #include "store/events.h"
 #include "store/grouping.h"
+#include "text/grapheme.h"
 
 enum {
-        STORY_MAX = 50, /* events, the newest */
         SHOWN_MAX = 50, /* entries of a list */
-        EARLIER_MAX = 6 /* of the same customer */
+        EARLIER_MAX = 6, /* of the same customer */
+        FACT_CHARACTERS = 100
 };
 
 Text page_time(const PageView *p, WallTime t)
@@ -70,7 +71,7 @@ static void customer_write(JsonWriter *w, const CaseSight *s)
         json_members(w, J_TEXT("customer", v[WORDING_CUSTOMER_FIRST]), J_TEXT("account", v[WORDING_ACCOUNT]),
                      J_TEXT("territory", v[WORDING_TERRITORY]), J_TEXT("phone", v[WORDING_PHONE]),
                      J_TEXT("email", v[WORDING_EMAIL]), J_TEXT("answer", v[WORDING_ANSWER]),
-                     J_TEXT("unit", s->outlook.c.unit), J_TEXT("comment", s->comment), J_TEXT("left", v[WORDING_LEFT]),
+                     J_TEXT("rating", v[WORDING_RATING]), J_TEXT("unit", s->outlook.c.unit), J_TEXT("comment", s->comment), J_TEXT("left", v[WORDING_LEFT]),
                      J_TEXT("owner", v[WORDING_OWNER]), J_TEXT("flagged_for", v[WORDING_FLAGGED_FOR]));
 }
 
@@ -95,89 +96,6 @@ static int earlier_write(const PageView *p, const Case *c)
         return MIN_OF(count, 0);
 }
 
-/* ---- what has happened -------------------------------------------------------------------------------------------- */
-
-/* The escalation steps that the event has run. Its own steps do not say: those that are due may still be held back. */
-static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome *outcome)
-{
-        for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
-                const Delivery *s = &outcome->tells[i];
-                if ((s->rung >= 0 || s->message == MESSAGE_JOINED) && !text_starts(s->recipient, TEXT("channel:")))
-                        json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
-                                    J_TEXT("who", page_name(p, s->recipient)),
-                                    J_BOOL("is_you", text_equal(s->recipient, p->reader->id)),
-                                    J_WORD("message", message_text(s->message)));
-        }
-}
-
-static bool is_by_person(const PageView *p, const CaseEvent *e)
-{
-        return text_is(e->by, "administrator") || roster_person_last(&p->config->roster, e->by, p->now);
-}
-
-/* What people note are the customer's words, too. commitment: the one that the event settles. */
-static void event_line_write(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
-{
-        JsonWriter *w = &p->q->json;
-        json_open(w, '{');
-        json_members(w, J_TEXT("at", page_time(p, e->kind == EVENT_FLAGGED ? e->submitted_at : case_event_done_at(e))),
-                     J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", page_name(p, e->by)),
-                     J_BOOL("is_you", text_equal(e->by, p->reader->id)), J_BOOL("is_by_person", is_by_person(p, e)),
-                     J_BOOL("by_itself", case_event_is_nobodys(e)), J_TEXT("result", e->result),
-                     J_TEXT("channel", e->channel), J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
-                     J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
-                     J_TEXT("due", page_time(p, e->due_at)));
-        if (has_words) {
-                json_members(w, J_TEXT("note", e->note), J_TEXT("commitment", commitment));
-                page_correction_write(p, &e->correction);
-        }
-        json_close(w, '}');
-}
-
-/* An empty event if there is none with this sequence. */
-static const CaseEvent *event_find(const EventRow *newest, int count, int32_t sequence)
-{
-        static const CaseEvent NONE;
-        return sequence > 0 && sequence <= count ? &newest[count - sequence].event : &NONE;
-}
-
-/* Confirms the reader's last action for as long as they can undo it. */
-static void confirmation_write(const PageView *p, const EventRow *newest, int count)
-{
-        int i = 0;
-        while (i < count && !text_equal(newest[i].event.by, p->reader->id))
-                i++;
-        if (i == count || wall_since(p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
-                return;
-        for (int later = 0; later < i; later++)
-                if (newest[later].event.kind == EVENT_FORGET ||
-                    (newest[later].event.kind == EVENT_UNDO && newest[later].event.undoes == newest[i].sequence))
-                        return;
-        json_field_integer(&p->q->json, "undo", newest[i].event.kind == EVENT_UNDO ? 0 : newest[i].sequence);
-        json_key(&p->q->json, "saved");
-        event_line_write(p, &newest[i].event, false, TEXT_NONE);
-}
-
-static void history_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count, int32_t end)
-{
-        Case replayed = { .number = s->outlook.c.number };
-        json_field_open(&p->q->json, "story", '[');
-        for (int i = count - 1; i >= 0; i--) {
-                const CaseEvent *e = &newest[i].event;
-                const bool is_own = text_equal(e->by, p->reader->id);
-                CaseOutcome outcome;
-                case_step(&replayed, e, p->q->arena, &outcome);
-                replayed = outcome.next;
-                if (i >= STORY_MAX || (newest[i].sequence > end && !is_own))
-                        continue;
-                if (e->kind != EVENT_DUE)
-                        event_line_write(p, e, s->role != RECIPIENT_INFORM && (is_own || newest[i].sequence < end),
-                                         e->keeps < end ? event_find(newest, count, e->keeps)->note : TEXT_NONE);
-                told_write(p, e, &outcome);
-        }
-        json_close(&p->q->json, ']');
-}
-
 /* Why it is with whom it is; the words of the page name them. NULL: the rules say so. */
 static const char *reason_of(const PageView *p, const CaseSight *s)
 {
@@ -191,46 +109,6 @@ static const char *reason_of(const PageView *p, const CaseSight *s)
 }
 
 /* ---- the page ----------------------------------------------------------------------------------------------------- */
-
-/* They come first on the page if they are what the reader is likely to have come for. */
-static void commitments_write(const PageView *p, const CaseSight *s, int32_t history_end)
-{
-        JsonWriter *w = &p->q->json;
-        const Case *c = &s->outlook.c;
-        bool come_first = c->state == CASE_CLOSED || s->role == RECIPIENT_PERSON;
-        json_field_open(w, "commitments", '[');
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                const bool is_own = text_equal(f->who, p->reader->id);
-                if (f->kind != FOLLOW_UP_COMMITMENT || (f->number >= history_end && !is_own))
-                        continue;
-                const bool is_due = zone_day(p->reader->zone, f->due_at) <= zone_day(p->reader->zone, p->now);
-                const bool is_keeper = principal_owns(&p->principal, f->who);
-                come_first |= s->role == RECIPIENT_OWNER ? is_keeper && is_due : is_keeper || is_due;
-                json_open(w, '{');
-                json_members(w, J_INTEGER("event", f->number), J_TEXT("what", f->what),
-                             J_TEXT("due", page_time(p, f->due_at)), J_BOOL("is_late", wall_before(f->due_at, p->now)),
-                             J_TEXT("who", page_name(p, f->who)), J_BOOL("is_you", is_own),
-                             J_TEXT("reschedule", arena_textf(p->q->arena, "reschedule-%d", (int)f->number)),
-                             J_TEXT("decline", arena_textf(p->q->arena, "decline-%d", (int)f->number)));
-                page_fields_write(p, f->number);
-                json_close(w, '}');
-        }
-        json_close(w, ']');
-        json_field_bool(w, "commitments_first", come_first);
-}
-
-static void planned_write(const PageView *p, const Case *c, const EventRow *newest, int count)
-{
-        json_field_open(&p->q->json, "planned", '[');
-        for (size_t i = 0; i < c->follow_ups.count; i++) {
-                const FollowUp *f = &c->follow_ups.items[i];
-                if (work_is_pending_call(c, f))
-                        json_object(&p->q->json, J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
-                                    J_BOOL("is_plan", event_find(newest, count, f->number)->kind == EVENT_PLAN));
-        }
-        json_close(&p->q->json, ']');
-}
 
 static void next_step_write(const PageView *p, const StepList *said)
 {
@@ -269,13 +147,21 @@ static int linked_write(const PageView *p, const Case *c)
         return MIN_OF(count, 0);
 }
 
-/* Has the customer said something that no call of this case was about? */
-static bool has_postscript(const EventRow *newest, int count)
+/* Absent if the source has labelled the field, which lists it among the details. */
+static Text unlabelled_text(Response *response, FieldId field)
 {
-        for (int i = 0; i < count && newest[i].event.kind != EVENT_CONTACT; i++)
-                if (newest[i].event.kind == EVENT_CHANGED || newest[i].event.reached_in != 0)
-                        return true;
-        return false;
+        const FieldPlace *place = response->source ? response->source->place_of[field] : NULL;
+        return place && place->label.len > 0 ? TEXT_NONE : response_text(response, field);
+}
+
+static void identity_write(const PageView *p, Response *response)
+{
+        Arena *arena = p->q->arena;
+        const Text language = language_name(unlabelled_text(response, FIELD_LANGUAGE), p->eyes.language, arena);
+        json_members(&p->q->json,
+                     J_TEXT("customer_id", grapheme_excerpt(arena, unlabelled_text(response, FIELD_CUSTOMER), FACT_CHARACTERS)),
+                     J_TEXT("department", grapheme_excerpt(arena, unlabelled_text(response, FIELD_DEPARTMENT), FACT_CHARACTERS)),
+                     J_TEXT("customer_language", grapheme_excerpt(arena, language, FACT_CHARACTERS)));
 }
 
 static void details_write(const PageView *p, const Case *c, Response *response)
@@ -291,51 +177,43 @@ static void details_write(const PageView *p, const Case *c, Response *response)
         json_close(&p->q->json, ']');
 }
 
-/* is_cut: the reader is a former owner, who sees nothing that may have changed since the hand-over. */
-static int response_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count, bool is_cut)
+static int response_write(const CasePage *page)
 {
-        const Case *c = &s->outlook.c;
+        const PageView *p = page->p;
+        const Case *c = page->c;
         Response response;
         const int r = page_response_load(p, c, 0, p->q->arena, &response);
         if (r < 0 || c->mode == MODE_UNIT || case_is_forgotten(c))
                 return r;
-        page_contact_write(p, s, &response, newest, count);
-        if (is_cut)
+        page_contact_write(p, page->s, &response, page->newest, page->count);
+        if (case_page_is_cut(page))
                 return 0;
-        page_facts_write(p, s);
-        planned_write(p, c, newest, count);
-        if (s->role != RECIPIENT_INFORM) {
+        page_facts_write(p, page->s);
+        if (page->has_words) {
+                identity_write(p, &response);
                 details_write(p, c, &response);
                 page_correctable_write(p, &response);
         }
         return 0;
 }
 
-static int body_write(const PageView *p, const CaseSight *s, const EventRow *newest, int count, int32_t history_end)
+static int body_write(CasePage *page)
 {
+        const PageView *p = page->p;
+        const CaseSight *s = page->s;
+        const Case *c = page->c;
         JsonWriter *w = &p->q->json;
-        const Case *c = &s->outlook.c;
         customer_write(w, s);
-        json_members(w, J_TEXT("ends", page_time(p, c->window_ends_at)), J_BOOL("is_late", case_is_overdue(c, p->now)),
-                     J_TEXT("answered", page_time(p, c->submitted_at)),
-                     J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("ended", how_it_ended(p, c)),
-                     J_BOOL("is_group", c->owner_is_group), J_BOOL("is_owner", text_equal(c->owner, p->reader->id)));
-        const bool is_cut = history_end != INT32_MAX, has_words = s->role != RECIPIENT_INFORM;
-        json_members(w, J_WORD("reason", reason_of(p, s)), J_BOOL("is_history_cut", is_cut),
-                     J_BOOL("is_summary", !has_words),
-                     J_BOOL("offers_reopen", c->state != CASE_OPEN && has_postscript(newest, count)),
-                     J_BOOL("is_closed", c->state == CASE_CLOSED), J_BOOL("is_forgotten", case_is_forgotten(c)),
+        json_members(w, J_TEXT("ended", how_it_ended(p, c)), J_BOOL("is_group", c->owner_is_group),
+                     J_BOOL("is_owner", text_equal(c->owner, p->reader->id)), J_WORD("reason", reason_of(p, s)),
+                     J_BOOL("is_history_cut", case_page_is_cut(page)), J_BOOL("is_summary", !page->has_words),
+                     J_BOOL("is_forgotten", case_is_forgotten(c)),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
-        const EventRow *got = events_last_owner(newest, count);
-        if (got && got->event.kind == EVENT_ASSIGN && is_by_person(p, &got->event) && !is_cut) {
-                json_key(w, "hand_over");
-                event_line_write(p, &got->event, has_words, TEXT_NONE);
-        }
-        page_fields_write(p, 0);
-        commitments_write(p, s, history_end);
+        page_status_write(page);
+        page_forms_write(page);
         silence_write(p, s);
         next_step_write(p, &s->outlook.said);
-        history_write(p, s, newest, count, history_end);
+        page_history_write(page);
         if (s->role == RECIPIENT_OWNER)
                 json_field_text(w, "cover",
                                 wording_cover(p->q->arena, &p->config->roster, p->reader, c->cover, p->now));
@@ -344,9 +222,9 @@ static int body_write(const PageView *p, const CaseSight *s, const EventRow *new
         if (r >= 0)
                 r = linked_write(p, c);
         if (r >= 0)
-                r = page_actions_write(p, s, is_cut && s->role != RECIPIENT_CATCH_ALL);
+                r = page_actions_write(p, s, case_page_is_cut(page) && s->role != RECIPIENT_CATCH_ALL);
         if (r >= 0)
-                r = response_write(p, s, newest, count, is_cut);
+                r = response_write(page);
         if (r >= 0)
                 r = case_shift_write(w, c,
                                      &(ShiftReader){ session_store(p->session), p->config, p->now, p->eyes.language,
@@ -390,8 +268,9 @@ static int case_page_write(const PageView *p, bool with_next)
                      J_BOOL("is_drill", c->is_drill), J_BOOL("is_theirs", has_it),
                      J_BOOL("is_read_only", reads_all && !has_it),
                      J_TEXT("has_it", page_name(p, c->owner)));
-        confirmation_write(p, events, count);
-        r = has_it || reads_all ? body_write(p, &s, events, count, history_end) : 0;
+        CasePage page = { p, &s, c, events, count, history_end, .has_words = s.role != RECIPIENT_INFORM };
+        page_saved_write(&page);
+        r = has_it || reads_all ? body_write(&page) : 0;
         if (r >= 0 && with_next)
                 r = page_next_write(p, c->number);
         json_close(&q->json, '}');
@@ -444,7 +323,7 @@ static int entry_write(const PageView *p, const Delivery *entry)
                              J_TEXT("attempt", s.values[WORDING_ATTEMPT]));
         }
         json_members(w, J_INTEGER("number", c->number), J_WORD("state", case_state_text(c->state)),
-                     J_TEXT("ends", page_time(p, c->window_ends_at)), J_BOOL("is_late", case_is_overdue(c, p->now)),
+                     J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
                      J_TEXT("ended", how_it_ended(p, c)),
                      J_TEXT("has_it", text_equal(c->owner, p->reader->id) ? TEXT_NONE : page_name(p, c->owner)));
         json_close(w, '}');

@@ -8,7 +8,8 @@
 
 enum {
         PEERS_MAX = 50,
-        DIRECTORY_MAX = 100 /* in a larger company a referral's recipient is typed, not picked */
+        MENU_MAX = 100, /* in a larger company a colleague from another team is typed, not picked ... */
+        SUGGESTIONS_MAX = 2000 /* ... and up to this size the browser completes the name */
 };
 
 typedef struct Parties {
@@ -96,17 +97,38 @@ int page_colleagues_write(const PageView *p, Text except, bool with_groups)
         return load_count < 0 ? load_count : present;
 }
 
-static void directory_write(const PageView *p)
+static bool parties_have(Parties parties, Text id)
 {
-        const Parties all = parties_current(p, p->reader->id, true);
-        if (all.count > DIRECTORY_MAX)
-                return;
+        for (size_t i = 0; i < parties.count; i++)
+                if (text_equal(party_id(parties.items[i]), id))
+                        return true;
+        return false;
+}
+
+/* Everybody, for referrals and hand-overs to other teams. Returns how many the menu of colleagues leaves out. */
+static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
+{
+        const Parties all = parties_current(p, p->reader->id, true), near = colleagues_find(p, owner, true);
+        JsonWriter *w = &p->q->json;
+        size_t other_count = 0;
+        json_field_bool(w, "is_large_company", all.count > MENU_MAX);
+        if (all.count > SUGGESTIONS_MAX)
+                return all.count;
         qsort(all.items, all.count, sizeof(Party), party_order_by_name);
-        json_field_open(&p->q->json, "everyone", '[');
-        for (size_t i = 0; i < all.count; i++)
-                json_object(&p->q->json, J_TEXT("id", party_id(all.items[i])),
-                            J_TEXT("name", party_name(all.items[i])));
-        json_close(&p->q->json, ']');
+        json_field_open(w, "everyone", '[');
+        for (size_t i = 0; i < all.count; i++) {
+                const Party *party = &all.items[i];
+                const Text id = party_id(*party);
+                const bool is_other = !text_equal(id, owner) && !parties_have(near, id);
+                const bool has_namesake = (i > 0 && party_order_by_name(party - 1, party) == 0) ||
+                                          (i + 1 < all.count && party_order_by_name(party, party + 1) == 0);
+                json_object(w, J_TEXT("id", id), J_TEXT("name", party_name(*party)), J_BOOL("is_other", is_other),
+                            J_BOOL("needs_id", has_namesake || party->group), J_BOOL("is_away", staff_is_away(staff, *party)));
+                other_count += is_other;
+        }
+        json_close(w, ']');
+        json_field_bool(w, "has_others", other_count > 0);
+        return other_count;
 }
 
 /* The first person who hears of it when this party asks for help; absent: nobody. */
@@ -147,13 +169,13 @@ int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_own
         const Case *c = &s->outlook.c;
         const Staff staff = query_staff(p->session, p->now);
         const int present = page_colleagues_write(p, c->owner, true);
+        const size_t other_count = directory_write(p, &staff, c->owner);
         const bool can_reroute = s->role == RECIPIENT_OWNER && !text_equal(c->owner, party_id(staff.catch_all));
         json_members(&p->q->json, J_BOOL("is_former_owner", is_former_owner), J_BOOL("can_reroute", can_reroute),
-                     J_BOOL("can_hand_over", !is_former_owner && (can_reroute || present > 0)),
+                     J_BOOL("can_hand_over", !is_former_owner && (can_reroute || present > 0 || other_count > 0)),
                      J_BOOL("can_claim", !is_former_owner && c->owner_is_group &&
                                                  !absence_at(staff.absences, p->reader->id, p->now)),
                      J_BOOL("can_ask_for_help", can_ask_for_help(p, &staff, c)));
-        directory_write(p);
         closing_write(p, c);
         return MIN_OF(present, 0);
 }

@@ -1,4 +1,5 @@
 /* page_contact.c - how the case page offers to contact the customer, and the corrections in its history. */
+#include "message/body.h"
 #include "page_parts.h"
 #include "text/grapheme.h"
 #include "text/sink.h"
@@ -9,24 +10,6 @@ static const char *detail_name(ContactDetail detail)
         return field_known(detail_field(detail))->name;
 }
 
-/* For a tel: link; it ends before an extension. */
-static Text phone_digits(Text phone, Arena *arena)
-{
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < phone.len && !char_is_letter(phone.data[i]); i++)
-                if (char_is_digit(phone.data[i]) || (phone.data[i] == '+' && b.len == 0))
-                        buffer_put_char(&b, phone.data[i]);
-        return buffer_text(&b);
-}
-
-static Text email_target(Text email, Arena *arena)
-{
-        Text domain = email, local;
-        if (email.len == 0 || text_is_word(email, "@.-_+") || !text_split(&domain, '@', &local))
-                return email;
-        return arena_join(arena, sink_url(arena, local), TEXT("@"), sink_url(arena, domain));
-}
-
 void page_contact_write(const PageView *p, const CaseSight *s, Response *response, const EventRow *newest, int count)
 {
         Arena *arena = p->q->arena;
@@ -35,8 +18,8 @@ void page_contact_write(const PageView *p, const CaseSight *s, Response *respons
                                                                    response_text(response, FIELD_PHONE), arena);
         const bool is_email_dead = email.len > 0 && detail_is_dead(newest, count, DETAIL_EMAIL,
                                                                    response_text(response, FIELD_EMAIL), arena);
-        json_members(&p->q->json, J_TEXT("tel", phone_digits(phone, arena)),
-                     J_TEXT("mailto", email_target(email, arena)), J_BOOL("is_phone_dead", is_phone_dead),
+        json_members(&p->q->json, J_TEXT("tel", phone_dialled(arena, phone)),
+                     J_TEXT("mailto", sink_mailto(arena, email)), J_BOOL("is_phone_dead", is_phone_dead),
                      J_BOOL("is_email_dead", is_email_dead),
                      J_BOOL("offers_email", email.len > 0 && !is_email_dead && (phone.len == 0 || is_phone_dead)),
                      J_BOOL("is_dead_end", contact_is_dead_end(newest, count, response, arena)));

@@ -1,4 +1,4 @@
-/* page_fields.c - the input fields of the case page. part-field.html shows them, and errors are reported by their label. */
+/* page_fields.c - the forms and input fields of the case page. part-field.html shows them, and errors are reported by their label. */
 #include "visit.h"
 
 enum {
@@ -14,13 +14,18 @@ typedef struct InputField {
 
 /* A name that ends in "-" is followed by the event number of a commitment. */
 static const InputField FIELDS[] = {
+        { "channel", PHRASE("How?") },
+        { "at", PHRASE("When, if not just now?"), "datetime-local" },
         { "spoke-note", PHRASE("What did they say?"), "textarea", NOTE_CHARACTERS },
-        { "reply-note", PHRASE("What did they say?"), "textarea", NOTE_CHARACTERS },
-        { "promise", PHRASE("Your commitment, if any"), "text", TASK_CHARACTERS },
+        { "attempt-note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
+        { "promise", PHRASE("What needs to be done?"), "text", TASK_CHARACTERS },
         { "due", PHRASE("By when?"), "date" },
         { "when", PHRASE("When?"), "datetime-local" },
         { "appointment-at", PHRASE("When?"), "datetime-local" },
+        { "next-at", PHRASE("When?"), "datetime-local" },
         { "help-note", PHRASE("Why?"), "textarea", NOTE_CHARACTERS },
+        { "answer-note", PHRASE("Your answer"), "textarea", NOTE_CHARACTERS },
+        { "to-name", PHRASE("Or somebody from another team"), "text", 200 },
         { "to", PHRASE("Who should take it?") },
         { "assign-note", PHRASE("Note for the new owner"), "textarea", NOTE_CHARACTERS },
         { "note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
@@ -30,6 +35,8 @@ static const InputField FIELDS[] = {
         { "refer-what", PHRASE("What needs to be done?"), "text", TASK_CHARACTERS },
         { "refer-due", PHRASE("By when?"), "date" },
         { "reopen-note", PHRASE("Why?"), "textarea", NOTE_CHARACTERS },
+        { "outcome", PHRASE("How did it end?") },
+        { "amend-note", PHRASE("Note"), "textarea", NOTE_CHARACTERS },
         { "cause", PHRASE("What was the cause?"), "text", 100 },
         { "close-note", PHRASE("Anything to add?"), "textarea", NOTE_CHARACTERS },
         { "amount", PHRASE("What is it worth?"), "text", 20 },
@@ -71,6 +78,32 @@ void page_fields_write(const PageView *p, int32_t commitment)
                 json_object(w, J_WORD("id", id), J_WORD("label", field->label), J_WORD("type", field->type),
                             J_INTEGER("characters", field->characters), J_TEXT("typed", typed),
                             J_BOOL("is_typed", typed.data != NULL));
+        }
+        json_close(w, '}');
+}
+
+/* Forms share field names. All but the one that was posted prefix their IDs, and hide its entries and errors. */
+void page_form_write(const CasePage *page, Text name)
+{
+        const Visit *v = page->p->q->userdata;
+        JsonWriter *w = &page->p->q->json;
+        json_members(w, J_TEXT("form", name), J_BOOL("is_open", text_equal(name, v->form.data ? v->form : page->focus)));
+        if (!text_equal(name, v->form))
+                json_members(w, J_TEXT("prefix", arena_join(page->p->q->arena, name, TEXT("-"))), J_BOOL("given", false),
+                             J_BOOL("errors", false));
+}
+
+void page_forms_write(const CasePage *page)
+{
+        static const char *const FORMS[] = { "answer", "claim", "reached", "tried",  "later", "plan",
+                                             "help",   "note",  "close",   "reopen", "amend" };
+        JsonWriter *w = &page->p->q->json;
+        page_fields_write(page->p, 0);
+        json_field_open(w, "forms", '{');
+        for (size_t i = 0; i < COUNT_OF(FORMS); i++) {
+                json_field_open(w, FORMS[i], '{');
+                page_form_write(page, text_from(FORMS[i]));
+                json_close(w, '}');
         }
         json_close(w, '}');
 }

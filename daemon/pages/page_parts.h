@@ -26,6 +26,34 @@ Text page_time(const PageView *p, WallTime t);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* of the reader's link to a case */
 Text page_listed_token(const PageView *p, const Case *c);             /* the same, with no more than access_decide() allows */
 
+/* A case as one reader's page shows it. */
+typedef struct CasePage {
+        const PageView *p;
+        const CaseSight *s;
+        const Case *c;
+        const EventRow *newest; /* all its events */
+        int count;
+        int32_t history_end; /* a former owner reads nothing that others wrote from this event on; else INT32_MAX */
+        bool has_words;      /* the reader may see comments and notes */
+        Text focus;          /* the form that is open at first; absent: none */
+} CasePage;
+
+static inline bool case_page_is_cut(const CasePage *page)
+{
+        return page->history_end != INT32_MAX;
+}
+
+/* page_history.c */
+const CaseEvent *page_event(const CasePage *page, int32_t sequence);     /* an empty event if there is none */
+const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that was not undone; likewise */
+bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
+void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
+void page_saved_write(const CasePage *page);
+void page_history_write(const CasePage *page);
+
+/* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */
+void page_status_write(CasePage *page);
+
 /* page_actions.c */
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Whom the reader may pick as an owner or stand-in. Returns how many of them are present. */
@@ -45,4 +73,6 @@ void page_correction_write(const PageView *p, const Correction *correction);
 
 /* page_fields.c */
 void page_fields_write(const PageView *p, int32_t commitment); /* its event; 0: the fields of the case itself */
+void page_form_write(const CasePage *page, Text name);         /* the state of one form, for part-form.html */
+void page_forms_write(const CasePage *page);
 const char *page_field_label(Text name);                       /* NULL: not a field of the case page */

@@ -35,8 +35,9 @@ struct Visit {
         const Language *language;
         Request q;
         PageData work;      /* see visit_run() */
-        Request actions[2]; /* what a form asks for: at most a commitment and a contact */
+        Request actions[2]; /* what one Save records, such as a contact and a commitment */
         size_t action_count, done;
+        Text form; /* which of the case page's forms was posted */
         Buffer errors; /* elements of a JSON array: {"field", "text"} */
         Text refused;  /* why an action was refused */
         struct ListDownload *download;

@@ -249,6 +249,14 @@ Text sink_mail_header(Arena *arena, Text text)
         return header_is_plain(clean) ? header_fold(arena, clean) : encoded_words(arena, clean);
 }
 
+Text sink_mailto(Arena *arena, Text address)
+{
+        Text domain = address, local;
+        if (address.len == 0 || text_is_word(address, "@.-_+") || !text_split(&domain, '@', &local))
+                return address;
+        return arena_join(arena, sink_url(arena, local), TEXT("@"), sink_url(arena, domain));
+}
+
 Text sink_mail_name(Arena *arena, Text text)
 {
         if (!text.data)

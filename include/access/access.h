@@ -50,6 +50,7 @@ typedef enum Operation {
         OPERATION_READ_CASES, /* with their events and deliveries */
         OPERATION_ACT,
         OPERATION_SETTLE, /* keep, reschedule or decline a commitment; also open to its keeper and their managers */
+        OPERATION_AMEND,  /* correct a closed case's outcome: the owner and those above, not whoever holds a link */
         OPERATION_READ_COMMENTS,
         OPERATION_READ_REPORTS,
         OPERATION_RECORD_ABSENCE, /* of the case's owner: oneself or a member of one's team */

@@ -1,10 +1,11 @@
-/* country.h - countries by name, and their time zones.
+/* country.h - countries by name, their time zones, and the names of languages.
  * Owns:    nothing; everything lives in the arena, and is loaded when it is first needed.
  * Source:  ICU for the names, tzdata's zone.tab for the zones. */
 #pragma once
 
 #include "calendar/zones.h"
 #include "text/name_index.h"
+#include "text/phrase.h"
 
 typedef struct Countries {
         Arena *arena;
@@ -15,6 +16,9 @@ typedef struct Countries {
 
 /* The ISO 3166 code in lower case: "de" for "DE", "DEU", "Germany" or "Deutschland". Absent if the name is unknown. */
 Text country_code(Countries *countries, Text name);
+
+/* "Spanish" for "es" or "es-MX", in the reader's language. Anything but a known code is returned unchanged. */
+Text language_name(Text tag, const Language *language, Arena *arena);
 
 /* False if the country's zones are known, and none has the same offsets as this one in the coming year. */
 bool country_may_use_zone(Countries *countries, Text code, const Zone *zone, WallTime now);

@@ -25,6 +25,8 @@ int promoter_record(Txn *tx, Answer *answer) MUST_CHECK;
 
 /* action.c */
 int case_on_action(Txn *tx, Act *act) MUST_CHECK;
+/* Stores nothing. If one of the actions would be refused after those before it, it and the first have the reason. */
+int case_check_actions(Txn *tx, Act *first) MUST_CHECK;
 /* A close that is nobody's act; by and outcome are given. The owner is told why, others that it is closed. */
 int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 /* Nothing has come of it yet: what had lived in the batch's arena. */
@@ -56,6 +58,7 @@ int help_answer(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* ends the r
 /* outcome.c */
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
 int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+const char *outcome_warning(const Case *c, Outcome outcome); /* what closing leaves open, as a phrase; NULL: nothing */
 void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
 
 /* details.c */

@@ -63,6 +63,8 @@ struct Request {
         Buffer about;    /* a JSON object about a list as a whole; empty: null */
         JsonWriter json; /* writes to data */
         Act act;
+        bool is_deferred; /* the action is only checked and filled in, to be another request's next_act */
+        Act *next_act;
 
         const size_t *progress; /* records done so far, counted on the loop; NULL: unknown */
         bool is_quick;          /* it waits only for the database */

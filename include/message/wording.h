@@ -1,5 +1,5 @@
 /* wording.h - what a message says: the facts of a case as named texts for the templates, and the templates' defaults.
- * Limits:  title <= 60 characters, body <= 400 beside the lines of a list and why it has waited,
+ * Limits:  title <= 60 characters (in a mail, beside a long name), body <= 400 beside the lines of a list and why it has waited,
  *          comment <= 140 cut at a word (characters are grapheme clusters).
  *          What customers wrote has a form of its own (see outside.h); it is never escaped here (see sink.h).
  * Pure.    Times are written in the reader's zone: "16:40" today, "Fri 16:40" within six days, else "Fri 4 Dec 16:40".
@@ -29,6 +29,7 @@ typedef struct Facts {
         const Zone *reader_zone;
         bool dates_past; /* see Reader */
         const Language *language; /* the reader's */
+        Text currency;
         Text owner_name;
         Text manager_name;
         RecipientKind why;  /* the reader is told */
@@ -78,6 +79,8 @@ typedef struct Wording {
         Text link;    /* that of the facts, in no text: each receiver has a button for it, and it is never cut */
         Text label;   /* of the button */
         bool asks_for_call; /* and takes replies: ready ones can be offered */
+        Text severe, value; /* as they stand in the title and the body; absent: they do not */
+        Text phone, email;  /* for a button that starts the call, or failing that a mail; absent: none */
         Text lead;    /* words before it, where there is room for a line; absent: the label says it all */
 } Wording;
 

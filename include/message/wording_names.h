@@ -17,9 +17,12 @@
         X(SCORE, "score", "\"2 of 10\"")                                                                \
         X(TOUCHPOINT, "touchpoint", "what the survey was about: \"installation\"")                      \
         X(ANSWER, "answer", "score and touchpoint: \"2 of 10, after installation\"")                    \
+        X(RATING, "rating", "the same with the question: \"Would recommend us: 2 of 10, after installation\"") \
+        X(VALUE, "value", "\"Account value: 240 000 USD\", for recipients who are asked to act")        \
         X(COMMENT, "comment", "the customer's own words, at most 140 characters; quoted unless the template quotes them")    \
         X(FLAGGED_FOR, "flagged_for", "\"Flagged for: “rude”, “waited”\", if the comment's words opened the case") \
         X(SEVERITY, "severity", "\"low\", \"normal\", \"high\" or \"critical\"")                        \
+        X(SEVERE, "severe", "\"High\" or \"Critical\"; not set for lower severities")                   \
         X(RULE, "rule", "the rule that decided")                                                        \
         X(SINCE, "since", "when the customer answered")                                                 \
         X(BY, "by", "\"by Fri 16:40\", or \"as soon as you can\" once that has passed")                 \
@@ -50,6 +53,7 @@
         X(CAUSE, "cause", "the root cause given at the close")                                          \
         X(PROMISED, "promised", "what was promised to the customer, as entered")                        \
         X(DUE, "due", "due time of the commitment or planned call")                                     \
+        X(APPOINTMENT, "appointment", "set if that call is an appointment with the customer")           \
         X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
         X(HEADLINE, "headline", "title of a signal or digest")                                          \
         X(NOTE, "note", "the text of a message to operators or of a test; why a case goes on or needs help") \

@@ -35,6 +35,9 @@ Text sink_html(Arena *arena, Text text);
 /* For a part of a URL, and for a value of a form: %XX for all but letters, digits and - . _ ~ */
 Text sink_url(Arena *arena, Text text);
 
+/* A mail address for a mailto: link (RFC 6068). */
+Text sink_mailto(Arena *arena, Text address);
+
 /* The value of an unstructured header (Subject), without the final line end. Printable ASCII stays as it is and is
  * folded at spaces; anything else becomes encoded words (UTF-8, B), each of at most 75 characters and of whole
  * characters. No line is longer than 76 if the header's name has at most MAIL_HEADER_NAME_MAX. Control characters

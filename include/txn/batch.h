@@ -65,6 +65,7 @@ struct Act {
         /* Read from there; nobody waits for what comes of it. If it is refused the record is set aside; reason given:
          * it cannot be read. row given: judged again from the dead letter, for somebody who does wait. NULL: none. */
         const DeadLetterRow *record;
+        Act *next; /* a further action on the case: all are recorded, or none and this one has the reason; never an UNDO */
         void (*done)(void *userdata, Act *act); /* on the loop, once it is committed */
         void *userdata;
 

@@ -57,7 +57,19 @@ def handling(rng: random.Random, at: float, age: float, response: dict, cause: s
         return
     yield act(wait, "contact")
     outcome = rng.choices(("recovered", "partly", "lost"), (4, 3, 3) if is_late or cause == "billing" else (7, 2, 1))[0]
-    yield act(wait + rng.uniform(.1, 48), "close", outcome=outcome, cause=cause, may_quote=rng.random() < .3)
+    closed = wait + (rng.uniform(130, 500) if rng.random() < (.4 if cause == "billing" else .08) else rng.uniform(.1, 72))
+    if cause == "billing":
+        yield act(wait + .01, "commit", what="Refund", due=instant_text(datetime.fromtimestamp(int(at + (wait + 96) * HOUR), UTC)))
+        yield act(closed - .01, "kept")
+    yield act(closed, "close", outcome=outcome, cause=cause, may_quote=rng.random() < .3)
+    if outcome == "lost" or rng.random() < .4:      # no answer from the customer
+        return
+    if rng.random() < (.08 if outcome == "recovered" else .35):
+        yield at + (closed + 5) * HOUR, "customer", response["customer"]["id"], "reject\tNothing has changed."
+        yield act(closed + 15, "contact")
+        yield act(closed + 30, "close", outcome=rng.choice(("recovered", "lost")), cause=cause)
+    else:
+        yield at + (closed + 5) * HOUR, "customer", response["customer"]["id"], "confirm"
 
 
 def customers(now: float) -> Iterator[Line]:

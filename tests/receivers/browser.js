@@ -15,6 +15,7 @@ async function faults(browser, url, colorScheme) {
   const context = await browser.newContext({ bypassCSP: true, colorScheme, viewport: { width: 360, height: 780 } });
   const page = await context.newPage();
   await page.goto(url);
+  await page.evaluate(() => document.querySelectorAll(".choices details").forEach(e => { e.name = ""; e.open = true; }));
   await page.evaluate(axe.source);
   const result = await page.evaluate(() => axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] }));
   for (const { id, nodes } of result.violations) found.push(`${id}: ${nodes[0].html.slice(0, 200)}`);
@@ -47,18 +48,19 @@ async function story(browser) {
   page.on("console", message => said.push(message.text()));
   await page.goto(input.case);
   const seen = { first: await page.locator("main").innerText(), said };
-  seen.askedAt = (await page.locator("#result legend").boundingBox()).y;
-  await byKeyboard(page, "input[name=result]");
+  seen.askedAt = (await page.locator("#result h2").boundingBox()).y;
+  await byKeyboard(page, "#result summary");
   await page.keyboard.press("Space");
-  await byKeyboard(page, "#spoke-note");
+  await byKeyboard(page, "[name=spoke-note]");
   await page.keyboard.type("She is glad that we called");
   await byKeyboard(page, "button");
   await page.keyboard.press("Enter");
-  await page.getByText("Thank you").waitFor();
+  await page.getByText("Saved.").waitFor();
   seen.after = await page.locator("main").innerText();
   await page.getByRole("button", { name: "Undo" }).click();
-  await page.getByText("What happened?").waitFor();
+  await page.getByText("Undone.").waitFor();
   seen.undone = await page.locator("main").innerText();
+  await page.getByText("Ask for help, or hand over").click();
   await page.getByLabel("Not mine").check();
   await page.getByLabel("Who should take it?").selectOption("ben");
   await page.getByRole("button", { name: "Save" }).first().click();
@@ -73,8 +75,8 @@ async function photograph(browser, { url, width, height, path, choice, fullPage 
   const page = await context.newPage();
   await page.goto(url);
   if (choice) {
-    await page.getByLabel(choice).check();
-    await page.getByRole("button", { name: "Save" }).first().click();
+    await page.locator("summary", { hasText: choice }).click();
+    await page.locator("#result").evaluate(e => e.scrollIntoView());
   }
   await page.screenshot({ path, fullPage });
   await context.close();

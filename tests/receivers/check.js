@@ -32,7 +32,7 @@ const list = (items, max, min = 1) => ({ type: "array", items, minItems: min, ma
 const plain = (max) => object({ type: { const: "plain_text" }, text: text(max), emoji: { const: false } });
 const run = object({ type: { const: "TextRun" }, text: text(28000), size: { enum: ["Medium", "Small"] },
                      weight: { const: "Bolder" }, isSubtle: { const: true }, italic: { const: true } }, ["type", "text"]);
-const PAGE = "https://loop\\.example\\.com/(?:c|list)/[-_A-Za-z0-9]{30,}", LABEL = "Say what happened|Open the case|Open the list";
+const PAGE = "https://loop\\.example\\.com/(?:c|list)/[-_A-Za-z0-9]{30,}", LABEL = "Record what happened|Open the case|Open the list";
 const url = { type: "string", maxLength: 200, pattern: `^${PAGE}$` };
 const label = { enum: LABEL.split("|") };
 const quote = object({ type: { const: "rich_text_quote" },

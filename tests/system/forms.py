@@ -90,6 +90,8 @@ class Page(HTMLParser):
         self.links: list[Control] = []
         self.forms: list[Form] = []
         self.ids: list[str] = []
+        self.suggestions: list[str] = []    # of a datalist
+        self.is_in_datalist = False
         self.element: Control | None = None
         self.choice: Control | None = None
         if "html" in self.headers["content-type"]:
@@ -106,6 +108,10 @@ class Page(HTMLParser):
             self.forms.append(Form(urljoin(self.url, attributes.get("action", "")), attributes.get("method") == "post"))
         elif tag == "a" and "href" in attributes:
             self.links.append(control)
+        elif tag == "datalist":
+            self.is_in_datalist = True
+        elif tag == "option" and self.is_in_datalist:
+            self.suggestions.append(control.value)
         elif tag == "option":
             self.forms[-1].controls[-1].options.append(control)
         elif tag in ("input", "select", "textarea", "button"):
@@ -118,6 +124,8 @@ class Page(HTMLParser):
     def handle_endtag(self, tag: str) -> None:
         if tag in ("a", "option", "textarea", "button"):
             self.element = None
+        elif tag == "datalist":
+            self.is_in_datalist = False
         elif tag == "div":
             self.choice = None
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 from company import REPS, Company, complaint, day
 from forms import Control, Fields, Form, Page
-from harness import Env, eventually
+from harness import Env, eventually, person
+from test_page import token
 
 
 def soon() -> str:
@@ -55,7 +58,7 @@ def test_managers_pick_from_their_team_and_the_new_owner_sees_why(env: Env) -> N
     pages = {who: company.page(who, "board").follow("Maria") for who in ("joe", "ines")}
     joe, ines = ({option.value: option for option in page.controls("to")[0].options} for page in pages.values())
     assert joe["ben"].text == "Ben Okoye · open cases: 1" and "away" in joe["cleo"].text and not joe["cleo"].is_enabled
-    assert not {"ana", "dan"} & set(joe) and {"ben", "dan", "joe"} <= set(ines)
+    assert "ana" not in joe and joe["dan"].text == "Dan Roy" and {"ben", "dan", "joe"} <= set(ines)
     assert pages["joe"].submit(result="not-mine").status == 422
     pages["joe"].submit(result="not-mine", to="ben", assign_note="You know her.")
     top = company.page("ben").follow("Maria").text.partition("What happened?")[0]
@@ -122,11 +125,138 @@ def test_the_history_lists_no_escalation_that_is_still_held_back(env: Env) -> No
     assert history.count("You were asked to call.") == 1 and "reminded" not in history and "missed deadline" not in history
 
 
+def recorded(company: Company, number: int = 1) -> list[tuple]:
+    return [(event["kind"], event["detail"].get("channel"), event["detail"].get("result"), event["detail"].get("note"))
+            for event in company.ctl("case", number)["events"] if event["kind"] not in ("flagged", "due")]
+
+
+def open_form(page: Page) -> list[str]:
+    return re.findall(r'<details name="choice" open>.*?name="form-name" value="([^"]+)"', page.body, re.DOTALL)
+
+
+def test_one_save_records_a_contact_with_what_follows_or_nothing(env: Env) -> None:
+    company = Company(env)
+    company.files["policies.d/one-day.conf"] = {"policy.reached_by": ["spoke", "visited"], "policy.requires_cause": True,
+                                                "policy.resolution": {"within": "2 days", "repeat": "1 day"}}
+    page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
+    for entered, status, error in (
+            ({"next": "commit", "promise": "a refund", "due": day(-2)}, 422, "By when? – this time has passed"),
+            ({"next": "commit"}, 422, "Say what needs to be done"),
+            ({"next": "appointment", "next_at": f"{day(400)}T10:00"}, 422, "When? – this time is more than a year ahead"),
+            ({"next": "commit", "promise": "a refund", "due": day(2), "at": soon()}, 422, "just now? – this time is still to come"),
+            ({"next": "recovered"}, 422, "Say what the cause was"),
+            ({"next": "recovered", "cause": "billing", "channel": "email"}, 409, "this outcome needs a contact")):
+        refused = page.submit(result="spoke", spoke_note="typed once", **entered)
+        assert refused.status == status and error in refused.text and open_form(refused) == ["reached"], refused.text
+        assert refused.body.count("typed once") == 1 and recorded(company) == []
+        form = next(form for form in refused.forms if form.offers("result", "spoke"))
+        kept = {c.name: c.value for c in form.controls if c.kind != "radio" or "checked" in c.attributes}
+        assert all(kept[name.replace("_", "-")] == value for name, value in entered.items()), kept
+
+    for entered, kind, shown in (({"next": "commit", "promise": "a refund", "due": day(5)}, "commit", "has moved the deadline"),
+                                 ({"next": "appointment", "next_at": soon(), "promise": "hidden"}, "appointment", "Resolve by"),
+                                 ({"next": "lost", "cause": "billing"}, "close", "Closed: lost")):
+        before = len(recorded(company))
+        saved, again = (page.submit(result="spoke", **entered) for _ in range(2))
+        assert "Saved. You contacted them. " in saved.text and shown in saved.text and again.status == 200
+        assert [event[0] for event in recorded(company)[before:]] == ["contact", kind]
+        page = saved.submit(result="undo")
+        case = company.ctl("case", 1)["case"]
+        assert (case["state"], case["follow_ups"]) == ("open", []), case
+
+
+def test_whoever_was_asked_hears_of_a_case_that_is_contacted_and_closed_at_once(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    company.page("joe", "cases").follow("Maria").submit(result="spoke", next="recovered")
+    eventually(lambda: any((row["recipient"], row["message"], row["state"]) == ("ana", "closed", "accepted")
+                           for row in company.ctl("case", 1)["deliveries"]), "Ana hears that she need not call")
+
+
+def test_the_real_time_the_channel_and_a_note_are_recorded(env: Env) -> None:
+    company = Company(env)
+    company.people["ana"]["time_zone"] = "Asia/Kolkata"
+    page = company.start(complaint("Maria", "ana", hours_ago=30, phone="+49 (0)30 901820")).page("ana").follow("Maria")
+    assert "tel:+4930901820" in page.body and "Overdue" in page.text
+    called = (datetime.now(UTC) - timedelta(hours=20)).astimezone(ZoneInfo("Asia/Kolkata"))
+    assert "before the customer's response" in page.submit(result="voicemail", at=f"{day(-9)}T10:00").text
+    tried = next(form for form in page.forms if form.offers("result", "voicemail"))
+    page = tried.submit([]).submit(result="email-sent", attempt_note="asked for a time").submit(result="visit-missed")
+    page = page.submit(result="spoke", channel="visit", at=f"{called:%Y-%m-%dT%H:%M}").submit(result="spoke", channel="email")
+    Page(page.url, [("result", "email-replied"), ("reply-note", "an old form")])
+    assert recorded(company) == [
+        ("attempt", "phone", "voicemail", None), ("attempt", "email", "no-answer", "asked for a time"), ("attempt", "visit", "no-answer", None),
+        ("contact", "visit", "visited", None), ("contact", "email", "customer-replied", None),
+        ("contact", "email", "customer-replied", "an old form")]
+    assert re.search(rf"{called:%H:%M} You met them in person. Recorded \w+ \d\d:\d\d", page.text), page.text
+    assert datetime.fromisoformat(company.ctl("case", 1)["case"]["contacted_at"]) == called.replace(second=0, microsecond=0)
+
+
+def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
+    name = "María de los Ángeles Guadalupe Fernández-Villaverde y Ortega Salas de Montemayor"
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.fields"] |= {"language": "customer.language", "department": "customer.department"}
+    company.start(complaint(name, "ana", id="C-17", language="es-MX", department="Boilers"), complaint("Tom", "ana", language="Klingon"))
+    page = company.page("ana").follow(name)
+    assert all(words in page.text for words in ("Language: Spanish", "Customer IDC-17", "DepartmentBoilers", "Would recommend us: 2 of 10"))
+    assert "Language: Klingon" in company.page("ana").follow("Tom").text and "Confirm" not in page.text and open_form(page) == []
+    assert "That is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
+    page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
+    assert "Appointment:" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
+    assert f"<h1>{name}</h1>" in page.submit(result="spoke").body
+    back = company.page("ana").follow(name)
+    assert f"<h1>{name}</h1>" in back.body and "Saved." not in back.text and "Undone." in back.submit(result="undo").text
+
+
+def test_closing_is_honest_and_can_be_amended_by_owner_and_manager(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    page = company.page("ana").follow("Maria").submit(result="spoke")
+    assert open_form(page) == ["close"] and page.submit(result="partly").status == 422
+    page = page.submit(result="refer", refer_to="dan", refer_what="Refund 120", refer_due=day(2))
+    assert "They still have to be kept:Refund 120" in page.text and open_form(page) == []
+    page = page.submit(result="recovered", cause="billing", amount="120.50", reference="SO-1", close_note="All good", promise="hidden")
+    assert all(words in page.text for words in ("a commitment is still open", "Causebilling", "Amount120.5", "ReferenceSO-1", "NoteAll good"))
+
+    dan = company.page("dan").follow("Maria")
+    assert not dan.controls("outcome") and Page(dan.url, [("result", "amend"), ("outcome", "lost")]).status == 409
+    decline = next(control.value for control in dan.controls("result") if control.value.startswith("decline-"))
+    dan.submit(("result", decline), (decline.replace("-", "-note-"), "Out of warranty"))
+    page = company.page("ana").follow("Maria")
+    assert "Please confirm or correct the outcome." in page.text and open_form(page) == ["amend"]
+    assert "Please confirm" not in page.submit(result="amend").text
+    page = Page(f"{company.url}/c/{token('joe', 1)}").submit(result="amend", outcome="lost", cause="delivery")
+    assert "Outcome reviewed (Joe Marsh): lost. Cause: delivery." in page.text
+    page.submit(result="amend", cause="")
+    case = company.ctl("case", 1)["case"]
+    assert (case["state"], case["outcome"], case["cause"]) == ("closed", "lost", None)
+
+
+def test_a_request_for_help_leads_the_page_until_it_is_answered(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    page = company.page("ana").follow("Maria").submit(result="help", help_note="May I replace the boiler?")
+    assert "You asked Joe Marsh for help" in page.text and not page.controls("answer-note")
+    joe = company.page("joe").follow("Maria")
+    assert "May I replace the boiler?" in joe.text.partition("Nobody called back.")[0] and open_form(joe) == ["answer"]
+    assert "asks Joe Marsh" not in joe.submit(result="answer", answer_note="Approved").text
+    assert "Joe Marsh added a note. Approved" in company.page("ana").follow("Maria").text.partition("Nobody called back.")[0]
+
+
+def test_any_of_500_reps_can_take_a_case(env: Env) -> None:
+    company = Company(env)
+    company.people |= {f"r{i}": person(f"r{i}", f"Rep {min(i, 498)}", manager="mia") | {"channels": "hook-ana"} for i in range(500)}
+    page = company.start(complaint("Maria", "ana")).page("ana").follow("Maria")
+    assert len(page.controls("to")[0].options) < 10 and {"Rep 321", "r498", "r499"} <= set(page.suggestions)
+    refused = page.submit(result="not-mine", to_name="Rep 498")
+    assert "Or somebody from another team – there is no such person" in refused.text and 'value="Rep 498"' in refused.body
+    assert "Rep 321 has this case now" in refused.submit(result="not-mine", to_name="rep 321").text
+
+
 def plausible(control: Control, rng: random.Random, is_post: bool) -> str:
     """What somebody might enter. "Please choose" is a prompt, not a choice."""
     if control.options:
         options = [option for option in control.options if option.is_enabled and option.text != "Please choose"]
         return rng.choice(options).value if is_post or rng.random() < .2 else control.value
+    if control.name == "at":
+        return ""       # just now
     if control.kind == "date":
         return {"from": "", "on": day(0)}.get(control.name, day(rng.randint(2, 9)))     # "on": a completion date
     if control.kind == "search":

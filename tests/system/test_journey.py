@@ -18,11 +18,13 @@ from urllib.parse import urlsplit
 
 from chats import CHECKER, chromium, modules
 from company import REPS, UNITS, Company, complaint, day
-from forms import spreadsheet
+from forms import Page, spreadsheet
 from harness import CTL, Env, answers, eventually, instant_text, unhappy
+from test_customer_messages import DATABASES, Shop, link
 from test_work_queue import NEW_PHONE, OLD_PHONE, fall_due, queue
 
 BILLING = " The invoice was wrong, too."
+REACHED, TRIED, HAND_OVER = "I reached them", "I tried, without success", "Ask for help, or hand over"
 
 
 class Browser:
@@ -42,7 +44,9 @@ class Browser:
         self.clicks = 0 if command == "open" else self.clicks + (command not in ("fill", "select"))
         return reply["text"]
 
-    def save(self, choice: str = "", entries: dict[str, str] | None = None) -> str:
+    def save(self, form: str = "", choice: str = "", entries: dict[str, str] | None = None) -> str:
+        if form:
+            self("unfold", form)
         if choice:
             self("check", choice)
         for label, value in (entries or {}).items():
@@ -189,23 +193,23 @@ def reps_use_the_page(week: Week) -> None:
     browser = week.browser
     for case in week.responses_arrive(dict.fromkeys(REPS, 2)):
         assert case.response["customer"]["phone"] in week.open(week.alert(case))
-        browser.save("I left a message")
+        browser.save(TRIED)
+        assert browser.clicks == 2, "a voicemail takes two taps"
         case.attempts = 1
         if case.number % 4 == 0:
             assert "Undone." in browser("press", "Undo")
             case.attempts = 0
-        browser.save("I spoke to them")
+        browser.save(REACHED)
         choice, case.outcome = (("They are satisfied now", "recovered"), ("We have lost them", "lost"))[case.number % 3 == 0]
-        browser.save(choice)
+        browser.save(choice=choice)
         case.state = "closed"
 
 
 def a_number_is_dead(week: Week) -> None:
     case, = week.responses_arrive({"dan": 1})
     week.open(week.alert(case))
-    for choice in ("The number or address doesn't work", "The customer is unreachable"):
-        week.browser("unfold", "More actions")
-        week.browser.save(choice)
+    week.browser.save(TRIED, "The number doesn't work")
+    week.browser.save("Close without a contact", "The customer is unreachable")
     case.state, case.attempts, case.outcome = "closed", 1, "unreachable"
 
 
@@ -213,13 +217,14 @@ def a_manager_reassigns_an_escalated_case(week: Week) -> None:
     browser = week.browser
     case, = week.responses_arrive({"finn": 1}, is_late=True)
     assert "Finn Shaw has this case" in week.open(week.alert(case, "mia"))
+    browser("unfold", HAND_OVER)
     browser("check", "Assign it to someone")
     browser("select", "Who should take it?", "Dan Roy")
     browser("fill", "Note for the new owner", "Finn is on the road")
     browser.save()
     case.owner = "dan"
     assert "Mia Wolf handed it over to Dan Roy. Finn is on the road" in week.open(week.alert(case))
-    browser.save("I spoke to them")
+    browser.save(REACHED)
     case.state = "contacted"
 
 
@@ -241,7 +246,7 @@ def a_sick_reps_twelve_cases_move(week: Week) -> None:
     week.responses_arrive({"cleo": 8, "dan": 4})
     week.home("joe")
     browser("follow", "Team")
-    browser("follow", "Cleo Marin")
+    browser("figure", "Cleo Marin", "Open")
     browser("select", "New owner", f"Ben Okoye · open cases: {len(week.open_cases('ben'))}")
     browser("fill", "Note for the new owner", "Cleo is ill")
     before = len(week.mails("ben"))
@@ -260,7 +265,7 @@ def a_customer_rings_back(week: Week) -> None:
     assert "Results: 1" in week.browser("press", "Search")
     assert case.response["account"]["product"] in week.browser("follow", case.name)
     week.task_done()
-    week.browser.save("I spoke to them")
+    week.browser.save(REACHED)
     case.state = "contacted"
 
 
@@ -331,25 +336,24 @@ def twelve_items(company: Company) -> None:
 def dead_numbers_are_no_dead_end(browser: Browser) -> None:
     for customer in ("Nora", "Hana"):
         assert f"Call {OLD_PHONE}" in browser.next(customer)
-        browser("unfold", "More actions")
-        text = browser.save("The number or address doesn't work")
+        text = browser.save(TRIED, "The number doesn't work")
         assert f"Call {OLD_PHONE}" not in text and "Email guest" in text
         if customer == "Nora":
-            browser.save("I sent an email")
-    browser("unfold", "Correct contact details")
+            assert "Email sent." in browser.save(TRIED)
+    browser("unfold", "Add a note or correct details")
     browser("fill", "Phone", "ask reception")
-    assert "Phone – enter one phone number" in browser("press", "Update details", status=422)
+    assert "Phone – enter one phone number" in browser("press", "Save", status=422)
     browser("fill", "Phone", NEW_PHONE)
-    assert f"Call {NEW_PHONE}" in browser("press", "Update details")
-    browser.save("I left a message")
+    assert f"Call {NEW_PHONE}" in browser.save()
+    browser.save(TRIED)
 
 
 def back_works_after_saving(browser: Browser) -> None:
     browser.next("Omar")
-    browser.save("I left a message")
+    browser.save(TRIED)
     assert "Omar" in browser("back")
     browser("press", "Undo")
-    browser("check", "I'll call later")
+    browser("unfold", "I'll call later")
     assert "Enter a date and time" in browser("press", "Save", status=422)
     browser.save(entries={"When?": f"{day(2)}T10:00"})
     assert "Omar" in browser("back", status=422)
@@ -360,21 +364,20 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     twelve_items(company)
     text = browser("open", company.page("ana").url)
     assert all(words in text for words in ("To do now · 11", "Record the outcome · 1", "2 of 10", "Nobody called back.", "Message left."))
-    assert re.search(r"Severity: normal · Account value: 48\s000 EUR", browser("follow", "Start with Ivy"))
-    browser.save("I spoke to them")
+    assert re.search(r"Account value: 48\s000 EUR", browser("follow", "Start with Ivy"))
+    browser.save(REACHED)
     browser.next("Diego")
-    browser.save("I could not reach them")
+    browser.save(TRIED, "Nobody answered")
     dead_numbers_are_no_dead_end(browser)
     browser.next("José")
-    browser("unfold", "More actions")
-    browser.save("We made an appointment", {"When?": f"{day(21)}T09:15"})
+    browser.save("Appointment, commitment or task", "We made an appointment", {"When?": f"{day(21)}T09:15"})
     back_works_after_saving(browser)
-    for customer, choice, entries in (
-            ("Lena", "Not mine", {}), ("Mateo", "It is done", {}), ("Paul", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
-            ("Ruth", "Decline: it will not be done", {"Reason": "No fee was charged"}), ("Sam", "I could not reach them", {}),
-            ("Grace", "We have lost them", {}), ("Ivy", "Recovered: they", {})):
+    for customer, *entered in (
+            ("Lena", HAND_OVER, "Not mine"), ("Mateo", "", "It is done"), ("Paul", "", "Reschedule", {"New due date": day(4), "Reason": "No stock"}),
+            ("Ruth", "", "Decline: it will not be done", {"Reason": "No fee was charged"}), ("Sam", TRIED, "Nobody answered"),
+            ("Grace", "", "We have lost them"), ("Ivy", "", "Recovered: they")):
         browser.next(customer)
-        text = browser.save(choice, entries)
+        text = browser.save(*entered)
     assert "Nothing else to do right now." in text and "Nothing to do right now." in browser("follow", "Back to My work")
     assert sorted((section, case) for section, _, case in queue(company, "ana")) == [("later", case) for case in (1, 2, 3, 4, 5, 9, 11)]
 
@@ -384,3 +387,59 @@ def test_a_rep_empties_her_queue_using_only_next(env: Env) -> None:
     browser("press", "Save")
     eventually(lambda: ("later", "appointment", 4) in queue(company, "cleo"), "the appointment moves to her delegate")
     assert re.search(r"José\s+Appointment .* 09:15", browser("open", company.page("cleo").url))
+
+
+def others_confirm(shop: Shop, names: list[str]) -> None:
+    """A report shows no share of only a few cases."""
+    shop.produce(*(complaint(name, "ben", mail=f"{name}@example.org") for name in names))
+    for number, name in enumerate(names, 2):
+        shop.ctl("contact", number, "--by", "ben")
+        shop.ctl("close", number, "--by", "ben", "--outcome", "recovered")
+    for name in names[1:]:
+        Page(link(shop.mail(f"{name}@example.org", "Is everything all right now?"))).submit(resolved="yes")
+
+
+@DATABASES
+def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> None:
+    shop, browser = Shop(env, database), Browser(env)
+    ana, joe, marta = "ana@example.com", "joe@example.com", "marta@example.org"
+    shop.files["policies.d/one-day.conf"] = {"policy.least_notice": "1 second", "policy.resolution": {"within": "1 second", "repeat": "1 day"}}
+    shop.files["rules.d/00-leaving.conf"] = {"rules": ({"name": "leaving", "when": "comment contains ['cancel']", "severity": "critical"},)}
+    shop.start(complaint("Marta Vidal", "ana", "Charged twice. I will cancel.", mail=marta, phone=OLD_PHONE))
+
+    assert "Ana Lima is taking care" in browser("open", link(shop.mail(marta, "Ana Lima will contact you")))
+    browser("fill", "When should we call you?", "After 17:00")
+    browser("press", "Send")
+
+    alert = shop.mail(ana, "Listen first")
+    assert alert["Subject"].startswith("[Critical] Call Marta Vidal") and 'href="tel:+442055500199"' in alert.get_body(("html",)).get_content()
+    assert "The customer asks: After 17:00" in browser("open", link(alert))
+    assert "Resolve by" in browser.save(REACHED, "I made a commitment", {"What needs to be done?": "Refund 120", "By when?": day(2)})
+
+    fall_due(shop, "reschedule", 1, "--by", "ana", "--note", "Time passes", "--due")
+    text = browser("open", link(shop.mail(joe, "resolve it?")))
+    assert "Unresolved since" in text and re.search(r"Refund 120\s+Overdue", text)
+    browser.save("Add a note", entries={"Note": "Refund approved"})
+
+    assert "Joe Marsh added a note. Refund approved" in browser("open", link(shop.mail(ana, "Refund approved")))
+    browser.save(choice="It is done")
+    assert "The customer has not confirmed this yet." in browser.save(choice="Recovered: they")
+
+    browser("open", link(shop.mail(marta, "Is everything all right now?")))
+    browser("fill", "Anything to add?", "No money has arrived")
+    assert "We will contact you again" in browser("press", "No, please contact me again")
+    for who in (joe, ana):
+        text = browser("open", link(shop.mail(who, "No money has arrived")))
+        assert "The customer says it is not resolved. No money has arrived" in text.partition("What happened?")[0] and "Call by" in text
+    browser.save(REACHED, "Nothing: it is settled")
+
+    browser("open", link(shop.mail(marta, "Is everything all right now?", 2)))
+    browser("press", "Yes, it is resolved")
+    assert "The customer confirms that it is resolved." in browser("open", link(alert)).partition("History")[0]
+    assert "/customer/" not in Page(link(alert)).body
+
+    others_confirm(shop, [f"guest{i}" for i in range(9)])
+    browser("open", shop.page("joe").url)
+    text = browser("follow", "Reports")
+    assert re.search(r"Recovered, as recorded\s+100\s%\s+Resolved, says the customer\s+90\s%\s+Customers who answered\s+90\s%", text), text
+    assert shop.daemon.stop() == 0

@@ -92,12 +92,12 @@ def test_a_contact_is_told_from_the_phone_and_taken_back(env: Env) -> None:
     daemon, _, ana = opened(env)
     first = ana.ask()
     assert first.status == 200 and "Maria Silva" in first.text and "Nobody called back" in first.text
-    assert "checked" not in first.text
+    assert '<details name="choice" open' not in first.text
     after = ana.send(result="spoke", **{"spoke-note": "She gets a new card", "promise": "a new card", "due": (date.today() + timedelta(3)).isoformat()})
     case = daemon.ctl("case", 1)
     assert case["case"]["state"] == "contacted", after
     assert [f["what"] for f in case["case"]["follow_ups"] if f["kind"] == "commitment"] == ["a new card"]
-    assert "Thank you, Ana Lima" in after.text and ">Undo</button>" in after.text
+    assert "<h1>Maria Silva</h1>" in after.text and ">Undo</button>" in after.text
     assert "How did it end?" in after.text
     after = ana.send(result="partly", cause="billing", promise="a new card")
     assert after.status == 422 and "<option selected>billing</option>" in after.text
@@ -306,8 +306,8 @@ def test_a_browser_without_scripts_a_keyboard_and_a_checker_of_accessibility_get
     said = browsed({"case": ana.url, "pages": pages})
     assert said["faults"] == {}, json.dumps(said["faults"], indent=1)
     story = said["story"]
-    assert story["askedAt"] < 500 and story["said"] == [], story
-    assert "Maria Silva" in story["first"] and "Thank you, Ana Lima" in story["after"] and "What happened?" in story["undone"]
+    assert story["askedAt"] < 600 and story["said"] == [], story
+    assert "Maria Silva" in story["first"] and "You contacted them." in story["after"] and "What happened?" in story["undone"]
     assert 'dir="rtl"' in Phone(arabic).ask().text
     notes = [event["detail"].get("note") for event in daemon.ctl("case", 1)["events"] if event["kind"] == "contact"]
     assert notes == ["She is glad that we called"]

@@ -36,7 +36,7 @@ def next_of(page: Page) -> Page | None:
 
 
 def targets(page: Page) -> list[str]:
-    return [link.attributes["href"] for link in page.links if link.attributes.get("class") == "call"]
+    return [link.attributes["href"] for link in page.links if link.attributes["href"].startswith(("tel:", "mailto:"))]
 
 
 @DATABASES
@@ -122,7 +122,7 @@ def test_a_correction_reaches_notifications_search_export_and_erasure(env: Env, 
     assert api["ana"].ask("cases/1/acts", {"act": "correct", "email": "zoe@example.org"}).status == 200
     page = stale.submit(result="correct", name="Zoë Müller")
     old, new = ("Mraia Slva", OLD_PHONE, "typo@example.org"), ("Zoë Müller", NEW_PHONE, "zoe@example.org")
-    assert targets(page) == ["tel:+442079460321"]
+    assert targets(page) == ["tel:+442079460321", "mailto:zoe@example.org"]
     assert all(f"{now} (originally {was})" in page.text for was, now in zip(old, new, strict=True)), page.text
     summary = company.page("otto", "cases").follow("Zoë Müller").body
     assert not any(value in summary for value in old + new[1:])
@@ -154,7 +154,7 @@ def test_email_is_offered_while_the_number_is_dead(env: Env) -> None:
     assert "unreachable" not in [control.value for control in page.controls("result")]
     page = page.submit(result="undo").submit(result="correct", email="maria@example.org")
     assert targets(page) == ["mailto:maria@example.org"]
-    assert "Maria was contacted" in page.submit(result="email-replied", reply_note="All good").text
+    assert "Maria was contacted" in page.submit(result="spoke", channel="email", spoke_note="All good").text
     assert [event["detail"]["channel"] for event in company.ctl("case", 1)["events"] if event["kind"] == "contact"] == ["email"]
 
 

@@ -51,26 +51,26 @@ static const struct Role {
         PrincipalKind kind;
         const char *person, *territory;
         ApiScope scope;
-        /* For reading cases, acting, settling commitments, comments, reports, absences, reading and editing
-         * improvements, and administration: A for all cases, 1 for some that include case 1, s for some others, - for none. */
+        /* For reading cases, acting, settling commitments, amending, comments, reports, absences, reading and
+         * editing improvements, and administration: A for all cases, 1 for some that include case 1, s for some others, - for none. */
         const char *rights;
 } ROLES[] = {
-        { "nobody", PRINCIPAL_NOBODY, .rights = "---------" },
-        { "the administrator", PRINCIPAL_ADMINISTRATOR, .rights = "AAAAAAAAA" },
-        { "the owner", PRINCIPAL_PERSON, "ana", .rights = "111--s11-" },
-        { "another rep", PRINCIPAL_PERSON, "eva", .rights = "sss--sss-" },
-        { "a director", PRINCIPAL_PERSON, "ines", .rights = "11111sA1-" },
-        { "an operator", PRINCIPAL_PERSON, "joe", .rights = "1111AsAA-" },
-        { "a leaver", PRINCIPAL_PERSON, "gone", .rights = "---------" },
-        { "a read token", PRINCIPAL_TOKEN, .scope = API_READ, .rights = "A---A-A--" },
-        { "an act token", PRINCIPAL_TOKEN, .scope = API_ACT, .rights = "AAA-A-AA-" },
-        { "an admin token", PRINCIPAL_TOKEN, .scope = API_ADMIN, .rights = "AAA-A-AA-" },
-        { "the owner's token", PRINCIPAL_TOKEN, "ana", .scope = API_ACT, .rights = "111---11-" },
-        { "the owner's read token", PRINCIPAL_TOKEN, "ana", .scope = API_READ, .rights = "1-----1--" },
-        { "an operator's token", PRINCIPAL_TOKEN, "joe", .scope = API_ADMIN, .rights = "sss---ss-" },
-        { "a leaver's token", PRINCIPAL_TOKEN, "gone", .scope = API_ADMIN, .rights = "---------" },
-        { "the territory's token", PRINCIPAL_TOKEN, NULL, "BR-S", API_ADMIN, "111------" },
-        { "another territory's token", PRINCIPAL_TOKEN, NULL, "UKI", API_ADMIN, "sss------" },
+        { "nobody", PRINCIPAL_NOBODY, .rights = "----------" },
+        { "the administrator", PRINCIPAL_ADMINISTRATOR, .rights = "AAAAAAAAAA" },
+        { "the owner", PRINCIPAL_PERSON, "ana", .rights = "1111--s11-" },
+        { "another rep", PRINCIPAL_PERSON, "eva", .rights = "ssss--sss-" },
+        { "a director", PRINCIPAL_PERSON, "ines", .rights = "111111sA1-" },
+        { "an operator", PRINCIPAL_PERSON, "joe", .rights = "11111AsAA-" },
+        { "a leaver", PRINCIPAL_PERSON, "gone", .rights = "----------" },
+        { "a read token", PRINCIPAL_TOKEN, .scope = API_READ, .rights = "A----A-A--" },
+        { "an act token", PRINCIPAL_TOKEN, .scope = API_ACT, .rights = "AAAA-A-AA-" },
+        { "an admin token", PRINCIPAL_TOKEN, .scope = API_ADMIN, .rights = "AAAA-A-AA-" },
+        { "the owner's token", PRINCIPAL_TOKEN, "ana", .scope = API_ACT, .rights = "1111---11-" },
+        { "the owner's read token", PRINCIPAL_TOKEN, "ana", .scope = API_READ, .rights = "1------1--" },
+        { "an operator's token", PRINCIPAL_TOKEN, "joe", .scope = API_ADMIN, .rights = "ssss---ss-" },
+        { "a leaver's token", PRINCIPAL_TOKEN, "gone", .scope = API_ADMIN, .rights = "----------" },
+        { "the territory's token", PRINCIPAL_TOKEN, NULL, "BR-S", API_ADMIN, "1111------" },
+        { "another territory's token", PRINCIPAL_TOKEN, NULL, "UKI", API_ADMIN, "ssss------" },
 };
 
 static Principal principal_of(const struct Role *role)

@@ -183,7 +183,7 @@ static void an_alert_has_the_headers_of_a_well_behaved_message(void **state UNUS
         assert_string_equal(header(&mail, "Date"), "Fri, 20 Nov 2026 07:43:58 +0000");
         assert_string_equal(header(&mail, "From"), "Customer follow-up <loop@example.com>");
         assert_string_equal(header(&mail, "To"), "Ana Lima <ana.lima@example.com>");
-        assert_string_equal(header(&mail, "Subject"), "Call Maria Silva by Sat 07:43 (#12)");
+        assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva by Sat 07:43 (#12)");
         assert_string_equal(header(&mail, "Message-ID"), "<01a2b3c4-d5e6-8f01-9f02-030405060708@example.com>");
         assert_string_equal(header(&mail, "References"), "<01a2b3c4-d5e6-8007-8109-0a0b0c0d0e0f@example.com>");
         assert_string_equal(header(&mail, "Auto-Submitted"), "auto-generated");
@@ -201,6 +201,8 @@ static void text_and_html_say_the_same(void **state UNUSED)
                 assert_non_null(strstr(mail.text, said[i]));
                 assert_non_null(strstr(mail.html, said[i]));
         }
+        assert_non_null(strstr(mail.html, "<a href=\"tel:+555155500199\""));
+        assert_int_equal(occurrences(mail.html, "+55 51 5550 0199"), 1);
         assert_null(strstr(mail.text, "<"));
         assert_null(strstr(mail.html, "<img"));
         assert_null(strstr(mail.html, "http"));
@@ -217,7 +219,7 @@ static void a_mail_has_the_link_alone_on_a_line_and_as_a_button(void **state UNU
                 mail.text,
                 arena_textf(arena, "\r\n\r\nAfter the call, tell us here:\r\n%s\r\n\r\n-- \r\n", link.data).data));
         assert_non_null(strstr(mail.html, arena_textf(arena, "<a href=\"%s\"", link.data).data));
-        assert_non_null(strstr(mail.html, ">Say what happened</a>"));
+        assert_non_null(strstr(mail.html, ">Record what happened</a>"));
         assert_null(strstr(mail.text, "closedloopctl"));
         s->delivery.message = MESSAGE_CLAIMED;
         s->delivery.note = TEXT("Joe Marsh");
@@ -240,7 +242,7 @@ static void later_messages_of_a_case_join_its_thread(void **state UNUSED)
         s->delivery.message = MESSAGE_REMINDER;
         s->delivery.id.bytes[15] = 99;
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Re: Call Maria Silva by Sat 07:43 (#12)");
+        assert_string_equal(header(&mail, "Subject"), "Re: [High] Call Maria Silva by Sat 07:43 (#12)");
         assert_string_equal(header(&mail, "In-Reply-To"), "<01a2b3c4-d5e6-8007-8109-0a0b0c0d0e0f@example.com>");
         assert_string_equal(header(&mail, "References"), "<01a2b3c4-d5e6-8007-8109-0a0b0c0d0e0f@example.com>");
         assert_string_equal(header(&mail, "Message-ID"), "<01a2b3c4-d5e6-8f01-9f02-030405060763@example.com>");
@@ -251,10 +253,10 @@ static void a_customer_who_was_reached_and_answered_again_is_called_again(void *
         DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
         s->c.epoch = s->delivery.epoch = 2;
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Call Maria Silva by Sat 07:43 (#12)"); /* a new owner */
+        assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva by Sat 07:43 (#12)"); /* a new owner */
         s->c.first_contact_at = wall_sub(SAMPLE_NOW, SPAN_DAY);
         mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Call Maria Silva again by Sat 07:43 (#12)");
+        assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva again by Sat 07:43 (#12)");
         assert_non_null(strstr(mail.text, "They responded again, so the case is open again."));
         s->c.contacted_at = s->c.first_contact_at; /* handed over, then reached for the first time */
         s->c.state = CASE_CONTACTED;
@@ -273,7 +275,7 @@ static void no_subject_asks_for_what_is_over(void **state UNUSED)
         assert_string_equal(header(&mail, "Subject"), "Maria Silva: a call is still wanted (#12)");
         s->delivery.message = MESSAGE_ALERT; /* that could not be sent before */
         mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "Call Maria Silva as soon as you can (#12)");
+        assert_string_equal(header(&mail, "Subject"), "[High] Call Maria Silva as soon as you can (#12)");
         s = delivery_sample(arena, &EMAIL_DRIVER);
         s->delivery.message = MESSAGE_CLAIMED;
         s->delivery.note = TEXT("Joe Marsh");
@@ -287,7 +289,7 @@ static void a_group_reads_that_one_of_them_should_take_it(void **state UNUSED)
         s->c.owner = s->about.owner_name = TEXT("desk");
         s->c.owner_is_group = true;
         Mail mail = mail_read(s);
-        assert_string_equal(header(&mail, "Subject"), "One of you: call Maria Silva by Sat 07:43 (#12)");
+        assert_string_equal(header(&mail, "Subject"), "[High] One of you: call Maria Silva by Sat 07:43 (#12)");
         assert_non_null(strstr(mail.text, "Sent to everybody in the group desk."));
         assert_null(strstr(mail.text, "owner"));
 }
@@ -307,8 +309,8 @@ static void a_command_is_one_line_and_the_comment_looks_like_a_quote(void **stat
 {
         Mail mail = mail_read(delivery_sample(arena, &EMAIL_DRIVER));
         assert_non_null(strstr(style_of(&mail, "closedloopctl contact 12 --by ana<"), "white-space:nowrap"));
-        assert_non_null(strstr(style_of(&mail, "Three weeks for a part"), "border-left"));
-        assert_null(strstr(style_of(&mail, "+55 51"), "border-left"));
+        assert_non_null(strstr(style_of(&mail, "Three weeks for a part"), "border:"));
+        assert_null(strstr(style_of(&mail, "Listen first"), "border:"));
 }
 
 static void without_a_case_the_title_is_the_subject(void **state UNUSED)

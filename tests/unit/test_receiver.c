@@ -272,16 +272,16 @@ static const struct {
         const ChannelDriver *type;
         const char *path, *before, *after;
 } LINK_PLACES[] = {
-        { &SLACK_DRIVER, "blocks.4.text.text", "*<", "|Say what happened>*" },
+        { &SLACK_DRIVER, "blocks.4.text.text", "*<", "|Record what happened>*" },
         { &TEAMS_DRIVER, "attachments.0.content.actions.0.url", "", "" },
-        { &MATTERMOST_DRIVER, "attachments.0.text", "\n\n**[Say what happened](", ")**" },
+        { &MATTERMOST_DRIVER, "attachments.0.text", "\n\n**[Record what happened](", ")**" },
         { &GOOGLE_CHAT_DRIVER, "cardsV2.0.card.sections.0.widgets.1.buttonList.buttons.0.onClick.openLink.url", "",
           "" },
-        { &DISCORD_DRIVER, "embeds.0.description", "\n\n**[Say what happened](", ")**" },
+        { &DISCORD_DRIVER, "embeds.0.description", "\n\n**[Record what happened](", ")**" },
         { &TELEGRAM_DRIVER, "reply_markup.inline_keyboard.0.0.url", "", "" },
         { &NTFY_DRIVER, "actions.0.url", "", "" },
         { &PAGERDUTY_DRIVER, "links.0.href", "", "" },
-        { &SLACK_APP_DRIVER, "blocks.4.text.text", "*<", "|Say what happened>*" },
+        { &SLACK_APP_DRIVER, "blocks.4.text.text", "*<", "|Record what happened>*" },
 };
 
 static Text text_at(const JsonValue *value, const char *path)
@@ -332,7 +332,7 @@ static void the_link_stays_however_long_the_text(void **state UNUSED)
                 Receiver r = *type->receiver;
                 DeliverySample *s = sample_to(type);
                 const Wording wording = {
-                        .title = words, .body = words, .link = link_with_signs(s), .label = TEXT("Say what happened")
+                        .title = words, .body = words, .link = link_with_signs(s), .label = TEXT("Record what happened")
                 };
                 Text body = receiver_render(&r, &s->delivery, &wording, words, arena);
                 assert_true(body.len <= r.limits.bytes);

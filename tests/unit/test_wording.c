@@ -72,7 +72,7 @@ static void scene_case(Scene *s)
 {
         s->c = (Case){ .number = 12,
                        .state = CASE_OPEN,
-                       .severity = SEVERITY_HIGH,
+                       .severity = SEVERITY_NORMAL,
                        .customer = TEXT("c-9"),
                        .territory = TEXT("BR-S"),
                        .rule = TEXT("detractor"),
@@ -135,9 +135,9 @@ static void the_alert_says_who_by_when_what_and_how(void **state)
 {
         Scene *s = *state;
         assert_wording(s, "Call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199. Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
 }
 
 static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
@@ -146,7 +146,7 @@ static void an_alert_to_somebody_else_informs_and_does_not_ask(void **state)
         s->facts.why = RECIPIENT_INFORM;
         s->facts.reader_id = TEXT("ines");
         assert_wording(s, "Maria Silva, Hotel Sol: Ana Lima calls by Fri 16:40 (#12)",
-                       "2 of 10, after installation\nOnly so that you know: the call is with Ana Lima.");
+                       "Would recommend us: 2 of 10, after installation\nOnly so that you know: the call is with Ana Lima.");
 }
 
 static void a_group_is_asked_who_takes_it(void **state)
@@ -156,9 +156,9 @@ static void a_group_is_asked_who_takes_it(void **state)
         s->c.owner_is_group = true;
         s->facts.reader_id = TEXT("joe");
         assert_wording(s, "One of you: call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199. Listen first; you need no solution yet.\n"
+                       "+55 51 5550 0199\nListen first; you need no solution yet.\n"
                        "If you take it, say so before you call:\nclosedloopctl claim 12 --by joe\n"
                        "After the call:\nclosedloopctl contact 12 --by joe");
 }
@@ -181,9 +181,9 @@ static void a_late_alert_says_how_late_and_asks_for_no_lost_time(void **state)
         s->facts.late = SPAN_HOUR;
         s->facts.late.us *= 3;
         assert_wording(s, "Call Maria Silva, Hotel Sol, as soon as you can (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
-                       "+55 51 5550 0199. Listen first; you need no solution yet.\n"
+                       "+55 51 5550 0199\nListen first; you need no solution yet.\n"
                        "This message is 3 h late.\n"
                        "The deadline was 16:40.\n" AFTER_THE_CALL);
 }
@@ -212,7 +212,7 @@ static void help_is_asked_for_as_a_question(void **state)
         to_manager(s);
         assert_wording(s, "Can you help Ana Lima contact Maria Silva, Hotel Sol? (#12)",
                        "Ana Lima was notified 09:02, voicemail 11:10. The deadline is 16:40.\n"
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "+55 51 5550 0199\n"
                        "If you contact them yourself:\n"
@@ -270,7 +270,7 @@ static void after_the_window_the_manager_is_asked_to_decide(void **state)
         to_manager(s);
         assert_wording(s, "Maria Silva, Hotel Sol: can you decide who calls? (#12)",
                        "The deadline was 16:40. Ana Lima was notified Thu 16:41.\n"
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "+55 51 5550 0199\n"
                        "To give it to somebody:\n"
@@ -303,10 +303,10 @@ static void an_answer_that_joins_says_that_it_is_the_same_case(void **state)
         s->facts.message = MESSAGE_JOINED;
         s->facts.now = wall("2026-11-20T13:00:00Z");
         assert_wording(s, "Maria Silva, Hotel Sol: new complaint, call by 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Same case as before, same deadline: 16:40.\n"
-                       "+55 51 5550 0199.\n" AFTER_THE_CALL);
+                       "+55 51 5550 0199\n" AFTER_THE_CALL);
 }
 
 static void many_answers_that_join_are_said_as_their_number(void **state)
@@ -324,10 +324,10 @@ static void a_reopened_case_asks_for_another_call(void **state)
         Scene *s = *state;
         s->facts.message = MESSAGE_REOPENED;
         assert_wording(s, "Call Maria Silva, Hotel Sol, again by Fri 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "They responded again, so the case is open again.\n"
-                       "+55 51 5550 0199. Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
 }
 
 /* It was told of another customer's case, and taken back. */
@@ -337,13 +337,13 @@ static void a_case_that_a_person_opens_again_says_why(void **state)
         s->facts.message = MESSAGE_REOPENED;
         s->facts.note = TEXT("Joe Marsh has undone the contact with the customer.");
         assert_wording(s, "Call Maria Silva, Hotel Sol, by Fri 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "Joe Marsh has undone the contact with the customer.\n"
-                       "+55 51 5550 0199. Listen first; you need no solution yet.\n" AFTER_THE_CALL);
+                       "+55 51 5550 0199\nListen first; you need no solution yet.\n" AFTER_THE_CALL);
         to_manager(s);
         assert_wording(s, "Maria Silva, Hotel Sol: open again (#12)",
-                       "2 of 10, after installation\nJoe Marsh has undone the contact with the customer.");
+                       "Would recommend us: 2 of 10, after installation\nJoe Marsh has undone the contact with the customer.");
 }
 
 static void claimed_contacted_and_closed_say_who_and_how(void **state)
@@ -381,12 +381,12 @@ static void planned(Scene *s, FollowUp *f, Message message)
         s->c.contacted_at = wall("2026-11-19T20:10:00Z");
 }
 
-static void who_planned_a_call_is_asked_whether_they_met(void **state)
+static void who_planned_a_call_is_asked_whether_they_spoke(void **state)
 {
         Scene *s = *state;
         FollowUp f;
         planned(s, &f, MESSAGE_DID_YOU_MEET);
-        assert_wording(s, "Maria Silva, Hotel Sol: did you meet? (#12)",
+        assert_wording(s, "Maria Silva, Hotel Sol: did you speak? (#12)",
                        "You had planned it for 16:00. We ask only once.\n+55 51 5550 0199\n"
                        "If you spoke to them:\nclosedloopctl contact 12 --by ana\n"
                        "If it did not work out:\nclosedloopctl attempt 12 --by ana");
@@ -441,11 +441,11 @@ static void an_answer_too_old_for_a_promise_asks_for_a_decision(void **state)
         s->facts.reader_id = TEXT("joe");
         s->c.window_ends_at = WALL_NONE;
         assert_wording(s, "Maria Silva, Hotel Sol: responded Thu 19 Nov 16:40 (#12)",
-                       "2 of 10, after installation\n"
+                       "Would recommend us: 2 of 10, after installation\n"
                        "\u201cNobody called back after the installer left.\u201d\n"
                        "The response arrived too late to set a deadline, so no reminders follow. "
                        "Please decide whether a call still helps.\n"
-                       "+55 51 5550 0199.\n"
+                       "+55 51 5550 0199\n"
                        "After the call:\nclosedloopctl contact 12 --by joe");
 }
 
@@ -758,10 +758,10 @@ static void the_button_says_what_is_asked(void **state)
         assert_null(wording_make(&s->facts, NULL, s->arena).label.data);
         s->facts.link = TEXT("https://loop.example.com/c/x");
         Wording w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(text_is(w.label, "Say what happened") && text_is(w.lead, "After the call, tell us here:"));
+        assert_true(text_is(w.label, "Record what happened") && text_is(w.lead, "After the call, tell us here:"));
         s->facts.message = MESSAGE_HOW_IT_ENDED;
         w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(text_is(w.label, "Say what happened") && !w.lead.data);
+        assert_true(text_is(w.label, "Record what happened") && !w.lead.data);
         s->facts.message = MESSAGE_CONTACTED;
         assert_true(text_is(wording_make(&s->facts, NULL, s->arena).label, "Open the case"));
         s->facts.message = MESSAGE_ALERT;
@@ -848,7 +848,45 @@ static void a_shortened_title_is_followed_by_the_name_in_full(void **state)
         set_text(s, FIELD_ACCOUNT, TEXT("Cooperativa Agr\u00edcola do Vale do Sul"));
         Wording w = wording_make(&s->facts, NULL, s->arena);
         assert_true(text_is(w.title, "Call Maria Silva, Cooperativa Agr\u00edcola\u2026, by Fri 16:40 (#12)"));
-        assert_true(text_starts(w.body, TEXT("Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\n2 of 10")));
+        assert_true(text_starts(w.body, TEXT("Maria Silva, Cooperativa Agr\u00edcola do Vale do Sul\nWould recommend us: 2 of 10")));
+}
+
+static void an_alert_leads_with_a_high_severity_and_shows_the_value(void **state)
+{
+        Scene *s = *state;
+        s->c.severity = SEVERITY_CRITICAL;
+        s->c.measure.value = (Real){ 950, true };
+        s->facts.currency = TEXT("USD");
+        Wording w = wording_make(&s->facts, NULL, s->arena);
+        assert_true(text_starts(w.title, TEXT("[Critical] Call Maria Silva")) && says(w.body, "Account value: 950 USD\n"));
+        s->facts.why = RECIPIENT_INFORM;
+        s->facts.reader_id = TEXT("joe");
+        w = wording_make(&s->facts, NULL, s->arena);
+        assert_true(!says(w.body, "950") && !w.phone.data);
+        s->facts.is_shared = true;
+        assert_false(says(wording_make(&s->facts, NULL, s->arena).title, "Critical"));
+}
+
+static void a_long_name_stays_whole(void **state)
+{
+        Scene *s = *state;
+        const char *name = "Maria de los Angeles Guadalupe Fernandez-Villaverde y Ortega Salas de Montemayor";
+        set_text(s, FIELD_NAME, text_from(name));
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).body, name));
+        s->facts.is_mail = true;
+        const Text title = wording_make(&s->facts, NULL, s->arena).title;
+        assert_true(says(title, name) && says(title, "by Fri 16:40 (#12)"));
+}
+
+static void a_planned_call_is_no_meeting(void **state)
+{
+        Scene *s = *state;
+        FollowUp call = { .kind = FOLLOW_UP_CALL };
+        s->facts.message = MESSAGE_DID_YOU_MEET;
+        s->facts.follow_up = &call;
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "did you speak?"));
+        call.is_appointment = true;
+        assert_true(says(wording_make(&s->facts, NULL, s->arena).title, "did you meet?"));
 }
 
 static void a_long_comment_is_cut_at_a_word(void **state)
@@ -1074,7 +1112,7 @@ static void outside_text_cannot_add_lines_or_turn_the_sentence_around(void **sta
         assert_true(text_is(w.title,
                             "Call Maria Boss Silva 31m, \u2068\u0645\u062d\u0645\u062f\u2069, by Fri 16:40 (#12)"));
         assert_true(text_starts(
-                w.body, TEXT("2 of 10, after installation\n\u201ca bc {{customer}} {{#x}}\u201d\n123 456. Listen")));
+                w.body, TEXT("Would recommend us: 2 of 10, after installation\n\u201ca bc {{customer}} {{#x}}\u201d\n123 456\nListen")));
 }
 
 /* Without what stands in quotation marks. */
@@ -1293,7 +1331,7 @@ int main(void)
                 CLAIM(a_reopened_case_asks_for_another_call),
                 CLAIM(a_case_that_a_person_opens_again_says_why),
                 CLAIM(claimed_contacted_and_closed_say_who_and_how),
-                CLAIM(who_planned_a_call_is_asked_whether_they_met),
+                CLAIM(who_planned_a_call_is_asked_whether_they_spoke),
                 CLAIM(who_reached_a_customer_is_asked_how_it_ended),
                 CLAIM(what_was_promised_is_said_with_its_day),
                 CLAIM(who_is_asked_for_help_hears_why),
@@ -1312,6 +1350,9 @@ int main(void)
                 CLAIM(the_limits_hold_for_every_message_however_long_the_texts),
                 CLAIM(the_deadline_the_number_and_the_command_outlast_long_names),
                 CLAIM(a_shortened_title_is_followed_by_the_name_in_full),
+                CLAIM(an_alert_leads_with_a_high_severity_and_shows_the_value),
+                CLAIM(a_long_name_stays_whole),
+                CLAIM(a_planned_call_is_no_meeting),
                 CLAIM(a_long_comment_is_cut_at_a_word),
                 CLAIM(a_comment_of_256_kib_costs_no_more_than_its_start),
                 CLAIM(a_template_of_ones_own_is_kept_within_the_limits),

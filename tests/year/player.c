@@ -5,6 +5,7 @@
  *     start FILE              with this configuration; since the line before it was down
  *     record SOURCE JSON
  *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
+ *     customer CUSTOMER confirm|reject [COMMENT]     their answer to "Is it resolved?"
  *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"}
  *     audit SOURCE            as the daemon would; writes the report on one line, where "fresh" has the outcomes of the
  *                             records since the last audit. Operators are notified also of the cases that nobody hears of */
@@ -164,7 +165,7 @@ static int audit(Text name, Arena *arena)
         return fflush(stdout);
 }
 
-static int act(Text customer, Text members, Arena *arena)
+static int64_t case_of(Text customer, Arena *arena)
 {
         Case c;
         int r = -1;
@@ -172,9 +173,22 @@ static int act(Text customer, Text members, Arena *arena)
                 r = store_case_of_customer(session_store(stage.session), stage.config->sources[i].name, customer, arena, &c);
         if (r < 0)
                 give_up(TEXT("this customer has no case"));
+        return c.number;
+}
+
+static int customer_answer(Text customer, Text answer, Text comment, Arena *arena)
+{
+        Act act = { text_is(answer, "confirm") ? EVENT_CONFIRM : EVENT_REJECT, case_of(customer, arena), .note = comment };
+        act_by_customer(&act);
+        batch_add(stage_batch(&stage), INPUT_ACT)->act = &act;
+        return stage_turn(&stage);
+}
+
+static int act(Text customer, Text members, Arena *arena)
+{
         const DeadLetterRow told = {
                 .place = topic_append(TEXT("acts"), TEXT_NONE),
-                .value = arena_textf(arena, "{\"case\": %lld, " TEXT_F "}", (long long)c.number, TEXT_ARG(members)),
+                .value = arena_textf(arena, "{\"case\": %lld, " TEXT_F "}", (long long)case_of(customer, arena), TEXT_ARG(members)),
         };
         Batch *batch = stage_batch(&stage);
         Act *done = batch_add(batch, INPUT_ACT)->act = arena_new_of(batch->arena, Act);
@@ -228,6 +242,7 @@ static int line_play(const char *store, Text line, Arena *arena)
         return r < 0                         ? r
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
+               : text_is(words[1], "customer") ? customer_answer(words[2], words[3], words[4], arena)
                : text_is(words[1], "act")    ? act(words[2], words[3], arena)
                                              : ask(words + 2, count - 2, arena);
 }
