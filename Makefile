@@ -1,6 +1,6 @@
 # closedloopd. `make help` lists the targets. CC, CFLAGS, CPPFLAGS, LDFLAGS, DESTDIR and prefix count as everywhere;
 # WERROR=-Werror is what our own checks build with. V=1 shows the commands.
-VERSION := 0.3.0
+VERSION := 0.4.0
 SAN ?=
 B := build$(if $(SAN),/$(SAN))
 CFLAGS ?= $(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3)
@@ -24,16 +24,19 @@ LIB_CHECK = $(if $(1),$(error closedloopd needs $(1) see "Supported systems" in 
 LIB_CFLAGS = $(call LIB_CHECK,$(UNMET))$(eval LIB_CFLAGS := $$(shell pkg-config --cflags $$(filter-out -l%,$$(LIBRARIES))))$(LIB_CFLAGS)
 LIB_LDLIBS = $(eval LIB_LDLIBS := $$(shell pkg-config --libs $$(filter-out -l%,$$(LIBRARIES))) $$(filter -l%,$$(LIBRARIES)) -lm -lpthread)$(LIB_LDLIBS)
 
+# One -I for each group of modules, so that an #include names only the module: "case/case.h".
+INCLUDES := $(addprefix -I,include $(filter-out include/service,$(wildcard include/*)))
+
 # Ours come first, so that what a packager says counts.
-SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' -Iinclude -I$(B) $(LIB_CFLAGS)
+SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' $(INCLUDES) -I$(B) $(LIB_CFLAGS)
 COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
         $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
 STEP = $(if $(filter 1,$(V)),,@echo '  $(1) $@';)
 LINK = $(call STEP,LINK) mkdir -p $(@D); \
         $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(filter-out $(UNLINKED),$(LIB_LDLIBS))
 
-MAINS := daemon/main.c daemon/ctl/closedloopctl.c
-SOURCES := $(filter-out $(MAINS),$(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*.c))
+MAINS := daemon/main.c daemon/interfaces/ctl/closedloopctl.c
+SOURCES := $(filter-out $(MAINS),$(sort $(shell find daemon -name '*.c')))
 PROGRAMS := $(B)/closedloopd $(B)/closedloopctl
 START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads.o)
 
@@ -43,7 +46,7 @@ $(B)/%.o: %.c
 	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -c -o $@ $<
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
-$(B)/daemon/training/regression.o: SOURCE_FLAGS += \
+$(B)/daemon/analysis/training/regression.o: SOURCE_FLAGS += \
         -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'
 
 $(B)/libclosedloop.a: $(SOURCES:%.c=$(B)/%.o)
@@ -54,7 +57,7 @@ $(B)/closedloopd: UNLINKED := -lzip -lexpat
 $(B)/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-$(B)/closedloopctl: $(B)/daemon/ctl/closedloopctl.o $(B)/libclosedloop.a
+$(B)/closedloopctl: $(B)/daemon/interfaces/ctl/closedloopctl.o $(B)/libclosedloop.a
 	$(LINK)
 
 # Texts in conf/ as C: TEMPLATE_ALERT, TEMPLATE_ALERT_SHARED, ..., PAGE_CASE_HTML, ...

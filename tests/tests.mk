@@ -25,7 +25,7 @@ $(B)/tests/mockbroker: $(B)/tests/system/mockbroker.o
 	$(LINK)
 
 # SQL statements register themselves, so the query plan tests link every object of the store.
-$(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/store/%,$(SOURCES)))
+$(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))
 
 $(B)/tests/statements: $(B)/tests/system/statements.o $(B)/libclosedloop.a
 	$(LINK)

@@ -3,7 +3,7 @@
 #include "audit_watch.h"
 
 #include "base/clock.h"
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "setup/score_guess.h"
 #include "store/discontinuities.h"
 #include "store/meta.h"

@@ -10,7 +10,7 @@
 #include "commands/tasks.h"
 #include "funnel.h"
 #include "mail/door.h"
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "query/query.h"
 #include "runtime/subscriber.h"
 #include "runtime/viewer.h"

@@ -2,8 +2,8 @@
 # Layout is that of clang-format 14, which Debian 12 has. Others see a few lines differently: where there is no 14, layout is
 # not looked at.
 CLANG_FORMAT ?= $(or $(shell command -v clang-format-14),clang-format)
-FORMATTED := $(wildcard daemon/*.c daemon/*/*.c daemon/*/*/*.c tests/*/*.c bench/*.c)
-ANALYZED := $(wildcard $(patsubst %,daemon/%/*.c,base text values roster rules case message reply math))
+FORMATTED := $(MAINS) $(SOURCES) $(wildcard tests/*/*.c bench/*.c)
+ANALYZED := $(wildcard $(patsubst %,daemon/*/%/*.c,base text values roster rules case message reply math))
 
 LINT_STEPS := lint-text lint-format lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
 
@@ -29,7 +29,7 @@ lint-format:
 lint-cppcheck:
 	@echo '  LINT cppcheck'; cppcheck -q --std=c11 --enable=warning,performance,portability --error-exitcode=1 \
 	        --suppress=normalCheckLevelMaxBranches --suppress=readdirCalled --suppress=getpwuidCalled --suppress=getgrnamCalled --suppress=internalAstError --suppress=missingReturn \
-	        $(filter -D% -Iinclude -I$(B),$(SOURCE_FLAGS)) daemon
+	        $(filter -D% $(INCLUDES) -I$(B),$(SOURCE_FLAGS)) daemon
 
 # -Wno-analyzer-null-argument: that a Text which has a length has data, it does not know.
 lint-analyzer: $(ANALYZED:%.c=$(B)/analyzed/%.o)

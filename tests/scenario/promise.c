@@ -1,7 +1,7 @@
 /* promise.c - the promises S1 to S5, L1, L2 and the manners, checked after each turn. */
 #include "venue.h"
 
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "query/query.h"
 #include "store/cases.h"
 #include "store/events.h"

@@ -1,5 +1,5 @@
 /* venue.c - plays our own stories, each with a company of config/. After each turn the promises S1 to S5 are checked.
- * README in this folder has the language, daemon/rehearsal/statement.c speaks it.
+ * README in this folder has the language, daemon/analysis/rehearsal/statement.c speaks it.
  *
  *     scenario [--restart-everywhere] [--instances N] FILE...        closes with "N passed, N failed"
  *

@@ -19,7 +19,7 @@ from machine import StoppedThread
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLES = ROOT / "build" / "docs-tables"
-TABLE = ROOT / "include" / "base" / "notice_tbl.h"
+TABLE = ROOT / "include" / "lib" / "base" / "notice_tbl.h"
 
 
 def unhappy(count: int, **fields: str) -> list[dict]:

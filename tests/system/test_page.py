@@ -245,7 +245,7 @@ def test_who_is_only_informed_reads_no_words_of_the_customer(env: Env) -> None:
 
 
 def token(person: str, case: int = 0, until: float = 0, sequence: int = 0) -> str:
-    """As daemon/deliver/link.c makes them, written apart from it."""
+    """As daemon/notify/deliver/link.c makes them, written apart from it."""
     def number(n: int) -> bytes:
         return bytes([n]) if n < 128 else bytes([128 | n & 127]) + number(n >> 7)
     said = b"\1" + number(int((until or time.time() + 86400) // 60)) + number(case) + number(sequence) + person.encode()

@@ -1,4 +1,4 @@
-/* delivery_sample.h - a case, its answer and a delivery about them, for the tests of daemon/deliver/. Change what a test is
+/* delivery_sample.h - a case, its answer and a delivery about them, for the tests of daemon/notify/deliver/. Change what a test is
  * about after delivery_sample(). Everything lives in the arena. */
 #pragma once
 

@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "../../daemon/api/api_token.h"
+#include "../../daemon/interfaces/api/api_token.h"
 #include "api/api.h"
 #include "commands/action_json.h"
 

@@ -1,5 +1,5 @@
 /* The consistency check finds what is planted behind the engine's back, and nothing in healthy data. */
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "store/cases.h"
 #include "store/outbox.h"
 #include "turn_sample.h"

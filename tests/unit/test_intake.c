@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "../../daemon/intake/kafka/reading.h"
+#include "../../daemon/ingest/intake/kafka/reading.h"
 #include "base/clock.h"
 #include "store/dead_letters.h"
 

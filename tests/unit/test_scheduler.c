@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "../../daemon/deliver/way.h"
+#include "../../daemon/notify/deliver/way.h"
 #include "jobs/commands.h"
 #include "rehearsal/stage.h"
 #include "txn/scheduler.h"

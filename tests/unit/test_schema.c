@@ -508,7 +508,7 @@ static void every_text_that_is_stored_says_whether_it_is_personal(void **state U
                 const char *table = (const char *)sqlite3_column_text(s, 0);
                 const char *column = (const char *)sqlite3_column_text(s, 1);
                 if (privacy_of(table, column) == PRIVACY_UNSAID)
-                        fail_msg("%s.%s: say OURS or PERSONAL in daemon/store/schema/tables.c", table, column);
+                        fail_msg("%s.%s: say OURS or PERSONAL in daemon/storage/store/schema/tables.c", table, column);
                 personal += privacy_of(table, column) == PRIVACY_PERSONAL;
         }
         (void)sqlite3_finalize(s);
@@ -539,7 +539,7 @@ static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
                         Text name = arena_textf(arena, "%s.%s", t->name, c->name);
                         bool is_beside = b->what && strcmp(t->name, "response") != 0;
                         if (c->privacy == PRIVACY_PERSONAL && !is_beside && !text_is_one_of(name, planted))
-                                fail_msg("nothing forgets %s: see store_besides, or daemon/cases/erasure.c", name.data);
+                                fail_msg("nothing forgets %s: see store_besides, or daemon/decide/cases/erasure.c", name.data);
                 }
         }
 }

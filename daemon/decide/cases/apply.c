@@ -54,7 +54,7 @@ static int outcome_follow(Txn *tx, Subject *s, const CaseEvent *event, const Cas
         return r < 0 ? r : outbox_edit_sent(tx, s, event, &outcome->next);
 }
 
-/* Once this is committed: see daemon/intake/events.c. */
+/* Once this is committed: see daemon/ingest/intake/events.c. */
 static int event_publish(Txn *tx, const Case *before, const CaseEvent *event, const CaseOutcome *outcome)
 {
         EventOut out = {

@@ -4,7 +4,7 @@
 
 #include "cases/erasure.h"
 #include "checks.h"
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "store/cases.h"
 #include "store/discontinuities.h"
 #include "store/id.h"

@@ -1,4 +1,4 @@
-#include "query/consistency.h"
+#include "audit/consistency.h"
 
 #include "base/clock.h"
 #include "store/meta.h"

@@ -6,7 +6,7 @@
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
-#include "query/consistency.h"
+#include "audit/consistency.h"
 #include "store/meta.h"
 #include "store/outbox.h"
 #include "store/problems.h"

@@ -1,4 +1,4 @@
-#include "query/shared_ids.h"
+#include "audit/shared_ids.h"
 
 #include "base/buffer.h"
 #include "store/responses.h"

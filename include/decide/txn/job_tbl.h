@@ -1,4 +1,4 @@
-/* job_tbl.h - all periodic work, in the order in which a transaction runs it: id, and its JobType in daemon/jobs/. */
+/* job_tbl.h - all periodic work, in the order in which a transaction runs it: id, and its JobType in daemon/decide/jobs/. */
 #pragma once
 
 #define JOBS(X)                                 \

@@ -412,7 +412,7 @@ typedef struct CaseEvent {
         const Case *back; /* the case as it would be without it, but for who owns it and its steps */
 } CaseEvent;
 
-/* A close or a reopening that follows from something else: see daemon/cases/postscript.c. */
+/* A close or a reopening that follows from something else: see daemon/decide/cases/postscript.c. */
 static inline bool case_event_is_nobodys(const CaseEvent *event)
 {
         return text_is(event->by, "survey") || text_is(event->by, "quarantine");

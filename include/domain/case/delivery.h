@@ -85,7 +85,7 @@ enum {
         OCCURRENCE_OWN = -1,
         RUNG_OF_DIGESTS = -3,
         RUNG_OF_CUSTOMERS = -(1 << 28), /* minus the Message */
-        RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/cases/cover.c */
+        RUNG_OF_COVER = -(1 << 29), /* minus the first day of an absence: see daemon/decide/cases/cover.c */
         RUNG_OF_REPLIES = -(1 << 30),
         EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0 */
 };

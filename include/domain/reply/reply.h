@@ -1,6 +1,6 @@
 /* reply.h - what a person means by the first words of an answer to one of our messages, in any language that we speak.
  * A contact that never was loses a customer, so SPOKE is said only where every word up to it is known, and what is in doubt
- * is a NOTE: "spoke to Eva", too, who may be a colleague. The words stand in daemon/reply/reply_tbl.h.
+ * is a NOTE: "spoke to Eva", too, who may be a colleague. The words stand in daemon/domain/reply/reply_tbl.h.
  * Owns:    nothing; the note is part of the text.
  * Pure. */
 #pragma once

@@ -170,7 +170,7 @@ typedef struct Audit {
 
         /* audit_finish() */
         Text warning, mention;
-        Text unnotified; /* see query/consistency.h; from audit_open() */
+        Text unnotified; /* see audit/consistency.h; from audit_open() */
         int64_t open_findings; /* also of records that it did not see */
         bool has_new_findings, has_new_warning;
 } Audit;

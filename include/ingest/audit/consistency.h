@@ -1,7 +1,7 @@
 /* consistency.h - looks for stranded work with plain SQL on the reader's connection, independently of the scheduler. */
 #pragma once
 
-#include "query/shared_ids.h"
+#include "audit/shared_ids.h"
 #include "store/due.h"
 #include "txn/session.h"
 

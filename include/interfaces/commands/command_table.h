@@ -15,7 +15,7 @@
  *     CLI_ONLY, NO_PAGE, or any member of Parameter; every option needs an .about for `help COMMAND`
  *
  * A command with parameters needs an .example: the words after its name.
- * A .view names a template in daemon/commands/views.h; without one, closedloopctl prints JSON. */
+ * A .view names a template in daemon/interfaces/commands/views.h; without one, closedloopctl prints JSON. */
 #pragma once
 
 #define KAFKA_ONLY .unused_with = "number|reason|all" /* of replay */

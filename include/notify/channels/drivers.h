@@ -1,4 +1,4 @@
-/* drivers.h - the table of channel types, in the order of the manual. A new type is a file in daemon/channels/ and a
+/* drivers.h - the table of channel types, in the order of the manual. A new type is a file in daemon/notify/channels/ and a
  * row here. */
 #pragma once
 

@@ -1,4 +1,4 @@
-/* channel_driver.h - the interface of a channel type. Each type fills one ChannelDriver in daemon/channels/; all other
+/* channel_driver.h - the interface of a channel type. Each type fills one ChannelDriver in daemon/notify/channels/; all other
  * code calls its functions or tests its capabilities, and never names a type.
  * Owns:    nothing; drivers are constants. Their functions do no I/O, except that check() reads files. */
 #pragma once
@@ -64,6 +64,6 @@ typedef struct ChannelDriver {
         int rate_messages, rate_seconds; /* the default rate_limit if several people use the channel */
 } ChannelDriver;
 
-/* Ends with NULL. Defined in daemon/channels/drivers.c. Below that folder only
+/* Ends with NULL. Defined in daemon/notify/channels/drivers.c. Below that folder only
  * config/load.c names it, and passes it on. */
 extern const ChannelDriver *const CHANNEL_DRIVERS[];

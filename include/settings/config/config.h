@@ -262,7 +262,7 @@ typedef struct ListTable {
         size_t count;
 } ListTable;
 
-/* A configuration as instances hand it to each other: see daemon/config/edition.c. */
+/* A configuration as instances hand it to each other: see daemon/settings/config/edition.c. */
 typedef struct Edition {
         Text mark;  /* the same wherever the files say the same; absent: the store is not shared */
         Text files; /* absent in a Config that was loaded from an edition */

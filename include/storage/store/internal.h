@@ -1,4 +1,4 @@
-/* internal.h - private to daemon/store and its tests: the parts of a store, and the SQL that several entities share.
+/* internal.h - private to daemon/storage/store and its tests: the parts of a store, and the SQL that several entities share.
  * Numbers of states and kinds in SQL are those of the enums; schema/migrations.c pins them. */
 #pragma once
 
