@@ -18,11 +18,6 @@ enum {
         FACT_CHARACTERS = 100
 };
 
-Text page_time(const PageView *p, WallTime t)
-{
-        return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR);
-}
-
 static Text say(const PageView *p, const char *english)
 {
         return text_from(phrase(p->eyes.language, english));
@@ -38,18 +33,6 @@ static Text how_it_ended(const PageView *p, const Case *c)
         return say(p, c->state == CASE_OPEN        ? PHRASE("waits for a call")
                       : c->state == CASE_CONTACTED ? PHRASE("contacted")
                                                    : PHRASE("closed"));
-}
-
-Text page_token(const PageView *p, const Case *c, int32_t sequence)
-{
-        const Link link = { c->number, sequence, p->reader->id, p->link.until, c->id };
-        return link_token(p->config->web.key.value, &link, p->q->arena);
-}
-
-/* A link with a sequence lets its holder act, like that of a notification. */
-Text page_listed_token(const PageView *p, const Case *c)
-{
-        return page_token(p, c, access_decide(&p->principal, OPERATION_SETTLE, c) != ACCESS_NONE ? c->sequence : 0);
 }
 
 /* Absent: the reader may not open the case. */

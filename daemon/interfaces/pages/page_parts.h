@@ -21,7 +21,7 @@ int improvements_page(const PageView *p) MUST_CHECK;
 bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
 void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch);
 
-/* page.c */
+/* page_values.c */
 Text page_time(const PageView *p, WallTime t);
 Text page_token(const PageView *p, const Case *c, int32_t sequence);  /* of the reader's link to a case */
 Text page_listed_token(const PageView *p, const Case *c);             /* the same, with no more than access_decide() allows */

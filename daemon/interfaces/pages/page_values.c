@@ -1,0 +1,20 @@
+/* page_values.c - times and links, as every page shows them to its reader. */
+#include "access/link.h"
+#include "page_parts.h"
+
+Text page_time(const PageView *p, WallTime t)
+{
+        return wording_time(p->q->arena, &p->eyes, p->now, t, DAY_NEAR);
+}
+
+Text page_token(const PageView *p, const Case *c, int32_t sequence)
+{
+        const Link link = { c->number, sequence, p->reader->id, p->link.until, c->id };
+        return link_token(p->config->web.key.value, &link, p->q->arena);
+}
+
+/* A link with a sequence lets its holder act, like that of a notification. */
+Text page_listed_token(const PageView *p, const Case *c)
+{
+        return page_token(p, c, access_decide(&p->principal, OPERATION_SETTLE, c) != ACCESS_NONE ? c->sequence : 0);
+}
