@@ -152,9 +152,11 @@ static void chips_write(const Listing *l)
         for (FilterId id = 0; id < FILTER_MAX; id++) {
                 if (!l->values[id].data || id == FILTER_SORT || (id == FILTER_PERIOD && text_is(l->values[id], "all")))
                         continue;
+                /* A reader may be allowed a figure only for their own row of the report. */
+                const unsigned omitted = 1U << id | (id == FILTER_GROUP ? 1U << FILTER_FIGURE : 0);
                 json_object(&q->json, J_TEXT("title", translated(l, FILTER_KINDS[id].title)),
                             J_TEXT("label", value_label(l, id, l->values[id])),
-                            J_TEXT("without", arena_join(q->arena, query_string(l, 1U << id),
+                            J_TEXT("without", arena_join(q->arena, query_string(l, omitted),
                                                          id == FILTER_PERIOD ? TEXT("period=all") : TEXT(""))));
         }
         json_close(&q->json, ']');
