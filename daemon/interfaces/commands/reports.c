@@ -42,7 +42,7 @@ static bool request_take(Request *q, Session *session, WallTime now, ReportReque
                 .under = reader.under,
                 .zone = reader.zone,
                 .notation = reader.notation,
-                .has_signed_days = q->has_signed_days,
+                .has_chosen_days = q->interface == INTERFACE_PAGE && !q->has_signed_days,
         };
         return true;
 }
@@ -92,11 +92,10 @@ static bool reach_take(Request *q, Session *session, FigureQuery *query, ReportR
 
 /* Two reports that are one day apart reveal that day's few cases. So a reader who cannot open the cases compares reps over
  * whole months only. Returns whether the period has changed. */
-static bool period_widen(const Request *q, const FigureQuery *query, ReportRequest *request)
+static bool period_widen(const FigureQuery *query, ReportRequest *request)
 {
         const ReportPeriod given = request->period;
-        if (q->interface != INTERFACE_PAGE || query->by[0] != BY_REP || request->reach.has_cases ||
-            request->period_name.data || request->has_signed_days)
+        if (!request->has_chosen_days || query->by[0] != BY_REP || request->reach.has_cases || request->period_name.data)
                 return false;
         const Civil first = civil_from_days(given.from), last = civil_from_days(given.until - 1);
         request->period = report_period_of(civil_days(first.year, first.month, 1),
@@ -119,7 +118,7 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
                 return;
         Summary summary;
         json_open(&q->json, '{');
-        if (period_widen(q, &query, &request))
+        if (period_widen(&query, &request))
                 json_field_bool(&q->json, "is_widened", true);
         int r = summary_write(&request, &query, &summary);
         if (r >= 0 && (a->html || q->interface == INTERFACE_PAGE)) {

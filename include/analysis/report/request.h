@@ -19,7 +19,7 @@ typedef struct ReportRequest {
         Notation notation;
         Text period_name; /* absent: given by its days */
         ReportPeriod period;
-        bool has_signed_days; /* they come from a digest's link */
+        bool has_chosen_days; /* on a page, and not by a digest's link */
         Reach reach;
 } ReportRequest;
 
