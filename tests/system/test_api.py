@@ -179,7 +179,7 @@ def test_the_reference_lists_exactly_what_the_api_accepts(env: Env) -> None:
     for (name,), required, optional in rows:
         values = examples | {"result": "voicemail" if name == "attempt" else "spoke"}
         least = {"act": name, "by": "ana"} | {field: values.get(field, 1) for field in required}
-        least |= {"name": "Eva"} if name == "correct" else {}        # needs any one of its optional fields
+        least |= {"correct": {"name": "Eva"}, "amend": {"outcome": "lost"}}.get(name, {})   # they need any one of their optional fields
         assert status("cases/1/acts", least | {field: values.get(field, 1) for field in optional}) == status("cases/1/acts", least) == 412
         for field in {*fields, "from_owner", "plan"} - {*least, *optional, "case", "key"}:
             assert status("cases/1/acts", least | {field: True if field == "plan" else values.get(field, 1)}) == 422, (name, field)
