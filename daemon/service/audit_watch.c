@@ -2,8 +2,8 @@
  * however it was resolved. What is due follows from the database, so a restart or another instance picks it up. */
 #include "audit_watch.h"
 
-#include "base/clock.h"
 #include "audit/consistency.h"
+#include "base/clock.h"
 #include "setup/score_guess.h"
 #include "store/discontinuities.h"
 #include "store/meta.h"

@@ -45,7 +45,8 @@ bool work_is_pending_call(const Case *c, const FollowUp *f)
 int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent **ret)
 {
         EventRow *row = NULL;
-        const int count = c->unread_note > 0 ? store_events_after(store, c->number, c->unread_note - 1, 1, arena, &row) : 0;
+        const int count =
+                c->unread_note > 0 ? store_events_after(store, c->number, c->unread_note - 1, 1, arena, &row) : 0;
         *ret = count > 0 ? &row->event : NULL;
         return MIN_OF(count, 0);
 }
@@ -165,8 +166,12 @@ static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
         const int count = store_events_after(b->store, t->c->number, f->number - 1, 1, b->scratch, &row);
         if (count > 0)
                 item_add(b, t->c,
-                         (WorkItem){ .kind = WORK_HELP, .section = WORK_NOW, .due = f->due_at, .event = f->number,
-                                     .who = row->event.by, .what = row->event.note },
+                         (WorkItem){ .kind = WORK_HELP,
+                                     .section = WORK_NOW,
+                                     .due = f->due_at,
+                                     .event = f->number,
+                                     .who = row->event.by,
+                                     .what = row->event.note },
                          queue);
         return MIN_OF(count, 0);
 }
@@ -181,7 +186,9 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         if (f->kind == FOLLOW_UP_HELP)
                 return is_keeper ? request_add(b, t, queue) : 0;
         if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
-                item_add(b, t->c, (WorkItem){ .kind = WORK_RESULT, .section = WORK_OUTCOME, .due = f->due_at, .event = f->number },
+                item_add(b, t->c,
+                         (WorkItem){
+                                 .kind = WORK_RESULT, .section = WORK_OUTCOME, .due = f->due_at, .event = f->number },
                          queue);
         if (f->kind == FOLLOW_UP_OUTCOME || (!is_keeper && !is_owner))
                 return 0;
@@ -212,11 +219,15 @@ static bool is_customer_waiting(const WorkItem *item)
 static int item_order(const void *a, const void *b)
 {
         const WorkItem *x = a, *y = b;
-        const int64_t keys[][2] = { { x->section, y->section },     { is_customer_waiting(y), is_customer_waiting(x) },
+        const int64_t keys[][2] = { { x->section, y->section },
+                                    { is_customer_waiting(y), is_customer_waiting(x) },
                                     { y->severity == SEVERITY_CRITICAL, x->severity == SEVERITY_CRITICAL },
-                                    { time_rank(x), time_rank(y) }, { y->severity, x->severity },
-                                    { x->due.us, y->due.us },       { x->case_number, y->case_number },
-                                    { x->kind == WORK_RESULT, y->kind == WORK_RESULT }, { x->event, y->event } };
+                                    { time_rank(x), time_rank(y) },
+                                    { y->severity, x->severity },
+                                    { x->due.us, y->due.us },
+                                    { x->case_number, y->case_number },
+                                    { x->kind == WORK_RESULT, y->kind == WORK_RESULT },
+                                    { x->event, y->event } };
         for (size_t i = 0; i < COUNT_OF(keys); i++)
                 if (keys[i][0] != keys[i][1])
                         return keys[i][0] < keys[i][1] ? -1 : 1;
@@ -272,7 +283,8 @@ int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, W
         }
 }
 
-static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call", "commitment", "review", "outcome", "help" };
+static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call",    "commitment",
+                                                            "review",      "outcome", "help" };
 DEFINE_TEXT(WorkKind, work_kind)
 
 static const char *const work_section_texts[WORK_SECTION_MAX] = { "now", "later", "outcome", "referred" };

@@ -110,9 +110,10 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
         }
         const bool has_tried = c->attempts > 0;
         return c->state != CASE_OPEN || c->appointments > 0 ||
-               (row->message == MESSAGE_CUSTOMER_TRIED ? !has_tried
-                                                       : has_tried && tx->config->customers.sends[MESSAGE_CUSTOMER_TRIED] &&
-                                                                 !text_is(c->last_attempt_channel, "email"));
+               (row->message == MESSAGE_CUSTOMER_TRIED
+                        ? !has_tried
+                        : has_tried && tx->config->customers.sends[MESSAGE_CUSTOMER_TRIED] &&
+                                  !text_is(c->last_attempt_channel, "email"));
 }
 
 /* ---- addresses -------------------------------------------------------------------------------------------------- */
@@ -153,8 +154,8 @@ static Text address_normalise(Text address, Arena *arena)
 
 static Text address_hash(const Txn *tx, Text address)
 {
-        const Text mark =
-                id_mark(session_reply_key(tx->session), TEXT(":address"), address_normalise(address, tx->arena), tx->arena);
+        const Text mark = id_mark(session_reply_key(tx->session), TEXT(":address"),
+                                  address_normalise(address, tx->arena), tx->arena);
         return text_from_offset(mark, mark.len - HASH_DIGITS);
 }
 
@@ -190,21 +191,24 @@ int customer_is_unsubscribed(Store *store, Text address_hash, Arena *arena)
 static int log_add(Txn *tx, CustomerLogRow entry)
 {
         entry.at = tx->now;
-        return store_customer_log_add(tx->store, &entry, wall_sub(txn_trusted_now(tx), span_times(SPAN_DAY, LIMIT_DAYS)));
+        return store_customer_log_add(tx->store, &entry,
+                                      wall_sub(txn_trusted_now(tx), span_times(SPAN_DAY, LIMIT_DAYS)));
 }
 
 static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int64_t case_number)
 {
         const int r = customer_is_unsubscribed(tx->store, address_hash, tx->arena);
         return r != 0 ? MIN_OF(r, 0)
-                      : log_add(tx, (CustomerLogRow){ .address = address_hash, .kind = why, .case_number = case_number });
+                      : log_add(tx,
+                                (CustomerLogRow){ .address = address_hash, .kind = why, .case_number = case_number });
 }
 
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
         const int r = cluster_begin(&tx);
-        return cluster_end(&tx, r < 0 ? r : address_suppress(&tx, address_hash, CUSTOMER_LOG_UNSUBSCRIBED, case_number));
+        return cluster_end(&tx,
+                           r < 0 ? r : address_suppress(&tx, address_hash, CUSTOMER_LOG_UNSUBSCRIBED, case_number));
 }
 
 /* A customer's mistyped address is no fault of the installation, so the row does not count as failed. The log knows where
@@ -293,7 +297,8 @@ static int address_check(Txn *tx, const Delivery *row, Text address_hash, const 
         for (const CustomerLogRow *e = entries; e < entries + count; e++) {
                 const Span age = wall_since(tx->now, e->at);
                 if (e->delivery == 0)
-                        *ret = e->kind == CUSTOMER_LOG_BOUNCED ? "the address does not exist" : "the customer has unsubscribed";
+                        *ret = e->kind == CUSTOMER_LOG_BOUNCED ? "the address does not exist"
+                                                               : "the customer has unsubscribed";
                 is_counted |= e->delivery == row->row;
                 messages += age.us < LIMIT_DAYS * SPAN_DAY.us;
                 acknowledgements += e->kind == CUSTOMER_LOG_ACKNOWLEDGEMENT && age.us < SPAN_DAY.us;
@@ -341,10 +346,11 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
                 r = txn_number_set(tx, KEY, today);
         if (r >= 0 && notified != today)
                 r = outbox_notify_operators(
-                        tx, arena_textf(tx->arena,
-                                        "messages to customers have reached customer_messages.per_hour (%lld). Further "
-                                        "ones wait, and are dropped after a day. Check whether the responses are genuine",
-                                        (long long)limit));
+                        tx,
+                        arena_textf(tx->arena,
+                                    "messages to customers have reached customer_messages.per_hour (%lld). Further "
+                                    "ones wait, and are dropped after a day. Check whether the responses are genuine",
+                                    (long long)limit));
         row->detail = TEXT("waits: the hourly limit of messages to customers is reached");
         if (r >= 0)
                 r = outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_MINUTE, 15)));
@@ -367,10 +373,11 @@ static int subject_dispatch(Txn *tx, Subject *s, Delivery *row)
                 r = hourly_limit_apply(tx, row);
                 if (r != 0)
                         return MIN_OF(r, 0);
-                r = log_add(tx, (CustomerLogRow){ .address = hash,
-                                                  .kind = is_first ? CUSTOMER_LOG_ACKNOWLEDGEMENT : CUSTOMER_LOG_MESSAGE,
-                                                  .case_number = row->case_number,
-                                                  .delivery = row->row });
+                r = log_add(tx,
+                            (CustomerLogRow){ .address = hash,
+                                              .kind = is_first ? CUSTOMER_LOG_ACKNOWLEDGEMENT : CUSTOMER_LOG_MESSAGE,
+                                              .case_number = row->case_number,
+                                              .delivery = row->row });
         }
         if (r >= 0)
                 message_send(tx, s, row, address);

@@ -52,14 +52,17 @@ int reassignment_is_bulk(Txn *tx, const Case *c, const Delivery *row)
         if (is_to_new_keeper(row) && row->rung <= RUNG_OF_COVER)
                 return is_read_by_person;
         const int r = reassignment_find(tx, c, row, &event);
-        return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) || (text_is(event->by, "roster") && is_read_by_person) : r;
+        return r > 0 ? text_starts(event->choice, TEXT(CHOICE_BULK)) ||
+                               (text_is(event->by, "roster") && is_read_by_person)
+                     : r;
 }
 
 /* The sentence for one appointment or commitment; absent: the notification's title says it all. */
 static int next_step_words(Txn *tx, const Case *c, const FollowUp *f, const Reader *reader, Text *ret)
 {
         EventRow *row = NULL;
-        const int count = f->is_appointment ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row) : 0;
+        const int count =
+                f->is_appointment ? store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row) : 0;
         const Text what = outside_words(tx->arena, count > 0 ? row->event.note : f->what, STEP_CHARACTERS);
         const char *words = !f->is_appointment ? PHRASE("Commitment, due %when%: %what%")
                             : what.data        ? PHRASE("Appointment %when%: %what%")
@@ -94,12 +97,15 @@ int reassignment_describe(Txn *tx, Subject *s, const Case *c, const Delivery *ro
         if (!reader)
                 return 0;
         const Language *language = language_find(reader->language);
-        int r = row->message == MESSAGE_COMMITMENT ? 0 : next_steps_describe(tx, s, c, row, &(Reader){ reader->zone, language });
+        int r = row->message == MESSAGE_COMMITMENT
+                        ? 0
+                        : next_steps_describe(tx, s, c, row, &(Reader){ reader->zone, language });
         if (r >= 0)
                 r = reassignment_find(tx, c, row, &event);
         if (r > 0 && event->kind == EVENT_DUE)
                 s->handover = wording_cover(s->memory, &tx->config->roster, reader, event->cover, tx->now);
-        if (r <= 0 || event->cover.why != COVER_NONE || text_equal(event->by, reader->id)) /* cover has its own wording */
+        if (r <= 0 || event->cover.why != COVER_NONE ||
+            text_equal(event->by, reader->id)) /* cover has its own wording */
                 return MIN_OF(r, 0);
         const Person *sender = roster_person_last(&tx->config->roster, event->by, tx->now);
         const Text note = outside_words(tx->arena, event->note, NOTE_CHARACTERS);

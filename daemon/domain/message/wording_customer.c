@@ -13,9 +13,11 @@ enum {
 /* With date and time zone, because the customer may read it days later, and elsewhere. */
 static Text time_text(const Facts *facts, WallTime t, Arena *arena)
 {
-        const Text time = wording_time(arena, &(Reader){ facts->reader_zone, facts->language }, WALL_NONE, t, DAY_NAMED);
-        return time.data && facts->reader_zone ? arena_join(arena, time, TEXT(" ("), facts->reader_zone->name, TEXT(")"))
-                                               : time;
+        const Text time =
+                wording_time(arena, &(Reader){ facts->reader_zone, facts->language }, WALL_NONE, t, DAY_NAMED);
+        return time.data && facts->reader_zone
+                       ? arena_join(arena, time, TEXT(" ("), facts->reader_zone->name, TEXT(")"))
+                       : time;
 }
 
 void wording_customer_values(const Facts *facts, Arena *arena, Text *ret_values)

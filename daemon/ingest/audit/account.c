@@ -2,9 +2,9 @@
  * not there without good reason, or if its case has reached no person and will not. */
 #include <errno.h>
 
+#include "audit/consistency.h"
 #include "cases/erasure.h"
 #include "checks.h"
-#include "audit/consistency.h"
 #include "store/cases.h"
 #include "store/discontinuities.h"
 #include "store/id.h"

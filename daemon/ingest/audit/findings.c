@@ -1,12 +1,12 @@
 /* findings.c - what an audit writes: findings and warnings, which last until they are resolved or dismissed, and alerts
  * for cases that reached nobody. */
+#include "audit/consistency.h"
 #include "base/notice.h"
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
-#include "audit/consistency.h"
 #include "store/meta.h"
 #include "store/outbox.h"
 #include "store/problems.h"

@@ -32,8 +32,8 @@ static int item_write(const PageView *p, const WorkItem *item)
                      J_TEXT("customer_name", c.unit.data ? c.unit : response_text(&response, FIELD_NAME)),
                      J_TEXT("owner", c.owner), J_WORD("severity", severity_text(c.severity)),
                      J_TIME("deadline", c.window_ends_at), J_INTEGER("attempts", c.attempts),
-                     J_TIME("last_attempt_at", c.last_attempt_at),
-                     J_TEXT("last_attempt_result", c.last_attempt_result), J_TIME("resolve_by", c.resolve_by));
+                     J_TIME("last_attempt_at", c.last_attempt_at), J_TEXT("last_attempt_result", c.last_attempt_result),
+                     J_TIME("resolve_by", c.resolve_by));
         if (note) {
                 json_key(w, "note");
                 json_object(w, J_TEXT("by", note->by), J_TIME("at", note->at), J_TEXT("text", note->note));

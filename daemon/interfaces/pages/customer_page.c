@@ -59,7 +59,8 @@ static void page_answer(const CustomerVisit *x, unsigned status, const char *err
         const Party owner = roster_party(&v->config->roster, c->owner, now);
         const Zone *zone = party_is_somebody(owner) ? party_zone(owner) : v->config->zone;
         const FollowUp *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        const WallTime appointment = call && call->is_appointment && wall_before(now, call->due_at) ? call->due_at : WALL_NONE;
+        const WallTime appointment =
+                call && call->is_appointment && wall_before(now, call->due_at) ? call->due_at : WALL_NONE;
         const char *stage = stage_of(c);
         const bool is_completed = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
 
@@ -69,14 +70,16 @@ static void page_answer(const CustomerVisit *x, unsigned status, const char *err
                     J_TEXT("received", day_text(x, zone, wall_earlier(c->opened_at, c->submitted_at))),
                     J_TEXT("contacted", day_text(x, zone, c->state == CASE_OPEN ? WALL_NONE : c->contacted_at)),
                     J_TEXT("completed", day_text(x, zone, is_completed ? c->closed_at : WALL_NONE)),
-                    J_TEXT("appointment", wording_time(arena, &(Reader){ zone, v->language }, WALL_NONE, appointment, DAY_NAMED)),
+                    J_TEXT("appointment",
+                           wording_time(arena, &(Reader){ zone, v->language }, WALL_NONE, appointment, DAY_NAMED)),
                     J_TEXT("zone", zone->name), J_BOOL("is_reopened", c->customer_view == CUSTOMER_REJECTS),
                     J_BOOL("takes_wish", c->state == CASE_OPEN && !wall_is_set(appointment)),
                     J_TEXT("closed", arena_textf(arena, "%lld", (long long)c->closed_at.us)),
                     J_WORD("error", error ? phrase(v->language, error) : NULL),
                     J_TEXT("comment", web_field(v->request, "comment")),
                     J_BOOL("is_saved", !error && visit_parameter(v, "saved").data),
-                    J_BOOL("can_unsubscribe", !x->is_unsubscribed), J_TEXT("privacy_url", v->config->customers.privacy_url));
+                    J_BOOL("can_unsubscribe", !x->is_unsubscribed),
+                    J_TEXT("privacy_url", v->config->customers.privacy_url));
         visit_answer_public(v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
@@ -123,8 +126,8 @@ static void form_post(CustomerVisit *x)
                                   .done = on_recorded,
                                   .userdata = x };
                 if (names_closing) /* a second click is the same action */
-                        v->q.act.key = arena_textf(v->request->arena, "customer %lld %lld " TEXT_F, (long long)x->c.number,
-                                                   (long long)closed_us, TEXT_ARG(resolved));
+                        v->q.act.key = arena_textf(v->request->arena, "customer %lld %lld " TEXT_F,
+                                                   (long long)x->c.number, (long long)closed_us, TEXT_ARG(resolved));
                 act_by_customer(&v->q.act);
                 committer_act(v->backend->committer, &v->q.act);
         }
@@ -171,8 +174,9 @@ static void on_loaded(Request *q)
 {
         CustomerVisit *x = q->userdata;
         Visit *v = x->v;
-        const bool unsubscribes = (visit_parameter(v, "unsubscribe").data || web_field(v->request, "List-Unsubscribe").data) &&
-                                  !web_field(v->request, "resolved").data;
+        const bool unsubscribes =
+                (visit_parameter(v, "unsubscribe").data || web_field(v->request, "List-Unsubscribe").data) &&
+                !web_field(v->request, "resolved").data;
         if (q->error) {
                 notice_answer(x, 503, "busy");
         } else if (unsubscribes && v->request->is_post) {

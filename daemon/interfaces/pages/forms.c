@@ -139,7 +139,8 @@ typedef struct FormChoice {
 
 static const FormChoice CHOICES[] = {
         { "spoke", "reached", COMMAND_CONTACT, "spoke-note", NULL, "at" },
-        { "email-replied", "reached", COMMAND_CONTACT, "reply-note", NULL, "at", "email", "customer-replied" }, /* up to 0.3.0 */
+        { "email-replied", "reached", COMMAND_CONTACT, "reply-note", NULL, "at", "email",
+          "customer-replied" }, /* up to 0.3.0 */
         { "voicemail|no-answer|bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at" },
         { "email-sent", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "no-answer" },
         { "email-bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "bounced" },
@@ -190,7 +191,9 @@ static const FormChoice *choice_find(const Visit *v)
 /* The field that names a hand-over's new owner; NULL: the routes decide. */
 static const char *new_owner_field(const Visit *v)
 {
-        return text_trim(web_field(v->request, "to-name")).len > 0 ? "to-name" : web_field(v->request, "to").len > 0 ? "to" : NULL;
+        return text_trim(web_field(v->request, "to-name")).len > 0 ? "to-name"
+               : web_field(v->request, "to").len > 0               ? "to"
+                                                                   : NULL;
 }
 
 static void call_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
@@ -208,7 +211,8 @@ static void call_fill(Visit *v, const FormChoice *choice, ActionArgs *a)
 
 static void choice_fill(Visit *v, const FormChoice *choice)
 {
-        const CommandId id = choice->command == COMMAND_NOT_MINE && new_owner_field(v) ? COMMAND_ASSIGN : choice->command;
+        const CommandId id =
+                choice->command == COMMAND_NOT_MINE && new_owner_field(v) ? COMMAND_ASSIGN : choice->command;
         ActionArgs *a = action_add(v, id);
         if (id == COMMAND_REFER || id == COMMAND_ASSIGN)
                 a->to = colleague_id(v, form_field(v, id == COMMAND_REFER ? "refer-to" : new_owner_field(v),
@@ -240,7 +244,8 @@ static void next_take(Visit *v)
         if (text_is(next, "commit") || (!next.data && promise_is_typed(v)))
                 promise_take(v);
         else if (text_is(next, "appointment"))
-                ((ActionArgs *)action_add(v, COMMAND_APPOINTMENT))->at = form_field(v, "next-at", PHRASE("Enter a date and time"));
+                ((ActionArgs *)action_add(v, COMMAND_APPOINTMENT))->at =
+                        form_field(v, "next-at", PHRASE("Enter a date and time"));
         else if (choices_have(OUTCOME_NAMES, next))
                 closing_fill(v, action_add(v, COMMAND_CLOSE), next);
 }
@@ -337,7 +342,8 @@ static void closing_check(Visit *v, const JsonValue *page)
         const Text result = web_field(v->request, "result");
         Outcome outcome;
         if (json_is_true(json_get(page, TEXT("needs_cause"))) &&
-            outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) && outcome <= OUTCOME_LOST)
+            outcome_parse(text_is(result, "spoke") ? web_field(v->request, "next") : result, &outcome) &&
+            outcome <= OUTCOME_LOST)
                 (void)form_field(v, "cause", PHRASE("Say what the cause was"));
         if (text_is(result, "partly") && web_field(v->request, "form-name").data && !promise_is_typed(v) &&
             json_count(json_get(page, TEXT("commitments"))) == 0)

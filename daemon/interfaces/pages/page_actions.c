@@ -8,7 +8,7 @@
 
 enum {
         PEERS_MAX = 50,
-        MENU_MAX = 100, /* in a larger company a colleague from another team is typed, not picked ... */
+        MENU_MAX = 100,        /* in a larger company a colleague from another team is typed, not picked ... */
         SUGGESTIONS_MAX = 2000 /* ... and up to this size the browser completes the name */
 };
 
@@ -123,7 +123,8 @@ static size_t directory_write(const PageView *p, const Staff *staff, Text owner)
                 const bool has_namesake = (i > 0 && party_order_by_name(party - 1, party) == 0) ||
                                           (i + 1 < all.count && party_order_by_name(party, party + 1) == 0);
                 json_object(w, J_TEXT("id", id), J_TEXT("name", party_name(*party)), J_BOOL("is_other", is_other),
-                            J_BOOL("needs_id", has_namesake || party->group), J_BOOL("is_away", staff_is_away(staff, *party)));
+                            J_BOOL("needs_id", has_namesake || party->group),
+                            J_BOOL("is_away", staff_is_away(staff, *party)));
                 other_count += is_other;
         }
         json_close(w, ']');

@@ -87,10 +87,11 @@ void page_form_write(const CasePage *page, Text name)
 {
         const Visit *v = page->p->q->userdata;
         JsonWriter *w = &page->p->q->json;
-        json_members(w, J_TEXT("form", name), J_BOOL("is_open", text_equal(name, v->form.data ? v->form : page->focus)));
+        json_members(w, J_TEXT("form", name),
+                     J_BOOL("is_open", text_equal(name, v->form.data ? v->form : page->focus)));
         if (!text_equal(name, v->form))
-                json_members(w, J_TEXT("prefix", arena_join(page->p->q->arena, name, TEXT("-"))), J_BOOL("given", false),
-                             J_BOOL("errors", false));
+                json_members(w, J_TEXT("prefix", arena_join(page->p->q->arena, name, TEXT("-"))),
+                             J_BOOL("given", false), J_BOOL("errors", false));
 }
 
 void page_forms_write(const CasePage *page)

@@ -33,13 +33,15 @@ static void event_write(const PageView *p, const CaseEvent *e, bool has_words, T
         JsonWriter *w = &p->q->json;
         const WallTime done_at = case_event_done_at(e);
         const bool has_outcome = e->kind == EVENT_CLOSE || e->kind == EVENT_AMEND;
-        const Text who = case_event_is_customers(e) ? text_from(phrase(p->eyes.language, PHRASE("The customer"))) : page_name(p, e->by);
+        const Text who = case_event_is_customers(e) ? text_from(phrase(p->eyes.language, PHRASE("The customer")))
+                                                    : page_name(p, e->by);
         json_open(w, '{');
-        json_members(w, J_TEXT("at", page_time(p, e->kind == EVENT_FLAGGED ? e->submitted_at : done_at)),
-                     J_TEXT("recorded", page_time(p, wall_since(e->at, done_at).us < SPAN_MINUTE.us ? WALL_NONE : e->at)),
-                     J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", who),
-                     J_BOOL("is_you", text_equal(e->by, p->reader->id)),
-                     J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)));
+        json_members(
+                w, J_TEXT("at", page_time(p, e->kind == EVENT_FLAGGED ? e->submitted_at : done_at)),
+                J_TEXT("recorded", page_time(p, wall_since(e->at, done_at).us < SPAN_MINUTE.us ? WALL_NONE : e->at)),
+                J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", who),
+                J_BOOL("is_you", text_equal(e->by, p->reader->id)),
+                J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
@@ -47,7 +49,8 @@ static void event_write(const PageView *p, const CaseEvent *e, bool has_words, T
                      J_WORD("outcome", has_outcome ? outcome_words(e->outcome) : NULL));
         if (has_words) {
                 json_members(w, J_TEXT("note", e->note), J_TEXT("commitment", commitment),
-                             J_TEXT("cause", e->cause.data ? cause_label(p->config, e->cause, p->eyes.language) : TEXT_NONE));
+                             J_TEXT("cause",
+                                    e->cause.data ? cause_label(p->config, e->cause, p->eyes.language) : TEXT_NONE));
                 page_correction_write(p, &e->correction);
         }
         json_close(w, '}');
@@ -91,7 +94,8 @@ void page_saved_write(const CasePage *page)
         const CaseEvent *earlier = page_event(page, last->sequence - 1);
         const bool is_pair = is_same_save(earlier, &last->event);
         if (last->event.kind != EVENT_UNDO)
-                json_members(w, J_INTEGER("undo", last->sequence), J_INTEGER("undo_earlier", is_pair ? last->sequence - 1 : 0));
+                json_members(w, J_INTEGER("undo", last->sequence),
+                             J_INTEGER("undo_earlier", is_pair ? last->sequence - 1 : 0));
         if (p->link.sequence >= last->sequence) /* the link is newer than the action: the reader has come back */
                 return;
         json_key(w, "saved");

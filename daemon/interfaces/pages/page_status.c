@@ -17,14 +17,15 @@ static void progress_write(const CasePage *page)
         const Case *c = page->c;
         const WallTime answered_at = page_last_event(page, EVENT_FLAGGED)->submitted_at;
         const bool is_moved = wall_before(c->resolve_by_policy, c->resolve_by);
-        json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)), J_TEXT("ends", page_time(p, case_call_by(c))),
-                     J_BOOL("is_late", case_is_overdue(c, p->now)), J_TEXT("contacted", page_time(p, c->contacted_at)),
-                     J_TEXT("closed", page_time(p, c->closed_at)));
-        json_members(&p->q->json, J_TEXT("resolve_by", page_time(p, c->resolve_by)),
-                     J_TEXT("moved_from", page_time(p, is_moved ? c->resolve_by_policy : WALL_NONE)),
-                     J_BOOL("is_unresolved", case_is_unresolved(c, p->now)),
-                     J_BOOL("asks_customer", c->informs_customer && (c->state != CASE_CLOSED || case_claims_resolution(c))),
-                     J_BOOL("is_confirmed", c->customer_view == CUSTOMER_CONFIRMS));
+        json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)),
+                     J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
+                     J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("closed", page_time(p, c->closed_at)));
+        json_members(
+                &p->q->json, J_TEXT("resolve_by", page_time(p, c->resolve_by)),
+                J_TEXT("moved_from", page_time(p, is_moved ? c->resolve_by_policy : WALL_NONE)),
+                J_BOOL("is_unresolved", case_is_unresolved(c, p->now)),
+                J_BOOL("asks_customer", c->informs_customer && (c->state != CASE_CLOSED || case_claims_resolution(c))),
+                J_BOOL("is_confirmed", c->customer_view == CUSTOMER_CONFIRMS));
 }
 
 static void help_write(CasePage *page)
@@ -40,9 +41,10 @@ static void help_write(CasePage *page)
                 CaseEvent request = *page_event(page, f->number);
                 request.keeper = f->who;
                 page_event_write(page, NULL, &request);
-                can_answer |= !text_equal(request.by, p->reader->id) &&
-                              (principal_owns(&p->principal, f->who) || principal_supervises(&p->principal, request.by) ||
-                               page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR);
+                can_answer |=
+                        !text_equal(request.by, p->reader->id) &&
+                        (principal_owns(&p->principal, f->who) || principal_supervises(&p->principal, request.by) ||
+                         page->s->role == RECIPIENT_MANAGER || page->s->role == RECIPIENT_DIRECTOR);
         }
         json_close(&p->q->json, ']');
         json_field_bool(&p->q->json, "can_answer", can_answer);
@@ -58,8 +60,9 @@ static void messages_write(const CasePage *page)
         if (c->state == CASE_OPEN)
                 page_event_write(page, "wish", page_last_event(page, EVENT_PREFER));
         if (c->customer_view != CUSTOMER_SILENT)
-                page_event_write(page, "verdict",
-                                 page_last_event(page, c->customer_view == CUSTOMER_REJECTS ? EVENT_REJECT : EVENT_CONFIRM));
+                page_event_write(
+                        page, "verdict",
+                        page_last_event(page, c->customer_view == CUSTOMER_REJECTS ? EVENT_REJECT : EVENT_CONFIRM));
         if (got && got->event.kind == EVENT_ASSIGN && page_event_is_by_person(page->p, &got->event))
                 page_event_write(page, "hand_over", &got->event);
         if (unread->kind == EVENT_NOTE && page->s->role == RECIPIENT_OWNER)
@@ -72,7 +75,8 @@ static void planned_write(const CasePage *page)
         const Case *c = page->c;
         const FollowUp *f = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         if (!f || !work_is_pending_call(c, f)) {
-                json_field_text(&p->q->json, "retry", page_time(p, wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE));
+                json_field_text(&p->q->json, "retry",
+                                page_time(p, wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE));
                 return;
         }
         const bool is_plan = page_event(page, f->number)->kind == EVENT_PLAN;
@@ -109,16 +113,18 @@ static void commitments_write(CasePage *page)
                 const Text form = arena_textf(arena, "commitment-%d", (int)f->number);
                 focus_offer(page, commitment_is_wanted(page, f), form);
                 json_open(w, '{');
-                json_members(w, J_INTEGER("event", f->number), J_TEXT("what", f->what), J_TEXT("due", page_time(p, f->due_at)),
-                             J_BOOL("is_late", wall_before(f->due_at, p->now)), J_TEXT("who", page_name(p, f->who)),
-                             J_BOOL("is_you", is_own), J_TEXT("reschedule", arena_textf(arena, "reschedule-%d", (int)f->number)),
+                json_members(w, J_INTEGER("event", f->number), J_TEXT("what", f->what),
+                             J_TEXT("due", page_time(p, f->due_at)), J_BOOL("is_late", wall_before(f->due_at, p->now)),
+                             J_TEXT("who", page_name(p, f->who)), J_BOOL("is_you", is_own),
+                             J_TEXT("reschedule", arena_textf(arena, "reschedule-%d", (int)f->number)),
                              J_TEXT("decline", arena_textf(arena, "decline-%d", (int)f->number)));
                 page_form_write(page, form);
                 page_fields_write(p, f->number);
                 json_close(w, '}');
         }
         json_close(w, ']');
-        json_field_bool(w, "commitments_first", page->c->state != CASE_OPEN || text_starts(page->focus, TEXT("commitment-")));
+        json_field_bool(w, "commitments_first",
+                        page->c->state != CASE_OPEN || text_starts(page->focus, TEXT("commitment-")));
 }
 
 static void outcomes_write(const CasePage *page)
@@ -128,9 +134,10 @@ static void outcomes_write(const CasePage *page)
         json_field_open(w, "outcomes", '[');
         for (Outcome o = 0; o < OUTCOME_MAX; o++) {
                 const bool is_current = text_is(page->c->outcome, outcome_text(o));
-                const bool is_possible = page->c->mode == MODE_UNIT ? o == OUTCOME_ALREADY_HANDLED || o == OUTCOME_NOT_A_COMPLAINT
-                                         : is_contacted             ? o < OUTCOME_UNREACHABLE
-                                                                    : o > OUTCOME_LOST && o <= OUTCOME_UNREACHABLE;
+                const bool is_possible = page->c->mode == MODE_UNIT
+                                                 ? o == OUTCOME_ALREADY_HANDLED || o == OUTCOME_NOT_A_COMPLAINT
+                                         : is_contacted ? o < OUTCOME_UNREACHABLE
+                                                        : o > OUTCOME_LOST && o <= OUTCOME_UNREACHABLE;
                 if (is_current || is_possible)
                         json_object(w, J_WORD("name", o <= OUTCOME_UNREACHABLE ? outcome_text(o) : ""),
                                     J_TEXT("label", text_from(phrase(page->p->eyes.language, outcome_words(o)))),
@@ -156,10 +163,10 @@ static void closing_write(CasePage *page)
         json_key(w, "closing");
         json_object(w, J_TEXT("initial", c->cause),
                     J_TEXT("cause", c->cause.data ? cause_label(p->config, c->cause, p->eyes.language) : TEXT_NONE),
-                    J_BOOL("is_unlisted", c->cause.data && !text_is_among(c->cause, p->config->causes, p->config->cause_count)),
-                    J_TEXT("amount", e->has_amount ? text_trim(amount) : TEXT_NONE),
-                    J_TEXT("reference", e->reference), J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote),
-                    J_TEXT("note", e->note));
+                    J_BOOL("is_unlisted",
+                           c->cause.data && !text_is_among(c->cause, p->config->causes, p->config->cause_count)),
+                    J_TEXT("amount", e->has_amount ? text_trim(amount) : TEXT_NONE), J_TEXT("reference", e->reference),
+                    J_TEXT("credit", e->credit), J_BOOL("may_quote", e->may_quote), J_TEXT("note", e->note));
 }
 
 /* Has the customer said something that no call of this case was about? */
@@ -185,7 +192,8 @@ void page_status_write(CasePage *page)
                 closing_write(page);
         commitments_write(page);
 
-        const bool waits = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) || follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
+        const bool waits =
+                follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) || follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         focus_offer(page, c->state != CASE_OPEN && has_postscript(page), TEXT("reopen"));
         focus_offer(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
 }

@@ -157,7 +157,9 @@ static int section_write(const PageView *p, const WorkItem *items, size_t count)
 /* A manager's own queue may be empty while their team is behind. */
 static int team_write(const PageView *p)
 {
-        const CaseQuery query = { p->principal, p->config, { .state = STATE_FILTER_OPEN, .now = p->now }, SCOPE_FILTER_TEAM };
+        const CaseQuery query = {
+                p->principal, p->config, { .state = STATE_FILTER_OPEN, .now = p->now }, SCOPE_FILTER_TEAM
+        };
         const CaseFilter filter = case_list_filter(&query, p->q->arena);
         OwnerLoad *loads = NULL, all = { 0 };
         const int count = store_owner_loads(session_store(p->session), &filter, p->q->arena, &loads);

@@ -78,7 +78,8 @@ static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
 
 void load_customer_messages(Loader *l)
 {
-        const Setting *group = setting_get(l->tree->main, "customer_messages"), *channel = setting_get(group, "channel");
+        const Setting *group = setting_get(l->tree->main, "customer_messages"),
+                      *channel = setting_get(group, "channel");
         CustomerPlan *plan = &l->config->customers;
         if (!channel)
                 return;

@@ -288,7 +288,8 @@ ROW_TYPE(CASE_WORK, "case_work", Case, { KEPT(COLUMN_NUMBER, "number", Case, num
          { OF(Case, severity), .end = SEVERITY_MAX }, { OF(Case, owner) }, { OF(Case, territory) },
          { OF(Case, submitted_at) }, { OF(Case, window_ends_at) }, { OF(Case, contacted_at) }, { OF(Case, attempts) },
          { OF(Case, last_attempt_at) }, { OF(Case, apart_until) }, { OF(Case, paused_until) }, { OF(Case, silence) },
-         { OF(Case, silenced_until) }, { OF(Case, agreed_until) }, { OF(Case, retry_at) }, { OF(Case, resolve_by) }, { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
+         { OF(Case, silenced_until) }, { OF(Case, agreed_until) }, { OF(Case, retry_at) }, { OF(Case, resolve_by) },
+         { CODED(follow_ups_codec, "follow_ups", Case, follow_ups) });
 STATEMENT(SQL_WORK_OF_OWNER, SCAN,
           "SELECT {case_work} FROM cases" EITHER(" INDEXED BY case_list", "") " WHERE " IN_CASE_LIST
           " AND state IN (1, 2) AND mode IN (0, 2, 3) AND owner = ? AND is_drill = 0 AND severity / 3 = ?"
@@ -298,8 +299,8 @@ _Static_assert(SEVERITY_CRITICAL == 3, "in SQL_WORK_OF_OWNER and URGENCY");
 
 int store_work_of_owner(Store *store, Text owner, bool are_critical, int64_t limit, Arena *arena, Case **ret_rows)
 {
-        return rows_find(store->db, &SQL_WORK_OF_OWNER, VALUES(V_TEXT(owner), V_INTEGER(are_critical), V_INTEGER(limit)),
-                         arena, ret_rows);
+        return rows_find(store->db, &SQL_WORK_OF_OWNER,
+                         VALUES(V_TEXT(owner), V_INTEGER(are_critical), V_INTEGER(limit)), arena, ret_rows);
 }
 
 STATEMENT(SQL_WORK_WITH_FOLLOW_UPS, SCAN,

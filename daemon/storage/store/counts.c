@@ -101,8 +101,9 @@ void counters_add_delivery(Store *store, int64_t by, DeliveryState state)
 }
 
 /* Counted in an index, which does not know drills; of these only the last one can be open. */
-#define OVERDUE_BETWEEN \
-        "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2 AND agreed_until IS NULL"
+#define OVERDUE_BETWEEN                                                                                    \
+        "state < 3 AND state = 1 AND mode IN (0, 2) AND window_ends_at >= ?1 AND window_ends_at < ?2 AND " \
+        "agreed_until IS NULL"
 STATEMENT(SQL_CASES_OVERDUE_BETWEEN, KEYED,
           "SELECT count(*) - (SELECT count(*) FROM cases WHERE number = (SELECT max(case_number) FROM drill) "
           "AND " OVERDUE_BETWEEN ") + (SELECT count(*) FROM cases WHERE agreed_until >= ?1 AND agreed_until < ?2 "

@@ -48,14 +48,14 @@ ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode
          { OF(Fact, closed_at) },
          { AS("CASE WHEN state = 1 AND mode IN (0, 2) THEN " CALL_BY " END", Fact, waits_until) },
          { AS("CASE WHEN state = 2 AND mode IN (0, 2) THEN contacted_at END", Fact, contacted_since) },
-         { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },
-         { AS("lacks_time", Fact, deadline.lacks_time) }, { CODED(deadlines_codec, "deadlines", Fact, deadlines) },
-         { OF(Fact, owner) }, { OF(Fact, rep) }, { AS("rep_unit", Fact, unit) }, { OF(Fact, department) },
-         { OF(Fact, territory) }, { OF(Fact, rule) }, { CODED(name_codec, "source", Fact, source) },
-         { CODED(outcome_codec, "outcome", Fact, outcome) }, { OF(Fact, cause) },
-         { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) }, { OF(Fact, worked) },
-         { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) }, { OF(Fact, confirmation) },
-         { AS(FIRST_FIELDS, Fact, fields) });
+         { OF(Fact, resolve_by) }, { OF(Fact, customer_asked_at) },
+         { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX }, { AS("lacks_time", Fact, deadline.lacks_time) },
+         { CODED(deadlines_codec, "deadlines", Fact, deadlines) }, { OF(Fact, owner) }, { OF(Fact, rep) },
+         { AS("rep_unit", Fact, unit) }, { OF(Fact, department) }, { OF(Fact, territory) }, { OF(Fact, rule) },
+         { CODED(name_codec, "source", Fact, source) }, { CODED(outcome_codec, "outcome", Fact, outcome) },
+         { OF(Fact, cause) }, { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) },
+         { OF(Fact, worked) }, { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) },
+         { OF(Fact, confirmation) }, { AS(FIRST_FIELDS, Fact, fields) });
 
 #define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
