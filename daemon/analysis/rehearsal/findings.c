@@ -60,10 +60,10 @@ static const Total *totals_of(const Rehearsal *r, Arena *arena)
                   reps > 0 ? per_week(r, r->all.alerts) / (double)reps : 0 },
                 { "work", "work per rep and week", QUANTITY_SECONDS,
                   reps > 0 ? per_week(r, r->figures.cases * r->reaction.minutes * 60) / (double)reps : 0 },
-                { "most", "most for one rep in a week", QUANTITY_COUNT, (double)most },
+                { "most", "one rep's weekly maximum", QUANTITY_COUNT, (double)most },
                 { "reminders", "reminders", QUANTITY_COUNT, (double)r->all.reminders },
-                { "escalated", "cases that needed help", QUANTITY_COUNT, (double)r->escalated },
-                { "messages", "messages in all", QUANTITY_COUNT, (double)r->all.messages },
+                { "escalated", "escalated cases", QUANTITY_COUNT, (double)r->escalated },
+                { "messages", "notifications", QUANTITY_COUNT, (double)r->all.messages },
                 { "off_hours", "outside working hours", QUANTITY_COUNT, (double)r->all.off_hours },
                 total_of_figure(r, FIGURE_IN_TIME),
                 total_of_figure(r, FIGURE_WAIT),
@@ -204,11 +204,11 @@ static void plots_write(JsonWriter *w, const Rehearsal *r, Arena *arena)
         }
         json_field_text(w, "peak", r->hours[peak] > 0 ? hours[peak].label : TEXT_NONE);
         json_key(w, "weeks");
-        plot_write(w, &(Plot){ PLOT_COLUMNS, TEXT("Alerts, week by week"), QUANTITY_COUNT, weeks, r->week_count },
+        plot_write(w, &(Plot){ PLOT_COLUMNS, TEXT("Alerts per week"), QUANTITY_COUNT, weeks, r->week_count },
                    &PLAIN);
         json_key(w, "hours");
         plot_write(w,
-                   &(Plot){ PLOT_COLUMNS, TEXT("Messages, by their readers' hour"), QUANTITY_COUNT, hours,
+                   &(Plot){ PLOT_COLUMNS, TEXT("Notifications by recipient's local hour"), QUANTITY_COUNT, hours,
                             COUNT_OF(hours) },
                    &PLAIN);
 }

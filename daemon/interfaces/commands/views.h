@@ -612,7 +612,7 @@ static const char ASSESS[] =
 
 static const char REHEARSE[] =
         "{*data}{from} to {until}{?begins_later} (no earlier response was found){/}; nothing was sent\n"
-        "{*answers}{~0}{read:+response}; needing a call: {flagged}{?joined}; of a customer who had a case: {joined}{/}"
+        "{*answers}{~0}{read:+response}; flagged: {flagged}{?joined}; joined an existing case: {joined}{/}"
         "{?repeated}; repeated: {repeated}{/}{?anonymous}; anonymous: {anonymous}{/}"
         "{?too_old}; too old to alert: {too_old}{/}{?unjudgeable}; could not be classified: {unjudgeable}{/}"
         "{?unreadable}; unreadable: {unreadable}{/}{?undated}; left out, without a readable id or time: {undated}{/}{/}{/}\n"
@@ -623,13 +623,13 @@ static const char REHEARSE[] =
         "{?is_compared}{<28}{/}         new         old   difference\n{/}"
         "{%totals}{title:28}{?text}{text:>12}{;}           -{/}"
         "{?is_compared}{?old_text}{old_text:>12}{;}           -{/}{?change}{change:>13}{/}{/}\n{/}"
-        "{?people}\n{<20}{/}   alerts  most in standing            asked for  outside\n"
-                   "{<20}{/}   a week   a week       in  reminders      help    hours\n{/}"
+        "{?people}\n{<20}{/}   alerts  most in  as sub-            asked for  outside\n"
+                   "{<20}{/}   a week   a week  stitute  reminders      help    hours\n{/}"
         "{*people}{<20}{name:name=20}{/}" BURDEN "{*old}{<20}  old{/}" BURDEN "{/}{/}"
         "\n{*hours}{title}\n{*points}{?label=00:00,12:00}{label}{/}{value:>6}{?label=11:00,23:00}\n{/}{/}{/}"
-        "\n{<32}{/}   cases  not in time\n{*absences}{<32}Somebody stood in{/}{cases:>8}{missed:>13}\n{/}"
+        "\n{<32}{/}   cases  not on time\n{*absences}{<32}Handled by a substitute{/}{cases:>8}{missed:>13}\n{/}"
         "{*holidays}{<32}{name:name=32}{/}{cases:>8}{missed:>13}\n{/}"
-        "{?calendars_not_read}Subscribed calendars of absences were not read.\n{/}{/}";
+        "{?calendars_not_read}Subscribed leave calendars were not read.\n{/}{/}";
 
 #define RATIOS "{precision:>11}{recall:>8}{f1:>6}"
 static const char MODEL_TRAIN[] =
