@@ -34,18 +34,54 @@ static void views_print(void)
         }
 }
 
-/* A row an event, a column a state. The first state is left out: there is no case yet, and only an answer opens one. */
+/* The effect of an event, with the new state if it changes; empty if the event is refused. */
+static Text effect_text(CaseState state, EventKind kind, Arena *arena)
+{
+        CaseState next;
+        const char *effect = case_cell_text(state, kind, &next);
+        if (!effect || next == state || kind == EVENT_UNDO)
+                return text_from(effect ?: "");
+        return arena_textf(arena, "%s; now **%s**", effect, case_state_text(next));
+}
+
+static bool effects_equal(EventKind a, EventKind b, Arena *arena)
+{
+        for (CaseState state = CASE_OPEN; state < CASE_STATE_MAX; state++)
+                if (!text_equal(effect_text(state, a, arena), effect_text(state, b, arena)))
+                        return false;
+        return true;
+}
+
+/* Neighbouring states with the same effect share a row. */
+static void effects_print(const char *events, EventKind kind, Arena *arena)
+{
+        for (CaseState first = CASE_OPEN, end; first < CASE_STATE_MAX; first = end) {
+                const Text effect = effect_text(first, kind, arena);
+                Buffer states = buffer_in(arena);
+                for (end = first; end < CASE_STATE_MAX && text_equal(effect, effect_text(end, kind, arena)); end++)
+                        buffer_putf(&states, "%s%s", end > first ? ", " : "", case_state_text(end));
+                const bool is_any = first == CASE_OPEN && end == CASE_STATE_MAX;
+                if (effect.len > 0)
+                        printf("| %s | %s | %s |\n", events, is_any ? "any" : buffer_text(&states).data, effect.data);
+        }
+}
+
+/* Events with the same effects share their rows. CASE_NEW is left out: there is no case yet. */
 static void states_print(void)
 {
-        printf("| event | open | contacted | closed |\n|---|---|---|---|\n");
+        CLEANUP(arena_freep) Arena *arena = arena_new(64 * 1024);
+        bool is_printed[EVENT_KIND_MAX] = { 0 };
+        printf("| Event | State | Effect |\n|---|---|---|\n");
         for (EventKind kind = 0; kind < EVENT_KIND_MAX; kind++) {
-                printf("| %s", event_kind_text(kind));
-                for (CaseState state = CASE_OPEN, next; state < CASE_STATE_MAX; state++) {
-                        printf(" | %s", case_cell_text(state, kind, &next) ?: "–");
-                        if (next != state && kind != EVENT_UNDO)
-                                printf(": **%s**", case_state_text(next));
-                }
-                printf(" |\n");
+                if (is_printed[kind])
+                        continue;
+                Buffer events = buffer_in(arena);
+                for (EventKind other = kind; other < EVENT_KIND_MAX; other++)
+                        if (effects_equal(kind, other, arena)) {
+                                buffer_putf(&events, "%s`%s`", other > kind ? ", " : "", event_kind_text(other));
+                                is_printed[other] = true;
+                        }
+                effects_print(buffer_text(&events).data, kind, arena);
         }
 }
 

@@ -9,7 +9,7 @@
 #define CASE_VERBS(X)                                                                                          \
         X(START,   verb_start,   "start escalation")                                                           \
         X(JOIN,    verb_join,    "add the response")                                                           \
-        X(AGAIN,   verb_again,   "reopen, unless the response is from before the contact")                     \
+        X(AGAIN,   verb_again,   "reopen, unless the response predates the contact")                           \
         X(FOLLOW,  verb_follow,  "apply the edited response")                                                  \
         X(CLIMB,   verb_climb,   "run the next escalation step")                                               \
         X(PAUSE,   verb_pause,   "pause escalation")                                                           \
@@ -25,11 +25,11 @@
         X(GO_ON,   verb_go_on,   "restart escalation")                                                         \
         X(WAIT,    verb_wait,    "defer escalation")                                                           \
         X(HELP,    verb_help,    "request help from the next level")                                           \
-        X(ASK,     verb_ask,     "send the reminders that are due")                                            \
+        X(ASK,     verb_ask,     "send due reminders")                                                         \
         X(CORRECT, verb_correct, "use the corrected contact details")                                          \
         X(AMEND,   verb_amend,   "correct the outcome and cause")                                              \
         X(CONFIRM, verb_confirm, "count the recovery as confirmed")                                            \
-        X(FORGET,  verb_forget,  "close permanently and erase the customer")                                   \
+        X(FORGET,  verb_forget,  "erase the customer, permanently")                                            \
         X(REFUSE,  NULL,         "refuse")
 
 /*        state      event        verb    next state reason, where it is refused */
