@@ -51,14 +51,13 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_NAME] = { "name", false, "display name", "full name|display name|employee name" },
         [PERSON_EMAIL] = { "email", false, "address for channels of type email", "work email|email address|mail" },
         [PERSON_CHANNELS] = { "channels", false,
-                              "channel names in order of preference; without this column, the only e-mail channel",
+                              "channel names in order of preference; default: the only e-mail channel",
                               "channel" },
         [PERSON_PHONE] = { "phone", false, "phone number", "phone number|work phone" },
         [PERSON_TIME_ZONE] = { "time_zone", false,
                                "IANA or Windows time zone; default: the unit's, then the global one" },
         [PERSON_HOURS] = { "hours", false,
-                           "working hours, such as Mo-Fr 08:00-12:00 13:00-18:00, Sa 09:00-12:00; default: the unit's, "
-                           "then always",
+                           "working hours, such as Mo-Fr 08:00-18:00; default: the unit's, then always",
                            "working hours" },
         [PERSON_LANGUAGE] = { "language", false, "such as en or pt-BR" },
         [PERSON_MANAGER] = { "manager", false, "person or group that receives escalations",
@@ -66,8 +65,7 @@ static const CsvColumn PERSON_CSV[PERSON_COLUMNS] = {
         [PERSON_DIRECTOR] = { "director", false, "person or group above the manager" },
         [PERSON_DELEGATE] = { "delegate", false, "person or group that covers absences" },
         [PERSON_UNIT] = { "unit", false,
-                          "organisational unit for reports; if it is defined in units, also for time zone, hours and "
-                          "holidays" },
+                          "unit for reports; if defined in units, also for time zone, hours and holidays" },
         [PERSON_FROM] = { "from", false, "first day; default: no limit", FROM_ALIASES },
         [PERSON_UNTIL] = { "until", false, "last day, inclusive; default: no limit", UNTIL_ALIASES },
         [PERSON_COUNTRY] = { "country", false,
@@ -98,13 +96,13 @@ static const CsvColumn GROUP_CSV[GROUP_COLUMNS] = {
         [GROUP_MEMBER] = { "member", true, "one person per row, or several separated by commas or semicolons",
                            "members" },
         [GROUP_HOURS] = { "hours", false,
-                          "as in people.csv; this and the following columns are needed in only one row of the group" },
+                          "as in people.csv; this and later columns need only one row per group" },
         [GROUP_TIME_ZONE] = { "time_zone", false, "as in people.csv" },
         [GROUP_MANAGER] = { "manager", false, "as in people.csv" },
         [GROUP_DIRECTOR] = { "director", false, "as in people.csv" },
         [GROUP_UNIT] = { "unit", false, "as in people.csv" },
         [GROUP_ASSIGN] = { "assign", false,
-                           "who gets a new case: round-robin, least-loaded, or, without it, the first to claim it" },
+                           "round-robin or least-loaded; default: the first to claim a case" },
 };
 
 enum {
