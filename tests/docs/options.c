@@ -84,12 +84,15 @@ static void rows_print(const Chapter *chapter, RowPrint print)
                         row_print(o, print);
 }
 
-/* Text is the default type, and is not named. */
+/* Text is the default type, also of a list's items, and is not named. */
 static void markdown_row_print(const Option *o, Text value)
 {
+        const char *list = o->kind == OPTION_TEXTS ? "list" : "";
+        if (o->kind == OPTION_TEXTS)
+                value = text_from_offset(value, strlen("list of texts"));
         if (o->kind == OPTION_TEXT)
                 value = text_from_offset(value, MIN_OF(value.len, strlen("text; ")));
-        printf("| `%s` | %s | %s%s|\n", o->path, o->sentence, value.data, value.len > 0 ? " " : "");
+        printf("| `%s` | %s | %s%s%s|\n", o->path, o->sentence, list, value.data, *list || value.len > 0 ? " " : "");
 }
 
 void options_print_markdown(void)

@@ -69,7 +69,7 @@
         X(ATTEMPT, "attempt", WORK, ANY, EVENT_ATTEMPT, ARG_CALL("no-answer|voicemail|bounced"), \
           "record an unsuccessful attempt; pauses escalation", .example = "12 --by ana --result voicemail") \
         X(PLAN, "plan", WORK, ANY & ~REPLY, EVENT_PLAN, ARG_PLANNED, \
-          "plan a call. There are no reminders until then; afterwards you are asked for the result", \
+          "plan a call. Reminders wait until then; afterwards you are asked for the result", \
           .example = "12 --by ana --at \"Fri 15:00\"") \
         X(APPOINTMENT, "appointment", WORK, ANY & ~REPLY, EVENT_APPOINTMENT, ARG_PLANNED, \
           "record an appointment with the customer. Escalation pauses until then; afterwards you are asked for the result", \
@@ -164,8 +164,7 @@
           ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only lower case numbers; see the Link header") ARG_SKIP \
           ARG(VIEWER, viewer, "PERSON", CLI_ONLY, .name = "for", .about = "use this person's access and language") \
           ARG(CSV, csv, NULL, CLI_ONLY, .about = "export all matches for a spreadsheet"), \
-          "list and search cases. --search matches name, account, case number, phone and comment; --csv exports " \
-          "all matches for a spreadsheet; --for uses that person's access and language", .view = CASES, .is_filtered = true, \
+          "list and search cases. --csv exports all matches; --for uses that person's access and language", .view = CASES, .is_filtered = true, \
           .route = { "cases", "listCases", "Case", .is_list = true }, .example = "--overdue --owner ana") \
         X(QUEUE, "queue", FIND, CLI | API, READ_CASES, READ, command_queue, QueueArgs, \
           ARG(PERSON, person, "PERSON", OPERAND, EXPECTED, .api_name = "person", .about = "default: the token's person") \
@@ -187,8 +186,7 @@
         X(EXPLAIN, "explain", FIND, CLI, READ_CASES, READ, command_explain, ExplainArgs, ARG_CASE, \
           "show how a case's working time was counted", .view = EXPLAIN, .example = "12") \
         X(STORY, "story", REPORTS, CLI, READ_CASES, READ, command_story, StoryArgs, ARG_CASE ARG_FOR ARG_HTML, \
-          "summarise a case for presentation. Compares it with a similar missed case; --for uses that person's " \
-          "language and time zone", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
+          "summarise a case for presentation. Compares it with a similar missed case", .view = STORY, .html = PAGE_STORY_HTML, .example = "12 --html") \
         X(SILENCE_EXTEND, "silence extend", TEAM, CLI, ADMINISTER, WRITE, command_silence_extend, SilenceExtendArgs, \
           ARG(NUMBER, number, "NUMBER", OPERAND, REQUIRED) \
           ARG(TEXT, until, "TIME", EXPECTED, .about = "the new end: a time, or a duration from now") \
@@ -206,7 +204,7 @@
           ARG(TEXT, territory, "T", .about = "only this territory; a final * is a wildcard") \
           ARG(TEXT, customer, "ID", .about = "only this customer") \
           ARG(UNIT, unit, "NAME", .about = "only cases whose owner is in this unit"), \
-          "hold the notifications of matching cases until a given time", .view = SILENCES, \
+          "hold the notifications of matching cases", .view = SILENCES, \
           .example = "--territory North --until 2h --reason Outage --by joe") \
         X(SILENCES, "silences", TEAM, CLI, ADMINISTER, READ, command_silences, SilencesArgs, \
           ARG(FLAG, all, .about = "include expired silences"), \
@@ -224,7 +222,7 @@
           "month, quarter, year. Periods as for report", .view = SCORES, .html = PAGE_SCORES_HTML, .csv = "groups", \
           .is_filtered = true, .route = { "scores", "getScores", "Scores" }, .example = "--period year --by month") \
         X(TOPICS, "topics", REPORTS, CLI | API, READ_REPORTS, READ, command_topics, TopicsArgs, ARG_PERIOD ARG_FOR, \
-          "rank the topics of the stored comments. Periods as for report. With --json it also prints each topic's condition", \
+          "rank the topics of stored comments. --json also prints each topic's condition", \
           .view = TOPICS, .is_filtered = true, .route = { "topics", "getTopics", "Topics" }, .example = "--period quarter") \
         X(IMPROVEMENT_ADD, "improvement add", REPORTS, CLI | API | WEB, EDIT_IMPROVEMENTS, WRITE, command_improvement_add, \
           ImprovementAddArgs, ARG(TEXT, title, "TEXT", REQUIRED, .about = "what is to be improved") \
@@ -264,7 +262,7 @@
           "list improvements, the open ones first", .view = IMPROVEMENTS, .is_filtered = true, \
           .route = { "improvements", "listImprovements", "Improvement", .is_list = true }, .example = "--state open") \
         X(DIGEST_SEND, "digest send", REPORTS, CLI, ADMINISTER, WRITE, command_digest_send, DigestSendArgs, ARG_DIGEST, \
-          "send a digest now, in addition to the scheduled ones", .view = DIGEST_SEND, .example = "ines --of month") \
+          "send an additional digest now", .view = DIGEST_SEND, .example = "ines --of month") \
         X(DIGEST, "digest", REPORTS, CLI, ADMINISTER, READ, command_digest, DigestArgs, ARG_DIGEST ARG_HTML, \
           "preview a person's digest. Covers the last full week or month, or the one that ends on --until", .view = DIGEST, \
           .html = PAGE_DIGEST_HTML, .example = "ines --html") \
@@ -297,7 +295,7 @@
           "export all data about a customer (GDPR access request)", .view = EXPORT, .example = "--customer c-1042") \
         X(FORGET, "forget", PRIVACY, CLI, ADMINISTER, TASK, command_forget, ForgetArgs, ARG_CUSTOMER \
           ARG(FLAG, plan, .about = "only show what would be erased"), \
-          "permanently erase a customer's data. Lists copies in other systems; --plan only shows what would be erased", \
+          "permanently erase a customer's data. Lists copies in other systems", \
           .view = FORGET, .example = "--customer c-1042 --plan") \
         X(DELIVERIES, "deliveries", OPERATIONS, CLI | API, READ_CASES, READ, command_deliveries, DeliveriesArgs, \
           ARG(FLAG, failed, .about = "only failed notifications") \
@@ -335,42 +333,38 @@
           ARG(TEXT, source, "NAME", .about = "only this source") \
           ARG(FLAG, repair, .about = "open cases and alert for the missing responses") \
           ARG(FLAG, dismiss, NULL, OR, .about = "accept the findings and warnings of earlier audits"), \
-          "check that every flagged response has reached a person. Rereads the last day from Kafka, and exits " \
-          "with 65 if any is missing, or 75 if it could not read everything. --repair alerts for the missing " \
-          "ones; --dismiss accepts the findings and warnings of earlier audits", .view = AUDIT, .progress = "Auditing", \
+          "check that every flagged response has reached a person. Exits with 65 if any is missing, or 75 if it could " \
+          "not read everything", .view = AUDIT, .progress = "Auditing", \
           .reports_failures = true, .example = "--since 7d") \
         X(PARTITION, "partition", OPERATIONS, CLI, ADMINISTER, TASK, command_partition, PartitionArgs, \
           ARG(TEXT, topic, "TOPIC", OPERAND, REQUIRED) ARG(TEXT, number, "NUMBER", OPERAND, REQUIRED) \
           ARG(TEXT, from, "beginning|end|OFFSET", EXPECTED, .choices = "beginning|end", .about = "where to continue reading"), \
-          "set the offset of a partition. Responses read twice are deduplicated by id", .view = PARTITION, \
+          "set a partition's offset. Responses read twice are deduplicated by id", .view = PARTITION, \
           .example = "survey-responses 0 --from beginning") \
         X(CLUSTER_ACCEPT, "cluster accept", OPERATIONS, CLI, ADMINISTER, TASK, command_cluster_accept, ClusterAcceptArgs, , \
           "accept a replaced Kafka cluster", .view = CLUSTER_ACCEPT) \
         X(MAP_TEST, "map test", SETUP, CLI, ADMINISTER, TASK, command_map_test, MapTestArgs, ARG_CONFIG("DIR") \
           ARG(TEXT, source, "SOURCE", OPERAND, REQUIRED) ARG(TEXT, file, "FILE", OPERAND, EXPECTED) \
           ARG(TEXT, header, "NAME=HEX", .about = "the record header that holds the schema ID") ARG_SHEET, \
-          "test the field mapping and rules on sample records. FILE may be - for standard input; a single record is " \
-          "shown field by field; -c uses the configuration in DIR, without the daemon; --header gives the record " \
-          "header that holds the schema id", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
+          "test the field mapping and rules on sample records. FILE may be - for standard input; with -c it needs no daemon", .view = MAP_TEST, .example = "-c /etc/closedloop survey response.json") \
         X(NOTIFY_TEST, "notify test", SETUP, CLI, ADMINISTER, TASK, command_notify_test, NotifyTestArgs, \
           ARG(TEXT, channel, "CHANNEL", OPERAND, REQUIRED) ARG(PERSON, person, "PERSON", OPERAND, REQUIRED), \
           "send a notification marked [TEST]", .view = NOTIFY_TEST, .example = "mail ana") \
         X(DRILL, "drill", OPERATIONS, CLI, ADMINISTER, WRITE, command_drill, DrillArgs, , \
           "run a synthetic check from Kafka to the case owner. Its alert is marked [DRILL]", .view = DRILL) \
         X(DRILLS, "drills", OPERATIONS, CLI, ADMINISTER, READ, command_drills, DrillsArgs, , \
-          "show the results of recent synthetic checks", .view = DRILLS) \
+          "show recent synthetic checks", .view = DRILLS) \
         X(MAIL, "mail", OPERATIONS, CLI, ADMINISTER, TASK, command_mail, MailArgs, , \
-          "process an e-mail reply from standard input. For use by a mail server; see the inbox options", .view = "") \
+          "process an e-mail reply from standard input. For mail servers; see the inbox options", .view = "") \
         X(CLOCK_TRUST, "clock trust", OPERATIONS, CLI, ADMINISTER, WRITE, command_clock_trust, ClockTrustArgs, , \
           "confirm the system clock and release held escalations", .view = CLOCK_TRUST) \
         X(TEST, "test", SETUP, CLI, ADMINISTER, TASK, command_test, TestArgs, ARG_CONFIG("DIR"), \
-          "run the scenario tests in stories.d. Uses the files on disk; -c uses those in DIR, without the daemon", \
+          "run the scenario tests in stories.d. Uses the files on disk; with -c it needs no daemon", \
           .view = TEST, .example = "-c /etc/closedloop") \
         X(RELOAD, "reload", SETUP, CLI, ADMINISTER, TASK, command_reload, ReloadArgs, \
           ARG(FLAG, plan, .about = "show the changes and their effects, without applying them") \
           ARG(FLAG, yes, NULL, OR, .about = "confirm a change that removes many people, territories or rules"), \
-          "check and activate the configuration files. --plan only shows the changes and their effects; --yes " \
-          "confirms a large change", .view = RELOAD, .example = "--plan") \
+          "check and activate the configuration files. --plan previews; --yes confirms a large change", .view = RELOAD, .example = "--plan") \
         X(BACKUP, "backup", OPERATIONS, CLI, ADMINISTER, TASK, command_backup, BackupArgs, \
           ARG(TEXT, file, "FILE", OPERAND, .about = "in a directory that the service may write to, such as /var/lib/closedloop"), \
           "make and verify an online backup of the database; without FILE, a rotated one", .view = BACKUP, \
@@ -427,9 +421,8 @@
               .about = "accept the survey platform's webhook, and print its URL") \
           ARG(FLAG, container, .about = "write settings for a container; the default in our image") \
           ARG(TEXT, url, "URL", .about = "the public URL of the web pages and the webhook"), \
-          "create a first configuration from sample responses. Reads the topic, or a file, proposes the " \
-          "field mapping and shows who would be alerted. Asks for missing values on a terminal; otherwise, or with " \
-          "--yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, medallia, qualtrics, " \
+          "create a first configuration from sample responses. Asks for missing values on a terminal; otherwise, or " \
+          "with --yes, uses defaults. Never overwrites a file. Presets: delighted, formbricks, medallia, qualtrics, " \
           "surveymonkey, typeform, zendesk", .view = "", \
           .example = "/etc/closedloop --brokers kafka:9092 --topic responses --rep ana@example.com --manager joe@example.com") \
         X(REHEARSE, "rehearse", SETUP, LOCAL, ADMINISTER, CLIENT, command_rehearse, RehearseArgs, ARG_CONFIG("NEW", EXPECTED) \
@@ -440,8 +433,7 @@
           ARG(TEXT, react, "PERCENT", .about = "the share of notifications that lead to a call; default: 60") \
           ARG(TEXT, within, "TIME", .about = "how soon they do; default: \"4 working hours\"") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per case; default: 30"), \
-          "simulate a configuration on past responses. Reads Kafka, or a file; sends nothing and needs no " \
-          "daemon. Assumes that 60 % (--react) of the notifications lead to a call within \"4 working hours\" (--within)", \
+          "simulate a configuration on past responses. Reads Kafka or a file; sends nothing and needs no daemon", \
           .view = REHEARSE, .html = PAGE_REHEARSAL_HTML, .csv = "people", \
           .example = "-c ./new --against /etc/closedloop --from 2027-01-01") \
         X(MODEL_TRAIN, "model train", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_train, ModelTrainArgs, \
@@ -455,8 +447,8 @@
           ARG(TEXT, max_score, "N", .about = "the best score of a dissatisfied customer") ARG_CONFIG("DIR") \
           ARG(TEXT, source, "NAME", .about = "the source whose responses are read") \
           ARG(SINCE, since, "TIME", .about = "read Kafka from this time, or so long ago"), \
-          "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from the " \
-          "scores of responses in Kafka or in FILE, or from the causes of the daemon's closed cases", .view = MODEL_TRAIN, \
+          "train a text model and cross-validate it. Labels come from a column (several in a cell: a|b), from scores, " \
+          "or from the causes of closed cases", .view = MODEL_TRAIN, \
           .example = "--file comments.csv --text comment --label topic --output topics.model") \
         X(MODEL_PREDICT, "model predict", SETUP, LOCAL, ADMINISTER, CLIENT, command_model_predict, ModelPredictArgs, \
           ARG(TEXT, model, "MODEL", REQUIRED, .about = "the model file") \
@@ -469,9 +461,8 @@
           ARG(TEXT, to, "FILE", .about = "export PostgreSQL to this new SQLite file") \
           ARG(FLAG, tables, .about = "only create or upgrade the schema") ARG_CONFIG("DIR") \
           ARG(TEXT, postgresql, "CONNECTION", .about = "the connection string; default: store.postgresql"), \
-          "copy the data between SQLite and PostgreSQL. --from imports a SQLite file into the configured PostgreSQL, " \
-          "--to exports to a new file; both verify the copy and need all daemons stopped. --tables only creates or " \
-          "upgrades the schema, also while daemons run", .view = MIGRATE_STORE, \
+          "copy the data between SQLite and PostgreSQL. --from imports a SQLite file, --to exports one; both need all " \
+          "daemons stopped. --tables only creates or upgrades the schema, also while daemons run", .view = MIGRATE_STORE, \
           .example = "--from /var/lib/closedloop/closedloop.db") \
         X(DOCTOR, "doctor", OPERATIONS, LOCAL, ADMINISTER, CLIENT, command_doctor, DoctorArgs, ARG_CONFIG("FILE"), \
           "check the installation, connections and logins. Works while the daemon is down; \"check\" is an alias", \

@@ -12,73 +12,73 @@
         X(ACTS, "acts_total", COUNTER, "door", "outcome", NULL, \
           "Actions by interface and result: done, repeated, refused.") \
         X(CASES_OPENED, "cases_opened_total", COUNTER, "rule", NULL, NULL, \
-          "Cases opened, by the rule that decided.") \
+          "Cases opened, by rule.") \
         X(CASES, "cases", GAUGE, "state", NULL, NULL, \
           "Cases by state.") \
         X(CASES_OVERDUE, "cases_overdue", GAUGE, NULL, NULL, NULL, \
           "Open cases whose deadline has passed.") \
         X(INCONSISTENCIES, "inconsistencies", GAUGE, "kind", NULL, NULL, \
-          "Stranded work found in the database: cases_without_step, steps_overdue, deliveries_without_attempt.") \
+          "Stranded work: cases_without_step, steps_overdue, deliveries_without_attempt.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
-          "Time from the customer's response to the first contact.") \
+          "Time from response to first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \
-          "With reports.watched: n, value, low and high of each statistic of closedloopctl report, over the last 30 days.") \
+          "With reports.watched: n, value, low and high of each report statistic, over 30 days.") \
         X(RUNGS, "rungs_total", COUNTER, "message", NULL, NULL, \
           "Escalation steps executed, by message.") \
         X(RUNG_LATENESS, "rung_lateness_seconds", HISTOGRAM, NULL, NULL, LATENESS, \
-          "Delay between an escalation step's due time and its execution.") \
+          "Lateness of escalation steps.") \
         X(DELIVERIES, "deliveries_total", COUNTER, "channel", "result", NULL, \
-          "Attempts to deliver a message, by channel and result.") \
+          "Delivery attempts.") \
         X(POSSIBLE_REPEATS, "possible_repeats_total", COUNTER, "channel", NULL, NULL, \
-          "Messages that may have arrived although the response was lost: sent again with the same id.") \
+          "Messages resent after an unknown result.") \
         X(CHANNEL_UP, "channel_up", GAUGE, "channel", NULL, NULL, \
           "1 if the channel's target works.") \
         X(DELIVERY_SECONDS, "delivery_seconds", HISTOGRAM, "channel", NULL, DELIVERY, \
-          "Time from handing a message to its transport to the receiver's response.") \
+          "Duration of delivery attempts.") \
         X(OUTBOX_MESSAGES, "outbox_messages", GAUGE, "channel", NULL, NULL, \
-          "Messages in memory that are queued or in flight.") \
+          "Queued or in-flight messages in memory.") \
         X(OUTBOX_OLDEST, "outbox_oldest_seconds", GAUGE, NULL, NULL, NULL, \
-          "Age of the oldest message that is due and not delivered.") \
+          "Age of the oldest due, undelivered message.") \
         X(EVENTS_WAITING, "events_waiting", GAUGE, NULL, NULL, NULL, \
-          "Events of cases that are not in the topic of kafka.events yet.") \
+          "Case events not yet published to kafka.events.") \
         X(EVENTS_OLDEST, "events_oldest_seconds", GAUGE, NULL, NULL, NULL, \
           "Age of the oldest unpublished case event.") \
         X(CONSUMER_LAG, "consumer_lag_messages", GAUGE, "topic", "partition", NULL, \
-          "Kafka records that are not read yet.") \
+          "Unread Kafka records.") \
         X(GAP_RECORDS, "gap_records_total", COUNTER, "topic", "partition", NULL, \
-          "Records that Kafka had deleted before they were read.") \
+          "Records that Kafka deleted unread.") \
         X(OFFSET_CONFLICTS, "offset_conflicts_total", COUNTER, NULL, NULL, NULL, \
           "Batches dropped because another process had moved the offset.") \
         X(STORE_COMMIT, "store_commit_seconds", HISTOGRAM, NULL, NULL, COMMIT, \
           "Database commit latency.") \
         X(RELOAD_SUCCESSFUL, "config_last_reload_successful", GAUGE, NULL, NULL, NULL, \
-          "1 if the last reload of the configuration was accepted.") \
+          "1 if the last reload was accepted.") \
         X(INSTANCES, "instances", GAUGE, NULL, NULL, NULL, \
-          "With PostgreSQL: the instances that run, as this one sees them.") \
+          "With PostgreSQL: running instances, as seen from here.") \
         X(CONFIG_DIFFERS, "config_differs", GAUGE, NULL, NULL, NULL, \
           "With PostgreSQL: 1 if this instance's files are not the active configuration.") \
         X(CLOCK_SKEW, "clock_skew_seconds", GAUGE, NULL, NULL, NULL, \
-          "With PostgreSQL: by how much this machine's clock is ahead of the database's.") \
+          "With PostgreSQL: this clock's lead over the database's.") \
         X(BUILD_INFO, "build_info", GAUGE, "version", NULL, NULL, \
           "Always 1.") \
         X(KAFKA_UP, "kafka_up", GAUGE, NULL, NULL, NULL, \
           "1 if the Kafka client is healthy.") \
         X(KAFKA_HEALTH, "kafka_health", GAUGE, "state", NULL, NULL, \
-          "1 for the state of Kafka that closedloopctl status names, 0 for the others.") \
+          "1 for Kafka's current state, otherwise 0.") \
         X(STORE_UP, "store_up", GAUGE, NULL, NULL, NULL, \
-          "1 if the database can be written to.") \
+          "1 if the database is writable.") \
         X(BACKUP_AGE, "backup_age_seconds", GAUGE, NULL, NULL, NULL, \
           "Time since the last successful backup; +Inf if there was none, NaN with PostgreSQL.") \
         X(CLOCK_JUMP, "clock_jump_total", COUNTER, NULL, NULL, NULL, \
-          "How often the machine's clock was set by more than clock.step, or doubted at a start.") \
+          "Clock jumps above clock.step, also those suspected at startup.") \
         X(RUNGS_HELD, "rungs_held", GAUGE, NULL, NULL, NULL, \
-          "Cases with escalation steps that are due and held because the clock is in doubt.") \
+          "Cases whose due steps are held by a suspect clock.") \
         X(POISON, "poison_records", GAUGE, NULL, NULL, NULL, \
           "Records that crash the service and await an operator's decision.") \
         X(DRILL_FAILED, "drill_failed", GAUGE, NULL, NULL, NULL, \
           "1 if the last drill has not reached its owner.") \
         X(AUDIT_MISSING, "audit_missing", GAUGE, "source", NULL, NULL, \
-          "Flagged responses that an audit found to have reached nobody, until repaired or dismissed.") \
+          "Flagged responses that reached nobody, until repaired or dismissed.") \
         X(AUDIT_WARNINGS, "audit_warnings", GAUGE, "source", NULL, NULL, \
           "Signs of an implausible funnel in the last audit.") \
         X(AUDIT_AGE, "audit_age_seconds", GAUGE, "source", NULL, NULL, \
@@ -86,4 +86,4 @@
         X(DEATHS, "deaths_in_a_row", GAUGE, NULL, NULL, NULL, \
           "Consecutive crashes in quick succession.") \
         X(SOURCE_MISFITS, "source_misfits", GAUGE, "source", NULL, NULL, \
-          "Mismatches between a source's mapping and its records: see closedloopctl status.")
+          "Mismatches between a source's mapping and its records.")
