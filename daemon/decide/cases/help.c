@@ -73,16 +73,22 @@ static bool is_answer(Txn *tx, const FollowUp *request, Text asker, const CaseEv
                (text_equal(party_id(helper), event->by) || group_has(helper.group, event->by));
 }
 
+/* If the asker is away, the owner gets the answer: the case may have moved, and a stand-in may be who answers. */
 static void asker_notify(Txn *tx, Subject *s, Text asker, CaseEvent *event)
 {
+        if (absence_at(s->scene.absences, asker, tx->now))
+                asker = s->c.owner;
+        if (text_equal(asker, event->by))
+                return;
         for (size_t i = 0; i < event->tells.count; i++)
                 if (text_equal(event->tells.items[i].recipient, asker))
                         return;
         LadderScene theirs = s->scene;
         theirs.owner = roster_party(theirs.roster, asker, tx->now);
         StepList tells = theirs.owner.person ? ladder_tell_owner(&theirs, MESSAGE_NOTE, tx->arena) : (StepList){ 0 };
+        s->asker_role = text_equal(asker, s->c.owner) ? RECIPIENT_OWNER : RECIPIENT_PERSON;
         for (size_t i = 0; i < tells.count; i++)
-                tells.items[i].why = text_equal(asker, s->c.owner) ? RECIPIENT_OWNER : RECIPIENT_PERSON;
+                tells.items[i].why = s->asker_role;
         steps_append(&event->tells, tells, tx->arena);
         s->answer = text_trim(event->note);
         s->answered_by = event->by;

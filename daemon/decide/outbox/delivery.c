@@ -383,7 +383,8 @@ static Text note_of(const Txn *tx, const Subject *subject, const Delivery *row)
         subject_say(&answer, subject->answer.len > 0 ? PHRASE("%who% has answered your request for help: %what%")
                                                      : PHRASE("%who% has acted on your request for help."),
                     subject->answered_by, subject->answer);
-        const Subject *s = row->message == MESSAGE_NOTE && subject->answered_by.data ? &answer : subject;
+        const bool is_for_asker = subject->answered_by.data && row->why == subject->asker_role;
+        const Subject *s = row->message == MESSAGE_NOTE && is_for_asker ? &answer : subject;
         const Text recipient = row->recipient;
         const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),
                      *sayer = roster_person(&tx->config->roster, s->sayer, tx->now);

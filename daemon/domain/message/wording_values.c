@@ -421,8 +421,10 @@ static void history_put(Values *v)
         v->texts[WORDING_TOLD] = told;
         v->texts[WORDING_ATTEMPT] = attempt;
         /* The ladder waits for the owner's alert: who was not told has not had it. */
+        const bool is_request = v->facts->message == MESSAGE_HELP_NEEDED && v->facts->note.len > 0;
         const char *words = told.data      ? PHRASE("%owner% was notified %time%")
                             : attempt.data ? PHRASE("%owner% tried: %attempt%")
+                            : is_request   ? PHRASE("%owner% has the case")
                                            : PHRASE("%owner% may not know yet");
         Text history = say_with(v, words, { "owner", owner }, { "time", told }, { "attempt", attempt });
         v->texts[WORDING_HISTORY] = told.data ? say_both(v, history, attempt) : history;
