@@ -202,6 +202,7 @@ def test_the_page_says_who_the_customer_is_and_what_is_due(env: Env) -> None:
     assert "That is after the deadline." in page.submit(result="later", when=f"{day(5)}T10:00").text
     page = page.submit(result="appointment", appointment_at=f"{day(6)}T10:00")
     assert "Appointment:" in page.text and "Call by" not in page.text and "after the deadline" not in page.text
+    assert re.search(r"Deadline [\w ]+ 10:00", company.page("ana", "cases").text)
     assert f"<h1>{name}</h1>" in page.submit(result="spoke").body
     back = company.page("ana").follow(name)
     assert f"<h1>{name}</h1>" in back.body and "Saved." not in back.text and "Undone." in back.submit(result="undo").text
@@ -299,3 +300,32 @@ def test_a_random_walk_finds_no_offered_control_that_fails(env: Env) -> None:
             page = after if after.links else page       # a download leaves the page open
     assert len(used) >= 20, f"SEED={seed} tried only {sorted(used)}"
     assert company.daemon.stop() == 0
+
+
+def test_the_history_keeps_an_earlier_complaint_and_says_when_it_is_shortened(env: Env) -> None:
+    company = Company(env)
+    company.main["reports"]["case_readers"] = ["pam"]
+    company.start(complaint("Maria", "ana", "Billed twice"), complaint("Maria", "ana", "Still no refund"))
+    eventually(lambda: "Still no refund" in company.page("ana").follow("Maria").text, "the second response has joined")
+    page = company.page("ana").follow("Maria")
+    assert "Billed twice" in page.text and "Earlier entries" not in page.text
+    assert "Billed twice" not in company.page("otto", "cases").follow("Maria").text
+    page.submit(result="spoke").submit(result="recovered", amount="1200.5", reference="SO-1")
+    for number in range(50):
+        company.ctl("note", 1, "--by", "ana", "--note", f"note {number}")
+    for who in ("ana", "pam"):
+        page = company.page(who, "cases").follow("Maria")
+        assert re.search(r"Amount1\s200\.50 ?ReferenceSO-1", page.text)
+        assert "Earlier entries are not shown." in page.text and "Billed twice" not in page.text
+        page = page.follow("Show more")
+        assert "Billed twice" in page.text and "Earlier entries" not in page.text
+
+
+def test_a_delegate_is_not_told_of_an_absence_that_has_ended(env: Env) -> None:
+    company = Company(env).start(complaint("Maria", "ana"))
+    company.ctl("away", "ana", "--until", day(3), "--delegate", "ben")
+    eventually(lambda: company.ctl("case", 1)["case"]["owner"] == "ben", "the case has moved")
+    assert "who is away" in company.page("ben").follow("Maria").text
+    company.ctl("away", "ana", "--back")
+    page = company.page("ben").follow("Maria")
+    assert "who is away" not in page.text and "You handed it over to Dan Roy." in page.submit(result="not-mine", to="dan").text

@@ -119,7 +119,8 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered", "--cause", "billing")
     assert question.submit(resolved="yes").status == 409
     again = Page(link(shop.mail(marta, "Is everything all right now?", count=2)))
-    assert "We are glad" in again.submit(resolved="yes").text
+    glad = again.submit(resolved="yes")
+    assert "We are glad" in glad.text and "<form" not in glad.body.partition("<summary>Not resolved after all?")[0]
     shop.kill()
     shop.mail("ana@example.com", "confirms that it is resolved")
 

@@ -61,13 +61,15 @@ static void page_answer(const CustomerVisit *x, unsigned status, const char *err
         const FollowUp *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         const WallTime appointment =
                 call && call->is_appointment && wall_before(now, call->due_at) ? call->due_at : WALL_NONE;
+        const WallTime received = wall_earlier(c->opened_at, c->submitted_at);
         const char *stage = stage_of(c);
         const bool is_completed = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
 
         Buffer b = buffer_in(arena);
         JsonWriter w = json_writer(&b);
         json_object(&w, J_WORD("stage", stage), J_TEXT("owner", owner.person ? owner.person->name : TEXT_NONE),
-                    J_TEXT("received", day_text(x, zone, wall_earlier(c->opened_at, c->submitted_at))),
+                    J_TEXT("received", wording_full_date(arena, v->language, zone_day(zone, received))),
+                    J_TEXT("received_day", day_text(x, zone, received)),
                     J_TEXT("contacted", day_text(x, zone, c->state == CASE_OPEN ? WALL_NONE : c->contacted_at)),
                     J_TEXT("completed", day_text(x, zone, is_completed ? c->closed_at : WALL_NONE)),
                     J_TEXT("appointment",

@@ -219,7 +219,7 @@ void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scr
                         J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),
                         J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
                         J_BOOL("is_late", case_is_overdue(c, p->now)),
-                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, c->window_ends_at)
+                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
                                                                                      : TEXT_NONE));
         json_field_open(w, "tags", '[');
         for (size_t i = 0; i < tags.count; i++)

@@ -119,6 +119,15 @@ static void silence_write(const PageView *p, const CaseSight *s)
                     J_TEXT("note", s->role != RECIPIENT_INFORM ? silence->reason : TEXT_NONE));
 }
 
+/* A case stays with the delegate after the absence has ended. */
+static void cover_write(const PageView *p, Cover cover)
+{
+        Txn tx = txn_new(p->session, p->q->arena, p->now);
+        const Staff staff = txn_staff(&tx);
+        if (cover.why != COVER_AWAY || !staff_is_free(&staff, roster_party(staff.roster, cover.of, p->now)))
+                json_field_text(&p->q->json, "cover", wording_cover(tx.arena, staff.roster, p->reader, cover, p->now));
+}
+
 static int linked_write(const PageView *p, const Case *c)
 {
         Linked *linked;
@@ -196,12 +205,12 @@ static int body_write(CasePage *page)
         page_forms_write(page);
         silence_write(p, s);
         next_step_write(p, &s->outlook.said);
-        page_history_write(page);
         if (s->role == RECIPIENT_OWNER)
-                json_field_text(w, "cover",
-                                wording_cover(p->q->arena, &p->config->roster, p->reader, c->cover, p->now));
+                cover_write(p, c->cover);
         json_key(w, "clock");
         int r = clock_write(p->q, p->session, c->number, p->eyes.language, SHOWN_MAX, p->now);
+        if (r >= 0)
+                r = page_history_write(page);
         if (r >= 0)
                 r = linked_write(p, c);
         if (r >= 0)

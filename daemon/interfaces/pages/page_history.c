@@ -1,10 +1,16 @@
 /* page_history.c - the events of the case page: its history, and the confirmation of what the reader has just saved. */
+#include <errno.h>
+
 #include "cases/inputs.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
+#include "text/grapheme.h"
+#include "web/web.h"
 
 enum {
-        HISTORY_MAX = 50 /* events, the newest */
+        HISTORY_EVENTS = 50,       /* the newest */
+        HISTORY_EVENTS_MAX = 1000, /* with ?all */
+        COMMENT_CHARACTERS = 2000
 };
 
 static const CaseEvent NO_EVENT = { .kind = EVENT_KIND_MAX };
@@ -122,10 +128,30 @@ static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome 
         }
 }
 
-void page_history_write(const CasePage *page)
+/* The top of the page shows one response. Where a case has several, the history quotes each. */
+static int comment_load(const CasePage *page, CaseEvent *e)
+{
+        const PageView *p = page->p;
+        const bool is_only = page_last_event(page, EVENT_FLAGGED) == page_event(page, 1);
+        if (e->kind != EVENT_FLAGGED || !e->response_id.data || is_only || !page->has_words || case_page_is_cut(page))
+                return 0;
+        ResponseRow row;
+        Response response;
+        int r = store_response_find(session_store(p->session), e->source, e->response_id, p->q->arena, &row);
+        if (r >= 0)
+                r = page_response_load(p, page->c, row.row, p->q->arena, &response);
+        if (r >= 0 && response_text(&response, FIELD_COMMENT).len > 0)
+                e->note = grapheme_excerpt(p->q->arena, response_text(&response, FIELD_COMMENT), COMMENT_CHARACTERS);
+        return r == -ENOENT ? 0 : r;
+}
+
+int page_history_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const int32_t end = page->history_end;
+        const bool shows_all = web_parameter(p->q->arena, p->query, "all").data != NULL;
+        const int shown = shows_all ? HISTORY_EVENTS_MAX : HISTORY_EVENTS;
+        json_members(&p->q->json, J_BOOL("is_shortened", page->count > shown), J_BOOL("shows_all", shows_all));
         Case replayed = { .number = page->c->number };
         json_field_open(&p->q->json, "story", '[');
         for (int i = page->count - 1; i >= 0; i--) {
@@ -135,12 +161,17 @@ void page_history_write(const CasePage *page)
                 CaseOutcome outcome;
                 case_step(&replayed, e, p->q->arena, &outcome);
                 replayed = outcome.next;
-                if (i >= HISTORY_MAX || (sequence > end && !is_own))
+                if (i >= shown || (sequence > end && !is_own))
                         continue;
+                CaseEvent quoted = *e;
+                const int r = comment_load(page, &quoted);
+                if (r < 0)
+                        return r;
                 if (e->kind != EVENT_DUE)
-                        event_write(p, e, page->has_words && (is_own || sequence < end),
+                        event_write(p, &quoted, page->has_words && (is_own || sequence < end),
                                     e->keeps < end ? page_event(page, e->keeps)->note : TEXT_NONE);
                 told_write(p, e, &outcome);
         }
         json_close(&p->q->json, ']');
+        return 0;
 }

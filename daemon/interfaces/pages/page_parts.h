@@ -49,7 +49,7 @@ const CaseEvent *page_last_event(const CasePage *page, EventKind kind); /* that 
 bool page_event_is_by_person(const PageView *p, const CaseEvent *e);
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e); /* key NULL: in an array */
 void page_saved_write(const CasePage *page);
-void page_history_write(const CasePage *page);
+int page_history_write(const CasePage *page) MUST_CHECK;
 
 /* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */
 void page_status_write(CasePage *page);

@@ -2,7 +2,7 @@
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
-#include "values/number.h"
+#include "text/localize.h"
 
 /* The first offer wins, so the most urgent parts are written first. */
 static void focus_offer(CasePage *page, bool is_due, Text form)
@@ -152,7 +152,8 @@ static void closing_write(CasePage *page)
         const Case *c = page->c;
         const CaseEvent *e = page_last_event(page, EVENT_CLOSE);
         const Text currency = p->config->reports.currency;
-        const Text amount = arena_join(p->q->arena, number_written(e->amount, p->q->arena), TEXT(" "), currency);
+        const Text number = localize_amount(e->amount, p->eyes.language, p->q->arena);
+        const Text amount = arena_join(p->q->arena, number, TEXT(" "), currency);
         const bool can_amend = access_decide(&p->principal, OPERATION_AMEND, c) != ACCESS_NONE;
         JsonWriter *w = &p->q->json;
         json_members(w, J_BOOL("can_amend", can_amend), J_BOOL("is_questioned", case_outcome_is_questioned(c)));

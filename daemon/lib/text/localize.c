@@ -28,6 +28,16 @@ Text localize_tenths(double value, bool with_sign, const Language *language, Are
                            { "tenths", arena_textf(arena, "%.0f", fmod(tenths, 10)) });
 }
 
+Text localize_amount(double value, const Language *language, Arena *arena)
+{
+        const double cents = round(fabs(value) * 100);
+        const Text whole = arena_join(arena, value < 0 ? TEXT("-") : TEXT(""), localize_whole(floor(cents / 100), arena));
+        if (fmod(cents, 100) < 1)
+                return whole;
+        return phrase_with(arena, language, PHRASE("%whole%.%tenths%"), { "whole", whole },
+                           { "tenths", arena_textf(arena, "%02.0f", fmod(cents, 100)) });
+}
+
 Text localize_rounded(double value, const Language *language, Arena *arena)
 {
         const double step = fmax(1, pow(10, ceil(log10(fabs(value) + 1)) - 3)), rounded = round(value / step) * step;

@@ -6,6 +6,7 @@
 
 Text localize_whole(double value, Arena *arena); /* "12 500" */
 Text localize_tenths(double value, bool with_sign, const Language *language, Arena *arena);
+Text localize_amount(double value, const Language *language, Arena *arena);  /* "1 200", "1 200.50" */
 Text localize_rounded(double value, const Language *language, Arena *arena); /* "12 300", "1.23 M" */
 
 const char *localize_month(const Language *language, int month);               /* "Dec" of 12 */
