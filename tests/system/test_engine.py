@@ -106,7 +106,7 @@ def test_stranded_work_shows_in_status_metrics_and_doctor_until_it_is_reassigned
     daemon.start()
     eventually(lambda: daemon.metric("closedloop_inconsistencies") == 2, "the check finds both")
     status = daemon.ask("status")["data"]
-    assert not status["well"] and "1 open case with no next step; 1 pending notification with no next attempt" in json.dumps(status)
+    assert not status["well"] and "1 open case with no next step (#1); 1 pending notification with no next attempt" in json.dumps(status)
     assert any(finding.startswith("fault") and "no next step" in finding for finding in doctor(daemon).values()), doctor(daemon)
     daemon.ctl("assign", "--from-owner", "ana", "--to", "ben")
     eventually(lambda: daemon.metric("closedloop_inconsistencies") == 0, "both are repaired")

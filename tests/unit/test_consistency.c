@@ -56,7 +56,7 @@ static void planted_inconsistencies_are_counted(void **state)
         assert_int_equal(store_delivery_save(store, &row), 0);
         assert_int_equal(store_commit(store), 0);
         findings_expect(s, TUESDAY,
-                        "2 open cases with no next step; 1 pending notification with no next attempt (#1, #2)");
+                        "2 open cases with no next step (#1, #2); 1 pending notification with no next attempt");
 }
 
 int main(void)

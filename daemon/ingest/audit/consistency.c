@@ -48,9 +48,9 @@ Text consistency_text(const Inconsistencies *found, Arena *arena)
         Buffer b = buffer_in(arena);
         finding_put(&b, found->cases_without_step, "open case", "with no next step");
         finding_put(&b, found->steps_overdue, "case", "with an overdue step");
-        finding_put(&b, found->deliveries_without_attempt, "pending notification", "with no next attempt");
         if (found->cases_without_step + found->steps_overdue > 0)
                 numbers_put(&b, &found->cases);
+        finding_put(&b, found->deliveries_without_attempt, "pending notification", "with no next attempt");
         return buffer_text(&b);
 }
 
