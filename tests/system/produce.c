@@ -355,7 +355,7 @@ static bool raw_line_send(rd_kafka_t *kafka, const Options *o, char *line, int64
                 if (strncmp(field, "p=", 2) == 0)
                         partition = (int32_t)number_parse(field + 2, 0, INT32_MAX, "not a partition");
                 else if (strncmp(field, "t=", 2) == 0)
-                        at_ms = number_parse(field + 2, 1, INT64_MAX, "not a time");
+                        at_ms = number_parse(field + 2, -1, INT64_MAX, "not a time");
                 else if (strncmp(field, "h:", 2) != 0 || !header_add(headers, field + 2)) {
                         rd_kafka_headers_destroy(headers);
                         return false;

@@ -129,6 +129,16 @@ def test_a_route_that_newly_takes_a_quarter_into_the_shadow(env: Env):
     site.reported("10 of 80 dissatisfied responses took a shadow")
 
 
+def test_a_dismissed_shadow_route_is_reported_again_if_it_returns(env: Env):
+    site = Survey(env).start()
+    for prefix in "ab":
+        site.send(batch(f"live-{prefix}"))
+        site.reload({MAIN: {"routes": ({"owner": "ana", "mode": "shadow"},)}})
+        site.send(batch(prefix))
+        site.reload({MAIN: {"routes": ({"owner": "ana"},)}})
+        site.reported("took a shadow", "call the customers")
+
+
 def test_ignore_takes_most_records(env: Env):
     site = Survey(env).start()
     site.send(batch("a", count=12) + batch("b", lambda r: r.update(channel="e-mail"), every=1, count=108))
@@ -281,8 +291,8 @@ def test_a_webhook_that_answers_with_a_page(env: Env):
 
 
 def test_records_with_event_time_are_audited_by_their_arrival(env: Env):
-    def send(key, nps):
-        line = raw_line(json.dumps(record(key, nps)).encode(), at_ms=int(time.time() - 26 * 3600) * 1000)
+    def send(key, nps, at_ms=None):
+        line = raw_line(json.dumps(record(key, nps)).encode(), at_ms=at_ms or int(time.time() - 26 * 3600) * 1000)
         site.kafka.produce_lines(site.topic, [line], "--raw")
 
     site = Survey(env, kafka=env.kafka(), postgres=env.postgres())
@@ -292,7 +302,8 @@ def test_records_with_event_time_are_audited_by_their_arrival(env: Env):
     site.sql("UPDATE offset_mark SET at = at - 2 * 86400000000")
     send("unclassified", None)
     send("flagged", 2)
-    site.await_outcomes(unclassified=1, notified=1)
+    send("undated", 2, at_ms=-1)
+    site.await_outcomes(unclassified=1, notified=2)
 
 
 def test_a_source_that_falls_silent(env: Env):

@@ -25,11 +25,19 @@ static int64_t selection_hash(const Source *source)
         return (int64_t)(text_hash(source->ignore_text) + (split ? 3 * text_hash(split->text) : 0));
 }
 
+static uint64_t shadow_routes_hash(const RouteTable *table)
+{
+        uint64_t hash = 0;
+        for (const Route *route = table->routes; route < table->routes + table->count; route++)
+                hash += route->is_shadow || route->is_control ? text_hash(route->when_text) | 1 : 0;
+        return hash;
+}
+
 /* After a change, the next audit looks back, and what was accepted under the old settings is not any more. */
 static int source_record(Store *store, const Config *config, const Source *source, WallTime now, Arena *arena)
 {
-        const uint64_t settings =
-                fit_mapping(source, &config->rules) + (uint64_t)selection_hash(source) + source->anonymous;
+        const uint64_t settings = fit_mapping(source, &config->rules) + (uint64_t)selection_hash(source) +
+                                  source->anonymous + shadow_routes_hash(&config->routes);
         AuditRow row;
         int r = store_audit_add(store, source->name, config->loaded_at);
         if (r >= 0)

@@ -22,6 +22,7 @@ enum {
 };
 static const double RISE = 0.07;   /* so that a tenth is still found in a noisy sample */
 static const double SURPRISE = 12; /* chance does this about once in a million comparisons */
+static const double SUSPICION = 3; /* too little to report, too much to become the source's past */
 
 typedef enum ShareBase {
         OF_RECORDS,
@@ -73,7 +74,9 @@ static const struct {
                                5, { 8, 0.3 }, { 8, 0.08 }, OF_DISSATISFIED },
         [SIGN_OVERRIDDEN] = { "responses that look dissatisfied were exempted by a rule that overrides",
                               "check that rule and its fields", 8, { 15, 0.75 }, .base = OF_DISSATISFIED },
-        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route", "check the routes and their fields",
+        [SIGN_SHADOW] = { "dissatisfied responses took a shadow or control route",
+                          "check the routes and their fields; these cases stay unnotified, so call the customers that "
+                          "closedloopctl cases marks as shadow",
                           8, .base = OF_DISSATISFIED },
         [SIGN_CLOSED] = { "dissatisfied responses were closed or erased before anybody was notified",
                           "see closedloopctl cases --state closed", 8, .base = OF_DISSATISFIED },
@@ -101,6 +104,7 @@ typedef struct Evidence {
         Ratio found; /* what is reported */
         double usual;
         bool is_rise;
+        bool may_rise; /* the latest records suggest a rise, but do not prove it yet */
 } Evidence;
 
 struct AuditShares {
@@ -207,14 +211,19 @@ static Ratio past_of(const AuditShares *s, AuditSign sign, Ratio before, Ratio r
         return row->accepted > fraction(past) * PER_MILLE ? (Ratio){ row->accepted, PER_MILLE } : past;
 }
 
-/* 0: it is no rise. A sign that was never seen before needs less proof, if it is now seen often. */
+/* 0: it is no rise. */
 static double rise_surprise(AuditSign sign, Ratio past, Ratio run)
 {
         if (SIGNS[sign].rise_count == 0 || run.count < SIGNS[sign].rise_count ||
             fraction(run) < fraction(past) + rise_needed(sign, fraction(past)))
                 return 0;
-        const double surprise = estimate_surprise(past.count, past.base, run.count, run.base);
-        return surprise > (past.count == 0 && run.count >= OFTEN ? SURPRISE / 2 : SURPRISE) ? surprise : 0;
+        return estimate_surprise(past.count, past.base, run.count, run.base);
+}
+
+/* A sign that was never seen before needs less proof, if it is now seen often. */
+static double surprise_needed(Ratio past, Ratio run)
+{
+        return past.count == 0 && run.count >= OFTEN ? SURPRISE / 2 : SURPRISE;
 }
 
 /* Finds the most surprising run of slots, and renews a dismissal that still applies. A few in a row are not a run. */
@@ -235,7 +244,8 @@ static void rise_find(AuditShares *s, AuditSign sign, WallTime now)
                                 e->row.accepted_at = now;
                         const Ratio past = past_of(s, sign, before, run, whole);
                         const double surprise = rise_surprise(sign, past, run);
-                        if (surprise <= most)
+                        e->may_rise |= to == SLOTS - 1 && surprise > SUSPICION;
+                        if (surprise <= MAX_OF(most, surprise_needed(past, run)))
                                 continue;
                         most = surprise;
                         e->found = run;
@@ -326,7 +336,7 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
         AuditShares *s = a->shares;
         ShareRow *rows = NULL;
         const int count = store_shares(store, a->source->name, a->arena, &rows);
-        bool has_suspects = s->of[SIGN_UNCLASSIFIED].count + s->of[SIGN_UNREADABLE].count > 0;
+        bool has_suspects = s->of[SIGN_UNCLASSIFIED].count + s->of[SIGN_UNREADABLE].count > 0, may_rise = false;
         *ret = (SharesVerdict){ .warning = buffer_in(a->arena), .mention = buffer_in(a->arena) };
         for (AuditSign sign = 0; sign < SIGN_MAX; sign++) {
                 ShareRow *row = &s->of[sign].row;
@@ -340,8 +350,9 @@ int shares_judge(Audit *a, Store *store, AuditRow *state, SharesVerdict *ret)
                 }
                 sign_judge(a, sign, ret);
                 has_suspects |= SIGNS[sign].base == OF_DISSATISFIED && s->of[sign].count > 0;
+                may_rise |= s->of[sign].may_rise;
         }
-        ret->is_conclusive = !has_suspects || slots_ratio(s, SIGN_LOST, 0, SLOTS).base >= CONCLUSIVE;
+        ret->is_conclusive = !may_rise && (!has_suspects || slots_ratio(s, SIGN_LOST, 0, SLOTS).base >= CONCLUSIVE);
         return MIN_OF(count, 0);
 }
 
