@@ -207,6 +207,15 @@ def test_metrics_are_complete_and_promtool_has_nothing_to_say_of_them(env: Env):
     assert daemon.stop() == 0
 
 
+def test_the_prometheus_configuration_of_the_manual_is_valid(env: Env):
+    example = re.search(r"```yaml\n(# prometheus.yml.*?)```", (ROOT / "docs" / "monitoring.md").read_text(encoding="utf-8"), re.DOTALL)[1]
+    (file := env.folder / "prometheus.yml").write_text(example.replace("/usr/share/doc/closedloop", str(ROOT)))
+    done = subprocess.run([promtool(), "check", "config", file], capture_output=True, text=True, check=False)
+    assert done.returncode == 0 and "1 rule files found" in done.stdout, done.stdout + done.stderr
+    [job] = set(re.findall(r'job="(\w+)"', (ROOT / "docs" / "monitoring" / "alerts.yml").read_text(encoding="utf-8")))
+    assert f"job_name: {job} " in example
+
+
 def test_each_alert_fires_at_its_fault_and_is_silent_when_all_is_well(env: Env):
     rules = ROOT / "docs" / "monitoring" / "alerts.yml"
     for command in (["check", "rules", rules], ["test", "rules", ROOT / "tests" / "monitoring" / "alerts_test.yml"]):
