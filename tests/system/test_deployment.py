@@ -74,6 +74,10 @@ def test_the_probes_keep_a_pod_in_the_service_while_it_accepts_webhooks():
     assert re.findall(r"httpGet: (.*)", manifest) == ["{path: /readyz, port: intake}"] * 3
 
 
+def test_the_manual_applies_on_the_server_side_because_annotations_hold_only_256_kib():
+    assert set(re.findall(r"kubectl apply (\S+)", (ROOT / "docs/containers.md").read_text())) == {"--server-side"}
+
+
 def test_every_log_line_is_json(env: Env):
     kafka = env.kafka()
     topic = env.topic(kafka)

@@ -34,7 +34,9 @@ def test_install_keeps_the_configuration_and_uninstall_leaves_only_that(env: Env
 
 def test_man_pages_and_completion_follow_the_tables(env: Env):
     share = make(env, "install") / "usr/share"
-    assert "policy.ladder.after" in (share / "man/man5/closedloopd.conf.5").read_text()
+    options = (share / "man/man5/closedloopd.conf.5").read_text()
+    assert "policy.ladder.after" in options
+    assert re.findall(r"^\.SS (\w+)", options, re.MULTILINE)[:4] == ["Kafka", "Sources", "Rules", "Routes"]
     assert (share / "doc/closedloop/docs/monitoring/alerts.yml").is_file(), "the manual's prometheus.yml names it"
     assert "migrate\\-store" in (share / "man/man1/closedloopctl.1").read_text()
     for flag in re.findall(r"[ \[](--?\w+)", checked([DAEMON, "--help"])):
