@@ -10,6 +10,7 @@ typedef struct Sqlite {
         sqlite3 *handle;
         sqlite3 *copied; /* a reader's second connection, which holds the snapshot of a backup */
         sqlite3_stmt *statements[STATEMENTS_MAX];
+        BoundValue *bound[STATEMENTS_MAX]; /* what each statement's parameters were last set to; NULL before its first run */
         int uncompiled; /* the error, if the last statement could not be compiled */
         int log_copied; /* WAL frames at the last checkpoint ... */
         int log_frames; /* ... and since */

@@ -141,13 +141,46 @@ Cursor *sqlite_bind(sqlite3_stmt *s, const BoundValue *marks)
         return (Cursor *)s;
 }
 
+/* A text may have changed at the same address. */
+static bool is_bound_already(const BoundValue *bound, const BoundValue *v)
+{
+        if (bound->kind != v->kind)
+                return false;
+        if (v->kind == BOUND_INTEGER || v->kind == BOUND_TIME)
+                return bound->integer == v->integer;
+        return v->kind == BOUND_REAL ? !bound->real.is_known && !v->real.is_known : !bound->text.data && !v->text.data;
+}
+
+/* A statement keeps its parameters between runs, and most columns of a new row are zero or NULL, as in the last one. */
+static Cursor *changes_bind(Sqlite *sqlite, size_t index, const BoundValue *marks)
+{
+        sqlite3_stmt *s = sqlite->statements[index];
+        if (!sqlite->bound[index])
+                sqlite->bound[index] = calloc((size_t)sqlite3_bind_parameter_count(s) + 1, sizeof(BoundValue));
+        BoundValue *bound = sqlite->bound[index];
+        must(bound);
+        for (int i = 0; marks && marks[i].kind != BOUND_END; i++) {
+                if (is_bound_already(&bound[i], &marks[i]))
+                        continue;
+                must(mark_bind(s, i + 1, &marks[i]) == SQLITE_OK);
+                bound[i] = marks[i];
+        }
+        return (Cursor *)s;
+}
+
+static void statement_finalize(Sqlite *sqlite, size_t index)
+{
+        (void)sqlite3_finalize(steal(sqlite->statements[index]));
+        free(steal(sqlite->bound[index]));
+}
+
 static Cursor *ask(Db *db, const Statement *statement, const BoundValue *marks, bool is_long UNUSED)
 {
         if (statement->is_composed)
-                (void)sqlite3_finalize(steal(db->sqlite->statements[statement->index]));
+                statement_finalize(db->sqlite, statement->index);
         if (!db->sqlite->statements[statement->index] && (db->sqlite->uncompiled = sqlite_compile(db, statement)) < 0)
                 return (Cursor *)db;
-        return sqlite_bind(db->sqlite->statements[statement->index], marks);
+        return changes_bind(db->sqlite, statement->index, marks);
 }
 
 static int step(Db *db, Cursor *cursor)
@@ -300,7 +333,7 @@ static void disconnect(Db *db)
         if (!db->sqlite)
                 return;
         for (size_t i = 0; i < statement_count; i++)
-                (void)sqlite3_finalize(db->sqlite->statements[i]);
+                statement_finalize(db->sqlite, i);
         (void)sqlite3_close(db->sqlite->copied);
         if (db->sqlite->handle && atomic_load(&db->failure->error) != 0)
                 (void)sqlite3_db_config(db->sqlite->handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
