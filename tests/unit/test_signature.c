@@ -49,7 +49,8 @@ static void padding_is_no_part_of_the_key(void **state)
                   "v1,C/GRFTfK/CDFFcTDewqaCOCkqqC6y8o3rPQBi5MdNIo=" },
         };
         for (size_t i = 0; i < COUNT_OF(rows); i++)
-                assert_string_equal(sign(*state, text_from(rows[i][0]), TEXT("{}")).data, rows[i][1]);
+                for (int use = 0; use < 3; use++) /* the key is kept from the first */
+                        assert_string_equal(sign(*state, text_from(rows[i][0]), TEXT("{}")).data, rows[i][1]);
 }
 
 int main(void)

@@ -21,19 +21,33 @@ static EVP_MAC_CTX *hmac_context(void)
         return context;
 }
 
+/* Setting a key costs two blocks of SHA-256, so the context keeps it while the secret stays the same. Before OpenSSL
+ * 3.0.3, that gave wrong signatures. */
+static EVP_MAC_CTX *hmac_begin(Text secret, Arena *arena)
+{
+        static char last[128];
+        EVP_MAC_CTX *context = hmac_context();
+        if (last[0] && text_is(secret, last)) {
+                must(EVP_MAC_init(context, NULL, 0, NULL));
+                return context;
+        }
+        must(webhook_secret_is_good(secret) && secret.len < sizeof(last));
+        const Text key = base64_read(text_from_offset(secret, strlen("whsec_")), arena);
+        must(EVP_MAC_init(context, (const unsigned char *)key.data, key.len, NULL));
+        *(char *)mempcpy(last, secret.data, secret.len) = '\0';
+        return context;
+}
+
 Text webhook_sign(Text secret, Text id, int64_t timestamp_seconds, Text body, Arena *arena)
 {
-        must(webhook_secret_is_good(secret));
         must(memchr(id.data, '.', id.len) == NULL);
-        Text key = base64_read(text_from_offset(secret, strlen("whsec_")), arena);
         Buffer digits = buffer_in(arena);
         buffer_put_integer(&digits, timestamp_seconds);
         Text input = arena_join(arena, id, TEXT("."), buffer_text(&digits), TEXT("."), body);
         unsigned char mac[EVP_MAX_MD_SIZE];
         size_t bytes = 0;
-        EVP_MAC_CTX *context = hmac_context();
-        must(EVP_MAC_init(context, (const unsigned char *)key.data, key.len, NULL) &&
-             EVP_MAC_update(context, (const unsigned char *)input.data, input.len) &&
+        EVP_MAC_CTX *context = hmac_begin(secret, arena);
+        must(EVP_MAC_update(context, (const unsigned char *)input.data, input.len) &&
              EVP_MAC_final(context, mac, &bytes, sizeof(mac)));
         Buffer b = buffer_in(arena);
         buffer_put_literal(&b, "v1,");
