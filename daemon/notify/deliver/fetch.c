@@ -28,7 +28,7 @@ int http_fetch(const HttpRequest *request, Arena *arena, HttpResponse *ret)
         Reply reply = transfer_reply(&t, code);
         if (reply.fault == FAULT_NONE && code != CURLE_OK) /* the body is incomplete */
                 reply = easy_failure(&t.easy, code, arena);
-        curl_easy_cleanup(t.easy.handle);
+        transfer_cleanup(&t);
         if (code == CURLE_WRITE_ERROR && t.status > 0) {
                 *ret = (HttpResponse){ .status = t.status,
                                        .body = buffer_text(&t.body),

@@ -1,5 +1,7 @@
 #include "transfer.h"
 
+#include <stdlib.h>
+
 #include "deliver/proxy.h"
 
 enum {
@@ -64,15 +66,36 @@ static void text_option_set(CURL *e, CURLoption option, Text value, Arena *arena
                 EASY_SET(e, option, arena_text(arena, value).data);
 }
 
+/* A handle mostly posts to the same URL again, which libcurl would parse and print anew for each request. It still gets
+ * as text a malformed URL, to report it, and an IPv6 address, whose zone older versions lose from a parsed URL. */
+static void url_reuse(HttpTransfer *t)
+{
+        const char *url = t->easy.url.data;
+        if (!t->last_url || strcmp(url, t->last_url) != 0) {
+                curl_url_cleanup(t->parsed_url);
+                free(t->last_url);
+                t->parsed_url = curl_url();
+                t->last_url = strdup(url);
+                must(t->parsed_url && t->last_url);
+                if (strchr(url, '[') || curl_url_set(t->parsed_url, CURLUPART_URL, url, CURLU_PATH_AS_IS) != CURLUE_OK)
+                        curl_url_cleanup(steal(t->parsed_url));
+        }
+        if (t->parsed_url)
+                EASY_SET(t->easy.handle, CURLOPT_CURLU, t->parsed_url);
+}
+
 void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena)
 {
         *t = (HttpTransfer){
                 .easy.handle = t->easy.handle,
+                .parsed_url = t->parsed_url,
+                .last_url = t->last_url,
                 .body = buffer_in(arena),
                 .body_bytes_max = request->response_bytes_max > 0 ? request->response_bytes_max : BODY_BYTES_DEFAULT,
                 .request_bytes = request->body.len,
         };
         easy_prepare(&t->easy, request, arena);
+        url_reuse(t);
         CURL *e = t->easy.handle;
         EASY_SET(e, CURLOPT_PROTOCOLS_STR, request->allows_plain_http ? "https,http" : "https");
         EASY_SET(e, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
@@ -123,4 +146,11 @@ Reply transfer_reply(HttpTransfer *t, CURLcode code)
         reply.was_sent = t->requests > 0 && reply.fault != FAULT_PROXY && (size_t)sent >= t->request_bytes;
         reply.was_repeated = t->requests > 1;
         return reply;
+}
+
+void transfer_cleanup(HttpTransfer *t)
+{
+        curl_easy_cleanup(t->easy.handle);
+        curl_url_cleanup(t->parsed_url);
+        free(t->last_url);
 }

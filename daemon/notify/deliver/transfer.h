@@ -1,4 +1,4 @@
-/* transfer.h - one HTTP request on a libcurl handle. The caller drives the handle and frees it.
+/* transfer.h - one HTTP request on a libcurl handle. The caller drives the handle.
  * Limits:  128 lines and 64 KiB of response headers. A complete header counts even if the body is cut off, because
  *          resending an accepted message is worse than missing the rest of the response. */
 #pragma once
@@ -9,6 +9,8 @@
 /* Starts zeroed; may be prepared again to reuse the handle. */
 typedef struct HttpTransfer {
         Easy easy;
+        CURLU *parsed_url;
+        char *last_url; /* the text of parsed_url */
         Buffer body;
         size_t body_bytes_max, request_bytes;
         size_t header_lines, header_bytes;
@@ -19,3 +21,4 @@ typedef struct HttpTransfer {
 /* The request's body and the arena must outlive the transfer. */
 void transfer_prepare(HttpTransfer *t, const HttpRequest *request, Arena *arena);
 Reply transfer_reply(HttpTransfer *t, CURLcode code);
+void transfer_cleanup(HttpTransfer *t);

@@ -217,7 +217,7 @@ static void slots_free(SlotList *list)
                 next = TAILQ_NEXT(s, link);
                 if (s->multi)
                         multi_remove(s->multi, s->transfer.easy.handle);
-                curl_easy_cleanup(s->transfer.easy.handle);
+                transfer_cleanup(&s->transfer);
                 (void)arena_free(s->exchange.arena);
                 free(s);
         }
