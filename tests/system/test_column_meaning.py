@@ -136,6 +136,18 @@ def test_topics_and_alerts_use_neither_praise_nor_choices(env: Env) -> None:
     assert ctl("assess", found)["comments"] == 20 and "Survey Question 2" in initialised(found)[1]
 
 
+def test_a_keyword_in_a_heading_does_not_make_a_unit(env: Env) -> None:
+    answers, places = ["Easy", "Hard"] * 50, ["North", "South"] * 50
+    for heading in "simplicite_service", "Distance to store", "Finding the office":
+        result = ctl("assess", export(env, {"NPS": NPS, heading: answers, "Region": places}))
+        assert ({unit["name"] for unit in result["units"]}, result["warnings"]) == (set(places), []), heading
+        result = ctl("assess", export(env, {"NPS": NPS, heading: answers}))
+        assert result["columns"][-1]["is_guess"] and "--unit" in result["warnings"][0], heading
+    for heading in "Business unit", "Sales region", "Store location", "Nom du service", "Pickup store name":
+        result = ctl("assess", export(env, {"NPS": NPS, heading: places}))
+        assert (len(result["units"]), result["warnings"]) == (2, []), heading
+
+
 def test_a_keyword_in_a_heading_does_not_make_a_comment(env: Env) -> None:
     rng, late = random.Random(1), [f"The delivery was late on day {i}" for i in range(100)]
     others = {"What matters most to you? [Improve the staff rota]": ("It matters to me", "It does not matter to me"),
@@ -161,7 +173,7 @@ def test_labels_are_neither_dropped_nor_reversed_unnoticed(env: Env) -> None:
     assert "not counted" in ctl("assess", file)["warnings"][0]
     assert "bad|okay|good" in run(CTL, "assess", file, "--scale", "1-4").stderr
     for labels in ("Excelente", "Buena", "Regular", "Mala"), ("Très bien", "Bien", "Moyen", "Mauvais"), ("Ótimo", "Bom", "Regular", "Ruim"), \
-            ("Sehr gut", "Gut", "Mittel", "Schlecht"):
+            ("Sehr gut", "Gut", "Mittel", "Schlecht"), ("Excellent", "Good", "OK", "Bad"), ("Great", "Good", "Okay", "Poor"):
         result = ctl("assess", export(env, {"Rating": labels * 25}))
         assert (result["flagged"], result["csat"], result["warnings"]) == (25, 50, []), labels
     content = export(env, {"Q1": ["1 : Very satisfied", "2 : Satisfied"] * 20})

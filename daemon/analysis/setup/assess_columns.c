@@ -128,34 +128,60 @@ static bool is_rated_subject(const AssessColumns *c, const SampleLeaf *subject)
         return ratings > 2;
 }
 
-static const SampleLeaf *unit_detect(const AssessColumns *c)
+static const char *const UNIT_NAMES[] = {
+        "unit|einheit|unite|unidad|unidade",
+        "branch|ward|clinic|hotel|dealer|store|shop|site|location|office|filiale|standort|niederlassung|agence|"
+        "magasin|sucursal|tienda|loja|فرع|الفرع",
+        "department|division|team|abteilung|bereich|service|departement|equipe|departamento|القسم",
+        "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona|المنطقه",
+};
+
+static bool has_name_suffix(const SampleLeaf *leaf)
 {
-        static const char *const NAMES[] = {
-                "unit|einheit|unite|unidad|unidade",
-                "branch|ward|clinic|hotel|dealer|store|shop|site|location|office|filiale|standort|niederlassung|agence|"
-                "magasin|sucursal|tienda|"
-                "loja|فرع|الفرع",
-                "department|division|team|abteilung|bereich|service|departement|equipe|departamento|القسم",
-                "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona|المنطقه",
-        };
+        return words_have(words_last(leaf->words), "name|id|code|no|nr|number");
+}
+
+/* "Distance to store" and "qualité service" are questions about a unit, so every word must fit the name of one. */
+static bool names_unit(const SampleLeaf *leaf)
+{
+        for (Text words = leaf->words; words.len > 1 && !has_name_suffix(leaf); words = words_without_last(words)) {
+                bool fits = words_have(words_last(words), "business|sales|support|account|customer|hospital|home|"
+                                                          "assigned|name|nom|nombre|nome|code|id|of|de|du|da|la|اسم");
+                for (size_t i = 0; i < COUNT_OF(UNIT_NAMES); i++)
+                        fits |= words_have(words_last(words), UNIT_NAMES[i]);
+                if (!fits)
+                        return false;
+        }
+        return true;
+}
+
+static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
+{
         const ResponseSample *s = &c->sample;
-        for (size_t i = 0; i < COUNT_OF(NAMES); i++) {
+        for (size_t i = 0; i < COUNT_OF(UNIT_NAMES); i++) {
                 const SampleLeaf *found = NULL;
                 for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                        const bool has_suffix = words_have(words_last(leaf->words), "name|id|code|no|nr|number");
+                        const bool has_suffix = has_name_suffix(leaf);
                         const Text name = has_suffix ? words_without_last(leaf->words) : leaf->words;
                         if (is_free(c, leaf) && leaf->distinct + (leaf->na_count > 0) > 1 &&
                             (leaf->filled + leaf->na_count) * 2 > s->count &&
                             words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
-                                       NAMES[i]) &&
+                                       UNIT_NAMES[i]) &&
                             (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
-                            leaf->distinct < SAMPLE_RESPONSES_MAX)
+                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)))
                                 found = leaf;
                 }
                 if (found)
                         return found;
         }
         return NULL;
+}
+
+static const SampleLeaf *unit_detect(AssessColumns *c)
+{
+        const SampleLeaf *named = unit_find(c, false), *found = named ? named : unit_find(c, true);
+        c->is_unit_guessed = found != named;
+        return found;
 }
 
 static Text currency_of(Arena *arena, const SampleLeaf *leaf)

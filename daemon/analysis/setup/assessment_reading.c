@@ -172,6 +172,8 @@ static void warnings_write(const Writer *x)
         for (size_t i = 0; i < COUNT_OF(doubts); i++)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
                         json_put_text(x->w, words(x, doubts[i].text));
+        if (a->columns->is_unit_guessed)
+                json_put_text(x->w, words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));
         for (size_t i = 0; i < a->file->warnings.count; i++)
                 json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
         json_close(x->w, ']');
@@ -201,7 +203,7 @@ static void columns_write(const Writer *x)
         field_write(x, "id", PHRASE("Response ID"), FIELD_ID);
         field_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
         field_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
-        column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, false);
+        column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, x->a->columns->is_unit_guessed);
         column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value, x->a->columns->is_value_guessed);
         for (size_t i = 0; i < comments.count; i++)
                 column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],

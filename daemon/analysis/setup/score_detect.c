@@ -41,6 +41,8 @@ static const struct {
         { "muito ruim,péssimo,péssima|ruim,mau|regular|bom,boa|muito bom,muito boa,ótimo,ótima,excelente" },
         { "very unhappy|unhappy|neutral|happy|very happy" },
         { "bad,not good,negative|okay,ok,neutral|good,great,positive" },
+        { "very bad,very poor,terrible,horrible,awful|bad,poor|okay,ok,fair,average,neutral|good|"
+          "very good,great,excellent" },
 };
 
 /* ---- Values ---- */

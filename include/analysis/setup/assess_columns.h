@@ -18,7 +18,7 @@ typedef struct AssessColumns {
         Text rule;
         const SampleLeaf *unit, *value; /* NULL: there is none */
         const SampleLeaf *unused_score; /* a second one, whose scale is in doubt */
-        bool is_value_guessed;
+        bool is_unit_guessed, is_value_guessed;
         Text currency;
         DateOrder date_order;
         char decimal_mark; /* of the amounts; 0: the sample does not show it */
