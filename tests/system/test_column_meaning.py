@@ -136,6 +136,17 @@ def test_topics_and_alerts_use_neither_praise_nor_choices(env: Env) -> None:
     assert ctl("assess", found)["comments"] == 20 and "Survey Question 2" in initialised(found)[1]
 
 
+def test_a_rating_of_something_else_is_warned_of(env: Env) -> None:
+    for heading, answers in (("How would you rate your knowledge of our services?", NPS), ("Pain score", NPS),
+                             ("How do you rate your health?", ["Good", "Poor"] * 50)):
+        file = export(env, {heading: answers})
+        assert "may not measure satisfaction" in ctl("assess", file)["warnings"][0], heading
+        assert ctl("assess", file, "--score", heading)["warnings"] == []
+    for heading, answers in (("2. On a scale of 0 to 10, how would you rate your overall experience?", NPS),
+                             ("Parking", ["Highly satisfied", "Satisfied", "Highly dissatisfied"] * 30)):
+        assert ctl("assess", export(env, {heading: answers}))["warnings"] == [], heading
+
+
 def test_a_keyword_in_a_heading_does_not_make_a_unit(env: Env) -> None:
     answers, places = ["Easy", "Hard"] * 50, ["North", "South"] * 50
     for heading in "simplicite_service", "Distance to store", "Finding the office":

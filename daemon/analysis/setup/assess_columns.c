@@ -53,6 +53,22 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         return NULL;
 }
 
+/* People also rate their own knowledge, health or pain. Without other evidence, every word must fit a service. */
+static bool measures_satisfaction(const ResponseSample *s, const ScoreChoice *score)
+{
+        static const char WORDS[] =
+                "*score|*rating|ratings|rate|star|stars|review|overall|experience|quality|service|services|support|"
+                "product|visit|stay|order|customer|feedback|survey|how|would|do|did|was|you|your|please|us|our|the|"
+                "this|it|with|today|on|a|scale|of|from|to|q|0*|1*|2*|3*|4*|5*|6*|7*|8*|9*|*bewertung|*note|nota|cijfer|"
+                "puntuacion|calificacion|valoracion|avaliacao|global*|general*|geral|*تقييم*|"
+                "very|good|poor|bad|excellent|best|worst|low|high|von|bis|sehr|gut|schlecht|mangelhaft|de|otimo";
+        static const char SATISFIED[] = "satisf*|zufrieden|راض";
+        const Text question = sample_question(s, score->leaf);
+        return score_kind(score->leaf) != FIELD_KNOWN_MAX || score->evidence == EVIDENCE_COMMENTS ||
+               (score->labels && words_have(words_from(s->arena, text_from(score->labels)), SATISFIED)) ||
+               words_are_all(question.len > 0 ? words_from(s->arena, question) : score->leaf->words, WORDS);
+}
+
 static const char *rule_make(AssessColumns *c, Text threshold)
 {
         Arena *arena = c->sample.arena;
@@ -91,6 +107,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
                                    "; the best guess is --scale %s",
                                    leaf->path.data, scores[0].doubt, score_scale_text(scores, arena).data)
                         .data;
+        c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
         if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]))) {
@@ -163,12 +180,13 @@ static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
                 for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                         const bool has_suffix = has_name_suffix(leaf);
                         const Text name = has_suffix ? words_without_last(leaf->words) : leaf->words;
-                        if (is_free(c, leaf) && leaf->distinct + (leaf->na_count > 0) > 1 &&
+                        if (leaf->distinct + (leaf->na_count > 0) > 1 &&
                             (leaf->filled + leaf->na_count) * 2 > s->count &&
                             words_have(name.len > 1 ? words_last(name) : words_from(s->arena, leaf->parent),
                                        UNIT_NAMES[i]) &&
                             (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
-                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)))
+                            leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)) &&
+                            is_free(c, leaf))
                                 found = leaf;
                 }
                 if (found)
@@ -254,8 +272,8 @@ static const SampleLeaf *value_detect(AssessColumns *c)
         const SampleLeaf *found = NULL;
         int best = 0;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                const int rank = is_free(c, leaf) ? money_rank(s, leaf) : 0;
-                if (rank == 0 || rank < best || !holds_amounts(s, leaf))
+                const int rank = money_rank(s, leaf);
+                if (rank == 0 || rank < best || !is_free(c, leaf) || !holds_amounts(s, leaf))
                         continue;
                 c->is_value_guessed = rank == best || (rank == 1 && !currency_of(s->arena, leaf).data);
                 found = rank > best ? leaf : found;

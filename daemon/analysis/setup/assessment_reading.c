@@ -136,6 +136,10 @@ static void warnings_write(const Writer *x)
                 const ScoreChoice *score = &x->plan->scores[i];
                 const char *const phrases[] = {
                         score_warning(score),
+                        i == 0 && a->columns->is_subject_unclear
+                                ? PHRASE("“%question%” may not measure satisfaction. If it does not, these results are "
+                                         "wrong: use --score")
+                                : NULL,
                         /* An unknown label may be the one that the dissatisfied chose. */
                         a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
                                         (a->tallies[i].exceeds_scale &&

@@ -17,8 +17,9 @@ static const struct {
         const char *labels;
         bool is_score; /* whatever the field is called */
 } VERBAL_SCALES[] = {
-        { "very dissatisfied,extremely dissatisfied,very unsatisfied|dissatisfied,somewhat dissatisfied,unsatisfied|"
-          "neutral,neither satisfied nor dissatisfied|satisfied,somewhat satisfied|very satisfied,extremely satisfied",
+        { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied|"
+          "dissatisfied,somewhat dissatisfied,unsatisfied|neutral,neither satisfied nor dissatisfied|"
+          "satisfied,somewhat satisfied|very satisfied,extremely satisfied,highly satisfied",
           true },
         { "very poor,terrible|poor|neither good nor poor,fair,average|good|very good,excellent", true },
         { "extremely unlikely,very unlikely|unlikely|neither likely nor unlikely,neutral|likely|"

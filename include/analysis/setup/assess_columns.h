@@ -18,6 +18,7 @@ typedef struct AssessColumns {
         Text rule;
         const SampleLeaf *unit, *value; /* NULL: there is none */
         const SampleLeaf *unused_score; /* a second one, whose scale is in doubt */
+        bool is_subject_unclear;        /* nothing shows that the detected score measures satisfaction */
         bool is_unit_guessed, is_value_guessed;
         Text currency;
         DateOrder date_order;
