@@ -189,6 +189,8 @@ def test_labels_are_neither_dropped_nor_reversed_unnoticed(env: Env) -> None:
         assert (result["flagged"], result["csat"], result["warnings"]) == (25, 50, []), labels
     content = export(env, {"Q1": ["1 : Very satisfied", "2 : Satisfied"] * 20})
     assert "best guess is --scale 5-1" in run(CTL, "assess", content, "--score", "Q1").stderr
+    coded = export(env, {"Q1": ["1.VS", "1.VS", "2.S", "2.S", "3.D", "4.VD"] * 10})
+    assert "5-1 if the lowest score is the best" in run(CTL, "assess", coded, "--score", "Q1").stderr
 
 
 def test_doubtful_ids_dates_and_comments_are_warned_of(env: Env) -> None:

@@ -88,6 +88,17 @@ static const char *rule_make(AssessColumns *c, Text threshold)
         return NULL;
 }
 
+/* Giving --scale silences the warning about the direction, so a guess without evidence names both directions. */
+static const char *scale_question(const ScoreChoice *score, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        buffer_putf(&b, "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS "; the best guess is --scale %s",
+                    score->leaf->path.data, score->doubt, score_scale_text(score, arena).data);
+        if (score->evidence == EVIDENCE_NONE)
+                buffer_putf(&b, ", or %d-%d if the lowest score is the best", (int)score->max, (int)score->min);
+        return buffer_text(&b).data;
+}
+
 static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
 {
         Arena *arena = c->sample.arena;
@@ -102,11 +113,7 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE);
         score_direction_check(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
         if (scores[0].doubt)
-                return arena_textf(arena,
-                                   "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS
-                                   "; the best guess is --scale %s",
-                                   leaf->path.data, scores[0].doubt, score_scale_text(scores, arena).data)
-                        .data;
+                return scale_question(scores, arena);
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
