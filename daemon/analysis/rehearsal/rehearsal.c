@@ -203,6 +203,8 @@ static WallTime message_count(void *userdata, const Delivery *d)
         const WallTime now = r->stage.now;
         if (!reader || (!d->about->c && !d->about->list && d->message != MESSAGE_THANKS))
                 return now;
+        if (batch_withdraws(r->stage.last, d)) /* the daemon does not send it either */
+                return now;
         burden_add(r, reader,
                    (Burden){ .messages = 1, .off_hours = !hours_is_open(&reader->hours, reader->zone, now) });
         r->hours[zone_local(reader->zone, now).hour]++;
