@@ -85,7 +85,8 @@ int volume_judge(const Audit *a, Store *store, Text *ret_warning)
         Tally *rows = NULL;
         const int count = store_source_days(store, a->source->name, a->arena, &rows);
         *ret_warning = TEXT_NONE;
-        if (count < 0 || a->source->is_of_churn)
+        /* Cancellations and confirmations have no rhythm of their own, and open no cases. */
+        if (count < 0 || a->source->is_of_churn || a->source == a->config->reports.confirm.source)
                 return MIN_OF(count, 0);
         const TallyList days = count > 0 ? (TallyList){ rows, (size_t)count } : (TallyList){ &nothing_yet, 1 };
         const Rhythm rhythm = rhythm_of_answers(days, today);
