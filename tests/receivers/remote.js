@@ -14,6 +14,7 @@ const COMMANDS = {
   open: async (page, url) => ({ status: (await page.goto(url)).status() }),
   follow: (page, name) => navigate(page, page.getByRole("link", { name })),
   figure: (page, hasText, label) => navigate(page, page.locator("tr", { hasText }).locator(`td[data-label="${label}"] a`)),
+  headline: (page, label) => navigate(page, page.locator(`dt:text-is("${label}") + dd a`)),
   press: (page, name) => navigate(page, page.getByRole("button", { name })),
   back: async page => ({ status: (await page.goBack())?.status() }),
   unfold: (page, hasText) => page.locator("summary", { hasText }).first().click(),

@@ -273,7 +273,7 @@ def a_manager_exports_the_overdue_cases(week: Week) -> None:
     late = week.responses_arrive({"ana": 3, "dan": 2}, is_late=True)
     week.home("joe")
     week.browser("follow", "Team")
-    week.browser("follow", "Overdue cases")
+    week.browser("headline", "Overdue")
     rows = spreadsheet(week.browser("download", "Export CSV"))
     assert [(int(row["Case"]), row["Customer"]) for row in rows] == [(case.number, case.name) for case in late if case.owner == "ana"]
     week.task_done()

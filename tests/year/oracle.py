@@ -54,39 +54,40 @@ class Views:
         self.calls = pd.read_sql("SELECT customer, event, minutes, happened_at_us FROM v_case_event JOIN v_case ON number = case_number "
                                  "WHERE event IN ('contact', 'attempt') AND case_number || ' ' || sequence NOT IN "
                                  "(SELECT case_number || ' ' || undoes FROM v_case_event WHERE event = 'undo')", db)
+        deadlines = pd.read_sql("SELECT d.*, department, territory, rule, source, cause FROM v_deadline d "
+                                "JOIN v_fact ON number = case_number", db).fillna(np.nan)
         db.close()
         self.now, self.at_least = now * 10 ** 6, at_least
         self.today = pd.Timestamp(now, unit="s", tz=zone).tz_localize(None).normalize()
-        f = self.facts
-        f["day"] = pd.to_datetime(f.asked_at_us, unit="us", utc=True).dt.tz_convert(zone).dt.tz_localize(None).dt.normalize()
-        f["week"], f["month"], f["year"] = (f.day - f.day.dt.weekday * DAY).dt.strftime("%F"), f.day.dt.strftime("%Y-%m"), f.day.dt.strftime("%Y")
-        self.promised = f[f["mode"].isin(("live", "too-old"))]
+        for f in self.facts, deadlines:
+            f["day"] = pd.to_datetime(f.asked_at_us, unit="us", utc=True).dt.tz_convert(zone).dt.tz_localize(None).dt.normalize()
+            f["week"], f["month"], f["year"] = (f.day - f.day.dt.weekday * DAY).dt.strftime("%F"), f.day.dt.strftime("%Y-%m"), f.day.dt.strftime("%Y")
+        # One row for each case and one for each deadline, so that both are selected and grouped alike.
+        rows = pd.concat([self.facts.assign(is_case=True), deadlines.assign(is_case=False)], ignore_index=True)
+        self.promised = rows[rows["mode"].isin(("live", "too-old"))]
 
     # ---- report
 
     def least(self, key: str) -> int:
         return 20 if key == "confirmed" else self.at_least
 
-    def kinds(self, f: pd.DataFrame) -> tuple[pd.Series, pd.Series, pd.Series]:
-        """Reached, excused, delayed."""
-        reached = f.reached_at_us.notna()
-        return (reached, ~reached & (f.closed_at_us <= f.promised_at_us) & (f.outcome != "unreachable"),
-                (f["mode"] == "too-old") | (f.our_delay_seconds > 15 * 60))
-
-    def samples(self, f: pd.DataFrame) -> Json:
-        reached, excused, delayed = self.kinds(f)
-        decided = ~excused & (reached | (f.promised_at_us < self.now))
-        in_time = f.reached_at_us <= f.promised_at_us
+    def samples(self, rows: pd.DataFrame) -> Json:
+        f, d = rows[rows.is_case], rows[~rows.is_case & rows.waived_at_us.isna()]
+        reached, met = f.reached_at_us.notna(), d.met_at_us.notna()
+        decided, own = met | (d.due_at_us < self.now), d.counts_for_rep == 1
+        in_time = d.met_at_us <= d.due_at_us
         again = f[f.second_at_us > f.reached_at_us]
         at_risk = f.outcome.isna() | f.outcome.isin(("partly", "declined", "unreachable", "forgotten"))
         won, lost = f.outcome == "recovered", f.outcome == "lost"
 
         def waits(x: pd.Series) -> Json:
-            return median(x, reached[x.index])
+            return median(x, met[x.index])
 
-        return {"in_time": (share, in_time[decided]), "in_time_own": (share, in_time[decided & ~delayed]),
-                "wait": (waits, ((f.reached_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[~excused]),
-                "working_wait": (waits, (f.worked_seconds - f.our_delay_seconds).clip(0).where(reached, NEVER)[decided & (reached | ~delayed)]),
+        return {"in_time": (share, in_time[decided]), "in_time_own": (share, in_time[decided & own]),
+                "wait": (waits, (d.met_at_us.fillna(self.now) - d.asked_at_us) // 10 ** 6),
+                "working_wait": (waits, d.worked_seconds.where(met, NEVER)[decided & (met | own)]),
+                "resolution": (lambda x: median(x, f.closed_at_us.notna()[x.index]),
+                               ((f.closed_at_us.fillna(self.now) - f.asked_at_us) // 10 ** 6)[reached]),
                 "recovery": (share, won[won | lost | (f.outcome == "partly")]),
                 "confirmed": (share, f.confirmed[reached].dropna() == 1),
                 "second_score": (mean, again.second_score), "score_change": (mean, again.second_score - again.score),
@@ -94,9 +95,9 @@ class Views:
                    for key, counts in (("kept", won), ("at_risk", at_risk), ("lost", lost), ("cost", ~won))}}
 
     def figures(self, f: pd.DataFrame) -> Json:
-        reached, excused, delayed = self.kinds(f)
+        reached = f.reached_at_us.notna()
         withheld = ("kept", "lost", "cost") if 0 < len(self.samples(f)["recovery"][1]) < self.at_least else ()
-        return {"cases": len(f), "excused": excused.sum(), "delayed": delayed.sum(),
+        return {"cases": f.is_case.sum(), "excused": f.waived_at_us.count(), "delayed": f.is_delayed.sum(),
                 "claimed": reached.sum(), "sampled": f.sampled_at_us[reached].count(),
                 **{key: how(x) if len(x) >= self.least(key) and key not in withheld else estimate(len(x)) for key, (how, x) in self.samples(f).items()}}
 
@@ -108,13 +109,13 @@ class Views:
                 second = min(shown, key=lambda each, key=key: each[key]["n"])
                 for hidden in (key, "kept", "lost", "cost") if key == "recovery" else (key,):
                     second[hidden] = estimate(second[hidden]["n"])
-        return groups
+        return [each for each in groups if each["cases"]]
 
     def figures_as_of(self, f: pd.DataFrame, days_ago: int) -> Json:
         then = copy(self)
         then.now -= days_ago * 86400 * 10 ** 6
-        return then.figures(f.assign(reached_at_us=f.reached_at_us.mask(f.reached_at_us > then.now),
-                                     second_at_us=f.second_at_us.mask(f.second_at_us > then.now),
+        times = "reached_at_us", "second_at_us", "met_at_us", "waived_at_us"
+        return then.figures(f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
                                      **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")}))
 
     def period(self, first: Any, last: Any) -> pd.DataFrame:
@@ -198,7 +199,7 @@ class Views:
         days = self.days[(self.days.kind == "unit") & (self.days.name == unit)].set_index("day")[["answers", "unhappy"]]
         if not cause:
             return days[days.index < self.today]
-        closed = self.promised[(self.promised.unit == unit) & self.promised.cause.notna()]
+        closed = self.promised[(self.promised.unit == unit) & self.promised.is_case & self.promised.cause.notna()]
         days = days.assign(unhappy=closed[closed.cause == cause].groupby("day").size()).fillna(0)
         return days[(days.index >= closed.day.min()) & (days.index < self.today - 7 * DAY)]
 
