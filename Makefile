@@ -42,7 +42,8 @@ START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads
 
 all: $(PROGRAMS) $(B)/closedloopd.catalog ## build closedloopd and closedloopctl
 
-$(B)/%.o: %.c
+# The Makefile has the version and the include paths: after a change of these, the dependency files are out of date.
+$(B)/%.o: %.c Makefile
 	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -c -o $@ $<
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
