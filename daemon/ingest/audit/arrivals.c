@@ -79,8 +79,9 @@ static Text decline_text(TallyList days, int64_t today, Arena *arena)
 int volume_judge(const Audit *a, Store *store, Text *ret_warning)
 {
         const int64_t today = zone_day(a->config->zone, a->began_at);
-        const WallTime watched_since =
-                a->arrival_count > 0 ? wall_later(a->arrivals->at, a->state.configured_at) : a->began_at;
+        /* Offsets taken from stored responses have no time, and are all that there is just after an upgrade. */
+        const bool is_marked = a->arrival_count > 0 && wall_is_set(a->arrivals->at);
+        const WallTime watched_since = is_marked ? wall_later(a->arrivals->at, a->state.configured_at) : a->began_at;
         const Tally nothing_yet = { TALLY_SOURCE, .day = zone_day(a->config->zone, watched_since) };
         Tally *rows = NULL;
         const int count = store_source_days(store, a->source->name, a->arena, &rows);
