@@ -17,8 +17,6 @@ Text report_scope_query(Text grouping, Text name, Arena *arena)
 static Text days_query(const ReportRequest *request)
 {
         Arena *arena = request->arena;
-        if (!request->period_name.data && !request->has_chosen_days)
-                return TEXT("period=digest");
         return request->period_name.data
                        ? arena_join(arena, TEXT("period="), request->period_name)
                        : arena_join(arena, TEXT("from="), report_day_text(arena, request->period.from), TEXT("&until="),
@@ -36,7 +34,8 @@ void report_head_write(const ReportRequest *request)
                      J_TEXT("reader", request->reader ? request->reader->name : TEXT_NONE),
                      J_WORD("language", language_tag(request->notation.language)),
                      J_INTEGER("at_least", request->config->reports.at_least),
-                     J_TEXT("currency", request->notation.currency), J_TEXT("same_days", days_query(request)));
+                     J_TEXT("currency", request->notation.currency),
+                     J_TEXT("same_days", name.data || request->has_chosen_days ? days_query(request) : TEXT("period=digest")));
 }
 
 void report_links_write(const ReportRequest *request, Text grouping, Text name)
