@@ -268,7 +268,7 @@ async function mail(record) {
   const attributes = ["lang", "charset", "name", "content", "style", "role", "width", "cellpadding", "cellspacing",
                       "border", "dir", "align", "bgcolor", "href"];
   const shown = html(message.html, (name, given) => {
-    if (given.href) links.push(given.href);
+    if (given.href && !/^tel:\+?\d+$/.test(given.href)) links.push(given.href); // the Call button only dials
     return elements.includes(name) && Object.keys(given).every((attribute) => attributes.includes(attribute));
   });
   claim(links.every((link) => new RegExp(`^${PAGE}$`).test(link) && message.text.split("\n").includes(link)),

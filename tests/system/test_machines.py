@@ -136,7 +136,8 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
     # A reload, one after the other.
     a.start()
     hire(a, "kim", "lee")
-    assert said(a, "reload", "--yes") == "the files differ on b accepted: the configuration becomes active when every instance has it"
+    assert said(a, "reload", "--yes").endswith(     # after a warning about the unused group
+        "by hand the files differ on b accepted: the configuration becomes active when every instance has it")
     company.alerts_reach("kim", "JP")
     hire(b, "kim", "lee")
     assert b.ctl("reload", "--yes")["loaded"]
