@@ -372,7 +372,7 @@ def test_a_backup_that_is_taken_under_load_is_restored_and_the_same_answers_open
     daemon.store.write_bytes(b"\xa5" * daemon.store.stat().st_size)
     done = subprocess.run([str(daemon.program), "-c", str(daemon.config), "--restore", str(backup)], capture_output=True,
                           text=True, check=False)
-    assert done.returncode == 0 and "the one before is kept" in done.stdout, done
+    assert done.returncode == 0 and "the previous database is kept" in done.stdout, done
     assert len(list(env.folder.glob("closedloop.db.before-*"))) >= 1
     daemon.start()
     settled(daemon, produced, receivers)

@@ -42,6 +42,10 @@ def value_of(table: str, column: str, kind: str, row: int) -> Any:
     if (table, column) == ("case_event", "detail"):
         return json.dumps({"by": "ana", "note": AWKWARD, "unread": "\0"} | (
             {"happened": 1795521600999999, "due": 1795521600000001, "amount": 0.1, "minutes": 5, "may_quote": True, "keeps": 11} if row % 2 else {}))
+    if (table, column) == ("cases", "deadlines"):
+        at = 1795521600123999 + row * 10**9
+        return json.dumps([[at, at + 10**11, None, None, None, None, row % 2, AWKWARD, None, "ana", "North", row / 4],
+                           [at + 1, at + 2, at + 3, None, None, None, 0, "ben"]])
     if (table, column) == ("case_event", "case_number"):
         return 0
     if column.endswith(("_at", "_until")) or column == "at":

@@ -531,4 +531,6 @@ def test_the_sample_configuration_is_adapted_with_the_commands_of_the_manual(env
     assert sent.returncode == 75 and "could not resolve the host name" in sent.stderr, sent
     assert not any(done.returncode for done in said.values()), said
     checked = said["closedloopd -t"].stdout + said["closedloopd -t"].stderr
-    assert checked and all("cannot respond from a phone" in line for line in checked.splitlines()), "only: there is no page or inbox yet"
+    warned = {line.partition(":")[0] for line in checked.splitlines() if not line.startswith(" ")}
+    assert warned == {"channels.d/company.conf", "territories.csv", "groups.csv"}, "only: no page or inbox yet, and the unused tables"
+    assert "cannot respond from a phone" in checked

@@ -35,7 +35,8 @@ void report_head_write(const ReportRequest *request)
                      J_WORD("language", language_tag(request->notation.language)),
                      J_INTEGER("at_least", request->config->reports.at_least),
                      J_TEXT("currency", request->notation.currency),
-                     J_TEXT("same_days", name.data || request->has_chosen_days ? days_query(request) : TEXT("period=digest")));
+                     J_TEXT("same_days",
+                            name.data || request->has_chosen_days ? days_query(request) : TEXT("period=digest")));
 }
 
 void report_links_write(const ReportRequest *request, Text grouping, Text name)

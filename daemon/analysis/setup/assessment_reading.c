@@ -177,7 +177,8 @@ static void warnings_write(const Writer *x)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
                         json_put_text(x->w, words(x, doubts[i].text));
         if (a->columns->is_unit_guessed)
-                json_put_text(x->w, words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));
+                json_put_text(x->w,
+                              words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));
         for (size_t i = 0; i < a->file->warnings.count; i++)
                 json_put_text(x->w, arena_capital(x->arena, a->file->warnings.texts[i]));
         json_close(x->w, ']');

@@ -31,7 +31,8 @@ Text localize_tenths(double value, bool with_sign, const Language *language, Are
 Text localize_amount(double value, const Language *language, Arena *arena)
 {
         const double cents = round(fabs(value) * 100);
-        const Text whole = arena_join(arena, value < 0 ? TEXT("-") : TEXT(""), localize_whole(floor(cents / 100), arena));
+        const Text whole =
+                arena_join(arena, value < 0 ? TEXT("-") : TEXT(""), localize_whole(floor(cents / 100), arena));
         if (fmod(cents, 100) < 1)
                 return whole;
         return phrase_with(arena, language, PHRASE("%whole%.%tenths%"), { "whole", whole },
