@@ -428,6 +428,7 @@ const char *workbook_convert(int fd, Text sheet, FILE *csv, Arena *arena, Workbo
         fault = fault ? fault : shared_parts_read(w);
         if (!fault)
                 fault = sheet.data ? sheet_find(w, sheet, result, &pass.sheet) : sheet_choose(w, result, &pass.sheet);
+        must(fault || pass.sheet);
         fault = fault ? fault : sheet_read(&pass);
         if (!fault && (fflush(csv) != 0 || ferror(csv)))
                 fault = arena_textf(memory, "could not write a temporary file: %s", strerror(errno)).data;
