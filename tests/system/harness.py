@@ -643,7 +643,7 @@ class Books:
     @staticmethod
     def message_key(message: dict) -> tuple:
         data = message["data"]
-        about = data["response"]["id"] if message["type"] == "case.updated" else ""
+        about = (data["response"]["id"], data.get("text")) if message["type"] == "case.updated" else ""       # a note has a text
         rung = data.get("rung", {}).get("number")       # news of an event belong to no rung
         return (data["case"]["id"], message["type"], rung, data["recipient"]["id"], about)
 
