@@ -75,7 +75,7 @@ def test_the_documented_steps_lead_from_nothing_to_an_alert(env: Env):
                "the health check passes")
 
 
-def test_the_file_matches_the_compose_schema():
+def test_the_file_matches_the_compose_schema(env: Env):
     if not shutil.which("docker-compose"):
         raise Skipped("it needs docker-compose")
     assert checked(["docker-compose", "-f", COMPOSE, "--profile", "setup", "config", "--services"]).count("\n") == 4

@@ -69,12 +69,12 @@ def test_doctor_accepts_a_world_writable_directory_only_if_it_is_mounted_read_on
         assert [found["level"] for found in json.loads(done.stdout)["findings"] if found["check"] == "permissions"] == [level]
 
 
-def test_the_probes_keep_a_pod_in_the_service_while_it_accepts_webhooks():
+def test_the_probes_keep_a_pod_in_the_service_while_it_accepts_webhooks(env: Env):
     manifest = (ROOT / "conf/kubernetes/base/statefulset.yaml").read_text()
     assert re.findall(r"httpGet: (.*)", manifest) == ["{path: /readyz, port: intake}"] * 3
 
 
-def test_the_manual_applies_on_the_server_side_because_annotations_hold_only_256_kib():
+def test_the_manual_applies_on_the_server_side_because_annotations_hold_only_256_kib(env: Env):
     assert set(re.findall(r"kubectl apply (\S+)", (ROOT / "docs/containers.md").read_text())) == {"--server-side"}
 
 
