@@ -43,7 +43,10 @@ def test_the_configuration_check_says_what_to_add(env: Env) -> None:
     config.write_text(config.read_text() + f'inbox = {{ address = "{MAILBOX}"; }};\n')
     channel = config.parent / "channels.d" / "main.conf"
     channel.write_text(channel.read_text().replace("type =", "direct = true; type ="))
-    assert "main" not in warnings() and "direct" not in warnings()
+    assert [line.partition(";")[0] for line in warnings().splitlines()] == [
+        "groups.csv: warning: no route, territory or policy names any of these groups",
+        'channels.d/hooks.conf:2: warning: nothing uses channel "hook-ana"',
+        'channels.d/hooks.conf:12: warning: nothing uses channel "hook-ben"']
     channel.write_text(channel.read_text().replace('direct = true; type = "mattermost"', 'type = "teams"'))
     people = config.with_name("people.csv")
     people.write_text(people.read_text().replace("ben@example.com", ""))
