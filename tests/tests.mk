@@ -21,13 +21,13 @@ $(B)/scenario: $(patsubst %.c,$(B)/%.o,$(wildcard tests/scenario/*.c)) $(B)/libc
 $(B)/player: $(B)/tests/year/player.o $(B)/libclosedloop.a
 	$(LINK)
 
-$(B)/tests/mockbroker: $(B)/tests/system/mockbroker.o
+$(B)/tests/mockbroker: $(B)/tests/system/mocks/mockbroker.o
 	$(LINK)
 
 # SQL statements register themselves, so the query plan tests link every object of the store.
 $(B)/tests/statements $(B)/unit/test_store: override LDFLAGS += $(patsubst %.c,$(B)/%.o,$(filter daemon/storage/store/%,$(SOURCES)))
 
-$(B)/tests/statements: $(B)/tests/system/statements.o $(B)/libclosedloop.a
+$(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop.a
 	$(LINK)
 
 # The daemon for a debugger: each function is called where the sources call it.

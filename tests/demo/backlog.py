@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
-from harness import CTL, answers, instant_text, unhappy
+from harness.core import CTL, answers, instant_text, unhappy
 
 HOUR, DAY = 3600, 86400
 DAYS, RESPONSES_PER_DAY, FIXED_DAYS_AGO = 183, 40, 70

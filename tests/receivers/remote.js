@@ -1,4 +1,4 @@
-// remote - a Chromium without JavaScript, driven by tests/system/test_journey.py. Reads one JSON command per line, and answers
+// remote - a Chromium without JavaScript, driven by tests/system/web/test_journey.py. Reads one JSON command per line, and answers
 // each with what the page then shows. Controls are found by their visible label, so hidden or disabled ones cannot be used.
 "use strict";
 const [modules, executablePath] = process.argv.slice(2);

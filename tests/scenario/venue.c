@@ -3,7 +3,7 @@
  *
  *     scenario [--restart-everywhere] [--instances N] FILE...        closes with "N passed, N failed"
  *
- * Under tests/system/postgres.py they are played on that database. */
+ * Under tests/system/harness/postgres.py they are played on that database. */
 #include "venue.h"
 
 #include <libgen.h>

@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-import inside
 import pytest
-from harness import ROOT, RUNNING_KAFKA, SESSION_CLEANUP, Env, Kafka, running_kafka
+from harness import inside
+from harness.core import ROOT, RUNNING_KAFKA, SESSION_CLEANUP, Env, Kafka, running_kafka
 from tiers import SLOW, tier_of
 
 FAULTS = ROOT / "build" / "results" / "faults.jsonl"    # read by tests/docs/faults; a test's last line counts

@@ -1,4 +1,4 @@
-/* postgres_sample.h - for tests that run under tests/system/postgres.py: its database, seen past the store.
+/* postgres_sample.h - for tests that run under tests/system/harness/postgres.py: its database, seen past the store.
  * Owns:    one connection, until the program ends. */
 #pragma once
 

@@ -1,4 +1,4 @@
-/* What only a store in PostgreSQL has. Runs under tests/system/postgres.py, with and without --bouncer. */
+/* What only a store in PostgreSQL has. Runs under tests/system/harness/postgres.py, with and without --bouncer. */
 #include "postgres_proxy.h"
 #include "store_turns.h"
 #include "turn_sample.h"
@@ -512,7 +512,7 @@ int main(int argc UNUSED, char **argv)
                 SHARED(of_several_hosts_one_has_to_answer_take_writes_and_keep_them),
         };
         if (!postgres_conninfo())
-                return execl("tests/system/postgres.py", "postgres.py", argv[0], NULL);
+                return execl("tests/system/harness/postgres.py", "postgres.py", argv[0], NULL);
         proxy_port = proxy_start();
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

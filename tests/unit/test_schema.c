@@ -522,7 +522,7 @@ static void every_table_has_a_primary_key(void **state UNUSED)
                      "");
 }
 
-/* Those of cases and dead letters have a marker each in tests/scenario/45*.scn or tests/system/test_forget.py. */
+/* Those of cases and dead letters have a marker each in tests/scenario/45*.scn or tests/system/storage/test_forget.py. */
 static void what_is_personal_is_exported_and_forgotten(void **state UNUSED)
 {
         static const char *const planted[] = {

@@ -1,4 +1,4 @@
-/* Counting scores, report periods, and the starter topics. tests/system/test_scores.py checks the results end to end. */
+/* Counting scores, report periods, and the starter topics. tests/system/reports/test_scores.py checks the results end to end. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

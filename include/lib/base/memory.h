@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The least with which everything works, also when every customer writes 60 kB: measured by tests/system/test_pressure.py. */
+/* The least with which everything works, also when every customer writes 60 kB: measured by tests/system/engine/test_pressure.py. */
 #define MEMORY_ENOUGH (INT64_C(64) << 20)
 
 #define MEMORY_PLENTY (INT64_C(1) << 30)

@@ -1,0 +1,1 @@
+"""Configurations, databases and requests of earlier releases."""

@@ -1,0 +1,202 @@
+"""The configuration, database, links and JSON of each release keep working. upgrade.py describes the fixtures."""
+
+import base64
+import hashlib
+import hmac
+import json
+import re
+import shutil
+import sqlite3
+import subprocess
+import time
+from contextlib import closing
+from urllib.parse import urlsplit
+from urllib.request import Request, urlopen
+
+from engine.test_clock import Faults
+from harness.core import CTL
+from harness.patience import eventually
+from harness.postgres import Postgres
+from web.test_page import Phone, token
+
+from compatibility.upgrade import ACTIONS, CASES, FIXTURES, Installation
+
+STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
+# PostgreSQL refuses UPDATE and DELETE on these tables once they are in a publication.
+WITHOUT_REPLICA_IDENTITY = ("SELECT relname FROM pg_class c WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace "
+                            "AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND relreplident = 'd')")
+
+
+def shape(value, path=""):
+    """Every path with its JSON type. The elements of a list share one path."""
+    found = {path: "number" if type(value) in (int, float) else type(value).__name__}
+    children = value.items() if isinstance(value, dict) else [("[]", item) for item in value] if isinstance(value, list) else []
+    for key, child in children:
+        found |= shape(child, f"{path}/{key}")
+    return found
+
+
+def assert_only_grown(old, new, what):
+    now = shape(new)
+    broken = [path for path, kind in shape(old).items()
+              if path not in now or (kind != now[path] and "NoneType" not in (kind, now[path]))]
+    assert not broken, f"{what}: {broken}"
+
+
+def restored(env, release, database, more_options=""):
+    """The daemon runs on the release's data, at a time when the reminders of the open cases are due."""
+    before = json.loads((FIXTURES / release / f"{database}.json").read_text())
+    dump = (FIXTURES / release / f"{database}.sql").read_text()
+    server = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt")) if database == "postgresql" else None
+    clock = Faults(server or env)       # links expire, so the clocks are set back to the day of the recording
+    clock.clock(before["at"] + 200 - time.time())
+    clock.set(is_synchronised=1)
+    site = Installation(env, release, "127.0.0.1:1", server)
+    site.daemon.config.write_text(site.daemon.config.read_text() + more_options)
+    if server:
+        for path in clock.environment.values():
+            shutil.chown(path, server.folder.owner())
+        server.how["env"] |= clock.environment
+        server.start()
+        (server.folder / "dump.sql").write_text(dump)
+        server.sql(r"\i dump.sql", user="closedloop")
+        server.sql("CREATE PUBLICATION everything FOR ALL TABLES")
+    else:
+        site.daemon.store.touch(0o600)
+        with closing(sqlite3.connect(site.daemon.store)) as store:
+            store.executescript(dump)
+        site.daemon.environment |= clock.environment
+    site.daemon.start(is_ready=False)
+    eventually(lambda: site.daemon.get("/healthz")[0] == 200 or site.daemon.process.poll(), "the daemon has started")
+    assert site.daemon.process.poll() is None, site.daemon.log_tail()
+    assert not server or server.sql(WITHOUT_REPLICA_IDENTITY) == ""
+    return site, before
+
+
+def reminders(site):
+    if site.query("status")["clock"]["in_doubt"]:
+        site.query("clock trust")
+    return {note["data"]["case"]["number"]: note for note in site.notifications() if note["type"] == "case.reminded"}
+
+
+def chat_reminder(site):
+    return site.receivers.await_records(1, "http", "/chat")[0]["body"]
+
+
+def upgraded(env, release, database="sqlite"):
+    site, before = restored(env, release, database)
+    eventually(lambda: {5, 6} <= set(reminders(site)), "open cases continue with their next step")
+    assert not {1, 2} & set(reminders(site))
+    assert not [note for note in site.notifications() if note["type"] == "case.opened"], "no alert is repeated"
+    assert_only_grown(before["notifications"][0], reminders(site)[5], "webhook body")
+
+    eventually(lambda: database == "sqlite" or site.query("status")["instances"], "status lists the instance")
+    before["output"]["status"]["kafka"]["partitions"] = []      # the release's Kafka cluster is gone
+    for command, old in before["output"].items():
+        assert_only_grown(old, site.query(command), command)
+    for number in range(1, CASES + 1):
+        old, new = before["output"][f"case {number}"], site.query(f"case {number}")
+        assert [old["case"].get(key) for key in STABLE] == [new["case"].get(key) for key in STABLE]
+        history = [[(event["at"], event["kind"], event["by"]) for event in case["events"]] for case in (old, new)]
+        assert history[0] == history[1][:len(history[0])]
+
+    events = site.query("case 1")["events"]
+    site.daemon.ctl(*ACTIONS[0])
+    site.query("contact 1 --by ana --key crm-1")
+    assert site.query("case 1")["events"] == events, "a stored key is recognised, also with fewer fields"
+    site.query("contact 6 --by ana")
+    assert site.query("case 6")["case"]["state"] == "contacted"
+    return site, before
+
+
+def test_from_3f9903bd(env):
+    site, _ = upgraded(env, "3f9903bd")
+    text = chat_reminder(site)
+    assert "Bitte anrufen" in text, "a German reader gets the custom template"
+    assert "Kommentar: „Nobody called back.“" in text, text
+    assert "people.csv" in env.logs(), "the rounded phone number is a warning"
+
+
+def upgraded_with_links(env, release):
+    site, before = upgraded(env, release)
+    assert "Kommentar: “Nobody called back.”" in chat_reminder(site)
+    link = next(note["data"]["case"]["url"] for note in before["notifications"] if note["data"]["case"]["number"] == 5)
+    phone = Phone(f"http://{site.web}{urlsplit(link).path}")
+    assert "Zoë Müller" in phone.ask().text
+    assert phone.send(result="spoke").status == 200
+    assert site.query("case 5")["case"]["state"] == "contacted"
+    return site, before
+
+
+def press(site, release, choice, number):
+    """Presses a chat button as the release has signed it, and returns the answer. Reply addresses have the same token."""
+    key = re.search(r"'reply_key','(\w+)'", (FIXTURES / release / "sqlite.sql").read_text())[1].encode()
+    fields = bytes([number, 1])
+    mac = hmac.new(key, b"closedloop reply\0" + fields + b"ana", hashlib.sha256).digest()[:16]
+    value = f"{choice}+{base64.b32encode(fields + mac).decode().rstrip('=').lower()}@ana"
+    body = json.dumps({"context": {"answer": value}}).encode()
+    with urlopen(Request(f"http://{site.web}/chat/mattermost", body, {"Content-Type": "application/json"})) as answer:
+        return json.load(answer)["ephemeral_text"]
+
+
+def test_from_97fe6ed4(env):
+    upgraded_with_links(env, "97fe6ed4")
+
+
+def test_from_97fe6ed4_on_postgresql(env):
+    upgraded(env, "97fe6ed4", "postgresql")
+
+
+def test_from_445de42b(env):
+    site, before = upgraded_with_links(env, "445de42b")
+    press(site, "445de42b", "spoke", 3)
+    # What the release issued later than this database, which is then a restored backup:
+    assert Phone(f"http://{site.web}/c/{token('ana', CASES + 1, before['at'] + 3600)}").ask().status == 410
+    assert "Wiederherstellung" in press(site, "445de42b", "spoke", CASES + 1)
+    assert "Wiederherstellung" in press(site, "445de42b", f"undo-{len(site.query('case 3')['events'])}", 3)
+    assert site.query("case 3")["case"]["state"] == "contacted"
+
+
+def test_from_445de42b_on_postgresql(env):
+    upgraded(env, "445de42b", "postgresql")
+
+
+def test_from_c5571813(env):
+    upgraded_with_links(env, "c5571813")
+
+
+def test_from_c5571813_on_postgresql(env):
+    upgraded(env, "c5571813", "postgresql")
+
+
+def test_commands_that_earlier_releases_accepted_only_warn(env):
+    site, _ = restored(env, "445de42b", "sqlite")
+
+    def run(*words):
+        done = subprocess.run([CTL, "-s", site.daemon.socket, *words], capture_output=True, text=True, check=False)
+        return done.returncode, done.stdout, "warning" in done.stderr
+
+    assert run("--json", "cases", "--owner", "nobody") == (0, "[]\n", True)
+    assert run("cases", "--owner", "ana")[::2] == (0, False)
+    for words in (("cases", "--owner", "nobody", "--csv"), ("cases", "--customer", ""), ("why", "5", "--since", ""),
+                  ("replay", "--to", "x", "--all")):
+        assert run(*words)[::2] == (0, True), words
+    assert run("replay", "--source", "survey", "--since", "x")[::2] == (64, False)
+
+
+def test_options_that_the_first_release_ignored_only_warn(env):
+    site, _ = restored(env, "3f9903bd", "sqlite")
+    assert site.daemon.stop() == 0
+    text = site.daemon.config.read_text()
+    for old, new in (("store = {", 'store = { postgresql = "host=127.0.0.1 port=1";'),
+                     ("kafka = {", 'kafka = { events = "responses"; acts = "responses";'),
+                     ("fields = {", 'settle = "1 hour"; settle_at_most = "1 minute"; complete = "exists nps"; fields = { phone = "$.phone";'),
+                     ('id = "response_id";', "")):
+        assert old in text
+        text = text.replace(old, new, 1)
+    site.daemon.config.write_text(text)
+    site.daemon.start(is_ready=False)
+    eventually(lambda: site.daemon.get("/healthz")[0] == 200 or site.daemon.process.poll(), "the daemon has started")
+    assert len(site.query("cases")) == CASES, site.daemon.log_tail()
+    for warning in "store.postgresql is ignored", "no actions are read", "no events are published", "updates are ignored", "its first key":
+        assert warning in env.logs()

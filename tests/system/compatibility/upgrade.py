@@ -1,0 +1,101 @@
+#!/usr/bin/python3
+"""upgrade - fixtures that a release has written, for test_upgrade.py.
+
+  KAFKA_DIR=DIR CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/upgrade.py RELEASE [postgresql]
+
+runs that release on tests/upgrade/RELEASE/etc, works a few cases, and saves beside it a dump of its database, its JSON
+output and the links that it has issued. Record a release once; its fixtures then never change."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import sys
+import tempfile
+import time
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from harness.chats import LINK_KEY
+from harness.core import ROOT, Daemon, Env, answers, running_kafka
+from harness.patience import eventually, free_port
+from harness.postgres import Postgres
+
+FIXTURES = ROOT / "tests" / "upgrade"
+CASES = 6
+ACTIONS = (("contact", 1, "--by", "ana", "--channel", "visit", "--note", "Met her at the hotel", "--key", "crm-1"),
+           ("contact", 2, "--by", "ana"), ("close", 2, "--by", "ana", "--outcome", "recovered", "--cause", "billing"),
+           ("attempt", 3, "--by", "ana", "--result", "voicemail"), ("assign", 4, "--to", "ben", "--by", "joe"))
+QUERIES = ("status", "cases", "deliveries", "dead-letters", "why 5", "when 5", "map test survey named.json",
+           "map test survey anonymous.json", *(f"case {number}" for number in range(1, CASES + 1)))
+
+
+def response(number: int) -> dict:
+    return answers(1)[0] | {"response_id": f"r-{number}", "customer": {"id": f"c-{number}", "name": "Zoë Müller"},
+                            "account": {"territory": "UKI"}, "answers": {"nps": 2, "reason": "Nobody called back."}}
+
+
+class Installation:
+    """The program under test with a release's configuration, whose @NAME@ placeholders are filled in."""
+
+    def __init__(self, env: Env, release: str, brokers: str, server: Postgres | None):
+        self.folder = env.folder
+        self.receivers = env.receivers()
+        self.receivers.http("/chat", {"status": 200, "body": "ok"})
+        self.web = f"127.0.0.1:{free_port()}"
+        store = {"postgresql": server.conninfo(), "folder": str(env.folder), "instance": "one", "lease": "2 seconds"} if server else {
+            "sqlite": str(env.folder / "closedloop.db")}
+        values = {"BROKERS": brokers, "STORE": " ".join(f'{name} = "{value}";' for name, value in store.items()), "WEB": self.web,
+                  "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook"),
+                  "CHAT": self.receivers.url("/chat")}
+        main = shutil.copytree(FIXTURES / release / "etc", env.folder / "etc") / "closedloopd.conf"
+        main.write_text(re.sub(r"@([A-Z]+)@", lambda name: values[name[1]], main.read_text()))
+        env.secret()
+        (env.folder / "link.key").touch(0o600)
+        (env.folder / "link.key").write_text(LINK_KEY)
+        (env.folder / "named.json").write_text(json.dumps(response(0)))
+        (env.folder / "anonymous.json").write_text(json.dumps(response(0) | {"customer": {}}))
+        self.daemon: Daemon = env.daemon({"store": store, "metrics": {"listen": values["METRICS"]},
+                                          "control": {"socket": str(env.folder / "control.sock")}})
+
+    def query(self, command: str) -> Any:
+        return self.daemon.ctl(*(self.folder / word if word.endswith(".json") else word for word in command.split()))
+
+    def notifications(self) -> list[dict]:
+        return [json.loads(record["body"]) for record in self.receivers.records("http", "/hook")]
+
+
+def database_dump(site: Installation, server: Postgres | None) -> str:
+    if server:
+        dump = server.tool("pg_dump", "--no-owner", "--inserts", "-d", server.conninfo())
+        return "".join(f"{line}\n" for line in dump.splitlines() if line and not line.startswith(("--", "\\")))
+    with closing(site.daemon.store_copy(site.folder / "copy.db")) as store:
+        names = ("page_size", "auto_vacuum", "application_id", "user_version")
+        pragmas = [f"PRAGMA {name} = {store.execute(f'PRAGMA {name}').fetchone()[0]};" for name in names]
+        return "\n".join([*pragmas, *store.iterdump(), ""])
+
+
+def record(env: Env, release: str, database: str = "sqlite") -> None:
+    kafka = env.kafka()
+    server = env.postgres() if database == "postgresql" else None
+    kafka.topic("responses")
+    env.cleanup.callback(kafka.delete_topic, "responses")
+    site = Installation(env, release, kafka.bootstrap, server)
+    site.daemon.start()
+    kafka.produce_lines("responses", ["not JSON", *(json.dumps(response(number)) for number in range(1, CASES + 1))])
+    site.receivers.await_records(CASES)
+    for action in ACTIONS:
+        site.daemon.ctl(*action)
+    eventually(lambda: all(row["state"] == "accepted" for row in site.query("deliveries")), "all notifications are delivered")
+    seen = {"at": int(time.time()), "notifications": site.notifications(), "output": {command: site.query(command) for command in QUERIES}}
+    assert site.daemon.stop() == 0
+    (FIXTURES / release / f"{database}.json").write_text(json.dumps(seen, ensure_ascii=False) + "\n")
+    (FIXTURES / release / f"{database}.sql").write_text(database_dump(site, server))
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder, closing(Env("upgrade", Path(folder), running_kafka)) as environment:
+        record(environment, *sys.argv[1:])

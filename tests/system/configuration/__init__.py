@@ -1,0 +1,1 @@
+"""Checking and reloading the configuration, and the shipped examples."""

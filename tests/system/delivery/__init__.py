@@ -1,0 +1,1 @@
+"""Notifications going out: channels, retries, grouping and messages to customers."""

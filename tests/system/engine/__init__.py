@@ -1,0 +1,1 @@
+"""The daemon as a whole: crashes, clocks, resource limits and bulk actions."""

@@ -1,0 +1,75 @@
+"""The paths of one response and of one request in docs/architecture.md are walked in the real daemon with a debugger."""
+
+from __future__ import annotations
+
+import importlib.machinery
+import importlib.util
+import signal
+import subprocess
+
+from harness.chats import page, secret_file
+from harness.core import ROOT, Env, answers, eventually
+from web.test_api import System, token_of
+
+
+def tour_steps(section: str) -> list[tuple[str, str]]:
+    path = ROOT / "tests" / "docs" / "write"
+    loader = importlib.machinery.SourceFileLoader("write", str(path))
+    spec = importlib.util.spec_from_loader("write", loader)
+    assert spec
+    module = importlib.util.module_from_spec(spec)
+    loader.exec_module(module)
+    return module.tour(section)
+
+
+def test_a_response_and_a_request_take_the_documented_steps_in_their_order(env: Env):
+    response, request = ([function for _, function in tour_steps(f"The path of one {what}")] for what in ("response", "request"))
+    steps = response + request
+    kafka = env.kafka()
+    topic = env.topic(kafka)
+    receivers = env.receivers()
+    web, token = page(env), {"name": "crm", "token": secret_file(env, "crm", token_of("crm")), "scope": "act"}
+    daemon = env.daemon(env.config(kafka, topic, receivers, {"closedloopd.conf": {"web": web, "api": {"tokens": (token,)}}}))
+    daemon.program = ROOT / "build" / "tests" / "closedloopd"
+    subprocess.run(["make", "-s", "build/tests/closedloopd"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    daemon.start()
+    eventually(lambda: daemon.ctl("status")["kafka"]["partitions"], "the partition has its place")
+    assert daemon.process
+    script = env.folder / "tour.gdb"
+    script.write_text("\n".join(["set pagination off", "set breakpoint pending off", "handle SIGTERM nostop pass",
+                                 "python", f"steps = {steps!r}", TOUR, "end"]), encoding="utf-8")
+    walked = env.folder / "walked"
+    debugger = subprocess.Popen(["gdb", "-q", "-nx", "-batch", "-p", str(daemon.process.pid), "-x", str(script)],
+                                stdin=subprocess.DEVNULL, stdout=open(walked, "wb"), stderr=subprocess.STDOUT)
+    try:
+        eventually(lambda: b"ready to walk" in walked.read_bytes(), "the debugger is attached")
+        answer = answers(1)[0]
+        answer["answers"] = {"nps": 1}
+        kafka.produce(topic, [answer])
+        eventually(lambda: f"step {response[-1]}".encode() in walked.read_bytes(), "the answer has come to the last step")
+        assert System(web["listen"], token_of("crm")).ask("cases/1/acts", {"act": "contact", "by": "ana"}).status == 200
+    finally:
+        debugger.send_signal(signal.SIGINT)
+        debugger.kill()
+        debugger.wait()
+    seen = [line.split()[1] for line in walked.read_text(errors="replace").splitlines() if line.startswith("step ")]
+    # What the loop does anyway each second is counted from the answer on: the last time before the next step.
+    at = -1
+    for step in steps:
+        assert step in seen[at + 1:], f"{step} did not come after {seen[at] if at >= 0 else 'the start'}: {seen}"
+        at = seen.index(step, at + 1)
+
+
+TOUR = """
+class Step(gdb.Breakpoint):
+    def __init__(self, name):
+        super().__init__(name)
+        self.name = name
+    def stop(self):
+        print("step", self.name, flush=True)
+        return False
+for name in set(steps):
+    Step(name)
+print("ready to walk", flush=True)
+gdb.execute("continue")
+"""

@@ -1,0 +1,1 @@
+"""Commands that read the user's files: init, assess, rehearse and model train."""

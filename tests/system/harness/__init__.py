@@ -1,0 +1,1 @@
+"""What the system tests share: the daemon, real servers, containers and clients."""

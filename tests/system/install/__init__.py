@@ -1,0 +1,1 @@
+"""Installation: bare systems, the package, the systemd unit and containers."""

@@ -1,0 +1,1 @@
+"""Responses coming in: Kafka, record formats, survey webhooks and field mapping."""

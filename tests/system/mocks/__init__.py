@@ -1,0 +1,1 @@
+"""Mocks of outside services, and libraries that are preloaded to inject faults."""

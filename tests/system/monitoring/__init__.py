@@ -1,0 +1,1 @@
+"""Status, logs, audits and alarms."""

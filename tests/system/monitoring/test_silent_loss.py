@@ -1,0 +1,343 @@
+"""Ways to lose a customer while everything looks healthy, and false findings. tests/year/damage tries random ones."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import threading
+import time
+from datetime import UTC, datetime, timedelta
+
+from harness.core import DAEMON, PEOPLE, Env, eventually, raw_line
+
+from monitoring.test_audit import MAIN, POLICY, RULES, SOURCE
+from monitoring.test_problems import Watched
+
+FIELDS = {name: name for name in ("id", "customer", "name", "phone", "comment", "territory", "channel", "plan")} | {
+    "nps": {"at": "nps", "type": "number", "scale": [0, 10]}, "contact_me": {"at": "call_me", "type": "flag"}}
+DECLINES = {"name": "declines", "when": "contact_me = no", "then": "note", "overrides": True}
+
+
+def source(name="survey", topic="answers", fields=None, **more):
+    return {"name": name, "topic": topic, "start": "earliest", "ignore": "channel != 'email'", "fields": FIELDS | (fields or {})} | more
+
+
+def rules(when="nps <= 6 and plan != 'trial'", *more):
+    return {RULES: {"rules": ({"name": "detractor", "when": when, "policy": "one-day"}, DECLINES, *more)}}
+
+
+def record(key, nps=2, **more):
+    return {"id": key, "customer": f"c-{key}", "name": f"Customer {key}", "phone": "+442079460000", "territory": "UKI",
+            "channel": "email", "plan": "pro", "nps": nps, "comment": None, "call_me": None} | more
+
+
+def batch(prefix, damage=None, every=4, count=120):
+    """A third are dissatisfied; one in `every` is damaged."""
+    made = [record(f"{prefix}{i}", 9 if i % 3 else i // 3 % 7) for i in range(count)]
+    for each in made[::every] if damage else ():
+        damage(each)
+    return made
+
+
+def renamed(key, name):
+    return lambda r: r.update({name: r.pop(key)})
+
+
+class Survey(Watched):
+    def __init__(self, env, changes=None, **options):
+        super().__init__(env, rules() | (changes or {}), **options)
+        self.map()
+
+    def map(self, **options):
+        self.changes[SOURCE] = {"source": None, "sources": (source(topic=self.topic, **options),)}
+        self.configure({})
+        return self
+
+    def send(self, made):
+        self.kafka.produce_lines(self.topic, [json.dumps(each) for each in made], "--partition", 0)
+        self.sent = getattr(self, "sent", 0) + len(made)
+        eventually(lambda: self.daemon.metric("closedloop_responses_total") >= self.sent and self.daemon.is_settled(), "they are read")
+
+    def problems(self):
+        return {each["problem"]: each["words"] for each in self.daemon.ctl("status")["troubles"]}
+
+    def reported(self, *words):
+        """Once, however often the audit runs. Dismisses it."""
+        before = len(self.notes("implausible funnel"))
+        assert self.audit()["has_warnings"] and "Nothing is missing" not in self.run("audit")[1] and not self.is_well()
+        note = eventually(lambda: self.notes("implausible funnel")[before:], "the operator is notified")
+        text = json.loads(note[0])["data"]["text"].replace("\u2068", "").replace("\u2069", "")
+        assert len(note) == 1 and all(each in text and each in self.problems()["funnel_implausible"] for each in words), text
+        assert self.daemon.ctl("audit", "--dismiss")["dismissed"] > 0
+        self.is_quiet()
+
+    def is_quiet(self):
+        assert not self.audit()["has_warnings"] and self.is_well(), self.problems()
+
+    def test_config(self):
+        done = subprocess.run([DAEMON, "-t", "-c", self.daemon.config], capture_output=True, text=True, check=True)
+        return done.stdout + done.stderr
+
+
+def test_damage_to_a_part_is_reported_and_a_dismissal_hides_no_later_one(env: Env):
+    site = Survey(env).start()
+    for prefix, damage, *words in (
+            ("a", renamed("nps", "nps_score"), "10 of 40 dissatisfied", "30 of 120 records", '"nps_score" looks like a score', "--repair"),
+            ("b", renamed("nps", "nps_score"), "10 of 40 dissatisfied"),
+            ("c", lambda r: r.update(nps=r["nps"] * 10 + 5), "nps is off its scale", "from 0 to 100"),
+            ("d", lambda r: r.pop("plan"), "10 of 40 dissatisfied", "plan is not in the message"),
+            ("e", renamed("id", "responseId"), "30 of 120 records are unreadable", "id is not in the message"),
+            ("f", renamed("customer", "customerId"), "10 of 40 dissatisfied", "customer is not in the message")):
+        site.send(batch(prefix, damage))
+        site.reported(*words)
+    site.send(batch("g", renamed("nps", "nps_score"), every=10))
+    site.reported("12 of 120 records could not be classified")
+
+
+def test_records_that_are_no_json_objects(env: Env):
+    site = Survey(env).start()
+    site.send([json.dumps(each) if i % 8 == 0 else each for i, each in enumerate(batch("a"))])
+    site.reported("15 of 120 records are unreadable", "not a JSON object")
+
+
+def test_a_live_warning_of_the_mapping_can_be_dismissed(env: Env):
+    site = Survey(env).start()
+    site.send(batch("a", lambda r: r.pop("territory"), every=1, count=30))
+    eventually(lambda: "field_missing" in site.problems(), "status shows it")
+    assert site.daemon.ctl("audit", "--dismiss") == {"dismissed": 1} and site.is_well()
+
+
+def test_everyday_noise_is_quiet_and_a_rise_above_it_is_not(env: Env):
+    site = Survey(env).start()
+    noise = [record(f"{kind}{i}", **more) for i in range(3) for kind, more in (
+        ("skipped", {"nps": None}), ("preview", {"channel": "preview"}), ("broken", {"id": None, "nps": 8}),
+        ("anonymous", {"customer": None, "name": None, "phone": None}), ("declines", {"call_me": False}))]
+    site.send(batch("a") + noise + [record(f"declines-too{i}", call_me=False) for i in range(3)])
+    site.is_quiet()
+    site.send([each | {"visits": 4 + i % 7} for i, each in enumerate(batch("b", lambda r: r.update(nps=None), every=19, count=240))])
+    site.is_quiet()
+    assert not site.notes("")
+    site.send(batch("c", lambda r: r.update(call_me=False), every=2))
+    site.reported("exempted by a rule", 'rule "declines"', "against a usual")
+    site.send(batch("d", lambda r: r.update(call_me=False), every=2))
+    site.is_quiet()
+
+
+def test_a_route_that_newly_takes_a_quarter_into_the_shadow(env: Env):
+    site = Survey(env, {MAIN: {"routes": ({"when": "territory = 'Lab'", "owner": "ben", "mode": "shadow"}, {"owner": "ana"})}}).start()
+    site.send(batch("a") + batch("b", lambda r: r.update(territory="Lab")))
+    site.reported("10 of 80 dissatisfied responses took a shadow")
+
+
+def test_a_dismissed_shadow_route_is_reported_again_if_it_returns(env: Env):
+    site = Survey(env).start()
+    for prefix in "ab":
+        site.send(batch(f"live-{prefix}"))
+        site.reload({MAIN: {"routes": ({"owner": "ana", "mode": "shadow"},)}})
+        site.send(batch(prefix))
+        site.reload({MAIN: {"routes": ({"owner": "ana"},)}})
+        site.reported("took a shadow", "call the customers")
+
+
+def test_ignore_takes_most_records(env: Env):
+    site = Survey(env).start()
+    site.send(batch("a", count=12) + batch("b", lambda r: r.update(channel="e-mail"), every=1, count=108))
+    eventually(lambda: "108 records ignored" in " ".join(site.run("status")[1].split()), "the funnel shows them")
+    site.audit()
+    assert "108 of 120 records were ignored" in site.problems()["funnel_implausible"]
+    site.map(ignore="channel = 'preview'").reload({})
+    assert site.audit("--repair")["repaired"] == 36
+    eventually(site.is_well, "the warning has cleared")
+
+
+def test_a_narrow_rule_is_mentioned_once(env: Env):
+    site = Survey(env, rules("nps <= 3")).start()
+    for prefix in "ab":
+        site.send(batch(prefix))
+        site.is_quiet()
+    [note] = eventually(lambda: site.notes(""), "the operator hears of it")
+    assert "16 of 40 responses that look dissatisfied match no call rule" in note
+
+
+def test_a_score_that_is_mapped_to_another_number_and_a_renamed_comment_with_threats(env: Env):
+    site = Survey(env).map(fields={"nps": FIELDS["nps"] | {"at": "visits"}}).start()
+    site.send([each | {"visits": 7 + i % 4 if i % 10 else 1} for i, each in enumerate(batch("a"))])
+    site.reported("taken for satisfied", '"nps" looks like a score')
+    site.send([{key: value for key, value in record(f"b{i}", reason="Never again, I will cancel my contract.").items()
+                if key not in ("nps", "comment")} for i in range(6)])
+    site.reported("6 of 6 dissatisfied customers reached nobody")
+
+
+def test_a_case_of_which_nobody_will_hear_for_weeks(env: Env):
+    def reported(number, count):
+        eventually(lambda: f"(#{number})" in site.problems().get("cases_unnotified", ""), "status names the case")
+        eventually(lambda: len(site.notes("for over a week, source")) == count, "the operator is notified")
+        assert "Nothing is missing" not in site.run("audit")[1]
+        assert site.daemon.ctl("audit", "--dismiss") == {"dismissed": 1} and site.is_well()
+
+    def ladder(after, version, **more):
+        return {POLICY: {"policy": {"version": version, "ladder": (
+            {"after": after, "tell": ["owner"], "message": "alert"} | more,
+            {"after": "60 days", "tell": ["manager"], "message": "help-needed", "repeat": "1 day"})}}}
+
+    site = Survey(env).start()
+    site.daemon.ctl("silence", "--customer", "c-short", "--until", "3 days", "--by", "joe", "--reason", "test")
+    site.daemon.ctl("silence", "--customer", "c-long", "--until", "89 days", "--by", "joe", "--reason", "test")
+    site.send([record("short"), record("long")])
+    reported(2, 1)
+    site.reload(ladder("30 days", 2, at="any time"))
+    assert "this alert comes 30 days after the response" in site.test_config()
+    site.send([record("late")])
+    reported(3, 2)
+    today = datetime.now(UTC).date()
+    site.reload(ladder("0 minutes", 3) | {MAIN: {"closed": [f"{today - timedelta(2)}..{today + timedelta(60)}"]},
+                                          "people.csv": [each | {"hours": "Mo-Fr 09:00-17:00"} for each in PEOPLE[:-1]] + PEOPLE[-1:]})
+    site.send([record("closed")])
+    eventually(lambda: "(#4)" in site.problems().get("cases_unnotified", ""), "status names the case")
+
+
+def test_a_group_whose_members_have_all_left(env: Env):
+    site = Survey(env, {"people.csv": [each | {"until": "2020-01-01" if each["id"] == "ben" else ""} for each in PEOPLE],
+                        "groups.csv": "group,member,manager\ndesk,ben,joe\n", "territories.csv": "territory,owner\nUKI,desk\n"}).start()
+    assert "no member is there today" in site.test_config()
+    site.send([record("a")])
+    eventually(lambda: "a" in site.alerts("/hook/joe"), "the next in line is alerted")
+
+
+def test_a_new_response_under_an_old_id_but_not_a_copy(env: Env):
+    site = Survey(env).start()
+    first = record("a", 6, comment="A bit slow", wave="1")
+    site.send([first])
+    site.daemon.ctl("close", 1, "--by", "ana", "--outcome", "not-a-complaint")
+    site.send([first])
+    site.is_quiet()
+    site.send([first | {"nps": 0, "comment": "Broken again", "wave": "2"}])
+    report = site.audit(code=65)
+    assert [m["reason"] for m in report["missing"]] == ["id_reused"] and "composite" in report["reasons"][0]["remedy"]
+    assert not site.is_well() and eventually(lambda: site.notes("the audit found customers"), "the operator is notified")
+    site.map(fields={"id": {"at": ["wave", "id"], "join": "/"}}).reload({})
+    report = site.audit("--repair")
+    assert report["repaired"] == 1 and report["outcomes"]["duplicate"] == 1 and site.is_well()
+
+
+def test_copies_are_no_finding_also_after_the_id_changes(env: Env):
+    site = Survey(env).start()
+    site.send([each for each in batch("a") for _ in range(3)] + batch("b", count=4) * 20)
+    site.is_quiet()
+    site.map(fields={"id": {"at": ["territory", "id"], "join": "/"}}).reload({})
+    sent = len(list(site.receivers.records("http")))
+    assert site.audit("--repair")["repaired"] == 0
+    site.is_quiet()
+    assert len(list(site.receivers.records("http"))) == sent and not site.notes("")
+
+
+def test_a_source_that_disappears(env: Env):
+    site = Survey(env, {"sources.d/second.conf": {"source": source("second", "second")}}, topics=("second:1",)).start()
+    del site.changes["sources.d/second.conf"]
+    site.configure({})
+    site.daemon.ctl("reload")
+    eventually(lambda: site.notes("no longer configured"), "the operator is notified")
+    assert site.daemon.stop() == 0
+    site.start()
+    eventually(lambda: list(site.problems()) == ["source_removed"], "it has survived the restart")
+    assert site.daemon.ctl("audit", "--dismiss", "--source", "second") == {"dismissed": 1}
+    eventually(site.is_well, "all is well")
+    assert len(site.notes("no longer configured")) == 1
+
+
+def test_a_loss_is_not_taken_for_a_change_of_the_rules(env: Env):
+    site = Survey(env, rules("nps <= 6", {"name": "vip", "when": "tier = 'gold' and nps <= 8", "policy": "one-day"}))
+    site.map(fields={"tier": "tier"}).start().send(batch("a", renamed("nps", "nps_score")))
+    site.map(fields={"nps": FIELDS["nps"] | {"at": ["nps", "nps_score"]}}).reload(rules("nps <= 6"))
+    assert site.audit(code=65)["outcomes"]["missing"] == site.audit("--repair")["repaired"] == 10
+
+
+def test_a_corrected_mapping_looks_back(env: Env):
+    site = Survey(env).start()
+    site.send(batch("a", renamed("nps", "nps_score"), every=90, count=180))
+    site.is_quiet()
+    site.faults.clock(5 * 86400)
+    site.audit()
+    assert site.audit()["records"] == 0
+    site.map(fields={"nps": FIELDS["nps"] | {"at": ["nps", "nps_score"]}}).reload({})
+    [note] = eventually(lambda: site.notes("the audit found customers"), "the operator is notified")
+    assert "2 flagged responses" in note and "--repair" in note and site.audit("--repair")["repaired"] == 2
+
+
+def test_a_corrected_rule_looks_back(env: Env):
+    site = Survey(env, rules("nps <= 0")).start()
+    site.send(batch("a", count=12))
+    site.reload(rules())
+    [note] = eventually(lambda: site.notes("would flag 3 earlier responses"), "the operator is notified")
+    site.audit()
+    command = note.partition("run closedloopctl ")[2].partition(" to alert")[0].split()
+    site.daemon.ctl(*command)
+    site.await_outcomes(satisfied=8, notified=4)
+    assert len(site.notes("")) == 1
+
+
+def test_a_webhook_that_answers_with_a_page(env: Env):
+    site = Survey(env).start()
+    page = {"status": 200, "body": "\n<!DOCTYPE html><html><form>Sign in</form></html>"}
+    site.receivers.http("/hook/ana", page)
+    site.send([record("a")])
+    eventually(lambda: site.notes("answers with an HTML page") and list(site.problems()) == ["webhook_answers_html"], "it is reported")
+    assert "WARNING" in site.daemon.ctl("notify", "test", "hook-ana", "ana")["answer"]
+    site.receivers.clear()
+    assert "WARNING" not in site.daemon.ctl("notify", "test", "hook-ana", "ana")["answer"] and site.is_well()
+    site.receivers.http("/hook/ana", page)
+    site.daemon.ctl("notify", "test", "hook-ana", "ana")
+    assert not site.is_well() and site.daemon.ctl("audit", "--dismiss") == {"dismissed": 1} and site.is_well()
+
+
+def test_records_with_event_time_are_audited_by_their_arrival(env: Env):
+    def send(key, nps, at_ms=None):
+        line = raw_line(json.dumps(record(key, nps)).encode(), at_ms=at_ms or int(time.time() - 26 * 3600) * 1000)
+        site.kafka.produce_lines(site.topic, [line], "--raw")
+
+    site = Survey(env, kafka=env.kafka(), postgres=env.postgres())
+    send("before", 2)
+    site.start().await_outcomes(notified=1)
+    eventually(lambda: site.postgres.sql("SELECT next_offset FROM offset_mark") == "1", "the end of the log is recorded")
+    site.sql("UPDATE offset_mark SET at = at - 2 * 86400000000")
+    send("unclassified", None)
+    send("flagged", 2)
+    send("undated", 2, at_ms=-1)
+    site.await_outcomes(unclassified=1, notified=2)
+
+
+def test_a_source_that_falls_silent(env: Env):
+    site, today = Survey(env).start(), int(time.time()) // 86400
+    for counts, words in (([50] * 34 + [0] * 6, "no record has arrived for"), ([50] * 40, None), ([50] * 32 + [10] * 8, "in the last week")):
+        assert site.daemon.stop() == 0
+        site.sql("DELETE FROM source_day")
+        site.sql("INSERT INTO source_day VALUES " + ", ".join(f"('survey', {today - 40 + i}, {n})" for i, n in enumerate(counts) if n))
+        if words:
+            site.start().reported(words, "still writes to the topic")
+        else:
+            site.start().is_quiet()
+
+
+def test_an_audit_finishes_although_reloads_keep_coming(env: Env):
+    def reload():
+        while not done.is_set():
+            reloads.append(site.reload(rules(f"nps <= {6 + len(reloads) % 2}")))
+
+    site, done, reloads = Survey(env, kafka=env.kafka()).start(), threading.Event(), []
+    site.send([record(f"a{i}", 9 if i % 1000 else 2) for i in range(20000)])
+    thread = threading.Thread(target=reload)
+    thread.start()
+    try:
+        while len(reloads) < 10:
+            assert site.audit()["outcomes"] == {"satisfied": 19980, "notified": 20}
+    finally:
+        done.set()
+        thread.join()
+
+
+def test_an_audit_waits_while_the_broker_throttles_it(env: Env):
+    site = Survey(env, kafka=env.kafka(own=True)).start()
+    site.send([record(f"a{i}", 9, padding=os.urandom(2500).hex()) for i in range(600)])
+    site.kafka.tool("quota", site.kafka.folder, 102400)
+    assert site.audit()["outcomes"] == {"satisfied": 600}

@@ -1,0 +1,1 @@
+"""Replies from reps and customers: email, chat buttons and confirmation surveys."""

@@ -1,0 +1,1 @@
+"""Reports, digests, scores, pilots and improvements."""

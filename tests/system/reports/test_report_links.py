@@ -1,0 +1,176 @@
+"""Every number on the report leads to the cases that it counts."""
+
+from __future__ import annotations
+
+import re
+import sqlite3
+from contextlib import closing
+from urllib.parse import parse_qsl, urlsplit
+
+from harness.company import Company, complaint, day
+from harness.core import Env
+from harness.forms import Page, spreadsheet
+
+COMMENTS = ("The invoice was wrong.", "The delivery was late.", "Never again.")
+PRODUCTS = ("R&D = 100 %", "Pump")
+
+
+def worked(env: Env) -> Company:
+    """Case N is worth 100 N. Of cases 1 to 36, every fourth is old enough to be late; 37 to 39 are not in a report of 30 days."""
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.fields"]["value"] = {"at": "customer.value", "type": "number", "unit": "EUR"}
+    responses = [complaint(f"c{n}", "ana" if n % 3 else "dan", COMMENTS[n % 5 % 3], 0 if n % 4 else 24 * 9, value=100 * n) for n in range(1, 37)]
+    for n, response in enumerate(responses[:30]):
+        response["account"]["product"] = PRODUCTS[n % 2]
+    company.start(*responses, complaint("shadow", "quiet", COMMENTS[0]), *(complaint(f"old{n}", "ana", COMMENTS[0], 24 * 40) for n in range(2)))
+    for n in (*range(1, 29), 38):
+        company.ctl("contact", n, "--by", "ines")
+        company.ctl("close", n, "--by", "ines", "--outcome", "lost" if n % 7 < 2 else "recovered", "--cause", "billing" if n % 2 else "delivery")
+    company.ctl("close", 29, "--by", "ines", "--outcome", "not-a-complaint")
+    company.ctl("assign", 32, "--by", "ines", "--to", "ben")
+    return company
+
+
+def numbers(page: Page) -> list[int]:
+    assert page.status == 200, page.text
+    return sorted(int(name[1:]) for name in page.customers())
+
+
+def total(page: Page) -> int:
+    found = re.search(r"Results: (\d+)", page.text)
+    assert found, page.text
+    return int(found[1])
+
+
+def check_links(page: Page, report: dict) -> set[str]:
+    """Returns the figures that have a link."""
+    seen = set()
+    for link in page.links:
+        query = dict(parse_qsl(urlsplit(link.attributes["href"]).query))
+        if not (key := query.get("figure")):
+            continue
+        seen |= {key} | query.keys() & {"cause", "topic", "group"}
+        listed, row = page.open(link), report["all"]
+        if name := query.get("cause"):
+            row = next(each for each in report["causes"] if each["name"] == name)
+        if name := query.get("group"):
+            row = next(each for each in report["groups"] if (each["name"] or "") == name.partition("=")[2])
+        if link.text.isdigit():
+            assert total(listed) == int(link.text), query
+        elif key in ("kept", "lost", "at_risk", "cost"):
+            assert 100 * sum(numbers(listed)) == row[key]["value"], query
+        elif "topic" in query:
+            assert total(listed) == total(Page(listed.url.replace("/cases/", "/feedback/"))) > 0, query
+        else:
+            assert total(listed) == (row[key]["n"] if isinstance(row[key], dict) else row[key]), query
+    return seen
+
+
+def test_each_link_lists_the_cases_that_its_number_counts(env: Env) -> None:
+    company = worked(env)
+    for who, by, only in (("ines", "unit", ""), ("joe", "rep", ""), ("ines", "product", ""), ("ines", "week", "unit=South")):
+        report = company.ctl("report", "--for", who, "--by", by, *(["--only", only] if only else []))
+        seen = check_links(company.page(who, "report", f"by={by}&only={only}"), report)
+        assert seen >= {"cases", "in_time", "missed", "wait", "recovery", "kept", "at_risk", "cost", "overdue", "cause", "topic", "group"}
+
+    page = company.page("ines", "report")
+    assert "The costliest cause: delivery." in page.text and day(0) not in page.text
+    billing = page.follow("Billing")
+    assert numbers(billing) == numbers(billing.submit(search="")) == list(range(1, 29, 2))
+    assert numbers(company.page("ines", "cases", "figure=missed&period=30-days")) == list(range(4, 37, 4))
+    assert "No cases in this period." in company.page("ines", "report", "period=last-year&only=unit%3DWest").text
+
+
+def test_links_stay_within_the_readers_rights(env: Env) -> None:
+    company = worked(env)
+    assert "figure=" not in company.page("rita", "report").body, "she can open no case"
+    assert company.page("ana", "cases", "figure=missed").status == 404
+    assert total(company.page("mia", "cases", "group=rep%3Dana")) == 0
+    assert [total(company.page(who, "cases", "group=product%3DPump")) for who in ("ines", "otto")] == [15, 0], "an operator sees no fields"
+    for query in ("figure=confirmed", "figure=x", "group=unit", "group=name%3Dc1", "group=%3D"):
+        assert company.page("ines", "cases", query).status == 400, query
+
+
+def test_an_improvement_starts_from_the_report_and_appears_on_it(env: Env) -> None:
+    company = worked(env)
+    north = company.page("ines", "report", "only=unit%3DNorth")
+    for subject in ("cause=billing", "topic=delivery"):
+        form = north.open(next(link for link in north.links if link.attributes["href"].endswith(f"?{subject}&unit=North")))
+        assert form.submit(title=f"Fix {subject}", owner="joe", due=day(9)).status == 200
+    assert [(each["cause"], each["topic"], each["unit"]) for each in company.ctl("improvements")] == [
+        ("billing", None, "North"), (None, "delivery", "North")]
+    company.ctl("improvement", "done", 2)
+    page = Page(north.url)
+    assert (page.text.count("In progress"), page.text.count("Completed")) == (2, 2), "in the ranking and in the table"
+    assert "Did it work?" in page.follow("Fix topic=delivery").text
+    assert "Fix " not in company.page("ines", "report", "only=unit%3DSouth").text
+
+
+def test_the_report_says_how_much_has_no_cause_yet(env: Env) -> None:
+    company = worked(env)
+    report, page = company.ctl("report"), company.page("ines", "report")
+    assert (report["no_cause"]["cases"], report["no_cause"]["cost"]["value"]) == (8, 100 * sum(range(30, 37)))
+    share = round(100 * sum(cause["cost"]["value"] for cause in report["causes"]) / report["all"]["cost"]["value"])
+    coverage = f"Causes are known for 28 of 36 cases, and for {share} % of the revenue lost or at risk."
+    assert coverage in page.text and coverage in " ".join(company.output("report").split()) and "(no cause yet)" in company.output("report")
+    assert numbers(page.follow("No cause yet")) == list(range(29, 37))
+
+
+def test_report_pages_take_a_date_range(env: Env) -> None:
+    company = worked(env)
+    dates = {"from": day(-10), "until": day(-8)}
+    page = company.page("joe", "report", "by=rep&only=unit%3DNorth").submit(*dates.items())
+    report = company.ctl("report", "--for", "joe", "--by", "rep", "--only", "unit=North", "--from", day(-10), "--until", day(-8))
+    assert report["all"]["cases"] == 6 and check_links(page, report) >= {"cases", "missed", "group"}
+    for other in (page.follow("Territory"), company.page("joe", "report", "page=scores").submit(*dates.items())):
+        assert {name: other.controls(name)[0].value for name in dates} == dates
+    assert "The period ends before it begins." in page.submit(until=day(-11)).text and page.submit(until="soon").status == 400
+    by_unit = company.page("rita", "report").submit(*dates.items())
+    by_rep = by_unit.follow("Rep")
+    assert "Cases: 9" in by_unit.text and "whole months" not in by_unit.text + page.text
+    assert "whole months" in by_rep.text and by_rep.controls("from")[0].value == day(-10)[:8] + "01"
+
+
+def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) -> None:
+    company = Company(env)
+    company.main |= {"store.sqlite": str(env.folder / "asked.db"), "store.postgresql": None, "store.folder": None}
+    company.files["policies.d/one-day.conf"] = {"policy.resolution": {"within": "5 days"}}
+    company.start(*(complaint(f"c{n}", "ana", hours_ago=24 * 10) for n in range(1, 13)))
+    for n in range(1, 13):
+        company.ctl("contact", n, "--by", "ana", *(["--at", f"{day(-9)} 12:00"] if n == 11 else []))
+        if n <= 10:
+            company.ctl("close", n, "--by", "ana", "--outcome", "recovered")
+
+    def views() -> list[str]:
+        digest = company.output("digest", "joe", "--of", "first", "--until", day(0))
+        return [*(company.page("joe", route, query).text for route, query in (("board", ""), ("rep", "person=ana"), ("report", ""))),
+                company.output("report"), " ".join(digest.split())]
+
+    assert not any("answered" in text.replace("who answered the survey", "") for text in views()), "nobody was asked"
+    company.daemon.stop()
+    with closing(sqlite3.connect(env.folder / "asked.db")) as store, store:     # five say yes, one says no, four say nothing
+        store.execute("UPDATE cases SET customer_asked_at = closed_at, customer_view = CASE WHEN number <= 5 THEN 2 WHEN number = 6 THEN 1 ELSE 0 END "
+                      "WHERE state = 3")
+        store.execute("UPDATE cases SET resolve_by = contacted_at WHERE number = 11")
+    company.daemon.start()
+    *pages, text, digest = views()
+    for page in pages:
+        assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Median time to resolve 240 h .*"
+                         r"as recorded 100 %.*says the customer 50 %.*who answered 60 %", page), page
+    assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
+    assert re.search(r"Unresolved: 1\. Not closed: 2 .* to resolve: 240 h.* 100 %\. Of 10 customers asked, 60 % answered and 50 % say", digest), digest
+    [row] = spreadsheet(company.page("joe", "report", "export").body)
+    assert list(row.items())[-2:] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60")] and row["Unresolved"] == "1"
+    columns = company.output("report", "--by", "rep", "--csv").splitlines()[0].split(",")
+    assert columns[columns.index("person") - 1] == "confirmed.part", "new columns come last"
+
+
+def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> None:
+    company = Company(env).start(*(complaint(f"c{n}", "ana", hours_ago=1) for n in range(1, 6)))
+    for n in range(1, 6):
+        company.ctl("contact", n, "--by", "ana")
+    assert "Deadlines:" not in company.page("joe", "report").follow("100 %").text
+    company.ctl("reopen", 1, "--by", "joe", "--note", "Not solved")
+    company.ctl("contact", 1, "--by", "ana")
+    listed = company.page("joe", "report").follow("100 %")
+    assert total(listed) == 5 and "Deadlines: 6." in listed.text and company.ctl("report")["all"]["in_time"]["n"] == 6

@@ -1,0 +1,1 @@
+"""The databases: faults, backup, restore, erasure and migration between them."""

@@ -1,0 +1,92 @@
+"""As each role, from the start page and the digest: no link leads to an empty or refused page, and each count equals its list."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections import Counter, deque
+from urllib.parse import parse_qsl, urldefrag, urljoin, urlsplit
+
+from harness.company import Company, day
+from harness.core import Env, eventually
+from harness.forms import Page
+from harness.history import ROLES, company_with_history
+
+EMPTY = ("Nothing matches", "No cases in this period", "No data for this period", "has this case now", "no matching cases that you can open")
+LINK = re.compile(r'<a\b[^>]*?\shref="([^"]+)"[^>]*>(.*?)</a>(?: \((\d+)\))?', re.DOTALL)
+SAME_KIND_MAX = 2       # links that differ only in a name or number
+NAMES = {"owner", "person", "cause", "topic", "unit", "only", "seen"}
+DAYS = {"from", "until", "period"}
+
+
+def links_of(markup: str, base: str) -> list[tuple[str, int | None]]:
+    """Each with the count that it shows. The menus of periods and the filter chips are choices, which may match nothing."""
+    markup = re.sub(r'<details class="menu".*?</details>|<p class="chips">.*?</p>|<a href="\?[^"]*period=[-\w]+"', "", markup, flags=re.DOTALL)
+    links = []
+    for target, label, total in LINK.findall(markup):
+        count = total or re.sub(r"<[^>]+>|\s", "", label)
+        links.append((urljoin(base, html.unescape(target)), int(count) if count.isdigit() else None))
+    return [link for link in links if link[0].startswith("http")]
+
+
+def kind_of(url: str, count: int | None) -> tuple:
+    parts = urlsplit(url)
+    query = [(name, "" if name in NAMES else value.partition("=")[0]) for name, value in parse_qsl(parts.query, keep_blank_values=True)
+             if name not in DAYS]
+    return parts.path.split("/")[1], count is None, *sorted(query)
+
+
+def check(url: str, count: int | None, page: Page) -> None:
+    fragment = urldefrag(url).fragment
+    assert page.status == 200 and not any(text in page.text for text in EMPTY), (url, page.text[:400])
+    assert not fragment or fragment in page.ids, url
+    if results := re.search(r"Results: (\d+)", page.text):
+        rows = page.body.count("<blockquote>") + len(re.findall(r"<li>\s*<span>", page.body))
+        assert "page=" in url or rows == min(int(results[1]), 50), url
+    if count is not None and not url.split("/")[3].startswith("report"):
+        heading = re.search(rf'id="{fragment}">[^<]* · (\d+)<', page.body)
+        deadlines = re.search(r"Deadlines: (\d+)", page.text)
+        assert int((heading or deadlines or results)[1]) == count, (url, count)
+
+
+def digest_links(company: Company, who: str) -> list[tuple[str, int | None]]:
+    def mails() -> list:
+        return [mail for record, mail in company.receivers.mails() if record["to"][0].startswith(f"{who}@") and day_text in mail["Subject"]]
+
+    day_text = company.ctl("digest", who, "--of", "month", "--until", day(0))["title"]
+    company.ctl("digest", "send", who, "--of", "month", "--until", day(0))
+    markup = eventually(mails, "the digest arrives")[-1].get_body(("html",)).get_content()
+    links = dict(links_of(markup, ""))
+    for pattern, label in ((r"is \w+: (\d+) cases", "Show the cases"), (r"Comments about it: (\d+)", "Top topic")):
+        if (count := re.search(pattern, markup)) and (link := re.search(rf'href="([^"]+)"[^>]*>{label}', markup)):
+            links[html.unescape(link[1])] = int(count[1])
+    return list(links.items())
+
+
+def crawl(company: Company, who: str) -> Counter:
+    """Returns how many pages of each route were opened. Of each kind of page the first leads on, and of lists only the simple ones."""
+    start = company.page(who)
+    queue = deque([*digest_links(company, who), *links_of(start.body, start.url)])
+    kinds, seen = Counter(), set()
+    while queue:
+        url, count = queue.popleft()
+        kind = kind_of(url, count)
+        if (url, count) in seen or kinds[kind] >= (1 if "group=" in url and count is None else SAME_KIND_MAX):
+            continue
+        seen.add((url, count))
+        kinds[kind] += 1
+        page = Page(url)
+        check(url, count, page)
+        is_list = kind[0] in ("cases", "feedback")
+        if not (is_list and (len(kind) > 3 or "figure=" in url)) and (kinds[kind] == 1 or kind[0] in ("rep", "c")):
+            queue += links_of(page.body, page.url)
+    return Counter(kind[0] for kind in kinds.elements())
+
+
+def test_no_role_finds_a_dead_end_or_a_wrong_count(env: Env) -> None:
+    company = company_with_history(env, reps=9, days=100, count=260).start()
+    routes = {role: set(crawl(company, who)) for role, who in (ROLES | {"unit leader": "mia"}).items()}
+    leaders = {"me", "board", "rep", "cases", "c", "report", "improvements", "digest"}
+    assert all(routes[role] >= leaders for role in ("manager", "manager's manager", "director", "operator", "programme manager")), routes
+    assert routes["rep"] >= {"rep", "cases", "c"} and "improvements" in routes["improvement owner"]
+    assert "report" in routes["finance reader"] and not routes["finance reader"] & {"cases", "feedback", "c"}

@@ -1,0 +1,72 @@
+"""Readers outside the teams: the programme manager, the finance reader, a manager's manager and an improvement's owner."""
+
+from __future__ import annotations
+
+import re
+
+from harness.company import Company, complaint, day
+from harness.core import Env, eventually
+from harness.forms import Page
+
+
+def test_a_case_reader_reads_every_case_and_changes_none(env: Env) -> None:
+    company = Company(env)
+    company.main["reports"]["case_readers"] = ["pam", "mia", "otto"]
+    company.start(complaint("Norma", "ana", "noisy", phone="+1 555 0100"), complaint("Sully", "dan", "smelly"), complaint("Quinn", "quiet"))
+    company.ctl("contact", 1, "--by", "ana", "--note", "She wants a refund")
+    company.ctl("commit", 1, "--by", "ana", "--what", "Refund the fee", "--due", f"{day(2)} 12:00")
+    before = company.ctl("case", 1)
+    for who in ("pam", "mia"):
+        listed = company.page(who).follow("Cases")
+        assert sorted(listed.customers()) == ["Norma", "Sully"]
+        assert [box.value[0] for box in listed.controls("case")] == (["2"] if who == "mia" else [])
+        page = listed.follow("Norma")
+        assert all(text in page.text for text in ("noisy", "+1 555 0100", "She wants a refund", "Refund the fee", "History")) and not page.forms
+        for fields in ({"result": "recovered", "cause": "billing"}, {"result": "not-mine", "to": "dan"}, {"result": "kept-3"},
+                       {"result": "undo", "event": "3"}, {"result": "note", "note": "x"}):
+            assert Page(page.url, [*fields.items(), ("sequence", "3")]).status in (409, 422), fields
+        Page(listed.url, [("case", "1.3"), ("to", "dan")])
+        assert company.page(who, "cases", "search=refund").status == 200 and company.page(who, "cases", "search=noisy").customers() == ["Norma"]
+    assert company.ctl("case", 1) == before
+    assert "Saved." in company.page("mia", "cases").follow("Sully").submit(result="voicemail").text
+    operator = company.page("otto", "cases").follow("Norma")
+    assert "noisy" in operator.text and operator.controls("result"), "the role takes no right away"
+    assert [case["number"] for case in company.ctl("cases", "--for", "pam")] == [2, 1]
+
+
+def test_a_managers_manager_reads_and_searches_masked_comments(env: Env) -> None:
+    company = Company(env)
+    company.people["ana"]["director"] = ""
+    company.start(complaint("Norma Vance", "ana", "I am Norma Vance, and it is noisy."))
+    feedback = company.page("ines").follow("Feedback")
+    assert "it is noisy" in feedback.text and "Norma" not in feedback.body
+    assert ["Results: 1" in feedback.submit(search=word).text for word in ("noisy", "Norma")] == [True, False]
+
+
+def test_a_past_weekday_has_its_date_on_every_page(env: Env) -> None:
+    company = Company(env).start(complaint("Late", "ana", hours_ago=4 * 24))
+    pages = [company.page("ana"), company.page("ana").follow("Late"), company.page("joe", "queue", "person=ana"),
+             *(company.page("joe", route) for route in ("board", "cases", "feedback"))]
+    for page in pages:
+        text = re.sub(r"How the working time is counted.*", "", page.text)
+        assert re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d+ \w+ \d\d:\d\d", text), text
+        assert not re.search(r"(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d:\d\d", text), text
+
+
+def test_an_improvements_owner_sees_count_cost_and_masked_comments(env: Env) -> None:
+    company = Company(env)
+    company.people["fay"] = company.people["pam"] | {"id": "fay", "name": "Fay Lund", "email": "fay@example.com"}
+    company.start(*(complaint(f"Norma Vance{i}", "ana", f"Norma Vance{i} was charged twice.") for i in range(5)), complaint("Sully", "dan", "smelly"))
+    for number in range(1, 7):
+        company.ctl("contact", number, "--by", "ines")
+        company.ctl("close", number, "--by", "ines", "--outcome", "lost", "--cause", "billing" if number < 6 else "delivery", "--amount", 100)
+    company.page("ines", "improvements", "cause=billing").submit(title="Clearer invoices", owner="fay", due=day(9), notes="Five left over it")
+    told = eventually(lambda: [r["body"] for r in company.receivers.records("http") if "Clearer invoices" in r["body"]], "she is notified")[0]
+    assert all(words in told for words in ("Ines Roth asks you", "billing", "Five left over it")), told
+    start = company.page("fay")
+    page = start.follow("Clearer invoices")
+    assert re.search(r"Cases ?5 lost or at risk ?500", page.text) and "Started by Ines Roth" in page.text, page.text
+    assert page.text.count("was charged twice") == 5 and "Norma" not in page.body and "smelly" not in page.body and not page.customers()
+    assert company.page("fay", "feedback").status == 404 and "Nothing to do" not in start.text
+    page.submit(action="done")
+    assert "Clearer invoices" not in company.page("fay").text
