@@ -2,8 +2,12 @@
 # WERROR=-Werror is what our own checks build with. V=1 shows the commands.
 VERSION := 0.4.0
 SAN ?=
-B := build$(if $(SAN),/$(SAN))
-CFLAGS ?= $(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3)
+# Each sanitizer, and the variants "debug" and "coverage", have a build folder of their own.
+VARIANT := $(SAN)
+B := build$(if $(VARIANT),/$(VARIANT))
+CFLAGS_debug := -O0 -g3
+CFLAGS_coverage := -O0 -g1
+CFLAGS ?= $(or $(CFLAGS_$(VARIANT)),$(if $(SAN),-O1 -g1,-O2 -g -D_FORTIFY_SOURCE=3))
 
 # Build in parallel unless the caller passes -j. "make clean all" must stay sequential.
 ifeq ($(MAKELEVEL)$(filter clean,$(MAKECMDGOALS)),0)
@@ -12,8 +16,10 @@ endif
 
 # Link-time optimisation saves 4 % of the CPU per response and doubles the build time. Packages and benchmarks set LTO=-flto=auto.
 LTO ?=
-SANITIZE := $(if $(SAN),-fsanitize=$(SAN))
-WARNINGS := -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum -Wvla -Wmissing-prototypes -Wcast-qual -Wwrite-strings -Wno-missing-field-initializers
+INSTRUMENT := $(if $(SAN),-fsanitize=$(SAN)) $(if $(filter coverage,$(VARIANT)),--coverage)
+# A function that a newer library deprecates still works, so that warning is never an error.
+WARNINGS := -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum -Wvla -Wmissing-prototypes -Wcast-qual -Wwrite-strings \
+        -Wno-missing-field-initializers -Wno-error=deprecated-declarations
 
 # Libraries are looked for once, and only if something is compiled.
 LIBRARIES := $(shell awk -F'|' '{ sub(/ >= .*/, "", $$3); print $$3 }' tests/packages.txt)
@@ -28,12 +34,19 @@ LIB_LDLIBS = $(eval LIB_LDLIBS := $$(shell pkg-config --libs $$(filter-out -l%,$
 INCLUDES := $(addprefix -I,include $(filter-out include/service,$(wildcard include/*)))
 
 # Ours come first, so that what a packager says counts.
-SOURCE_FLAGS = -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' $(INCLUDES) -I$(B) $(LIB_CFLAGS)
-COMPILE = $(CC) $(SOURCE_FLAGS) $(WARNINGS) $(WERROR) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) -MMD -MP \
-        $(if $(SAN),$(SANITIZE) -fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
-STEP = $(if $(filter 1,$(V)),,@echo '  $(1) $@';)
+OWN_FLAGS := -std=gnu11 -D_GNU_SOURCE -DCLOSEDLOOP_VERSION='"$(VERSION)"' $(INCLUDES) -I$(B)
+SOURCE_FLAGS = $(OWN_FLAGS) $(LIB_CFLAGS)
+CODE_FLAGS = $(WARNINGS) -fPIE -fno-plt -fstack-protector-strong -fstack-clash-protection $(LTO) $(INSTRUMENT) \
+        $(if $(SAN),-fno-omit-frame-pointer -fno-sanitize-recover=all -DCLOSEDLOOP_SANITIZED) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS)
+COMPILE = $(CC) $(SOURCE_FLAGS) $(WERROR) $(CODE_FLAGS)
 LINK = $(call STEP,LINK) mkdir -p $(@D); \
-        $(CC) -pie -Wl,-z,relro,-z,now $(SANITIZE) $(LTO) $(LDFLAGS) -o $@ $^ $(filter-out $(UNLINKED),$(LIB_LDLIBS))
+        $(CC) -pie -Wl,-z,relro,-z,now $(INSTRUMENT) $(LTO) $(LDFLAGS) -o $@ $^ $(filter-out $(UNLINKED),$(LIB_LDLIBS))
+
+# A terminal gets a line for each file, and a log one for every hundred. STEPS has a word for each file so far.
+STEPS :=
+PROGRESS = $(eval STEPS += .)$(if $(filter 1 %00,$(words $(STEPS))),echo '  building file $(words $(STEPS)): $@';)
+STEP = $(if $(filter 1,$(V)),,@$(if $(MAKE_TERMOUT),echo '  $(1) $@';,$(PROGRESS)))
+QUOTED = '$(subst ','\'',$(1))'
 
 MAINS := daemon/main.c daemon/interfaces/ctl/closedloopctl.c
 SOURCES := $(filter-out $(MAINS),$(sort $(shell find daemon -name '*.c')))
@@ -42,13 +55,25 @@ START := $(B)/daemon/main.o $(if $(filter thread,$(SAN)),$(B)/tests/tsan/threads
 
 all: $(PROGRAMS) $(B)/closedloopd.catalog ## build closedloopd and closedloopctl
 
-# The Makefile has the version and the include paths: after a change of these, the dependency files are out of date.
-$(B)/%.o: %.c Makefile
-	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -c -o $@ $<
+debug: ## build both programs without optimisation, in build/debug
+	@$(MAKE) --no-print-directory VARIANT=debug build/debug/closedloopd build/debug/closedloopctl
+
+# All objects depend on a file that holds the flags, which is rewritten only when they change. WERROR changes no object and is left
+# out. A plain "make install" installs what was built, with whatever flags.
+FLAGS := $(strip $(CC) $(OWN_FLAGS) $(CODE_FLAGS) $(LDFLAGS))
+ARE_FLAGS_GIVEN := $(filter command environment,$(foreach name,CC CFLAGS CPPFLAGS LDFLAGS LTO,$(origin $(name))))
+ifneq ($(FLAGS),$(file <$(B)/flags))
+$(B)/flags: $(if $(ARE_FLAGS_GIVEN)$(filter-out install,$(or $(MAKECMDGOALS),all)),FORCE)
+endif
+$(B)/flags:
+	@mkdir -p $(@D); printf '%s\n' $(call QUOTED,$(FLAGS)) >$@
+
+$(B)/%.o: %.c $(B)/flags
+	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -MMD -MP -c -o $@ $<
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
-$(B)/daemon/analysis/training/regression.o: SOURCE_FLAGS += \
-        -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'
+LIBLINEAR = -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'
+$(B)/daemon/analysis/training/regression.o: SOURCE_FLAGS += $(LIBLINEAR)
 
 $(B)/libclosedloop.a: $(SOURCES:%.c=$(B)/%.o)
 	$(call STEP,AR  ) rm -f $@; ar rcs $@ $^
@@ -61,23 +86,6 @@ $(B)/closedloopd: $(START) $(B)/libclosedloop.a
 $(B)/closedloopctl: $(B)/daemon/interfaces/ctl/closedloopctl.o $(B)/libclosedloop.a
 	$(LINK)
 
-# Texts in conf/ as C: TEMPLATE_ALERT, TEMPLATE_ALERT_SHARED, ..., PAGE_CASE_HTML, ...
-TEMPLATES := $(sort $(wildcard conf/templates/*.mustache))
-TRANSLATED := $(sort $(wildcard conf/templates/*/*.mustache))
-PAGES := $(sort $(wildcard conf/pages/*.html conf/pages/*.css conf/pages/*.json))
-PARTS := $(patsubst conf/pages/part-%.html,%,$(filter conf/pages/part-%.html,$(PAGES)))
-PRESETS := $(sort $(wildcard conf/presets/*.conf))
-$(B)/templates.h: $(PRESETS) $(TEMPLATES) $(TRANSLATED) $(PAGES) Makefile
-	$(call STEP,GEN ) mkdir -p $(@D); text() { \
-	  echo "#define $$1_$$(basename $$2 .mustache | tr a-z.- A-Z__) \\"; sed "$$3"'; s/[\\"]/\\&/g; s/.*/        "&'$$4'" \\/' $$2; echo '        ""'; }; \
-	  (for file in $(TEMPLATES); do text TEMPLATE $$file 's/^//' '\\n'; done; \
-	  echo '#define TRANSLATIONS \'; for file in $(TRANSLATED); do \
-	    echo "        { \"$$(basename $$(dirname $$file))\", \"$$(basename $$file .mustache)\", \"\" \\"; \
-	    sed 's/[\\"]/\\&/g; s/.*/        "&\\n" \\/' $$file; echo '        "" }, \'; done; echo; \
-	  for file in $(PRESETS); do text PRESET $$file 's/^//' '\\n'; done; \
-	  echo '#define PAGE_PART_NAMES $(PARTS:%="%",)'; echo "#define PAGE_PARTS $$(echo $(PARTS:%=PAGE_PART_%_HTML,) | tr a-z- A-Z_)"; \
-	  for file in $(PAGES); do text PAGE $$file 's/^ *//' '\\n'; done) > $@.new && mv $@.new $@
-
 # The dependency files record which objects include the generated headers.
 $(SOURCES:%.c=$(B)/%.o): | $(B)/templates.h $(B)/languages.h
 
@@ -88,14 +96,19 @@ $(B)/docs-tables: $(patsubst %.c,$(B)/%.o,$(wildcard tests/docs/*.c)) $(B)/libcl
 $(B)/closedloopd.catalog: $(B)/docs-tables
 	$(call STEP,GEN ) $< catalog >$@.new && mv $@.new $@
 
+compile_commands.json: $(B)/templates.h $(B)/languages.h FORCE ## write the compilation database for clangd and other tools
+	@command=$(call QUOTED,$(subst ",\",$(subst \,\\,$(COMPILE) $(LIBLINEAR)))); find daemon tests bench -name '*.c' | sort | \
+	  while read -r file; do printf '{"directory": "%s", "file": "%s", "command": "%s -c %s"}\n' "$$PWD" $$file "$$command" $$file; done | \
+	  sed '1s/^/[/; $$!s/$$/,/; $$s/$$/]/' >$@
+
 clean: ## remove build output
-	rm -rf build
+	rm -rf build compile_commands.json
 
 help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  \1\t\2/p' $(filter-out %.d,$(MAKEFILE_LIST)) | expand -t 20
+	@sed -n 's/^\([a-z_.-]*\):.*## \(.*\)/  \1\t\2/p' $(filter-out %.d,$(MAKEFILE_LIST)) | expand -t 25
 
-include conf/languages/languages.mk systemd/install.mk tests/tests.mk tests/lint/lint.mk bench/bench.mk
+include conf/templates.mk conf/languages/languages.mk systemd/install.mk tests/tests.mk tests/lint/lint.mk bench/bench.mk
 
-.PHONY: all clean help
+.PHONY: all debug clean help FORCE
 .SECONDARY:
 -include $(shell find $(addprefix $(B)/,daemon tests bench analyzed) -name '*.d' 2>/dev/null)
