@@ -25,7 +25,7 @@ typedef struct XmlReader {
         void *userdata;
         Buffer content;
         int depth;
-        int64_t last_tag_at;
+        int64_t bytes_since_tag; /* in whole chunks */
         bool is_stopped;
         const char *fault;
 } XmlReader;
@@ -82,7 +82,7 @@ static void element_start(void *userdata, const char *name, const char **attribu
 {
         XmlReader *r = userdata;
         r->content.len = 0;
-        r->last_tag_at = XML_GetCurrentByteIndex(r->parser);
+        r->bytes_since_tag = 0;
         if (++r->depth > DEPTH_MAX)
                 reader_stop(r, "elements are nested too deeply");
         else if (r->handlers->start && !r->handlers->start(r->userdata, local_name(name), attributes))
@@ -121,7 +121,7 @@ static const char *part_parse(XmlReader *r, zip_file_t *file, uint64_t declared_
                                            "it is too large when unpacked (limit: %d MiB); save the sheet as CSV",
                                            r->handlers->bytes_max_mib)
                                 .data;
-                if (total - r->last_tag_at > TOKEN_BYTES_MAX)
+                if (r->bytes_since_tag > TOKEN_BYTES_MAX)
                         return "a cell or tag is too large (limit: 1 MiB)";
                 void *chunk = XML_GetBuffer(r->parser, CHUNK_BYTES);
                 must(chunk != NULL);
@@ -129,6 +129,7 @@ static const char *part_parse(XmlReader *r, zip_file_t *file, uint64_t declared_
                 if (got < 0)
                         return zip_file_strerror(file);
                 total += got;
+                r->bytes_since_tag += got;
                 if (XML_ParseBuffer(r->parser, (int)got, got == 0) != XML_STATUS_OK)
                         return r->is_stopped ? r->fault : XML_ErrorString(XML_GetErrorCode(r->parser));
         }
