@@ -1,10 +1,10 @@
 #!/usr/bin/python3
-"""interfaces - replays commands, API calls and page requests on the database of release 445de42b.
+"""interfaces - replays commands, API calls and page requests on the database of a release.
 
-Each line of tests/upgrade/445de42b/requests.tsv is a request, the release's exit code or HTTP status, and the JSON values that
+Each line of tests/upgrade/RELEASE/requests.tsv is a request, the release's exit code or HTTP status, and the JSON values that
 differ from the last line that had them. To add requests, append them and record the results again:
 
-  CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/interfaces.py"""
+  CLOSEDLOOPD=OLD/build/closedloopd tests/system/compatibility/interfaces.py RELEASE"""
 
 from __future__ import annotations
 
@@ -31,17 +31,17 @@ from web.test_page import token
 from compatibility.test_upgrade import reminders, restored
 from compatibility.upgrade import FIXTURES
 
-RECORDING = FIXTURES / "445de42b" / "requests.tsv"
+RECORDINGS = {path.parent.name: path for path in sorted(FIXTURES.glob("*/requests.tsv"))}
 TOKENS = {"admin": 'scope = "admin";', "crm": 'scope = "act";', "reader": 'scope = "read";',
           "ana": 'scope = "act"; person = "ana";', "north": 'scope = "act"; territory = "North";'}
 FEATURES = """pilot = { }; reports = { second_score = "90 days"; }; signals = { tell = [ "ines" ]; };"""
 
 
 class Interfaces:
-    def __init__(self, env: Env):
+    def __init__(self, env: Env, release: str):
         tokens = ", ".join(f'{{ name = "{name}"; token = {{ file = "{secret_file(env, name, token_of(name))["file"]}"; }}; {limits} }}'
                            for name, limits in TOKENS.items())
-        self.site, before = restored(env, "445de42b", "sqlite", f"api = {{ tokens = ( {tokens} ); }}; {FEATURES}")
+        self.site, before = restored(env, release, "sqlite", f"api = {{ tokens = ( {tokens} ); }}; {FEATURES}")
         self.until = before["at"] + 3600
         eventually(lambda: {5, 6} <= set(reminders(self.site)), "the reminders that are due have been sent")
 
@@ -58,7 +58,9 @@ class Interfaces:
 
     def send(self, line: str) -> tuple[int, Any]:
         """A line is "ctl WORDS", "api TOKEN PATH [JSON]" or "page PERSON PLACE [FORM]"."""
-        eventually(lambda: all(row["state"] != "pending" for row in self.site.daemon.ask("deliveries")["data"]), "all is sent")
+        # Messages to customers wait for Kafka, which is not there.
+        eventually(lambda: all(row["state"] != "pending" or row["recipient"] == "customer"
+                               for row in self.site.daemon.ask("deliveries")["data"]), "all is sent")
         kind, rest = line.split(" ", 1)
         if kind == "ctl":
             done = self.ctl("--json", *shlex.split(rest))
@@ -87,16 +89,16 @@ def values(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
         yield path, value
 
 
-def record(env: Env) -> None:
-    interfaces, lines, seen = Interfaces(env), [], {}
-    for line in (line.split("\t")[0] for line in RECORDING.read_text().splitlines()):
+def record(env: Env, release: str) -> None:
+    interfaces, lines, seen = Interfaces(env, release), [], {}
+    for line in (line.split("\t")[0] for line in RECORDINGS[release].read_text().splitlines()):
         status, data = interfaces.send(line)
         new = {path: value for path, value in values(data) if seen.get(path, ...) != value or path.endswith("#")}
         seen |= new
         lines.append(f"{line}\t{status}\t{json.dumps(new, ensure_ascii=False, separators=(',', ':'))}\n")
-    RECORDING.write_text("".join(lines))
+    RECORDINGS[release].write_text("".join(lines))
 
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder, closing(Env("interfaces", Path(folder), running_kafka)) as environment:
-        record(environment)
+        record(environment, *sys.argv[1:])

@@ -1,18 +1,26 @@
-"""Commands, routes and their JSON are those of the previous release. interfaces.py describes the recording."""
+"""Commands, routes and their JSON are those of earlier releases. interfaces.py describes the recording."""
 
 import json
 
+import pytest
 from harness.core import Env
 
-from compatibility.interfaces import RECORDING, Interfaces, values
+from compatibility.interfaces import RECORDINGS, Interfaces, values
+
+# Results that a later release has changed on purpose.
+CHANGED = {
+    # Since 0.4.0 a note notifies the owner, so the newest delivery is another one.
+    ("c5571813", "ctl case 6 --limit 1"): {".deliveries.delivery": 19, ".deliveries.message": "note", ".deliveries.rung": -7},
+}
 
 
-def test_recorded_requests_have_the_same_results(env: Env) -> None:
-    interfaces, differences = Interfaces(env), []
-    for line, status, recorded in (line.split("\t") for line in RECORDING.read_text().splitlines()):
+@pytest.mark.parametrize("release", RECORDINGS)
+def test_recorded_requests_have_the_same_results(env: Env, release: str) -> None:
+    interfaces, differences = Interfaces(env, release), []
+    for line, status, recorded in (line.split("\t") for line in RECORDINGS[release].read_text().splitlines()):
         now, data = interfaces.send(line)
         found = dict(values(data)) | {"status": now}
-        expected = json.loads(recorded) | {"status": int(status)}
+        expected = json.loads(recorded) | {"status": int(status)} | CHANGED.get((release, line), {})
         differences += [(line, path, value, found.get(path, "missing")) for path, value in expected.items()
                         if found.get(path, "missing") != value]
     assert not differences, "\n".join(map(str, differences))

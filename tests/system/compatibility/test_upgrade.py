@@ -13,15 +13,16 @@ from contextlib import closing
 from urllib.parse import urlsplit
 from urllib.request import Request, urlopen
 
-from engine.test_clock import Faults
 from harness.core import CTL
 from harness.patience import eventually
 from harness.postgres import Postgres
+from mocks.fault_time import Faults
 from web.test_page import Phone, token
 
 from compatibility.upgrade import ACTIONS, CASES, FIXTURES, Installation
 
 STABLE = ("number", "id", "state", "owner", "customer", "severity", "rule", "submitted_at", "window_ends_at", "contacted_at", "outcome")
+STABLE_IF_PRESENT = ("resolve_by", "customer_confirmed")
 # PostgreSQL refuses UPDATE and DELETE on these tables once they are in a publication.
 WITHOUT_REPLICA_IDENTITY = ("SELECT relname FROM pg_class c WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace "
                             "AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND relreplident = 'd')")
@@ -48,7 +49,7 @@ def restored(env, release, database, more_options=""):
     before = json.loads((FIXTURES / release / f"{database}.json").read_text())
     dump = (FIXTURES / release / f"{database}.sql").read_text()
     server = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt")) if database == "postgresql" else None
-    clock = Faults(server or env)       # links expire, so the clocks are set back to the day of the recording
+    clock = Faults((server or env).folder)       # links expire, so the clocks are set back to the day of the recording
     clock.clock(before["at"] + 200 - time.time())
     clock.set(is_synchronised=1)
     site = Installation(env, release, "127.0.0.1:1", server)
@@ -94,9 +95,10 @@ def upgraded(env, release, database="sqlite"):
     before["output"]["status"]["kafka"]["partitions"] = []      # the release's Kafka cluster is gone
     for command, old in before["output"].items():
         assert_only_grown(old, site.query(command), command)
-    for number in range(1, CASES + 1):
-        old, new = before["output"][f"case {number}"], site.query(f"case {number}")
+    for command in (command for command in before["output"] if command.startswith("case ")):
+        old, new = before["output"][command], site.query(command)
         assert [old["case"].get(key) for key in STABLE] == [new["case"].get(key) for key in STABLE]
+        assert all(old["case"][key] == new["case"][key] for key in STABLE_IF_PRESENT if key in old["case"])
         history = [[(event["at"], event["kind"], event["by"]) for event in case["events"]] for case in (old, new)]
         assert history[0] == history[1][:len(history[0])]
 
@@ -167,6 +169,18 @@ def test_from_c5571813(env):
 
 def test_from_c5571813_on_postgresql(env):
     upgraded(env, "c5571813", "postgresql")
+
+
+def test_from_9ae739c9(env):
+    site, before = upgraded_with_links(env, "9ae739c9")
+    assert site.query("case 7")["case"]["customer_confirmed"] is True
+    old, new = ([(row["delivery"], row["state"]) for row in rows if row["recipient"] == "customer"]
+                for rows in (before["output"]["deliveries"], site.query("deliveries")))
+    assert old and new == old, "no customer gets a message because of the upgrade"
+
+
+def test_from_9ae739c9_on_postgresql(env):
+    upgraded(env, "9ae739c9", "postgresql")
 
 
 def test_commands_that_earlier_releases_accepted_only_warn(env):

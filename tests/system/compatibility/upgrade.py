@@ -15,12 +15,15 @@ import sys
 import tempfile
 import time
 from contextlib import closing
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from harness.chats import LINK_KEY
-from harness.core import ROOT, Daemon, Env, answers, running_kafka
+from harness.core import ROOT, Daemon, Env, Kafka, answers, instant_text, running_kafka
+from harness.forms import Page
 from harness.patience import eventually, free_port
 from harness.postgres import Postgres
 
@@ -50,7 +53,7 @@ class Installation:
             "sqlite": str(env.folder / "closedloop.db")}
         values = {"BROKERS": brokers, "STORE": " ".join(f'{name} = "{value}";' for name, value in store.items()), "WEB": self.web,
                   "METRICS": f"127.0.0.1:{free_port()}", "FOLDER": str(env.folder), "HOOK": self.receivers.url("/hook"),
-                  "CHAT": self.receivers.url("/chat")}
+                  "CHAT": self.receivers.url("/chat"), "SMS": self.receivers.url("/sms")}
         main = shutil.copytree(FIXTURES / release / "etc", env.folder / "etc") / "closedloopd.conf"
         main.write_text(re.sub(r"@([A-Z]+)@", lambda name: values[name[1]], main.read_text()))
         env.secret()
@@ -78,6 +81,26 @@ def database_dump(site: Installation, server: Postgres | None) -> str:
         return "\n".join([*pragmas, *store.iterdump(), ""])
 
 
+def resolutions_play(site: Installation, kafka: Kafka) -> list[int]:
+    """For releases with customer messages. Case 7 gets a no and then a yes, 8 has its deadline extended twice, and 9, of the same
+    account as 7, is lost. Returns these numbers."""
+    accounts = {7: ("Hotel Sol", 12000), 8: ("Berg Tours", 3000), 9: ("Hotel Sol", 12000)}
+    kafka.produce_lines("responses", [json.dumps(response(number) | {
+        "customer": {"id": f"c-{number}", "name": "Tom Berg", "phone": f"+44 20 5550 010{number}"},
+        "account": {"territory": "UKI", "name": name, "value": value}}) for number, (name, value) in accounts.items()])
+    site.receivers.await_records(len(accounts), "http", "/sms")
+    for round_number, answer in enumerate(("no", "yes"), 1):
+        site.query("contact 7 --by ana")
+        site.query("close 7 --by ana --outcome recovered --cause delivery")
+        question = json.loads(site.receivers.await_records(len(accounts) + round_number, "http", "/sms")[-1]["body"])
+        Page(f"http://{site.web}{urlsplit(question['data']['url']).path}").submit(resolved=answer, comment=f"Round {round_number}")
+    first, second = (instant_text(datetime.now(UTC) + timedelta(days=days)) for days in (8, 12))
+    for command in ("contact 8 --by ana", f"commit 8 --by ana --what Refund --due {first}", f"reschedule 8 --by ana --due {second} --note Bank",
+                    "contact 9 --by ana", "close 9 --by ana --outcome lost --amount 5000"):
+        site.query(command)
+    return list(accounts)
+
+
 def record(env: Env, release: str, database: str = "sqlite") -> None:
     kafka = env.kafka()
     server = env.postgres() if database == "postgresql" else None
@@ -89,8 +112,10 @@ def record(env: Env, release: str, database: str = "sqlite") -> None:
     site.receivers.await_records(CASES)
     for action in ACTIONS:
         site.daemon.ctl(*action)
-    eventually(lambda: all(row["state"] == "accepted" for row in site.query("deliveries")), "all notifications are delivered")
-    seen = {"at": int(time.time()), "notifications": site.notifications(), "output": {command: site.query(command) for command in QUERIES}}
+    more = resolutions_play(site, kafka) if "customer_messages" in site.daemon.config.read_text() else []
+    queries = [*QUERIES, *(f"case {number}" for number in more)]
+    eventually(lambda: all(row["state"] in ("accepted", "dropped") for row in site.query("deliveries")), "all notifications are delivered")
+    seen = {"at": int(time.time()), "notifications": site.notifications(), "output": {command: site.query(command) for command in queries}}
     assert site.daemon.stop() == 0
     (FIXTURES / release / f"{database}.json").write_text(json.dumps(seen, ensure_ascii=False) + "\n")
     (FIXTURES / release / f"{database}.sql").write_text(database_dump(site, server))

@@ -1,0 +1,31 @@
+"""fault_time - builds fault_time.c, and tells the processes that preload it what to believe and wait for."""
+
+import mmap
+import struct
+import subprocess
+from pathlib import Path
+
+
+class Faults:
+    """The library and the shared file are made in the folder. A process takes part if it is started with `environment`."""
+
+    PLACES = ("wall_us", "boot_us", "is_synchronised", "hangs_sync", "hangs_loop", "timesync_at")
+
+    def __init__(self, folder: Path, name: str = "wish"):
+        library, wish = folder / "fault_time.so", folder / name
+        subprocess.run(["gcc", "-shared", "-fPIC", "-O1", "-D_GNU_SOURCE", "-o", library, Path(__file__).with_suffix(".c")], check=True)
+        wish.write_bytes(bytes(8 * len(self.PLACES)))
+        with open(wish, "r+b") as file:
+            self.map = mmap.mmap(file.fileno(), 0)
+        self.environment = {"LD_PRELOAD": str(library), "FAULT_TIME": str(wish)}
+
+    def set(self, **wishes: float) -> None:
+        """All in one write, so that two clocks move together."""
+        data = bytearray(self.map)
+        for name, value in wishes.items():
+            struct.pack_into("q", data, 8 * self.PLACES.index(name), int(value))
+        self.map[:] = data
+
+    def clock(self, seconds: float) -> None:
+        """The wall clock is wrong by so much from now on."""
+        self.set(wall_us=seconds * 1_000_000)
