@@ -195,8 +195,8 @@ def test_three_hundred_hostile_texts_are_words_in_every_sink(env: Env) -> None:
             title, *lines = comparable(shown["ntfy"][index])
             # Slack's titles have 150 characters, and each of & < > counts for up to five.
             is_whole = sink != "slack" or sum(title.count(sign) for sign in "&<>") < 20
-            is_whole &= sink != "email" or "…" not in title       # a subject has room for longer names
-            missing = [line for line in lines + [title] * is_whole if line not in there]
+            pieces = title.split("…") if sink == "email" else [title]       # a subject has room for longer names
+            missing = [line for line in lines + pieces * is_whole if line not in there]
             assert not missing, f"{sink}, {words[index]!r}: {missing} is not in {there!r}"
 
     log = daemon.log.read_text(encoding="utf-8", errors="replace")
