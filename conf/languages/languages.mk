@@ -25,12 +25,15 @@ update-po: $(CATALOGUES:conf/languages/%=$(B)/po/%) ## add new phrases to conf/l
 	@for file in $^; do cmp -s $$file conf/languages/$${file##*/} || cp $$file conf/languages/; \
 	  msgfmt --statistics --verbose -o /dev/null conf/languages/$${file##*/}; done
 
+# A phrase without a translation is shown in English, so only COMPLETE=1, which make check-release sets, requires all of them.
 # msgcmp finds missing and fuzzy translations, grep empty plural forms. msgfmt does not know our placeholders, so %name% is
 # checked as Python's %(name)s. The headers omit dates and names on purpose.
-lint-po: $(CATALOGUES:conf/languages/%=$(B)/po/%)
-	@for file in $^; do po=conf/languages/$${file##*/}; \
-	  cmp -s $$po $$file || { echo "$$po is not up to date: run make update-po"; failed=1; continue; }; \
-	  msgcmp $$po $(POT) && ! grep -Hn '^msgstr\[.\] ""$$' $$po || failed=1; \
+lint-po: $(if $(COMPLETE),$(CATALOGUES:conf/languages/%=$(B)/po/%)) ## check the translations; COMPLETE=1 also fails if one is missing
+	@for po in $(CATALOGUES); do \
+	  if [ -n "$(COMPLETE)" ]; then \
+	    cmp -s $$po $(B)/po/$${po##*/} || { echo "$$po is not up to date: run make update-po"; failed=1; continue; }; \
+	    msgcmp $$po $(POT) || failed=1; fi; \
+	  ! msgattrib --translated --no-fuzzy --no-wrap $$po | grep -H --label=$$po -B2 '^msgstr\[.\] ""$$' || failed=1; \
 	  said=$$(sed -E 's/%(\w+)%/%(\1)s/g; s/^$$/#, python-format/' $$po | msgfmt --check -o /dev/null - 2>&1) || failed=1; \
 	  echo "$$said" | sed -n "/warning: header field/d; s|^<stdin>|$$po|p"; done; [ -z "$$failed" ]
 

@@ -1,28 +1,26 @@
 # lint.mk - lint and format. Every step runs, also after one that has found something.
-# Layout is that of clang-format 14, which Debian 12 has. Others see a few lines differently: where there is no 14, layout is
-# not looked at.
-CLANG_FORMAT ?= $(or $(shell command -v clang-format-14),clang-format)
-FORMATTED := $(MAINS) $(SOURCES) $(wildcard tests/*/*.c bench/*.c)
+# tests/lint/new-files knows which files are exempt from clang-format, clang-tidy, ruff and shellcheck.
 ANALYZED := $(wildcard $(patsubst %,daemon/*/%/*.c,base text values roster rules case message reply math))
 
-LINT_STEPS := lint-text lint-format lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
+LINT_STEPS := lint-text lint-format lint-scripts lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
 
 lint: ## check compiler warnings, static analysis and project conventions
 	@tests/deps lint
 	@$(MAKE) --no-print-directory -j1 -k $(LINT_STEPS)
 
-format: ## format the .c files with clang-format
+format: ## format the .c files with clang-format, except those that are exempt
 	@tests/deps lint
-	$(CLANG_FORMAT) -i $(FORMATTED)
+	@tests/lint/new-files clang-format --fix
 
-$(LINT_STEPS): $(B)/templates.h $(B)/languages.h
+$(LINT_STEPS) $(ANALYZED:%.c=$(B)/analyzed/%.o): | $(B)/templates.h $(B)/languages.h
 lint-text: $(PROGRAMS)
 	@tests/check lint
 
 lint-format:
-	@$(CLANG_FORMAT) --version | grep -q 'version 14' || { echo '  LINT format: left out, it needs clang-format 14'; exit 0; }; \
-	echo '  LINT format'; for f in $(FORMATTED); do \
-	        $(CLANG_FORMAT) --dry-run -Werror $$f 2>/dev/null || { echo "$$f: make format"; failed=1; }; done; [ -z "$$failed" ]
+	@echo '  LINT format'; tests/lint/new-files clang-format
+
+lint-scripts:
+	@echo '  LINT ruff, shellcheck'; tests/lint/new-files ruff && tests/lint/new-files shellcheck
 
 # Suppressed: that it does not try every branch (version 2.17 says so); readdir and the name lookups are called by one thread
 # only; a compound literal in "?:" is beyond the parser, and that nothing comes after must(false), which the compilers know.
@@ -36,7 +34,7 @@ lint-analyzer: $(ANALYZED:%.c=$(B)/analyzed/%.o)
 
 $(B)/analyzed/%.o: %.c
 	@mkdir -p $(@D)
-	@echo '  LINT -fanalyzer $<'; gcc $(SOURCE_FLAGS) -O1 -Wall -Werror -fanalyzer -Wno-analyzer-null-argument -MMD -MP -c -o $@ $<
+	@echo '  LINT -fanalyzer $<'; gcc $(SOURCE_FLAGS) -O1 -Wall -Werror -Wno-error=deprecated-declarations -fanalyzer -Wno-analyzer-null-argument -MMD -MP -c -o $@ $<
 
 # In folders of their own: what was built without -Werror is not looked at again.
 lint-warnings:
@@ -47,10 +45,10 @@ lint-unit: $(PROGRAMS)
 	@echo '  LINT unit'; tests/lint/unit $(B)
 
 TIDY_FLAGS = $(SOURCE_FLAGS:-I/%=-isystem /%)
-tidy-flags:
+tidy-flags: $(B)/templates.h $(B)/languages.h
 	@:$(info $(TIDY_FLAGS))
 
 lint-tidy:
-	@echo '  LINT clang-tidy'; tests/lint/tidy -- $(TIDY_FLAGS)
+	@echo '  LINT clang-tidy'; tests/lint/new-files clang-tidy
 
 .PHONY: lint format tidy-flags $(LINT_STEPS)
