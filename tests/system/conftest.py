@@ -14,13 +14,16 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from harness import inside
-from harness.core import ROOT, RUNNING_KAFKA, SESSION_CLEANUP, Env, Kafka, running_kafka
+from harness import inside, packages
+from harness.core import ROOT, RUNNING_KAFKA, SESSION_CLEANUP, Env, Kafka, programs_build, running_kafka
+from harness.patience import ports_release
+from harness.startup.sitecustomize import modules_hide
 from tiers import SLOW, tier_of
 
 FAULTS = ROOT / "build" / "results" / "faults.jsonl"    # read by tests/docs/faults; a test's last line counts
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 FOLDER = pytest.StashKey[Path]()        # shared by all workers; tmp_path would delete failures after three more runs
+VIEWS = pytest.StashKey[Callable[[str], dict[str, str]]]()      # by package set
 REPORTS: dict[str, pytest.TestReport] = {}
 
 
@@ -48,11 +51,33 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     for number in SIGNALS:
         signal.signal(number, interrupt)
+    views = tempfile.TemporaryDirectory(prefix="closedloop-packages-")
+    config.add_cleanup(views.cleanup)
+    config.stash[VIEWS] = functools.cache(lambda package_set: packages.view(package_set, Path(views.name)))
     if folder := getattr(config, "workerinput", {}).get("folder"):
         config.stash[FOLDER] = Path(folder)
     else:
+        programs_build()
         config.stash[FOLDER] = Path(tempfile.mkdtemp(prefix="closedloop-"))
         config.add_cleanup(lambda: end_run(config.stash[FOLDER]))
+
+
+def packages_restrict(config: pytest.Config, package_set: str) -> None:
+    os.environ.update(config.stash[VIEWS](package_set))
+    modules_hide()
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection(session: pytest.Session) -> None:
+    """Every tier imports all test files, so what they import at the top must be in the first tier's set."""
+    packages_restrict(session.config, "check")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """The later tiers have the names of their package sets."""
+    tier = tier_of(f"{item.path.stem}:{item.originalname}")
+    packages_restrict(item.config, tier if tier != "main" else "inside" if inside.IS_ASKED_FOR else "check")
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -119,7 +144,7 @@ def shared_kafka(run_folder: Path) -> Callable[[], Kafka]:
     def start() -> Kafka:
         with open(run_folder / "kafka.lock", "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            return Kafka(run_folder / "kafka").start()
+            return Kafka(run_folder / "kafka").start("--secure")
     return functools.cache(running_kafka if RUNNING_KAFKA else start)
 
 
@@ -132,6 +157,7 @@ def env(request: pytest.FixtureRequest, run_folder: Path, shared_kafka: Callable
     made = Env(name, folder, shared_kafka)
     yield made
     made.close()
+    ports_release()
     report = REPORTS.get(request.node.nodeid)    # None if interrupted
     if report:
         FAULTS.parent.mkdir(parents=True, exist_ok=True)

@@ -12,16 +12,19 @@ MAIN = {"test_init", "test_init_detection", "test_assess:test_figures_agree_with
         "test_improvement_journey", "test_improvements:test_the_effect_is_measured_on_imported_history",
         "test_improvements:test_forms_keep_what_was_typed_and_respect_rights",
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
-        "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
+        "test_isolation", "test_build", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or wait for minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_improvements:test_intervals_agree_with_statsmodels"}
 
+# make check-full, although their file is in MAIN.
+FULL = {"test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
+
 # Started first, and given twice the timeout.
-SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines"}
+SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines", "test_accessibility"}
 
 
 def tier_of(test: str) -> str:
     names = {test, test.partition(":")[0]}
-    return "release" if names & RELEASE else "main" if names & MAIN else "full"
+    return "release" if names & RELEASE else "main" if names & MAIN and test not in FULL else "full"

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """company.py FOLDER [SEED] - plays the year 2025 of a company of three units, and leaves its configuration and store there:
 
-    make build/player && tests/year/company.py /tmp/year && build/closedloopd -c /tmp/year/closedloopd.conf
+    tests/year/company.py /tmp/year && build/closedloopd -c /tmp/year/closedloopd.conf
     build/closedloopctl -s /tmp/year/control.sock cases
 
 All begin in the shadow. North goes live in April and South in August; West is the control. The units differ from the start, and
@@ -123,6 +123,7 @@ class Company:
                  *((day + 3 * HOUR, "audit", source, "") for day in range(FIRST + DAY, END, DAY) for source in SOURCES)]
         self.audits: list[Any] = []
         self.lines = deque(sorted(lines, key=lambda line: line[0]))
+        subprocess.run(["make", "-s", "-C", HERE.parents[1], "all", "build/player"], check=True)
         self.player = subprocess.Popen([HERE.parents[1] / "build" / "player", self.store], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                        encoding="utf-8")
         self.change("FOLDER", str(folder))

@@ -9,7 +9,7 @@ from typing import Any
 from harness.group import HASTY, Group, await_dealt, share
 from harness.core import HERE, SOURCE, Books, Daemon, Env, Produced, answers, eventually, unhappy
 from mocks.receivers import Receivers
-from engine.test_clock import Faults
+from mocks.fault_time import Faults
 from intake.test_kafka_acts import tell, told
 from intake.test_kafka_health import health, later
 from intake.test_kafka_log import kafka_topics
@@ -32,7 +32,7 @@ def count(env: Env, group: Group, receivers: Receivers, produced: list[Produced]
 
 def test_split_ownership_a_stall_past_max_poll_interval_during_a_rebalance(env: Env):
     """The daemon refuses the cooperative assignor, so the control is a bare consumer of the same library."""
-    kafka, program, faults = env.kafka(), env.folder / "stall", Faults(env)
+    kafka, program, faults = env.kafka(), env.folder / "stall", Faults(env.folder)
     group, topic, receivers = pair(env, 2, HASTY)
     subprocess.run(["gcc", "-D_GNU_SOURCE", "-o", program, HERE / "stall.c", "-lrdkafka"], check=True)
     controls = {}

@@ -21,7 +21,7 @@ from typing import Iterator
 from harness.group import HASTY, Group, await_dealt, share
 from harness.core import HERE, Books, CtlError, Daemon, Env, Kafka, Produced, answers, eventually, instant_text, raw_line
 from harness.postgres import conninfo
-from engine.test_clock import Faults
+from mocks.fault_time import Faults
 from intake.test_events import published
 from mocks.wire import Wire
 
@@ -83,7 +83,7 @@ class Site:
         detour = self.env.folder / "detour.so"
         subprocess.run(["gcc", "-shared", "-fPIC", "-D_GNU_SOURCE", "-o", detour, HERE.parent / "mocks/detour.c"], check=True)
         for number, (daemon, wrong) in enumerate(zip(self.group.daemons, CLOCKS)):
-            address, faults = f"127.0.0.{11 + number}", Faults(self.env, f"wish-{number}")
+            address, faults = f"127.0.0.{11 + number}", Faults(self.env.folder, f"wish-{number}")
             faults.clock(wrong)
             daemon.environment = faults.environment | {"LD_PRELOAD": f"{faults.environment['LD_PRELOAD']}:{detour}", "DETOUR": address}
             self.wires |= {(daemon, to): [self.wire(address, port) for port in theirs] for to, theirs in ports.items()}

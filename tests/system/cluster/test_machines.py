@@ -13,14 +13,14 @@ from datetime import datetime, timedelta, timezone
 from email.message import EmailMessage
 from email.utils import parseaddr
 from http.server import BaseHTTPRequestHandler, HTTPServer
-from types import SimpleNamespace
 from typing import Optional
 
 from harness.core import CTL, PEOPLE, Daemon, Env, csv_text, eventually, free_port, libconfig, person
 from harness.mailserver import ADDRESS, Dovecot
 from harness.postgres import Postgres
 from mocks.telegram import Telegram
-from engine.test_clock import HOUR, LADDER, Faults, unhappy_answers
+from engine.test_clock import HOUR, LADDER, unhappy_answers
+from mocks.fault_time import Faults
 
 
 class Company:
@@ -150,7 +150,7 @@ def test_a_change_counts_when_all_have_it_and_what_was_replaced_does_not_come_ba
 
 def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     database = env.cleanup.enter_context(Postgres(env.folder / "postgres.txt"))
-    clock = Faults(SimpleNamespace(folder=database.folder))
+    clock = Faults(database.folder)
     for path in clock.environment.values():
         shutil.chown(path, database.folder.owner())
     database.how["env"] |= clock.environment
@@ -158,7 +158,7 @@ def test_all_go_by_the_clock_of_the_database_and_doubt_it_together(env: Env):
     policy = {"policies.d/one-day.conf": {"policy": {"ladder": LADDER, "least_notice": "1 second"}}}
     a, b = (company.instance(name, files=policy) for name in "ab")
     for daemon, name, seconds in (a, "a", 600), (b, "b", -600):
-        own = Faults(SimpleNamespace(folder=env.folder / name))
+        own = Faults(env.folder / name)
         own.clock(seconds)
         daemon.environment = own.environment
     start(a, b)

@@ -84,8 +84,8 @@ def test_the_microsoft_example(env: Env) -> None:
         "http://proxy.example.com:3128": proxy.url,
         'https://login.microsoftonline.com/TENANT/oauth2/v2.0/token";': f'{provider.token_url}"; plain_http = true;',
         "APPLICATION": "loop",
-        "kafka.example.com:9093": kafka.secure()["oauth"],
-        'SASL_SSL"': f'SASL_SSL", "ssl.ca.location={kafka.secure()["authority"]}"',
+        "kafka.example.com:9093": kafka.secure(env.folder)["oauth"],
+        'SASL_SSL"': f'SASL_SSL", "ssl.ca.location={kafka.secure(env.folder)["authority"]}"',
         "https://registry.example.com": registry.url,
         'type = "teams";': f'type = "teams"; ca_file = "{teams.ports["certificate"]}";',
         'https://graph.microsoft.com/v1.0/users/loop@example.com";': f'{graph.url}"; ca_file = "{graph.certificate}";',
@@ -114,8 +114,8 @@ def test_the_microsoft_example(env: Env) -> None:
 
 def test_the_self_hosted_example(env: Env) -> None:
     provider = identity_provider(env, lifetime=3)
-    kafka = env.kafka(True, "--secure")
-    secure = kafka.secure()
+    kafka = env.kafka()
+    secure = kafka.secure(env.folder)
     kafka.allow(kafka.topic(TOPIC), secure["user"])
     receivers = env.receivers(https=0, smtp=0, smtp_tls="required", smtp_user="loop", smtp_password="letmesend")
     receivers.http("/hooks/1", {"body": "ok"})

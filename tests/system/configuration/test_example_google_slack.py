@@ -37,8 +37,8 @@ def test_reps_reply_by_slack_button_and_by_gmail_while_tokens_expire(env: Env) -
     smtp = env.receivers(smtp=0, smtp_tls="required", smtp_user=ADDRESS, smtp_oauth=google.introspection_url)
     slack = env.cleanup.enter_context(closing(Slack(env.folder)))
     registry = env.cleanup.enter_context(SchemaRegistry(login="closedloop:hunter2-registry"))
-    kafka = env.kafka(True, "--secure")
-    secure, topic = kafka.secure(), env.topic(kafka)
+    kafka = env.kafka()
+    secure, topic = kafka.secure(env.folder), env.topic(kafka)
     kafka.allow(topic, secure["user"])
     daemon = example_start(env, {
         "kafka.example.com:9093": secure["good"],

@@ -1,17 +1,15 @@
 """Time, and who waits for whom: clocks that step, threads that hang, days of outage, and what a slow receiver holds up."""
 
 import json
-import mmap
 import signal
 import socket
-import struct
 import subprocess
 import threading
 import time
 from datetime import datetime, timedelta, timezone
-from pathlib import Path
 
 from harness.core import CTL, PEOPLE, Env, answers, eventually
+from mocks.fault_time import Faults
 
 HOUR = 3600
 
@@ -82,29 +80,6 @@ def test_an_attempt_that_does_not_pause_the_ladder_any_more_says_so(env: Env):
 
 # --- the daemon's clock and threads
 
-class Faults:
-    """What fault_time.c makes the daemon believe and wait for."""
-
-    PLACES = ("wall_us", "boot_us", "is_synchronised", "hangs_sync", "hangs_loop", "timesync_at")
-
-    def __init__(self, env, name="wish"):
-        library, wish = env.folder / "fault_time.so", env.folder / name
-        subprocess.run(["gcc", "-shared", "-fPIC", "-O1", "-D_GNU_SOURCE", "-o", library,
-                        Path(__file__).parents[1] / "mocks/fault_time.c"], check=True)
-        wish.write_bytes(bytes(8 * len(self.PLACES)))
-        with open(wish, "r+b") as file:
-            self.map = mmap.mmap(file.fileno(), 0)
-        self.environment = {"LD_PRELOAD": str(library), "FAULT_TIME": str(wish)}
-
-    def set(self, **wishes):
-        for name, value in wishes.items():
-            struct.pack_into("q", self.map, 8 * self.PLACES.index(name), int(value))
-
-    def clock(self, seconds):
-        """The wall clock is wrong by so much from now on."""
-        self.set(wall_us=seconds * 1_000_000)
-
-
 class Manager:
     """What the service manager hears."""
 
@@ -138,7 +113,7 @@ class Scene:
     """A daemon whose clock a test sets. Operators hear of it: Ines."""
 
     def __init__(self, env, hold="15 minutes", manager=None):
-        self.kafka, self.receivers, self.faults = env.kafka(), env.receivers(), Faults(env)
+        self.kafka, self.receivers, self.faults = env.kafka(), env.receivers(), Faults(env.folder)
         self.topic = env.topic(self.kafka)
         settings = env.config(self.kafka, self.topic, self.receivers, {
             "closedloopd.conf": {"operators": ["ines"], "clock": {"hold": hold}},
@@ -406,7 +381,7 @@ def test_a_process_that_is_stopped_over_a_due_time_tells_once_and_late(env: Env)
 
 def test_a_thousand_overdue_cases_after_two_days_come_paced_oldest_first_each_once(env: Env):
     cases, rate = 1000, 100
-    kafka, receivers, faults = env.kafka(), env.receivers(), Faults(env)
+    kafka, receivers, faults = env.kafka(), env.receivers(), Faults(env.folder)
     topic = env.topic(kafka)
     daemon = env.daemon(env.config(kafka, topic, receivers, hooks(env, receivers, late_per_second=rate, in_flight=50) | {
         "policies.d/one-day.conf": {"policy": {"ladder": LADDER, "least_notice": "1 minute"}}}))

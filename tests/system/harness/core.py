@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import base64
 import csv
+import functools
 import hashlib
 import hmac
 import http.client
@@ -31,7 +32,7 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Callable, Iterable, Optional, Union
 
-from harness.patience import WAIT_SECONDS_MAX, eventually, free_port
+from harness.patience import WAIT_SECONDS_MAX, eventually, free_port, is_polling
 from harness.postgres import Postgres
 from mocks.receivers import Receivers
 
@@ -46,10 +47,18 @@ SESSION_CLEANUP = ExitStack()                     # for what several tests share
 
 SOURCE = "survey"                       # the name of the default configuration's source
 STOP_SECONDS_MAX = 30
+POLLED = ("cases", "case", "deliveries", "dead-letters", "queue", "report", "silences")
+KAFKA_PORTS_MAX = 7                     # with all secure listeners
 
 
 class Skipped(unittest.SkipTest):
     """This computer cannot run the test, for a reason that is not the program's."""
+
+
+def programs_build() -> None:
+    """For tests and tools that are started by hand. Whoever names the program under test has built it."""
+    if "CLOSEDLOOPD" not in os.environ:
+        subprocess.run(["make", "-s", "-C", ROOT, "system-build"], check=True)
 
 
 # --- answers
@@ -107,13 +116,18 @@ def raw_line(value: Optional[bytes], key: Optional[bytes] = None, partition: Opt
     return " ".join(words)
 
 
+@functools.cache
+def producer() -> str:
+    return subprocess.check_output([KAFKA, "producer"], text=True).strip()
+
+
 class Kafka:
     """A broker of tests/system/harness/kafka in a folder of its own."""
 
     def __init__(self, folder: Path):
         self.folder = folder
         self.bootstrap = ""
-        self.producer = self.tool("producer")
+        self.producer = producer()
 
     def tool(self, *arguments: Any) -> str:
         done = subprocess.run([str(KAFKA), *map(str, arguments)], stdin=subprocess.DEVNULL, capture_output=True,
@@ -124,12 +138,15 @@ class Kafka:
 
     def start(self, *options: str) -> Kafka:
         """Options count when the folder is new: "--secure", and settings of the broker."""
-        self.bootstrap = self.tool("start", self.folder, *options)
+        ports = ",".join(str(free_port()) for _ in range(KAFKA_PORTS_MAX))
+        self.bootstrap = self.tool("start", self.folder, f"--ports={ports}", *options)
         return self
 
-    def secure(self) -> dict[str, str]:
-        """What --secure has made; see tests/system/harness/kafka."""
-        return json.loads((self.folder / "secure.json").read_text(encoding="utf-8"))
+    def secure(self, folder: Path) -> dict[str, str]:
+        """What --secure has made; see tests/system/harness/kafka. Its files are copied to a folder that the daemon can read."""
+        made = self.folder / "tls"
+        copy = shutil.copytree(made, folder / "kafka-tls", dirs_exist_ok=True)
+        return json.loads((self.folder / "secure.json").read_text(encoding="utf-8").replace(str(made), str(copy)))
 
     def allow(self, topic: str, user: str, is_allowed: bool = True) -> None:
         self.tool("allow" if is_allowed else "forbid", self.folder, topic, user)
@@ -142,8 +159,11 @@ class Kafka:
 
     def topic(self, name: str, partitions: int = 1, **settings: Any) -> str:
         """Settings by their Kafka names, "_" for ".": retention_ms=1000."""
-        self.tool("topic", self.folder, name, partitions,
-                  *(f"{key.replace('_', '.')}={value}" for key, value in settings.items()))
+        done = subprocess.run([self.producer, self.bootstrap, name, "--create", str(partitions),
+                               *(f"--config={key.replace('_', '.')}={value}" for key, value in settings.items())],
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(f"kafka topic: {done.stderr.strip()}")
         return name
 
     def partitions(self, name: str, partitions: int) -> None:
@@ -189,7 +209,7 @@ class Kafka:
 
 
 def running_kafka() -> Kafka:
-    assert RUNNING_KAFKA, "set KAFKA_DIR to the folder of tests/system/harness/kafka start"
+    assert RUNNING_KAFKA, "set KAFKA_DIR to the folder of tests/system/harness/kafka start --secure"
     kafka = Kafka(Path(RUNNING_KAFKA))
     kafka.bootstrap = (kafka.folder / "bootstrap").read_text(encoding="ascii").strip()
     return kafka
@@ -467,9 +487,9 @@ class Daemon:
 
     def ctl(self, *arguments: Any) -> Any:
         """A verb of closedloopctl, answered as JSON (None when it says nothing)."""
-        if arguments == ("status",):        # tests poll it, and to start closedloopctl each time was a tenth of their work
+        if arguments == ("status",) or (is_polling() and arguments[0] in POLLED):       # starting closedloopctl costs 15 ms of CPU
             with suppress(OSError, ValueError):
-                if (said := self.ask("status"))["exit"] == 0:
+                if (said := self.ask(*arguments))["exit"] == 0:
                     return said["data"]
         done = subprocess.run([str(CTL), "-s", self.socket, "--json", *map(str, arguments)], stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False)
@@ -736,7 +756,7 @@ class Env:
         return "".join(path.read_text(encoding="utf-8", errors="replace") for path in sorted(self.folder.glob("*.log")))
 
     def kafka(self, own: bool = False, *options: str) -> Kafka:
-        """The broker that all tests share; own: one that this test may stop, kill and fill, with options."""
+        """The broker that all tests share, which has the listeners of --secure; own: one that this test may stop, kill and fill, with options."""
         if not own:
             return self.shared_kafka()
         kafka = Kafka(self.folder / "kafka")
@@ -772,7 +792,9 @@ class Env:
         return kafka.topic(f"{self.name.replace(':', '.')}{run}-{suffix}", partitions, **settings)
 
     def receivers(self, name: str = "receivers", **options: Any) -> Receivers:
-        return self.cleanup.enter_context(Receivers(self.folder / name, **(options or {"http": 0})))
+        """A port of 0 is replaced by a reserved one, which a listener keeps while a test has turned it off."""
+        options = {key: free_port() if value == 0 else value for key, value in (options or {"http": 0}).items()}
+        return self.cleanup.enter_context(Receivers(self.folder / name, **options))
 
     def secret(self) -> str:
         """The key of the default configuration's webhooks, made on first use."""

@@ -36,6 +36,8 @@ OUTSIDE = {
     "test_inside_unit": "they look at what the other tests run in",
     "test_receivers": "they try out the tests' own receivers and broker, and start no daemon",
     "test_harness": "they try out the tests' own counter and configuration; what they start is a stand-in",
+    "test_isolation": "they try out how tests are kept apart, and start no daemon",
+    "test_build": "they try out the Makefile on a copy of the sources, and start no daemon",
     "test_bare": "they install, build and try out the sources as on a new machine, and start no daemon",
     "test_check": "closedloopd -t is run by hand, by whoever edits the configuration",
     "test_pressure:test_without_file_descriptors_the_loop_rests_and_status_still_answers":

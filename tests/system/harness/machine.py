@@ -52,7 +52,7 @@ def need_container() -> None:
         raise Unavailable("it needs root")
     for program in ("debootstrap", "systemd-nspawn", "nsenter"):
         if not shutil.which(program):
-            raise Unavailable(f"{program} is not installed; run tests/deps check")
+            raise Unavailable(f"{program} is not installed; run tests/deps inside")
     if not Path("/sys/fs/cgroup/systemd").exists() and not Path("/sys/fs/cgroup/cgroup.controllers").exists():
         raise Unavailable("there is no cgroup tree that a systemd could use")
     running_release()
@@ -285,7 +285,7 @@ class Machine:
 
     def run(self, *command: Any, seconds_max: float = 120) -> subprocess.CompletedProcess:
         """Inside, as root."""
-        return subprocess.run(["nsenter", f"--target={self.leader}", "--all", "--wdns=/", "env", "-i", "LC_ALL=C.UTF-8",
+        return subprocess.run(["nsenter", f"--target={self.leader}", "--all", "--wdns=/", "/usr/bin/env", "-i", "LC_ALL=C.UTF-8",
                                "PATH=/usr/sbin:/usr/bin:/sbin:/bin", *map(str, command)],
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", check=False,
                               timeout=seconds_max)

@@ -2,38 +2,60 @@
 
 import random
 import socket
+import threading
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, Callable
 
 WAIT_SECONDS_MAX = 60
+POLL_SECONDS_MIN, POLL_SECONDS_MAX = 0.02, 0.1
+POLLING = threading.local()
+RESERVATIONS: list[socket.socket] = []
 
 
 def eventually(condition: Callable[[], Any], what: str, seconds_max: float = WAIT_SECONDS_MAX) -> Any:
     """Polls until the condition is true, and returns what it gave. It may index a list that is still too short."""
-    until = time.monotonic() + seconds_max
+    until, pause, was_polling = time.monotonic() + seconds_max, POLL_SECONDS_MIN, is_polling()
     while True:
         cause = None
         try:
+            POLLING.is_on = True
             if result := condition():
                 return result
         except IndexError as error:
             cause = error
+        finally:
+            POLLING.is_on = was_polling
         if time.monotonic() > until:
             raise AssertionError(f"not within {seconds_max:g} s: {what}") from cause
-        time.sleep(0.04)
+        time.sleep(pause)
+        pause = min(pause * 1.2, POLL_SECONDS_MAX)
+
+
+def is_polling() -> bool:
+    """Whether the caller is a condition of eventually()."""
+    return getattr(POLLING, "is_on", False)
 
 
 def free_port() -> int:
-    """Outside the range of outgoing connections, so that it stays free while the daemon is down."""
+    """Reserves a port until ports_release(), also while its server is down. It lies outside the range of outgoing connections.
+
+    The reservation is a socket that is bound but does not listen. It binds without SO_REUSEADDR, so it never gets a port that
+    another test or program holds. It then sets that option, which lets a server that also sets it listen there."""
     low, high = map(int, Path("/proc/sys/net/ipv4/ip_local_port_range").read_text(encoding="ascii").split())
-    choices = [port for port in range(10000, 65000) if not low <= port <= high] or list(range(10000, 65000))
-    for port in random.sample(choices, 100):
-        with socket.socket() as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                probe.bind(("127.0.0.1", port))
-                return port
-            except OSError:
-                continue
+    choices = [*range(10000, low), *range(max(high + 1, 10000), 65000)]
+    reservation = socket.socket()
+    for port in [*random.sample(choices, min(len(choices), 100)), 0]:       # 0: the kernel's choice
+        with suppress(OSError):
+            reservation.bind(("", port))
+            reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            RESERVATIONS.append(reservation)
+            return reservation.getsockname()[1]
     raise RuntimeError("there is no free port")
+
+
+def ports_release() -> None:
+    """After a test. A server that outlives the test holds its port by listening on it."""
+    while RESERVATIONS:
+        RESERVATIONS.pop().close()

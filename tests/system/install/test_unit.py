@@ -101,7 +101,7 @@ def test_the_unit_can_do_no_more_than_it_needs(env: Env):
     for path, may_write in {"/": False, "/etc/closedloop": False, "/usr/lib": False, "/var/log": False, "/tmp": True,
                             "/var/lib/closedloop": True, "/run/closedloop": True}.items():
         # As root: what keeps it out is the mount, not whose folder it is.
-        tried = subprocess.run(["nsenter", f"--target={pid}", "--mount", "mktemp", f"--tmpdir={path}"], capture_output=True, text=True,
+        tried = subprocess.run(["nsenter", f"--target={pid}", "--mount", "/usr/bin/mktemp", f"--tmpdir={path}"], capture_output=True, text=True,
                                check=False)
         assert (tried.returncode == 0) == may_write and ("Read-only" in tried.stderr) != may_write, (path, tried)
     assert not list(found.file("/tmp").glob("tmp.*")), "its /tmp is its own"

@@ -128,8 +128,8 @@ class MockCluster:
 # --- logins and certificates
 
 def test_kafka_scram_that_this_client_cannot_do_is_not_blamed_on_the_password_alone(env: Env):
-    kafka = env.kafka(True, "--secure")
-    secure, topic, receivers = kafka.secure(), env.topic(kafka), env.receivers()
+    kafka = env.kafka()
+    secure, topic, receivers = kafka.secure(env.folder), env.topic(kafka), env.receivers()
     kafka.allow(topic, secure["user"])
     daemon = env.daemon(env.config(kafka, topic, receivers, login(env, secure, sasl_mechanism="SCRAM-SHA-512")))
     daemon.start(is_ready=False)
@@ -149,7 +149,7 @@ def rdkafka_version():
 
 def test_kafka_tls_and_scram_from_answer_to_alert(env: Env):
     kafka = env.kafka(True, "--secure", "--old")        # see tests/system/harness/kafka
-    secure, topic, receivers = kafka.secure(), env.topic(kafka), env.receivers()
+    secure, topic, receivers = kafka.secure(env.folder), env.topic(kafka), env.receivers()
     kafka.allow(topic, secure["user"])
     produced = kafka.produce(topic, answers(60))
     changes = login(env, secure, sasl_mechanism="SCRAM-SHA-512")
@@ -161,8 +161,8 @@ def test_kafka_tls_and_scram_from_answer_to_alert(env: Env):
 
 
 def test_kafka_logins_certificates_and_permissions_that_fail_are_named(env: Env):
-    kafka = env.kafka(True, "--secure")
-    secure, topic, receivers = kafka.secure(), env.topic(kafka), env.receivers()
+    kafka = env.kafka()
+    secure, topic, receivers = kafka.secure(env.folder), env.topic(kafka), env.receivers()
     kafka.allow(topic, secure["user"])
     produced = kafka.produce(topic, answers(30))
     wrong = "NeverThePassword1"
@@ -202,8 +202,8 @@ def test_kafka_logins_certificates_and_permissions_that_fail_are_named(env: Env)
 
 
 def test_kafka_permission_on_the_topic_that_comes_goes_and_comes_back(env: Env):
-    kafka = env.kafka(True, "--secure")
-    secure, topic, receivers = kafka.secure(), env.topic(kafka), env.receivers()
+    kafka = env.kafka()
+    secure, topic, receivers = kafka.secure(env.folder), env.topic(kafka), env.receivers()
     produced = kafka.produce(topic, answers(30))
     daemon, manager = env.daemon(env.config(kafka, topic, receivers, login(env, secure))), Manager(env)
     daemon.environment = manager.environment

@@ -441,8 +441,8 @@ def test_a_process_that_is_killed_sets_no_innocent_record_aside(env: Env):
 
 
 def test_dead_letters_wait_for_the_permission_to_write_to_their_topic(env: Env):
-    kafka, receivers = env.kafka(True, "--secure"), env.receivers()
-    secure, topic, dead_topic = kafka.secure(), env.topic(kafka), env.topic(kafka, suffix="dead")
+    kafka, receivers = env.kafka(), env.receivers()
+    secure, topic, dead_topic = kafka.secure(env.folder), env.topic(kafka), env.topic(kafka, suffix="dead")
     for name in (topic, dead_topic):
         kafka.allow(name, secure["user"])
     kafka.produce_raw(topic, junk(5, 100))

@@ -113,7 +113,7 @@ def test_oauth_tokens_expire_and_the_provider_fails_without_loss(env: Env):
     registry = env.cleanup.enter_context(SchemaRegistry(identity=identity))
     registry.required_headers = {"target-sr-cluster": "lsrc-1"}
     kafka, receivers = env.kafka(True, f"--oauth={identity.jwks_url}"), env.receivers()
-    secure, topic, dead = kafka.secure(), env.topic(kafka), env.topic(kafka, suffix="dead")
+    secure, topic, dead = kafka.secure(env.folder), env.topic(kafka), env.topic(kafka, suffix="dead")
     kafka.allow(topic, "loop")      # but not the group: committing offsets is refused
     kafka.tool("permit", kafka.folder, dead, "loop")
     main = {"oauth": ({"name": "idp", "token_url": identity.token_url, "client_id": "loop", "private_network": True,
@@ -151,8 +151,8 @@ def test_oauth_tokens_expire_and_the_provider_fails_without_loss(env: Env):
 
 
 def test_a_password_rotates_on_reload_and_client_certificates_log_in(env: Env):
-    kafka, receivers = env.kafka(True, "--secure"), env.receivers()
-    secure, topic = kafka.secure(), env.topic(kafka)
+    kafka, receivers = env.kafka(), env.receivers()
+    secure, topic = kafka.secure(env.folder), env.topic(kafka)
     kafka.allow(topic, secure["user"])
     produced = kafka.produce(topic, answers(40))
     daemon = env.daemon(env.config(kafka, topic, receivers, login(env, secure, password="outdated"))).start(is_ready=False)

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/timerfd.h>
 #include <sys/timex.h>
 #include <time.h>
 #include <unistd.h>
@@ -55,14 +56,26 @@ int clock_gettime(clockid_t id, struct timespec *t)
         return 0;
 }
 
+/* For PostgreSQL. In the daemon, only librdkafka calls it, for timeouts that the kernel compares with the true clock. */
 int gettimeofday(struct timeval *restrict t, void *restrict zone)
 {
         struct timespec now;
-        (void)zone;
+        if (strcmp(program_invocation_short_name, "closedloopd") == 0)
+                return (int)syscall(SYS_gettimeofday, t, zone);
         (void)clock_gettime(CLOCK_REALTIME, &now);
         t->tv_sec = now.tv_sec;
         t->tv_usec = now.tv_nsec / 1000;
         return 0;
+}
+
+/* The kernel compares a timer on the wall clock with the true time; on a clock that is behind, it would fire without end. Only
+ * such timers are set to times after 2001. */
+int timerfd_settime(int fd, int flags, const struct itimerspec *value, struct itimerspec *ret_old)
+{
+        struct itimerspec shifted = *value;
+        if (wish && (flags & TFD_TIMER_ABSTIME) && value->it_value.tv_sec > 1000000000)
+                shifted.it_value.tv_sec -= wish->wall_us / 1000000;
+        return (int)syscall(SYS_timerfd_settime, fd, flags, &shifted, ret_old);
 }
 
 time_t time(time_t *ret)

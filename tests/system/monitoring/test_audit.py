@@ -9,13 +9,13 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
-from engine.test_clock import Faults
 from harness.chats import page
 from harness.core import CTL, DAEMON, Env, eventually, free_port, instant_text, merged, raw_line
 from harness.postgres import program
 from intake.test_kafka_continuity import recreate
 from intake.test_kafka_health import MockCluster
 from intake.test_kafka_log import health, told
+from mocks.fault_time import Faults
 from mocks.schema_registry import SchemaRegistry
 from web.test_page import Phone
 
@@ -500,7 +500,7 @@ def test_an_implausible_funnel_is_reported_and_a_plausible_one_is_not(env: Env):
 
 
 def test_the_nightly_audit_finds_a_loss_and_clears_it_after_a_replay(env: Env):
-    site, faults = Site(env), Faults(env)
+    site, faults = Site(env), Faults(env.folder)
     site.daemon.environment = faults.environment
     faults.set(is_synchronised=1)
     site.start().produce(responses("a", 10, every=5))

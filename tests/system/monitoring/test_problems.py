@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import time
 
-from engine.test_clock import Faults
 from harness.chats import secret_file
 from harness.core import Env, eventually
 from harness.mailserver import Dovecot
 from intake.test_kafka_health import MockCluster
+from mocks.fault_time import Faults
 
 from monitoring.test_audit import MAIN, Site
 
@@ -18,7 +18,7 @@ class Watched(Site):
 
     def __init__(self, env, changes=None, kafka=None, topics=(), **options):
         super().__init__(env, changes, kafka=kafka or MockCluster(env, "answers:1", *topics), **options)
-        self.faults, self.ahead = Faults(env), 0
+        self.faults, self.ahead = Faults(env.folder), 0
         self.daemon.environment = self.faults.environment
         self.faults.set(is_synchronised=1)
 

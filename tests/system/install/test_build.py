@@ -1,0 +1,69 @@
+"""The Makefile rebuilds what has changed, and nothing else."""
+
+import json
+import os
+import shlex
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+from harness.core import ROOT
+
+OBJECT = "build/daemon/lib/base/clock.o"
+INHERITED = ("MAKEFLAGS", "MAKELEVEL", "MAKE_TERMOUT", "CFLAGS", "CPPFLAGS", "LDFLAGS", "CC", "LTO", "SAN", "V", "WERROR")
+
+
+@pytest.fixture
+def tree(env) -> Path:
+    for name in "daemon", "include", "conf", "systemd", "bench", "docs/man", "tests/lint", "tests/docs":
+        shutil.copytree(ROOT / name, env.folder / name)
+    for name in "Makefile", "tests/tests.mk", "tests/packages.txt":
+        shutil.copy(ROOT / name, env.folder / name)
+    return env.folder
+
+
+def make(tree: Path, *words: str) -> subprocess.CompletedProcess:
+    return subprocess.run(["make", *words], cwd=tree, capture_output=True, text=True, check=False,
+                          env={name: value for name, value in os.environ.items() if name not in INHERITED})
+
+
+def compiles(tree: Path, *words: str) -> bool:
+    done = make(tree, "V=1", *words)
+    assert done.returncode == 0, done.stderr
+    return f"-o {OBJECT}" in done.stdout
+
+
+def test_other_flags_rebuild_and_a_touched_makefile_does_not(tree):
+    quoted = "CFLAGS=-O0 -DNAME='\"a  b\"'"
+    assert [compiles(tree, OBJECT, *words) for words in ([], [], ["WERROR=-Werror"], [quoted], [quoted])] == [True, False, False, True, False]
+    assert not compiles(tree, "-n", "install"), "make install takes what was built"
+    assert compiles(tree, "-n", "install", "CFLAGS=-O1")
+    assert compiles(tree, OBJECT)
+    (tree / "Makefile").touch()
+    assert make(tree, "-q", OBJECT, "build/templates.h").returncode == 0
+
+
+def test_a_deprecated_function_is_the_only_warning_that_passes(tree):
+    source = tree / "daemon/probe.c"
+    for body, code in ("old();", 0), ("int unused;", 2):
+        source.write_text(f"__attribute__((deprecated)) void old(void);\nint main(void) {{ {body} }}\n")
+        done = make(tree, "-B", "WERROR=-Werror", "build/daemon/probe.o")
+        assert done.returncode == code and "probe.c:2" in done.stderr, done.stderr
+
+
+def test_the_compilation_database_has_working_commands(tree):
+    assert make(tree, "compile_commands.json").returncode == 0
+    commands = {entry["file"]: entry for entry in json.loads((tree / "compile_commands.json").read_text())}
+    assert {str(path.relative_to(tree)) for path in tree.glob("daemon/**/*.c")} <= set(commands)
+    entry = commands["daemon/main.c"]
+    subprocess.run([*shlex.split(entry["command"]), "-fsyntax-only"], cwd=entry["directory"], check=True)
+
+
+def test_an_untranslated_phrase_fails_only_the_check_for_completeness(tree):
+    with (tree / "conf/pages/case.html").open("a") as page:
+        page.write("<p>{=A phrase that nobody has translated}</p>\n")
+    for _ in "before make update-po", "after it":
+        assert make(tree, "lint-po").returncode == 0
+        assert make(tree, "lint-po", "COMPLETE=1").returncode != 0
+        assert make(tree, "update-po").returncode == 0
