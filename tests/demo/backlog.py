@@ -1,4 +1,4 @@
-"""backlog - half a year of history for `make demo KEEP=1`, played in virtual time by tests/year/player.c.
+"""backlog - half a year of history for the demo's digest and for `make demo KEEP=1`, played in virtual time by tests/year/player.c.
 
 Scores, departments and airlines come from the airport survey; everything else is made up. The reps get quicker, and complaints about
 baggage fall after an improvement."""
@@ -42,7 +42,7 @@ def customer_name(index: int) -> str:
     return f"{GIVEN_NAMES[index % len(GIVEN_NAMES)]} {FAMILY_NAMES[index % len(FAMILY_NAMES)]}"
 
 
-def handling(rng: random.Random, at: float, age: float, response: dict, cause: str) -> Iterator[Line]:
+def handling(rng: random.Random, at: float, age: float, response: dict, cause: str, may_quote: bool) -> Iterator[Line]:
     account = response["account"]
     rep = "cleo" if account.get("department") == "Boarding area B" else REPS[account["territory"]]
 
@@ -61,7 +61,7 @@ def handling(rng: random.Random, at: float, age: float, response: dict, cause: s
     if cause == "billing":
         yield act(wait + .01, "commit", what="Refund", due=instant_text(datetime.fromtimestamp(int(at + (wait + 96) * HOUR), UTC)))
         yield act(closed - .01, "kept")
-    yield act(closed, "close", outcome=outcome, cause=cause, may_quote=rng.random() < .3)
+    yield act(closed, "close", outcome=outcome, cause=cause, may_quote=may_quote)
     if outcome == "lost" or rng.random() < .4:      # no answer from the customer
         return
     if rng.random() < (.08 if outcome == "recovered" else .35):
@@ -74,6 +74,7 @@ def handling(rng: random.Random, at: float, age: float, response: dict, cause: s
 
 def customers(now: float) -> Iterator[Line]:
     rng = random.Random(1)
+    quoted: dict[str, list[float]] = {comment: [] for comment in COMMENTS}      # ages; a digest should not quote the same words twice
     for index, response in enumerate(answers(DAYS * RESPONSES_PER_DAY)):
         age = rng.uniform(0, 1.3 if rng.random() < .015 else DAYS)     # today is busy
         at = now - age * DAY
@@ -85,7 +86,9 @@ def customers(now: float) -> Iterator[Line]:
             response["answers"] = {"nps": 8, "csat": 4}
         if unhappy(response):
             response["answers"]["comment"] = comment
-            yield from handling(rng, at, age, response, cause)
+            may_quote = all(abs(age - other) > 10 for other in quoted[comment])
+            quoted[comment] += [age] * may_quote
+            yield from handling(rng, at, age, response, cause, may_quote)
         yield at, "record", "airport", json.dumps(response)
 
 
