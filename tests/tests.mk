@@ -6,7 +6,9 @@ FUZZED := $(patsubst tests/fuzz/%.c,%,$(filter-out %/replay.c,$(wildcard tests/f
 # Optimising the tests' own code would only lengthen the build.
 $(B)/tests/unit/%.o: EXTRA_CFLAGS += -O0 -U_FORTIFY_SOURCE
 
-tests-build: $(UNIT_TESTS) $(B)/scenario $(B)/player $(B)/docs-tables $(FUZZED:%=$(B)/fuzz/%)
+system-build: all $(B)/player $(B)/tests/mockbroker
+
+tests-build: system-build $(UNIT_TESTS) $(B)/scenario $(FUZZED:%=$(B)/fuzz/%) ## build all test programs
 
 $(B)/unit/%: $(B)/tests/unit/%.o $(filter-out %/main.o,$(START)) $(B)/libclosedloop.a
 	$(LINK) -lcmocka
@@ -34,21 +36,25 @@ $(B)/tests/statements: $(B)/tests/system/harness/statements.o $(B)/libclosedloop
 $(B)/tests/closedloopd: $(START) $(B)/libclosedloop.a
 	$(LINK)
 
-check: ## the main tests, in about ten minutes; installs what it needs and ends with "N passed, N failed"
+check: ## the main tests, in about six minutes; installs what it needs and ends with "N passed, N failed"
 	@tests/deps check
 	@tests/check main
 
-check-full: ## what check leaves out: the other system tests, ASan and UBSan, restarts, three instances, clang-tidy
+check-full: ## what check leaves out: the other system tests, ASan and UBSan, restarts, three instances
 	@tests/deps full
 	@tests/check full
 
-check-release: ## before a release: bare Debian 12 and 13, the package, TSan, soak, the simulated year, fuzzing
+check-release: ## before a release: bare Debian 12 and 13, the package, TSan, make lint, soak, the simulated year, fuzzing
 	@tests/deps release
 	@tests/check release
 
-check-unit: ## unit tests and scenarios; SAN=address, undefined or thread
+check-unit: ## unit tests and scenarios; NAME=test_ladder or NAME=001 for one; SAN=address, undefined or thread
 	@tests/deps unit
-	@tests/check unit$(if $(SAN), SAN=$(SAN))
+	@tests/check unit $(SAN:%=SAN=%) $(NAME)
+
+coverage: ## line coverage of the unit tests and scenarios, in build/coverage/report/index.html
+	@tests/deps coverage
+	@tests/check coverage
 
 check-system: ## the real daemon against a real Kafka; NAME=test_daemon:test_x for one
 	@tests/deps full
@@ -84,4 +90,4 @@ demo: ## run a one-minute demo, no Kafka needed; KEEP=1 leaves it running, MACHI
 	@$(MAKE) -s --no-print-directory $(PROGRAMS) $(B)/tests/mockbroker $(B)/player
 	@exec env CLOSEDLOOPD=$(B)/closedloopd MOCKBROKER=$(B)/tests/mockbroker tests/demo/demo $(if $(KEEP),--keep) $(MACHINES:%=--machines=%)
 
-.PHONY: tests-build check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
+.PHONY: system-build tests-build coverage check check-full check-release check-unit check-system check-inside fuzz fuzz-daemon soak demo
