@@ -14,9 +14,9 @@ MAIN = {"test_init", "test_init_detection", "test_assess:test_figures_agree_with
         "test_survey_webhooks:test_each_scheme_accepts_its_sender_and_nobody_else",
         "test_isolation", "test_build", "test_access", "test_case_page", "test_install", "test_interfaces", "test_permissions", "test_lists", "test_daemon:test_kafka_delivering_everything_twice_changes_nothing"}
 
-# make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or wait for minutes.
+# make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
-           "test_bare", "test_image", "test_package", "test_improvements:test_intervals_agree_with_statsmodels"}
+           "test_bare", "test_image", "test_package", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.
 FULL = {"test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}

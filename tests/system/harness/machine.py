@@ -122,7 +122,7 @@ def apt_configure(root: Path) -> None:
 
 
 class Bare:
-    """A Debian with nothing but git and make, and the sources in /src, as git has them or would take them. Of what was
+    """A Debian with nothing but git and make, and in /src a clone with the uncommitted changes. Of what was
     installed in the one before, only the downloads are kept."""
 
     PREPARE = "apt-get -qq update && apt-get -qq -y --no-install-recommends install git make"
@@ -137,9 +137,9 @@ class Bare:
         fcntl.flock(self.lock, fcntl.LOCK_EX)
         root = self.folder / "root"
         checked(["cp", "-a", "--reflink=auto", system, root])
-        (root / "src").mkdir()
-        checked(["sh", "-ec", 'git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$0"',
-                 root / "src"], cwd=ROOT)
+        checked(["git", "clone", "--quiet", "--no-checkout", "--no-hardlinks", ROOT, root / "src"])
+        checked(["sh", "-ec", 'git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$0"; '
+                              'git -C "$0" reset --quiet', root / "src"], cwd=ROOT)
         apt_configure(root)
         try:
             self.run(self.PREPARE)

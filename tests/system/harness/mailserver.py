@@ -212,7 +212,7 @@ class Postfix:
 
     def __init__(self, inbox: Dovecot, people: tuple[str, ...]):
         if os.getuid() != 0 or not shutil.which("postfix", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
-            raise Skipped("it needs root and Postfix; docs/CONTRIBUTING.md says why that is not installed")
+            raise Skipped("it needs root and Postfix; tests/README.md says why that is not installed")
         self.temporary = tempfile.TemporaryDirectory(prefix="closedloop-postfix-")
         self.home, self.mails, self.port = Path(self.temporary.name), inbox.home, free_port()
         self.home.chmod(0o755)

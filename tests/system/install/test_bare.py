@@ -37,6 +37,6 @@ def test_a_bare_debian_gets_all_that_the_tests_need_and_the_lints_pass_there(env
                              "tests/docs/write --check; make lint-text lint-format lint-analyzer lint-unit")
 
 
-def test_the_other_release_of_debian_builds_it_and_passes_unit_tests_and_scenarios(env: Env):
+def test_both_commands_of_the_readme_pass_on_the_other_release_of_debian(env: Env):
     other, = set(RELEASES.values()) - {running_release()}
-    tried(other, "tests/deps unit; make -j2 all; tests/check libraries")
+    tried(other, "make demo; make check; tests/deps unit; tests/check libraries")
