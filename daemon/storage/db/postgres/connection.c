@@ -90,7 +90,8 @@ static void refusal_note(Pgsql *pg, const PGresult *result, const PgsqlRequest *
         int error = code_errno(code);
         bool may_quote = strncmp(code, "22", 2) == 0 || code[0] == 'P', is_named = error != -ENOTCONN && query->name;
         if (request->counts_rows && strcmp(code, "22P02") == 0)
-                fail(pg, -ESTALE, "a row has been changed by somebody else (at %s)", query->name);
+                fail(pg, -ESTALE, "a row has been changed by somebody else (at %s)",
+                     query->name ? query->name : "an unnamed statement");
         fail(pg, error, "PostgreSQL says: %s (%s%s%s)", may_quote ? "a value is refused" : said, code,
              is_named ? " at " : "", is_named ? query->name : "");
         (void)snprintf(pg->code, sizeof(pg->code), "%s", code);
