@@ -58,8 +58,8 @@ all: $(PROGRAMS) $(B)/closedloopd.catalog ## build closedloopd and closedloopctl
 debug: ## build both programs without optimisation, in build/debug
 	@$(MAKE) --no-print-directory VARIANT=debug build/debug/closedloopd build/debug/closedloopctl
 
-# All objects depend on a file that holds the flags, which is rewritten only when they change. WERROR changes no object and is left
-# out. A plain "make install" installs what was built, with whatever flags.
+# All objects depend on a file that holds the flags, which is rewritten only when they change. A plain "make install" installs what
+# was built, with whatever flags.
 FLAGS := $(strip $(CC) $(OWN_FLAGS) $(CODE_FLAGS) $(LDFLAGS))
 ARE_FLAGS_GIVEN := $(filter command environment,$(foreach name,CC CFLAGS CPPFLAGS LDFLAGS LTO,$(origin $(name))))
 ifneq ($(FLAGS),$(file <$(B)/flags))
@@ -68,8 +68,12 @@ endif
 $(B)/flags:
 	@mkdir -p $(@D); printf '%s\n' $(call QUOTED,$(FLAGS)) >$@
 
+# WERROR is not in that file, or alternating "make" and "make check" would rebuild everything. Instead, an object that was built
+# without it is marked, and only these are compiled again with it.
 $(B)/%.o: %.c $(B)/flags
-	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -MMD -MP -c -o $@ $<
+	$(call STEP,CC  ) mkdir -p $(@D); $(COMPILE) -MMD -MP -c -o $@ $< && $(if $(WERROR),rm -f,touch) $@.unchecked
+
+$(basename $(if $(WERROR),$(shell find $(addprefix $(B)/,daemon tests bench) -name '*.unchecked' 2>/dev/null))): FORCE
 
 # LIBLINEAR is loaded at run time, by the name of the version whose header is compiled against.
 LIBLINEAR = -DLIBLINEAR_SONAME='"$(shell objdump -p $$($(CC) -print-file-name=liblinear.so) | sed -n 's/^ *SONAME *//p')"'

@@ -36,12 +36,17 @@ def compiles(tree: Path, *words: str) -> bool:
 
 def test_other_flags_rebuild_and_a_touched_makefile_does_not(tree):
     quoted = "CFLAGS=-O0 -DNAME='\"a  b\"'"
-    assert [compiles(tree, OBJECT, *words) for words in ([], [], ["WERROR=-Werror"], [quoted], [quoted])] == [True, False, False, True, False]
+    assert [compiles(tree, OBJECT, *words) for words in ([], [], [quoted], [quoted])] == [True, False, True, False]
     assert not compiles(tree, "-n", "install"), "make install takes what was built"
     assert compiles(tree, "-n", "install", "CFLAGS=-O1")
     assert compiles(tree, OBJECT)
     (tree / "Makefile").touch()
     assert make(tree, "-q", OBJECT, "build/templates.h").returncode == 0
+
+
+def test_werror_compiles_again_only_what_was_built_without_it(tree):
+    strict = ["WERROR=-Werror"]
+    assert [compiles(tree, OBJECT, *words) for words in ([], strict, strict, [], strict)] == [True, True, False, False, False]
 
 
 def test_a_deprecated_function_is_the_only_warning_that_passes(tree):
