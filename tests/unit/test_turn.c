@@ -399,7 +399,7 @@ static void waking_miss(Scene *s)
         CLEANUP(batch_freep) Batch *batch = batch_at(s, TUESDAY, 10);
         batch_answer(s, batch, TUESDAY);
         engine_run(s->engine, batch);
-        CLEANUP(batch_freep) Batch *told = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10);
+        CLEANUP(batch_freep) Batch *told UNUSED = answer_all(s, batch, FATE_ACCEPTED, TUESDAY, 10);
         Store *store = session_store(s->session);
         Case c;
         Delivery alert;

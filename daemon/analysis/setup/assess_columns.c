@@ -154,8 +154,8 @@ static bool is_rated_subject(const AssessColumns *c, const SampleLeaf *subject)
 
 static const char *const UNIT_NAMES[] = {
         "unit|einheit|unite|unidad|unidade",
-        "branch|ward|clinic|hotel|dealer|store|shop|site|location|office|filiale|standort|niederlassung|agence|"
-        "magasin|sucursal|tienda|loja|فرع|الفرع",
+        ("branch|ward|clinic|hotel|dealer|store|shop|site|location|office|filiale|standort|niederlassung|agence|"
+         "magasin|sucursal|tienda|loja|فرع|الفرع"),
         "department|division|team|abteilung|bereich|service|departement|equipe|departamento|القسم",
         "territory|region|area|district|gebiet|territoire|secteur|territorio|regiao|zona|المنطقه",
 };

@@ -27,8 +27,8 @@ static const char *const value_why_texts[WHY_MAX] = {
         [WHY_TOO_LONG] = "a list of more than 1000 items",
         [WHY_NOBODY] = "a placeholder",
         [WHY_AMBIGUOUS] = "an ambiguous number (decimal or thousands separator?)",
-        [WHY_ENCODED] = "a base64 decimal without its scale (set the connector's decimal.handling.mode to string, or "
-                        "the converter's decimal.format to NUMERIC)",
+        [WHY_ENCODED] = ("a base64 decimal without its scale (set the connector's decimal.handling.mode to string, or "
+                         "the converter's decimal.format to NUMERIC)"),
 };
 DEFINE_TEXT(ValueWhy, value_why)
 

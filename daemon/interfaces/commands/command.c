@@ -77,7 +77,7 @@ static bool viewer_apply(Request *q, const Session *session, WallTime now)
 #define CALL_READ(id, handler) \
         static void run_##id(Request *q, Session *session, WallTime now) \
         { if (viewer_apply(q, session, now)) handler(q, q->arguments, session, now); }
-#define CALL_WRITE CALL_READ
+#define CALL_WRITE(id, handler) CALL_READ(id, handler)
 #define CALL_TASK(id, handler)
 #define CALL_CLIENT(id, handler)
 #define CALL(id, name, group, interfaces, operation, where, handler, ...) CALL_##where(id, handler)

@@ -36,7 +36,7 @@ typedef struct ClientOptions {
 } ClientOptions;
 
 #define PROTOTYPE_READ(handler, Args) void handler(Request *q, const Args *a, Session *session, WallTime now);
-#define PROTOTYPE_WRITE PROTOTYPE_READ
+#define PROTOTYPE_WRITE(handler, Args) PROTOTYPE_READ(handler, Args)
 #define PROTOTYPE_TASK(handler, Args) bool handler(Request *q, const Args *a);
 #define PROTOTYPE_CLIENT(handler, Args) void handler(Request *q, const Args *a, const ClientOptions *options);
 #define ARG(type, member, ...) Argument##type member;

@@ -103,7 +103,8 @@ static int ticket_check(Db *db, int64_t ticket)
         if (ticket > pg->ticket_committed) {
                 Tickets *found = &db->committed_after_all;
                 found->items = arena_grow(pg->memory, found->items, found->count, &found->capacity, sizeof(int64_t));
-                found->items[found->count++] = pg->ticket_committed = ticket;
+                found->items[found->count++] = ticket;
+                pg->ticket_committed = ticket;
         }
         return 0;
 }
