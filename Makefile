@@ -115,4 +115,4 @@ include conf/templates.mk conf/languages/languages.mk systemd/install.mk tests/t
 
 .PHONY: all debug clean help FORCE
 .SECONDARY:
--include $(shell find $(addprefix $(B)/,daemon tests bench analyzed) -name '*.d' 2>/dev/null)
+-include $(shell find $(addprefix $(B)/,daemon tests bench) -name '*.d' 2>/dev/null)

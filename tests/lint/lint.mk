@@ -1,5 +1,6 @@
 # lint.mk - lint and format. Every step runs, also after one that has found something.
-# tests/lint/new-files knows which files are exempt from clang-format, clang-tidy, ruff and shellcheck.
+# tests/lint/new-files knows which files are exempt from formatting and static analysis.
+LINTED = $(filter $(shell tests/lint/new-files list),$(1))
 ANALYZED := $(wildcard $(patsubst %,daemon/*/%/*.c,base text values roster rules case message reply math))
 
 LINT_STEPS := lint-text lint-format lint-scripts lint-cppcheck lint-analyzer lint-warnings lint-unit lint-tidy
@@ -12,7 +13,7 @@ format: ## format the .c files with clang-format, except those that are exempt
 	@tests/deps lint
 	@tests/lint/new-files clang-format --fix
 
-$(LINT_STEPS) $(ANALYZED:%.c=$(B)/analyzed/%.o): | $(B)/templates.h $(B)/languages.h
+$(LINT_STEPS): $(B)/templates.h $(B)/languages.h
 lint-text: $(PROGRAMS)
 	@tests/check lint
 
@@ -22,19 +23,14 @@ lint-format:
 lint-scripts:
 	@echo '  LINT ruff, shellcheck'; tests/lint/new-files ruff && tests/lint/new-files shellcheck
 
-# Suppressed: that it does not try every branch (version 2.17 says so); readdir and the name lookups are called by one thread
-# only; a compound literal in "?:" is beyond the parser, and that nothing comes after must(false), which the compilers know.
 lint-cppcheck:
-	@echo '  LINT cppcheck'; cppcheck -q --std=c11 --enable=warning,performance,portability --error-exitcode=1 \
-	        --suppress=normalCheckLevelMaxBranches --suppress=readdirCalled --suppress=getpwuidCalled --suppress=getgrnamCalled --suppress=internalAstError --suppress=missingReturn \
-	        $(filter -D% $(INCLUDES) -I$(B),$(SOURCE_FLAGS)) daemon
+	@echo '  LINT cppcheck'; echo $(call LINTED,$(MAINS) $(SOURCES)) | xargs -r cppcheck -q --std=c11 --error-exitcode=1 \
+	        --enable=warning,performance,portability --suppressions-list=tests/lint/cppcheck-suppressions $(filter -D% -I%,$(OWN_FLAGS))
 
 # -Wno-analyzer-null-argument: that a Text which has a length has data, it does not know.
-lint-analyzer: $(ANALYZED:%.c=$(B)/analyzed/%.o)
-
-$(B)/analyzed/%.o: %.c
-	@mkdir -p $(@D)
-	@echo '  LINT -fanalyzer $<'; gcc $(SOURCE_FLAGS) -O1 -Wall -Werror -Wno-error=deprecated-declarations -fanalyzer -Wno-analyzer-null-argument -MMD -MP -c -o $@ $<
+lint-analyzer:
+	@echo '  LINT -fanalyzer'; for file in $(call LINTED,$(ANALYZED)); do gcc $(SOURCE_FLAGS) -O1 -Wall -Werror -Wno-error=deprecated-declarations \
+	        -fanalyzer -Wno-analyzer-null-argument -c -o /dev/null $$file || failed=1; done; [ -z "$$failed" ]
 
 # In folders of their own: what was built without -Werror is not looked at again.
 lint-warnings:
