@@ -16,7 +16,7 @@ endif
 
 # Link-time optimisation saves 4 % of the CPU per response and doubles the build time. Packages and benchmarks set LTO=-flto=auto.
 LTO ?=
-INSTRUMENT := $(if $(SAN),-fsanitize=$(SAN)) $(if $(filter coverage,$(VARIANT)),--coverage)
+INSTRUMENT := $(if $(SAN),-fsanitize=$(SAN)) $(if $(filter coverage,$(VARIANT)),--coverage -fprofile-update=atomic)
 # A function that a newer library deprecates still works, so that warning is never an error.
 WARNINGS := -Wall -Wextra -Wconversion -Wshadow -Wswitch-enum -Wvla -Wmissing-prototypes -Wcast-qual -Wwrite-strings \
         -Wno-missing-field-initializers -Wno-error=deprecated-declarations
