@@ -39,10 +39,13 @@ class Installed:
         self.needs: dict[str, list[str]] = {}
         self.providers: dict[str, list[str]] = {}
         self.required: list[str] = []
-        fields = "${db:Status-Status}\t${Package}\t${Essential} ${Priority}\t${Provides}\t${Pre-Depends},${Depends}\n"
-        for status, name, rank, provides, needs in (line.split("\t") for line in output_lines("dpkg-query", "-W", "-f", fields)):
+        self.qualified: dict[str, list[str]] = {}       # "libc6:amd64"; dpkg refuses a bare name that two architectures have
+        fields = "${db:Status-Status}\t${binary:Package}\t${Essential} ${Priority}\t${Provides}\t${Pre-Depends},${Depends}\n"
+        for status, qualified, rank, provides, needs in (line.split("\t") for line in output_lines("dpkg-query", "-W", "-f", fields)):
             if status != "installed":
                 continue
+            name = qualified.partition(":")[0]
+            self.qualified.setdefault(name, []).append(qualified)
             self.needs[name] = needs.split(",")
             for provided in names_in(provides):
                 self.providers.setdefault(provided, []).append(name)
@@ -54,14 +57,15 @@ class Installed:
         found = ([name] if name in self.needs else self.providers.get(name, []) for name in names_in(relation))
         return next(filter(None, found), [])
 
-    def closure(self, names: list[str]) -> set[str]:
+    def closure(self, names: list[str]) -> list[str]:
+        """The qualified names of these, of the required packages, and of all that they need."""
         found: set[str] = set()
         waiting = [*self.required, *names]
         while waiting:
             for name in set(self.satisfying(waiting.pop())) - found:
                 found.add(name)
                 waiting += self.needs[name]
-        return found
+        return [qualified for name in found for qualified in self.qualified[name]]
 
 
 def view(package_set: str, parent: Path) -> dict[str, str]:
