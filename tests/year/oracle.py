@@ -46,6 +46,17 @@ def median(seconds: pd.Series, has_ended: pd.Series) -> Json:
     return estimate(len(seconds), *(next(iter(curve.surv_times[curve.surv_prob + off <= 0.5 + 1e-10]), np.nan) for off in (0, -error, error)))
 
 
+def with_shares(rows: pd.DataFrame) -> pd.DataFrame:
+    """Replaces `worth`: an account's latest value is split among its cases of the deciding class. A closing amount stays."""
+    f = rows[rows.is_case].sort_values(["asked_at_us", "number"])
+    classes = {"recovered": "kept", "lost": "lost"} | dict.fromkeys(("unclosed", "partly", "declined", "unreachable", "forgotten"), "at risk")
+    kind = f.outcome.fillna("unclosed").map(classes)
+    deciding = kind.groupby(f.holder).transform("last").mask(f.outcome.isna().groupby(f.holder).transform("any"), "at risk")
+    has_share = kind == deciding
+    shares = f.value.groupby(f.holder).transform("last") * has_share / has_share.groupby(f.holder).transform("sum").clip(lower=1)
+    return rows.assign(worth=f.amount.fillna(shares))
+
+
 class Views:
     def __init__(self, store: Path, now: int, zone: str, at_least: int) -> None:
         db = sqlite3.connect(store)
@@ -56,7 +67,11 @@ class Views:
                                  "(SELECT case_number || ' ' || undoes FROM v_case_event WHERE event = 'undo')", db)
         deadlines = pd.read_sql("SELECT d.*, department, territory, rule, source, cause FROM v_deadline d "
                                 "JOIN v_fact ON number = case_number", db).fillna(np.nan)
+        cases = pd.read_sql("SELECT number, customer FROM v_case", db).set_index("number").customer
         db.close()
+        # Nobody is erased in this year, and all customer IDs are in lower case.
+        self.facts["holder"] = self.facts.account_key.fillna(self.facts.number.map(cases)).fillna(-self.facts.number).astype(str)
+        self.followed["holder"] = self.followed.case_number.map(self.facts.set_index("number").holder)
         self.now, self.at_least = now * 10 ** 6, at_least
         self.today = pd.Timestamp(now, unit="s", tz=zone).tz_localize(None).normalize()
         for f in self.facts, deadlines:
@@ -115,11 +130,11 @@ class Views:
         then = copy(self)
         then.now -= days_ago * 86400 * 10 ** 6
         times = "reached_at_us", "second_at_us", "met_at_us", "waived_at_us"
-        return then.figures(f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
-                                     **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")}))
+        return then.figures(with_shares(f.assign(**{name: f[name].mask(f[name] > then.now) for name in times},
+                                                 **{name: f[name].mask(f.closed_at_us > then.now) for name in ("outcome", "closed_at_us")})))
 
     def period(self, first: Any, last: Any) -> pd.DataFrame:
-        return self.promised[self.promised.day.between(first, last)]
+        return with_shares(self.promised[self.promised.day.between(first, last)])
 
     def report(self, first: str, last: str, step: str) -> Json:
         f = self.period(first, last)
@@ -174,16 +189,18 @@ class Views:
         live, effect = gauges["kept"][lambda f: f.day >= f.unit.map(starts)], figures[-1]["difference"]
         if live.empty:
             return {"figures": figures, "roi": {"net": estimate(0)}}
-        kept, cost = live.value[live.kept == 1].sum(), (live.minutes + live.untimed * minutes).sum() / 60 * rate
-        gain = {key: effect[key] * live.value.sum() * margin for key in ("value", "low", "high")}
+        by_account = live.sort_values("asked_at_us").groupby("holder").value
+        shares = by_account.transform("last") / by_account.transform("size")
+        kept, cost = shares[live.kept == 1].sum(), (live.minutes + live.untimed * minutes).sum() / 60 * rate
+        gain = {key: effect[key] * shares.sum() * margin for key in ("value", "low", "high")}
         closes = live[live.kept == 1].merge(self.facts[self.facts.outcome == "recovered"], left_on="case_number", right_on="number", suffixes=("", "_"))
         more = (closes.worth - closes.value)[closes.closed_at_us.between(closes.asked_at_us, closes.ends_at_us)].loc[lambda x: x > 0]
         won = more.sum() if len(more) >= self.at_least else np.nan
         gain["high"] += np.nan_to_num(won) * margin
         return {"figures": figures,
-                "roi": {"won": {"n": len(more), "value": won}, "kept": {"n": len(live), "value": kept}, "anyway": {"value": kept - effect["value"] * live.value.sum()}, "gain": gain,
+                "roi": {"won": {"n": len(more), "value": won}, "kept": {"n": len(live), "value": kept}, "anyway": {"value": kept - effect["value"] * shares.sum()}, "gain": gain,
                         "cost": {"value": cost}, "net": {key: each - cost for key, each in gain.items()},
-                        "break_even": {"value": np.ceil(cost / live.value.mean() / margin)}}}
+                        "break_even": {"value": np.ceil(cost / shares.mean() / margin)}}}
 
     def baseline(self) -> Json:
         before = {key: (share if key in ("in_time", "kept") else mean, f[f.day < self.starts().min()]) for key, f in self.gauges().items()}

@@ -17,6 +17,21 @@ bool reach_includes(const Principal *reader, Operation operation, const Fact *f)
                owner_access(reader, operation, f->rep) != ACCESS_NONE;
 }
 
+static bool fact_is_readable(const Fact *f, const void *reader)
+{
+        return access_decide(reader, OPERATION_READ_CASES, &(Case){ .owner = f->owner, .territory = f->territory }) !=
+               ACCESS_NONE;
+}
+
+bool reach_restrict(const Principal *reader, FigureQuery *query)
+{
+        if (!figures_name_accounts(query) || fact_is_readable(&(Fact){ .owner = TEXT("") }, reader)) /* a stranger's */
+                return false;
+        query->is_visible = fact_is_readable;
+        query->viewer = reader;
+        return true;
+}
+
 /* A list by response field has only the cases whose response the reader sees. */
 static Reach fact_reach(const ReachScan *scan, const Fact *f)
 {

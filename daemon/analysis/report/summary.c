@@ -13,7 +13,8 @@ enum {
         OF_TIME
 };
 enum {
-        CAUSES_PLOTTED_MAX = 6
+        CAUSES_PLOTTED_MAX = 6,
+        ACCOUNTS_SHOWN_MAX = 200
 };
 
 typedef struct Reporting {
@@ -184,6 +185,12 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
                      J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
                      J_INTEGER("untold", p->table.all.untold), J_TEXT("added", p->added));
         json_field_integer(w, "rare", rare_values_drop(p, &groups));
+        if (query->is_visible)
+                json_field_bool(w, "is_restricted", true);
+        if (query->by[OF_GROUPS] == BY_ACCOUNT && p->request->is_shown && groups.count > ACCOUNTS_SHOWN_MAX) {
+                json_field_integer(w, "more_accounts", (int64_t)(groups.count - ACCOUNTS_SHOWN_MAX));
+                groups.count = ACCOUNTS_SHOWN_MAX;
+        }
         fields_write(p);
         object_write(p, "all", &p->table.all);
         list_write(p, "groups", groups, query->by[OF_GROUPS]);
@@ -218,6 +225,8 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .name = selection->name,
                 .field = selection->field,
                 .with_all_waiting = true,
+                .is_visible = selection->is_visible,
+                .viewer = selection->viewer,
                 .by = { selection->by[0], BY_CAUSE, period->until - period->from > 93 ? BY_MONTH : BY_WEEK },
         };
         int r = figures_make(request->store, p.config, &p.query, request->arena, &p.table);
@@ -227,7 +236,7 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 before.by[0] = BY_NOTHING;
                 r = figures_make(request->store, p.config, &before, request->arena, &p.before);
         }
-        if (r >= 0 && p.table.all.of[FIGURE_KEPT].is_enough)
+        if (r >= 0 && p.table.all.of[FIGURE_KEPT].is_enough && !p.query.is_visible)
                 r = pilot_return_words(request->store, p.config, &p.query, &request->notation, request->arena,
                                        &p.added);
         if (r < 0)

@@ -144,7 +144,7 @@ static CaseEvent flagged_event(Txn *tx, const Answer *answer, Subject *s, CaseMo
         e.is_drill = answer->is_drill;
         e.customer = e.is_drill ? TEXT_NONE : response_text(r, FIELD_CUSTOMER); /* no real answer finds it */
         e.territory = response_text(r, FIELD_TERRITORY);
-        e.account = tx->config->links_cases && !e.is_drill ? response_account(r, tx->arena) : 0;
+        e.account = e.is_drill ? 0 : response_account(r, tx->arena);
         e.rule = answer->rule->name;
         e.case_id = s->c.state == CASE_NEW ? id_of_case(r->submitted, r->source->name, r->id) : s->c.id;
         e.mode = mode;

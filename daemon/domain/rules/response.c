@@ -8,6 +8,7 @@
 #include "text/typography.h"
 #include "values/customer_id.h"
 #include "values/number.h"
+#include "values/account_name.h"
 #include "values/placeholder.h"
 #include "values/spelling.h"
 
@@ -352,9 +353,7 @@ Text response_text(Response *r, FieldId field)
 int64_t response_account(Response *r, Arena *scratch)
 {
         Text name = response_text(r, FIELD_ACCOUNT);
-        return !name.data || placeholder_is_identity(name)
-                       ? 0
-                       : (int64_t)(text_hash(text_fold(scratch, name)) >> 11); /* exact in any JSON */
+        return name.data ? account_key(name, scratch) : 0;
 }
 
 Text response_explain_unknown(Response *r, FieldId field, Arena *arena)

@@ -180,6 +180,7 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
                      J_BOOL("has_rep_pages", reps_have_pages(&d, summary->table.by[0])),
+                     J_BOOL("has_accounts", config_has_accounts(view->config)),
                      J_INTEGER("missed", summary_missed(&summary->table.all)));
         units_write(&d);
         r = causes_write(&d, summary);

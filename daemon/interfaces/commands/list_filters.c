@@ -294,6 +294,7 @@ static bool figure_read(Listing *l)
              access_decide(&p->principal, OPERATION_READ_REPORTS, NULL) == ACCESS_PARTIAL))
                 query.under = p->principal.person;
         query.field = query.scope == BY_FIELD ? grouping : TEXT_NONE;
+        (void)reach_restrict(&p->principal, &query);
         if (!is_figure_allowed(l, &query, subset) ||
             !store_answered(
                     p->q, p->session,

@@ -60,8 +60,8 @@ static bool grouping_take(Request *q, const Config *config, Text said, FigureQue
 {
         if (said.data && !summary_grouping_parse(config, said, ret))
                 return request_fail(q, ERROR_USAGE,
-                                    "a grouping is one of rep, unit, department, territory, rule, source, cause, week, "
-                                    "month, year, or a custom field that has a label in its source");
+                                    "a grouping is one of rep, unit, department, territory, rule, source, cause, account, "
+                                    "week, month, year, or a custom field that has a label in its source");
         if (*ret != BY_FIELD)
                 return true;
         if (query->field.data && !text_equal(query->field, said))
@@ -74,7 +74,7 @@ static bool grouping_take(Request *q, const Config *config, Text said, FigureQue
 static bool is_scope_allowed(Request *q, const ReportRequest *request, const FigureQuery *query)
 {
         Text own;
-        return !query->scope || query->scope == BY_UNIT || q->interface != INTERFACE_PAGE ||
+        return !query->scope || query->scope == BY_UNIT || query->scope == BY_ACCOUNT || q->interface != INTERFACE_PAGE ||
                (!request->under.data && digest_scope(request->config, q->caller, &own) == query->scope &&
                 text_equal(own, query->name)) ||
                request_fail(q, ERROR_USAGE, "this page is not for you: go back to your digest, or to your board");
@@ -117,6 +117,9 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
             !reach_take(q, session, &query, &request))
                 return;
         Summary summary;
+        if (reach_restrict(&q->principal, &query))
+                request.reach = (Reach){ 0 }; /* most links would lead to lists that count differently */
+        request.is_shown = a->html || (q->interface == INTERFACE_PAGE && !q->is_download);
         json_open(&q->json, '{');
         if (period_widen(&query, &request))
                 json_field_bool(&q->json, "is_widened", true);
@@ -129,7 +132,7 @@ void command_report(Request *q, const ReportArgs *a, Session *session, WallTime 
                 json_close(&q->json, '}');
         if (r == -E2BIG)
                 (void)request_fail(q, ERROR_USAGE,
-                                   "this period has more cases than there is memory for: ask for a shorter one");
+                                   "this period has more cases or accounts than there is memory for: ask for a shorter one");
         else if (!q->error)
                 (void)!store_answered(q, session, r);
 }

@@ -72,6 +72,7 @@ static void sheet_show(Visit *v)
         visit_request_init(v, &v->q, visit_render);
         (void)arguments_begin(&v->q, c);
         v->q.has_signed_days = is_of_digest;
+        v->q.is_download = visit_parameter(v, "csv").data || visit_parameter(v, "export").data;
         int64_t day = first;
         for (const Parameter *p = c->parameters; p->member; p++) {
                 const Text value = visit_parameter(v, parameter_name(p, '-', arena).data);

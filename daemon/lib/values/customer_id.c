@@ -15,6 +15,16 @@ bool customer_equal(Text a, Text b)
         return true;
 }
 
+uint64_t customer_hash(Text id)
+{
+        char lower[320]; /* the longest email address */
+        if (id.len > sizeof(lower) || !customer_is_address(id))
+                return text_hash(id);
+        for (size_t i = 0; i < id.len; i++)
+                lower[i] = char_lower(id.data[i]);
+        return text_hash((Text){ lower, id.len });
+}
+
 Text customer_key(Arena *arena, Text id)
 {
         return customer_is_address(id) ? arena_lower(arena, id) : id;

@@ -58,6 +58,14 @@ const Source *config_source(const Config *config, Text name)
         return NULL;
 }
 
+bool config_has_accounts(const Config *config)
+{
+        for (size_t i = 0; i < config->source_count; i++)
+                if (config->sources[i].place_of[FIELD_ACCOUNT])
+                        return true;
+        return false;
+}
+
 const Source *config_source_of(const Config *config, Text topic)
 {
         for (size_t i = 0; i < config->source_count; i++)

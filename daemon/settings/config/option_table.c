@@ -340,6 +340,8 @@ const Option OPTIONS[] = {
           .sentence = "statistics from fewer cases are hidden" },
         { "reports.value", OPTION_TEXT, .fallback = "\"value\"",
           .sentence = "field that holds a customer's value; its unit is the currency" },
+        { "reports.value_per", OPTION_CHOICE, "account|case", .fallback = "\"account\"",
+          .sentence = "count that value once per account (or customer) and period, or for each case, as for an order's value" },
         { "reports.watched", OPTION_FLAG, .fallback = "false",
           .sentence = "show the last 30 days' statistics in status and metrics" },
         { "reports.second_score", OPTION_SPAN, .min = 86400, .max = 731 * 86400,

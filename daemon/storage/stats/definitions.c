@@ -5,6 +5,7 @@
 #include "definitions.h"
 
 #include "case/deadline.h"
+#include "stats/ledger.h"
 #include "store/reporting.h"
 
 /* clang-format off */
@@ -129,9 +130,8 @@ bool fact_is_unresolved(const Fact *f, WallTime now)
 
 static void money_value(Outcome outcome, double worth, double *v)
 {
-        const bool is_at_risk = outcome == OUTCOME_MAX || outcome == OUTCOME_PARTLY || outcome == OUTCOME_DECLINED ||
-                                outcome == OUTCOME_UNREACHABLE || outcome == OUTCOME_FORGOTTEN;
-        if (!is_at_risk && outcome > OUTCOME_LOST)
+        const bool is_at_risk = value_class(outcome) == VALUE_AT_RISK;
+        if (value_class(outcome) == VALUE_CLASS_MAX)
                 return;
         v[FIGURE_KEPT] = outcome == OUTCOME_RECOVERED ? worth : 0;
         v[FIGURE_AT_RISK] = is_at_risk ? worth : 0;

@@ -9,13 +9,17 @@
 #include "base/memory.h"
 #include "definitions.h"
 #include "math/tally.h"
+#include "stats/ledger.h"
 #include "store/counts.h"
 #include "store/reporting.h"
 #include "text/mask.h"
+#include "values/account_name.h"
 
 enum {
         GROUPS_MAX = 4096, /* of a grouping; what comes after them counts as nameless */
         SLOTS = 2 * GROUPS_MAX,
+        ACCOUNTS_MAX = UINT16_MAX, /* more are refused */
+        ACCOUNT_BYTES = 16384,     /* of the memory limit, for an account's figures and their JSON */
         CLOCKS = 3
 };
 
@@ -30,7 +34,7 @@ typedef struct GroupName {
 typedef struct GroupNames {
         GroupName *items;
         size_t count, capacity;
-        uint16_t slots[SLOTS]; /* by key; 0: free */
+        uint16_t *slots; /* by key; 0: free */
 } GroupNames;
 
 /* By the numbers of their names. */
@@ -60,6 +64,9 @@ typedef struct Counting {
         uint16_t numbers[BY_MAX]; /* of the names of the case at hand */
         WallTime day, next_day;   /* of that case */
         uint16_t scope;           /* the number of its name */
+        int64_t account;          /* the key of the scope, if that is an account */
+        int error;                /* of naming a case */
+        Ledger ledger;            /* empty: each case counts its own value */
         Arena *parsed;            /* the response fields of the case at hand */
         WaitSamples waits[CLOCKS];
         int64_t waiting_seen;
@@ -70,8 +77,8 @@ typedef struct Counting {
         } people[SLOTS]; /* what the roster has said */
 } Counting;
 
-static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",  "department", "territory", "rule",
-                                                    "source",  "cause", "field", "week",       "month",     "year" };
+static const char *const grouping_texts[BY_MAX] = { "nothing", "rep",   "unit",    "department", "territory", "rule", "source",
+                                                    "cause",   "field", "account", "week",       "month",     "year" };
 DEFINE_TEXT(Grouping, grouping)
 DEFINE_PARSE(Grouping, grouping)
 
@@ -95,6 +102,19 @@ static uint16_t name_add(Counting *k, Grouping by, Text text, uint64_t key)
         return (uint16_t)set->count++;
 }
 
+/* The key's slot, or the free one where it belongs. */
+static uint16_t *name_slot(Counting *k, Grouping by, uint64_t key)
+{
+        GroupNames *set = &k->names[by];
+        const size_t mask = by == BY_ACCOUNT ? 2 * ACCOUNTS_MAX + 1 : SLOTS - 1;
+        if (!set->slots)
+                set->slots = arena_array(k->arena, uint16_t, mask + 1);
+        size_t slot = key & mask;
+        while (set->slots[slot] != 0 && set->items[set->slots[slot]].key != key)
+                slot = (slot + 1) & mask;
+        return &set->slots[slot];
+}
+
 static uint16_t name_number(Counting *k, Grouping by, Text text)
 {
         GroupNames *set = &k->names[by];
@@ -105,12 +125,45 @@ static uint16_t name_number(Counting *k, Grouping by, Text text)
         if (text.len > TALLY_NAME_BYTES_MAX)
                 text = text_cut(text, TALLY_NAME_BYTES_MAX);
         const uint64_t key = text_hash(text);
-        size_t slot = key % SLOTS;
-        while (set->slots[slot] != 0 && set->items[set->slots[slot]].key != key)
-                slot = (slot + 1) % SLOTS;
-        if (set->slots[slot] == 0 && set->count < GROUPS_MAX)
-                set->slots[slot] = name_add(k, by, text, key);
-        return set->slots[slot];
+        uint16_t *slot = name_slot(k, by, key);
+        if (*slot == 0 && set->count < GROUPS_MAX)
+                *slot = name_add(k, by, text, key);
+        return *slot;
+}
+
+/* An account is named as in the first of its cases that is read. */
+static uint16_t account_number(Counting *k, const Fact *f)
+{
+        (void)name_number(k, BY_ACCOUNT, TEXT_NONE);
+        if (f->account == 0)
+                return 0;
+        uint16_t *slot = name_slot(k, BY_ACCOUNT, (uint64_t)f->account);
+        if (*slot == 0 && (int64_t)k->names[BY_ACCOUNT].count >= memory_share(ACCOUNT_BYTES, 1, ACCOUNTS_MAX)) {
+                k->error = -E2BIG;
+        } else if (*slot == 0 || text_is(k->names[BY_ACCOUNT].items[*slot].text, WORDS_ERASED)) {
+                arena_reset(k->parsed);
+                const Text name = account_name_in(f->fields, k->parsed);
+                if (*slot == 0)
+                        *slot = name_add(k, BY_ACCOUNT, TEXT(WORDS_ERASED), (uint64_t)f->account);
+                if (name.data)
+                        k->names[BY_ACCOUNT].items[*slot].text = arena_text(k->arena, name);
+        }
+        return *slot;
+}
+
+bool figures_name_accounts(const FigureQuery *query)
+{
+        return query->scope == BY_ACCOUNT || query->by[0] == BY_ACCOUNT;
+}
+
+static bool needs_fields(const FigureQuery *query)
+{
+        return query->field.data || query->by[0] == BY_ACCOUNT;
+}
+
+static bool is_visible(const FigureQuery *query, const Fact *f)
+{
+        return !query->is_visible || query->is_visible(f, query->viewer);
 }
 
 static void day_name(Counting *k, WallTime at)
@@ -166,7 +219,13 @@ static bool case_name(Counting *k, const Fact *f)
                 k->numbers[BY_FIELD] = name_number(k, BY_FIELD, field_text(k, f));
         if (wall_before(f->asked_at, k->day) || !wall_before(f->asked_at, k->next_day))
                 day_name(k, f->asked_at);
-        return k->numbers[k->query->scope] == k->scope && (!k->query->includes || k->query->includes(f, k->query->userdata));
+        const FigureQuery *q = k->query;
+        if ((q->scope == BY_ACCOUNT ? f->account != k->account : k->numbers[q->scope] != k->scope) ||
+            !is_visible(q, f) || (q->includes && !q->includes(f, q->userdata)))
+                return false;
+        if (q->by[0] == BY_ACCOUNT)
+                k->numbers[BY_ACCOUNT] = account_number(k, f);
+        return true;
 }
 
 /* Of the case at hand, in the i-th grouping that is asked for. */
@@ -174,10 +233,8 @@ static Figures *group_of(Counting *k, size_t i)
 {
         GroupSet *set = &k->by[i];
         const Grouping by = k->query->by[i];
-        for (; set->count <= k->numbers[by]; set->count++) {
+        for (; set->count <= k->numbers[by]; set->count++)
                 set->items = arena_grow(k->arena, set->items, set->count, &set->capacity, sizeof(Figures));
-                set->items[set->count].name = k->names[by].items[set->count].text;
-        }
         return &set->items[k->numbers[by]];
 }
 
@@ -199,9 +256,10 @@ static bool is_under(Counting *k, Text manager, Text id)
 
 /* ---- too few to say --------------------------------------------------------------------------------------------- */
 
-static int64_t at_least_of(const Counting *k, FigureId id)
+/* Most accounts have few cases, and whoever sees an account's figures may read those cases. */
+static int64_t at_least_of(const Counting *k, Grouping by, FigureId id)
 {
-        return MAX_OF(k->config->reports.at_least, FIGURE_KINDS[id].at_least);
+        return MAX_OF(by == BY_ACCOUNT ? 1 : k->config->reports.at_least, FIGURE_KINDS[id].at_least);
 }
 
 /* What was kept and lost says how the closed cases have ended, however many others are open. */
@@ -213,10 +271,10 @@ static void outcomes_hide(Figures *group)
                         group->of[FIGURE_KEPT_CONFIRMED].is_enough = false;
 }
 
-static void group_hide(const Counting *k, Figures *group)
+static void group_hide(const Counting *k, Grouping by, Figures *group)
 {
         for (FigureId id = 0; id < FIGURE_MAX; id++)
-                group->of[id].is_enough = group->of[id].moments.n >= at_least_of(k, id);
+                group->of[id].is_enough = group->of[id].moments.n >= at_least_of(k, by, id);
         outcomes_hide(group);
 }
 
@@ -240,7 +298,7 @@ static void second_row_hide(FigureGroups people, FigureId id)
 static void groups_hide(const Counting *k, FigureGroups groups, Grouping by)
 {
         for (size_t i = 0; i < groups.count; i++)
-                group_hide(k, &groups.items[i]);
+                group_hide(k, by, &groups.items[i]);
         for (FigureId id = 0; by == BY_REP && id < FIGURE_MAX; id++)
                 if (FIGURE_KINDS[id].quantity != QUANTITY_SECONDS) /* medians cannot be subtracted */
                         second_row_hide(groups, id);
@@ -384,8 +442,36 @@ static int parts_visit(const Fact *f, const FigureQuery *q, PartVisit visit, voi
 
 static int facts_walk(Store *store, const FigureQuery *q, FactVisit visit, void *userdata)
 {
-        const int r = (q->field.data ? store_facts_with_fields : store_facts)(store, q->from, q->until, visit, userdata);
-        return r < 0 ? r : store_facts_reopened(store, q->from, q->field.data != NULL, visit, userdata);
+        const int r = (needs_fields(q) ? store_facts_with_fields : store_facts)(store, q->from, q->until, visit, userdata);
+        return r < 0 ? r : store_facts_reopened(store, q->from, needs_fields(q), visit, userdata);
+}
+
+static int value_note(const Fact *f, void *userdata)
+{
+        Counting *k = userdata;
+        const FigureQuery *q = k->query;
+        Fact earlier;
+        if (!is_visible(q, f))
+                return 0;
+        return ledger_add(&k->ledger, q->ago.us > 0 ? fact_as_of(f, wall_sub(q->now, q->ago), &earlier) : f);
+}
+
+/* Shares are those of the whole company, whatever the scope, so that a unit's report agrees with its row in a breakdown. */
+static int ledger_fill(Store *store, Counting *k)
+{
+        return k->config->reports.is_value_per_case
+                       ? 0
+                       : store_fact_values(store, k->query->from, k->query->until, value_note, k);
+}
+
+static const Fact *fact_with_share(const Counting *k, const Fact *f, Fact *ret)
+{
+        if (k->ledger.count == 0)
+                return f;
+        if (ret != f)
+                *ret = *f;
+        ret->worth = ledger_worth(&k->ledger, f);
+        return ret;
 }
 
 static int part_count(const Fact *f, FactPart parts, void *userdata)
@@ -406,6 +492,7 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
         }
         if (q->ago.us > 0)
                 f = fact_as_of(f, then, &earlier);
+        f = fact_with_share(k, f, &earlier);
         contribution_find(f, parts, then, &c);
         figures_add(&k->all, &c);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
@@ -546,11 +633,11 @@ static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping
                     (f->waiting + f->contacted == 0 || by >= BY_WEEK))
                         continue;
                 groups.items[groups.count] = set->items[i];
-                groups.items[groups.count++].name = arena_text(arena, set->items[i].name);
+                groups.items[groups.count++].name = arena_text(arena, k->names[by].items[i].text);
         }
         qsort(groups.items, groups.count, sizeof(Figures), name_order);
         groups_hide(k, groups, by);
-        if (by == BY_CAUSE)
+        if (by == BY_CAUSE || by == BY_ACCOUNT)
                 qsort(groups.items, groups.count, sizeof(Figures), cost_order);
         return groups;
 }
@@ -560,7 +647,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
         for (int clock = 0; clock < CLOCKS; clock++)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
-        group_hide(k, &k->all);
+        group_hide(k, figures_name_accounts(k->query) ? BY_ACCOUNT : BY_NOTHING, &k->all);
         *ret = (FigureTable){ .all = k->all };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
@@ -575,7 +662,7 @@ static int others_count(Store *store, Counting *k)
         int r = store_counts(store, k->query->now, &counts);
         return r < 0 || counts.cases[CASE_OPEN] + counts.cases[CASE_CONTACTED] == k->waiting_seen
                        ? r
-                       : store_facts_waiting(store, k->query->from, k->query->until, k->query->field.data != NULL,
+                       : store_facts_waiting(store, k->query->from, k->query->until, needs_fields(k->query),
                                              waiting_count, k);
 }
 
@@ -597,7 +684,10 @@ static Counting *counting_new(const Config *config, const FigureQuery *query, Ar
         k->query = query;
         k->arena = scratch;
         k->parsed = parsed;
-        k->scope = query->scope ? name_number(k, query->scope, query->name) : 0;
+        if (query->scope == BY_ACCOUNT)
+                k->account = account_key(query->name, parsed);
+        else if (query->scope)
+                k->scope = name_number(k, query->scope, query->name);
         return k;
 }
 
@@ -606,9 +696,14 @@ int figures_make(Store *store, const Config *config, const FigureQuery *query, A
         CLEANUP(arena_freep) Arena *scratch = arena_new(2 * sizeof(Counting));
         CLEANUP(arena_freep) Arena *parsed = arena_new(8192);
         Counting *k = counting_new(config, query, scratch, parsed);
-        int r = facts_walk(store, query, fact_count, k);
+        int r = ledger_fill(store, k);
+        if (r >= 0)
+                r = facts_walk(store, query, fact_count, k);
+        ledger_done(&k->ledger);
         if (r >= 0 && query->with_all_waiting)
                 r = others_count(store, k);
+        if (r >= 0)
+                r = k->error;
         if (r >= 0)
                 table_make(k, arena, ret);
         for (int i = 0; i < CLOCKS; i++)
@@ -631,7 +726,7 @@ static int part_select(const Fact *fact, FactPart parts, void *userdata)
         Fact f = *fact;
         f.rep = scan->subset >= SUBSET_WAITING ? f.owner : f.rep;
         if ((parts & subset_part(scan->subset)) && is_under(scan->k, q->under, f.rep) && case_name(scan->k, &f) &&
-            fact_is_in(&f, scan->subset, q->now))
+            fact_is_in(fact_with_share(scan->k, &f, &f), scan->subset, q->now))
                 json_put_integer(&scan->numbers, f.number);
         return 0;
 }
@@ -651,9 +746,12 @@ int figures_cases(Store *store, const Config *config, const FigureQuery *query, 
         SubsetScan scan = { counting_new(config, query, scratch, parsed), subset, json_writer(&b) };
         const bool with_fields = query->field.data != NULL;
         json_open(&scan.numbers, '[');
-        const int r = subset >= SUBSET_WAITING /* all that are outside an empty period */
-                              ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)
-                              : facts_walk(store, query, fact_select, &scan);
+        int r = subset < SUBSET_CASES && FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? ledger_fill(store, scan.k) : 0;
+        if (r >= 0)
+                r = subset >= SUBSET_WAITING /* all that are outside an empty period */
+                            ? store_facts_waiting(store, query->now, query->now, with_fields, fact_select, &scan)
+                            : facts_walk(store, query, fact_select, &scan);
+        ledger_done(&scan.k->ledger);
         json_close(&scan.numbers, ']');
         *ret = buffer_text(&b);
         return MIN_OF(r, 0);

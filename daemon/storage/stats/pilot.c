@@ -4,6 +4,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "stats/ledger.h"
+
 enum {
         DAYS_MAX = 3660,
         STRAYS_IN_A_ROW = 2,
@@ -33,6 +35,8 @@ typedef struct Piloting {
         int64_t control_customers[DAYS_MAX];         /* likewise */
         Moments kept[DAYS_MAX];                      /* likewise, of all units */
         DayRange churn;                              /* the days that have churn data */
+        bool is_in_return[DAYS_MAX];                 /* the days of the unit at hand that count for the return */
+        Ledger *ledger;                              /* of those days' customers */
 } Piloting;
 
 static double mean_of(Moments m)
@@ -113,6 +117,7 @@ static void day_add(Piloting *k, const FollowedDay *d, PilotUnit *u)
                                 (has_churn_data && d->of[GAUGE_KEPT].n == d->ended); /* pilot.left may be newer */
         if (u->arm != ARM_LIVE || !is_since || !is_watched)
                 return;
+        k->is_in_return[d->day - k->from] = true;
         roi->customers += d->ended;
         roi->minutes += d->minutes;
         roi->untimed += d->untimed;
@@ -129,6 +134,7 @@ static void unit_add(Piloting *k, Text name, const FollowedDay *days, int count,
         PilotUnit *u = &p->units[p->unit_count++];
         *u = (PilotUnit){ .name = name };
         arm_find(k, days, count, u);
+        memset(k->is_in_return, 0, sizeof(k->is_in_return));
         for (int i = 0; i < count; i++)
                 day_add(k, &days[i], u);
         p->from = MIN_OF(p->from, u->first_day);
@@ -136,19 +142,33 @@ static void unit_add(Piloting *k, Text name, const FollowedDay *days, int count,
                 p->live_day = MIN_OF(p->live_day, u->live_day);
 }
 
+static int value_add(const void *row, void *userdata)
+{
+        const FollowedValue *followed = row;
+        const Piloting *k = userdata;
+        return k->is_in_return[followed->day - k->from] ? ledger_add(k->ledger, &followed->fact) : 0;
+}
+
 static int units_read(Piloting *k, Store *store, WallTime now, Arena *arena)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
+        CLEANUP(ledger_done) Ledger ledger = { 0 };
         Text name = TEXT("");
         int r = 0;
+        k->ledger = &ledger;
         for (; r >= 0; arena_reset(rows)) {
                 FollowedDay *days;
                 r = store_followed_days(store, name, k->from, k->pilot->until, now, rows, &days);
                 if (r > 0)
                         unit_add(k, name, days, r, arena);
+                if (r > 0 && !k->config->reports.is_value_per_case && memchr(k->is_in_return, true, DAYS_MAX))
+                        r = store_followed_values(store, name, k->from, k->pilot->until, now, value_add, k);
                 if (r >= 0)
                         r = store_followed_unit(store, name, arena, &name);
         }
+        if (!k->config->reports.is_value_per_case)
+                ledger_totals(&ledger, &k->pilot->roi.value, &k->pilot->roi.kept);
+        k->ledger = NULL;
         return r == -ENOENT ? 0 : r;
 }
 

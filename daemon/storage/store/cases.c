@@ -1,5 +1,6 @@
 /* Cases and what happened to them. */
 #include "store/cases.h"
+#include "store/accounts.h"
 #include "store/internal.h"
 
 #include <errno.h>
@@ -51,7 +52,9 @@ int store_case_save(Store *store, const Case *before, const Case *c)
         if (r == 0)
                 return db_refuse(store->db, -ESTALE, "case %lld has been changed by somebody else",
                                  (long long)c->number);
-        if (r > 0 && case_is_forgotten(c)) /* the one change of what is fixed */
+        if (r > 0 && case_is_forgotten(c) && !case_is_forgotten(before))
+                r = store_value_release(store, before);
+        if (r >= 0 && case_is_forgotten(c)) /* the one change of what is fixed */
                 r = statement_run(store->db, &SQL_CASE_FORGET, NULL,
                                   VALUES(V_TIME(c->forgotten_at), V_INTEGER(c->number)));
         if (r < 0)

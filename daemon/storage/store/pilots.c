@@ -77,3 +77,22 @@ int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, Wa
         return rows_find(store->db, &SQL_FOLLOWED_DAYS,
                          VALUES(V_TIME(now), V_TEXT(unit), V_INTEGER(from), V_INTEGER(until)), arena, ret_rows);
 }
+
+ROW_TYPE(FOLLOWED_VALUE, "followed_value", FollowedValue, { OF(FollowedValue, day) },
+         { AS("case_number", FollowedValue, fact.number) }, { AS("account", FollowedValue, fact.account) },
+         { AS(CUSTOMER_WITHOUT_ACCOUNT, FollowedValue, fact.customer) },
+         { AS("f.asked_at", FollowedValue, fact.asked_at) }, { AS("opened_at", FollowedValue, fact.opened_at) },
+         { AS("forgotten_at", FollowedValue, fact.forgotten_at) },
+         { AS(UNLESS_REPEATED("f.value"), FollowedValue, fact.value) },
+         { CODED(outcome_codec, "CASE WHEN kept = 1 THEN 'recovered' ELSE 'lost' END", FollowedValue, fact.outcome) });
+STATEMENT(SQL_FOLLOWED_VALUES, SCAN,
+          "SELECT {followed_value} FROM followed AS f LEFT JOIN cases AS c ON c.number = f.case_number "
+          "WHERE f.unit = ?2 AND day >= ?3 AND day < ?4 AND ends_at <= ?1 ORDER BY day, case_number",
+          .rows = &FOLLOWED_VALUE);
+
+int store_followed_values(Store *store, Text unit, int64_t from, int64_t until, WallTime now,
+                          int (*visit)(const void *followed_value, void *userdata), void *userdata)
+{
+        return rows_visit(store->db, &SQL_FOLLOWED_VALUES,
+                          VALUES(V_TIME(now), V_TEXT(unit), V_INTEGER(from), V_INTEGER(until)), visit, userdata);
+}

@@ -38,10 +38,9 @@ static int outcome_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED,
         return text.len == 0 || outcome_parse(text, member);
 }
 
-static const Codec outcome_codec = { .read = outcome_read };
+const Codec outcome_codec = { .read = outcome_read };
 
 /* ?3: whether they are wanted. */
-#define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
 #define FIRST_FIELDS "CASE WHEN NOT " IS_OFF("?3") " THEN " FIRST_RESPONSE " END"
 ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX },
          { OF(Fact, asked_at) }, { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) },
@@ -55,6 +54,7 @@ ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode
          { CODED(name_codec, "source", Fact, source) }, { CODED(outcome_codec, "outcome", Fact, outcome) },
          { OF(Fact, cause) }, { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) },
          { OF(Fact, worked) }, { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) },
+         { OF(Fact, amount) }, { OF(Fact, account) }, { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) },
          { OF(Fact, confirmation) }, { AS(FIRST_FIELDS, Fact, fields) });
 
 #define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
@@ -121,6 +121,42 @@ int store_facts(Store *store, WallTime from, WallTime until, FactVisit visit, vo
 int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
 {
         return facts_visit(store, from, until, true, visit, userdata);
+}
+
+ROW_TYPE(FACT_VALUE, "value", Fact, { OF(Fact, number) }, { OF(Fact, account) },
+         { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) }, { OF(Fact, owner) }, { OF(Fact, territory) },
+         { OF(Fact, asked_at) }, { OF(Fact, opened_at) }, { OF(Fact, closed_at) }, { OF(Fact, forgotten_at) },
+         { CODED(outcome_codec, "outcome", Fact, outcome) }, { AS(UNLESS_REPEATED("value"), Fact, value) });
+#define VALUES_WHERE "SELECT {value} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " IS_ASKED " AND "
+#define IN_RANGE "number BETWEEN ?3 AND ?4"
+#define WOKEN "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4"
+STATEMENT(SQL_FACT_VALUES, SCAN, VALUES_WHERE IN_RANGE " ORDER BY number", .rows = &FACT_VALUE, .is_binary = true);
+STATEMENT(SQL_FACT_VALUES_WOKEN, SCAN, VALUES_WHERE WOKEN, .rows = &FACT_VALUE);
+#define HAS_VALUE(which) "SELECT 1 FROM cases WHERE value IS NOT NULL AND " IS_ASKED " AND " which
+STATEMENT(SQL_FACTS_HAVE_VALUE, SCAN,
+          "SELECT CASE WHEN EXISTS (" HAS_VALUE(IN_RANGE) ") OR EXISTS (" HAS_VALUE(WOKEN) ") THEN "
+          TYPED("1", "bigint") " END");
+
+static int value_visit(const void *row, void *userdata)
+{
+        const FactWalk *walk = userdata;
+        return walk->visit(row, walk->userdata);
+}
+
+int store_fact_values(Store *store, WallTime from, WallTime until, FactVisit visit, void *userdata)
+{
+        FactWalk walk = { visit, userdata };
+        NumberRange range;
+        int64_t has_value;
+        int r = range_find(store, from, until, &range);
+        if (r < 0)
+                return r;
+        const BoundValue *values = VALUES(V_PERIOD(from, until), V_INTEGER(range.first), V_INTEGER(range.last));
+        r = number_find(store->db, &SQL_FACTS_HAVE_VALUE, values, 0, &has_value);
+        if (r < 0 || !has_value)
+                return r;
+        r = rows_visit(store->db, &SQL_FACT_VALUES_WOKEN, values, value_visit, &walk);
+        return r < 0 ? r : rows_visit(store->db, &SQL_FACT_VALUES, values, value_visit, &walk);
 }
 
 STATEMENT(SQL_FACTS_WAITING, SCAN, FACTS_WHERE "state < 3 AND state IN (1, 2) AND mode IN (0, 2) AND NOT " IS_ASKED,

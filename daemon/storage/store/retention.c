@@ -1,6 +1,7 @@
 /* What waits to be erased, the erasing, and whom it was done for. */
 #include "store/retention.h"
 #include "db/sqlite.h"
+#include "store/accounts.h"
 #include "store/dead_letters.h"
 #include "store/events.h"
 #include "store/internal.h"
@@ -80,6 +81,8 @@ STATEMENT(SQL_AGEING_OF_CUSTOMER, KEYED,
 int store_customer_forget(Store *store, Text customer, Text mark, WallTime now)
 {
         int r = statement_run(store->db, &SQL_FORGOTTEN_ADD, NULL, VALUES(V_TEXT(mark), V_TIME(now)));
+        if (r >= 0)
+                r = store_values_release(store, customer);
         for (const Beside *b = store_besides; b->what && r >= 0; b++)
                 if (b->forget)
                         r = statement_run(store->db, b->forget, NULL, VALUES(V_TEXT(customer)));

@@ -20,6 +20,7 @@ typedef struct ReportRequest {
         Text period_name; /* absent: given by its days */
         ReportPeriod period;
         bool has_chosen_days; /* on a page, and not by a digest's link */
+        bool is_shown;        /* as a page, which has room for fewer rows than CSV or JSON */
         Reach reach;
 } ReportRequest;
 

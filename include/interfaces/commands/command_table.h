@@ -212,7 +212,7 @@
         X(REPORT, "report", REPORTS, CLI | API | WEB, READ_REPORTS, READ, command_report, ReportArgs, ARG_PERIOD ARG_FOR \
           ARG_FORMATS ARG_GROUPING, \
           "report response times, recovery, revenue and root causes. Groupings: rep, unit, department, territory, " \
-          "rule, source, cause, week, month, year, or a labelled field. Periods: 30-days (default), week, month, " \
+          "rule, source, cause, account, week, month, year, or a labelled field. Periods: 30-days (default), week, month, " \
           "last-month, quarter, last-quarter, year, last-year, all; --for shows what that person may see", .view = REPORT, \
           .html = PAGE_REPORT_HTML, .csv = "groups", .is_filtered = true, .route = { "report", "getReport", "Report" }, \
           .example = "--period last-month --by unit") \

@@ -50,6 +50,7 @@ struct Request {
         const Command *command; /* NULL: a page's or mail's own work */
         void *arguments;        /* the command's struct */
         bool has_signed_days;   /* its first and last day come from a digest's link */
+        bool is_download;       /* a page's table is wanted as CSV */
         Text input;             /* the content of a file */
         WallTime told_at;       /* when it was made, if it was queued; unset: now */
         CaseId case_id;         /* the id that an action's case must have; unset: any */

@@ -9,3 +9,4 @@ bool customer_equal(Text a, Text b);
 
 /* The form to hash or index: an address in lower case, otherwise the id itself. */
 Text customer_key(Arena *arena, Text id);
+uint64_t customer_hash(Text id); /* of that key */

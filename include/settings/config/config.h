@@ -233,6 +233,7 @@ typedef struct ReportPlan {
         size_t room_count;
         int64_t at_least;  /* cases; of fewer nothing is said */
         FieldId value;     /* what an account is worth; FIELD_ID: none says it */
+        bool is_value_per_case; /* else an account's value counts once: stats/ledger.h */
         Text currency;     /* its unit; may be absent */
         Span second_score; /* for so long after an answer the customer's next one is looked for; 0: it is not */
         bool is_watched;   /* status and metrics have the figures of the last days */
@@ -377,6 +378,7 @@ const Unit *config_unit(const Config *config, Text name); /* the company, if the
  * like, also about the customer. */
 Text config_cause(const Config *config, Text cause);
 const Source *config_source(const Config *config, Text name);
+bool config_has_accounts(const Config *config);                  /* a source maps the field */
 const Source *config_source_of(const Config *config, Text topic); /* there is one at most; also config->acts */
 
 /* A policy from the text of its file, as it was stored with a case: the archive of versions in use.

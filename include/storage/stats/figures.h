@@ -1,7 +1,7 @@
 /* figures.h - the one place from which figures about cases come: for a period, a scope and some groupings, each with its
  * number of cases and its interval. docs/reports.md defines them, by the view v_fact.
  * Owns:    nothing; results are in the arena.
- * Errors:  those of the store; -E2BIG: more cases than there is memory for, at 24 bytes each.
+ * Errors:  those of the store; -E2BIG: more cases than there is memory for, at 24 bytes each, or too many accounts.
  * Called:  where the store is. It reads every case of the period: a long one belongs on the reader's connection. */
 #pragma once
 
@@ -49,6 +49,7 @@ typedef enum Grouping {
         BY_SOURCE,
         BY_CAUSE, /* the most costly first; all others by name, the nameless last */
         BY_FIELD,
+        BY_ACCOUNT, /* the most costly first; no figure is hidden, so set is_visible */
         BY_WEEK,  /* named by its Monday, "2026-11-16" */
         BY_MONTH, /* "2026-11" */
         BY_YEAR,
@@ -78,7 +79,11 @@ typedef struct FigureQuery {
         Grouping by[GROUPINGS_MAX]; /* each by itself, all in one reading */
         FactTest includes;          /* only the cases that pass; it gets their fields if `field` is set. NULL: all */
         const void *userdata;
+        FactTest is_visible; /* the others do not even take a share of their account's value. NULL: all */
+        const void *viewer;  /* its userdata */
 } FigureQuery;
+
+bool figures_name_accounts(const FigureQuery *query); /* it groups or selects by account */
 
 typedef struct Figure {
         Estimate estimate;

@@ -22,6 +22,7 @@ Store *store_new(const Driver *driver, const Store *writer);
 extern const Table store_tables[]; /* cases first; the last one has no name */
 extern const Codec name_codec;     /* a Text that is stored as its number in the table `name` */
 extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec, deadlines_codec, event_codec;
+extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 
 /* ---- SQL ---- */
 
@@ -48,6 +49,10 @@ extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec,
 /* Live cases in these states, through case_list. PostgreSQL must not see the states, or it might take case_not_closed. */
 #define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
+#define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
+/* Of a case: NULL if it was erased while other cases counted the same value. See store/accounts.h. */
+#define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR forgotten_at IS NULL THEN " value " END"
+#define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "case/case.h"
-#include "store/connection.h"
+#include "store/reporting.h"
 
 /* A row of v_followed, which says what each is. */
 typedef struct Followed {
@@ -43,6 +43,13 @@ int store_followed(Store *store, Text customer, WallTime at, Arena *arena, Follo
 int store_followed_put(Store *store, const Followed *row) MUST_CHECK;
 int store_followed_lose(Store *store, int64_t case_number, WallTime now) MUST_CHECK; /* sight of them */
 int store_followed_unit(Store *store, Text after, Arena *arena, Text *ret) MUST_CHECK; /* -ENOENT: it was the last */
+/* A customer who was followed to the end, as stats/ledger.h reads a case: recovered if they stayed, else lost. */
+typedef struct FollowedValue {
+        int64_t day;
+        Fact fact;
+} FollowedValue;
+int store_followed_values(Store *store, Text unit, int64_t from, int64_t until, WallTime now,
+                          int (*visit)(const void *followed_value, void *userdata), void *userdata) MUST_CHECK;
 /* Half-open, the oldest first. */
 int store_followed_days(Store *store, Text unit, int64_t from, int64_t until, WallTime now, Arena *arena,
                         FollowedDay **ret_rows) MUST_CHECK;

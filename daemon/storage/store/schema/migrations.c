@@ -778,6 +778,11 @@ const char *const schema_migrations[] = {
         "CREATE INDEX customer_log_address ON customer_log (address);"
         "CREATE INDEX customer_log_case ON customer_log (case_number);"
         "CREATE INDEX customer_log_sent ON customer_log (at) WHERE delivery > 0;",
+
+        /* version 28 */
+        /* see store/accounts.h */
+        "ALTER TABLE cases ADD COLUMN value_repeats INTEGER NOT NULL DEFAULT 0;"
+        "INSERT INTO meta SELECT 'accounts_unfilled', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;",
 };
 /* clang-format on */
 

@@ -18,6 +18,7 @@
 #include "store/grouping.h"
 #include "store/improvements.h"
 #include "store/instances.h"
+#include "store/internal.h"
 #include "store/offsets.h"
 #include "store/pilots.h"
 #include "store/problems.h"
@@ -204,7 +205,7 @@ static const Column FACT[] = {
         { VIEW("source", "(SELECT text FROM name WHERE name.number = source)"), MEANS = "as in v_case" },
         { VIEW("outcome", "outcome"), MEANS = "as in v_case" },
         { VIEW("cause", "cause"), MEANS = "as in v_case" },
-        { VIEW("worth", "coalesce(amount, value)"), MEANS = "closing amount, else the field reports.value" },
+        { VIEW("worth", "coalesce(amount, value)"), MEANS = "closing amount, else the field reports.value; a sum counts an account once per case" },
         { VIEW("our_delay_seconds", "our_delay / 1000000"),
           MEANS = "owner's working time from asked_at to their alert, as of the last event" },
         { VIEW("worked_seconds", "worked"), MEANS = "the owner's working time from asked_at to reached_at" },
@@ -218,6 +219,10 @@ static const Column FACT[] = {
         { VIEW_TIME("resolve_by", "resolve_by"), MEANS = "as in v_case" },
         { VIEW_TIME("customer_asked_at", "customer_asked_at"), MEANS = "first \"Is it resolved?\" message" },
         { VIEW("customer_confirmed", CUSTOMER_CONFIRMED), MEANS = "as in v_case" },
+        { VIEW("account_key", "nullif(account, 0)"), MEANS = "equal for the cases of one account; null: none, or erased" },
+        { VIEW("value", UNLESS_REPEATED("value")),
+          MEANS = "the field reports.value; null if the case was erased while its account had others" },
+        { VIEW("amount", "amount"), MEANS = "closing amount" },
 };
 
 /* The rule of case/deadline.h: the implied deadlines, then the stored ones. */

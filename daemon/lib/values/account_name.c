@@ -1,0 +1,38 @@
+#include "values/account_name.h"
+
+#include <unictype.h>
+
+#include "base/buffer.h"
+#include "base/json.h"
+#include "text/fold.h"
+#include "values/placeholder.h"
+
+Text account_name_tidy(Text name, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        bool has_gap = false;
+        while (name.len > 0) {
+                const Character c = text_next(&name);
+                const bool is_space = uc_is_property_white_space(c.code);
+                if (!is_space && has_gap && b.len > 0)
+                        buffer_put_char(&b, ' ');
+                if (!is_space)
+                        buffer_put(&b, c.bytes);
+                has_gap = is_space;
+        }
+        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
+int64_t account_key(Text name, Arena *scratch)
+{
+        name = account_name_tidy(name, scratch);
+        return !name.data || placeholder_is_identity(name) ? 0 : (int64_t)(text_hash(text_fold(scratch, name)) >> 11);
+}
+
+Text account_name_in(Text fields, Arena *arena)
+{
+        const JsonValue *root;
+        if (!fields.data || json_read_in(arena, fields, &root) != JSON_FAULT_NONE)
+                return TEXT_NONE;
+        return account_name_tidy(json_text(json_get(root, TEXT("account"))), arena);
+}

@@ -1,0 +1,30 @@
+/* ledger.h - counts each account's value once, and splits it among the account's cases.
+ * A case belongs to its account, else to its customer, else to itself. Add all cases first, then ask for their shares.
+ * Owns:    a hash table (malloc) of about 60 bytes per account. Start with zeros.
+ * Errors:  -E2BIG: more accounts than there is memory for. */
+#pragma once
+
+#include "store/reporting.h"
+
+typedef enum ValueClass {
+        VALUE_KEPT,
+        VALUE_AT_RISK,
+        VALUE_LOST,
+        VALUE_CLASS_MAX, /* the outcome says nothing about revenue, such as a duplicate */
+} ValueClass;
+
+ValueClass value_class(Outcome outcome);
+
+typedef struct Ledger {
+        struct LedgerEntry *entries;
+        uint32_t *slots; /* twice the capacity; an entry's index plus 1 */
+        size_t count, capacity;
+} Ledger;
+
+void ledger_done(Ledger *ledger);
+/* Reads the members that store_fact_values() sets. Of two cases of the same time, the one added later is the latest. */
+int ledger_add(Ledger *ledger, const Fact *f) MUST_CHECK;
+/* What the case adds to the sum of its class: its closing amount, else its share of the account's value. */
+Real ledger_worth(const Ledger *ledger, const Fact *f);
+/* The sum of the accounts' values, and the part that falls to recovered cases if each value is split among all cases. */
+void ledger_totals(const Ledger *ledger, double *ret_value, double *ret_kept);

@@ -1,0 +1,16 @@
+/* accounts.h - what the store keeps about accounts. A case has only its account's key (values/account_name.h); the name is
+ * in its responses.
+ * Errors and conventions: store/connection.h. */
+#pragma once
+
+#include "case/case.h"
+#include "store/connection.h"
+
+/* Earlier releases stored the key only with quiet.links. Computes it for their cases, in transactions of its own; it
+ * continues where it was interrupted, and returns at once if nothing is left. */
+int store_accounts_fill(Store *store) MUST_CHECK;
+
+/* Erasure removes a case's link to its account, so it is decided beforehand whether other cases count the same value. */
+int store_value_release(Store *store, const Case *before_erasure) MUST_CHECK;
+/* For a customer whose cases are all about to be erased: only the newest at each account may keep its value. */
+int store_values_release(Store *store, Text customer) MUST_CHECK;

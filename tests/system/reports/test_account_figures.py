@@ -1,0 +1,58 @@
+"""Reports by account: the rows add up, and no reader learns of a case that they may not open."""
+
+from __future__ import annotations
+
+import csv
+import sqlite3
+from contextlib import closing
+
+from harness.company import Company, complaint
+from harness.core import Env
+
+ACME = "Äcme / Söhne & Co"
+
+
+def with_values(env: Env) -> Company:
+    company = Company(env)
+    company.files["sources.d/survey.conf"]["source.fields"]["value"] = {"at": "customer.value", "type": "number", "unit": "EUR"}
+    return company
+
+
+def at_risk(report: dict) -> dict:
+    return {group["name"]: group["at_risk"]["value"] for group in report["groups"]}
+
+
+def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> None:
+    company = with_values(env).start(
+        complaint("Al", "ana", hours_ago=3, company=ACME, value=600), complaint("Bo", "ben", hours_ago=2, company=f" {ACME.upper()} ", value=800),
+        complaint("Cy", "dan", hours_ago=1, company=ACME, value=900), complaint("Di", "dan", company="Secret Ltd", value=5000),
+        complaint("Ed", "ana", value=70))
+    whole = company.ctl("report", "--by", "account")
+    assert list(at_risk(whole).items()) == [("Secret Ltd", 5000), (ACME, 900), (None, 70)] and whole["all"]["at_risk"]["value"] == 5970
+    assert company.ctl("report", "--only", f"account={ACME.lower()}")["all"]["at_risk"]["value"] == 900
+    assert at_risk(company.ctl("report", "--by", "account", "--for", "joe")) == {ACME: 800, None: 70}
+    assert company.ctl("report", "--only", "account=Secret Ltd", "--for", "joe")["all"]["cases"] == 0
+    assert company.ctl("report", "--by", "account", "--for", "rita")["groups"] == []
+    page = company.page("joe", "report", "by=account").text
+    assert "only the cases that you may open" in page and "Söhne" in page and "Secret" not in page
+    assert [row["at_risk.value"] for row in csv.DictReader(company.output("report", "--by", "account", "--csv").splitlines())] == ["5000", "900", "70"]
+
+    company.ctl("contact", 1, "--by", "ana")
+    company.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    listed = [sorted(company.page("ines", "cases", f"period=30-days&figure={figure}").customers()) for figure in ("kept", "at_risk")]
+    assert listed == [[], ["Bo", "Cy", "Di", "Ed"]], "the account's open cases carry its value"
+
+
+def test_thousands_of_accounts_stay_apart_and_survive_an_upgrade(env: Env) -> None:
+    company = with_values(env)
+    company.main["routes"] = ({"owner": "cara"},)
+    company.files["sources.d/survey.conf"]["source.max_age"] = "1 hour"        # no alerts
+    company.start(*(complaint(f"c{i}", "ana", hours_ago=5, company=f"Firm {i % 4200}", value=1 + i % 4200) for i in range(4300)))
+    expected = {f"Firm {i}": i + 1 for i in range(4200)}
+    assert at_risk(company.ctl("report", "--by", "account")) == expected
+    if not env.database:
+        company.daemon.stop()
+        with closing(sqlite3.connect(company.daemon.store)) as store:       # as schema 28 finds an earlier release's cases
+            store.executescript("UPDATE cases SET account = 0; INSERT INTO meta VALUES ('accounts_unfilled', '4300')")
+        company.daemon.start()
+        assert at_risk(company.ctl("report", "--by", "account")) == expected
