@@ -17,10 +17,11 @@ bool reach_includes(const Principal *reader, Operation operation, const Fact *f)
                owner_access(reader, operation, f->rep) != ACCESS_NONE;
 }
 
+/* Partial access does not include a case's value or cause. */
 static bool fact_is_readable(const Fact *f, const void *reader)
 {
-        return access_decide(reader, OPERATION_READ_CASES, &(Case){ .owner = f->owner, .territory = f->territory }) !=
-               ACCESS_NONE;
+        return access_decide(reader, OPERATION_READ_CASES, &(Case){ .owner = f->owner, .territory = f->territory }) ==
+               ACCESS_FULL;
 }
 
 bool reach_restrict(const Principal *reader, FigureQuery *query)

@@ -275,7 +275,7 @@ static const char REPORT[] =
         "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n"
         "{*all}{?contacted}{~0}contacted and not closed: {contacted}, of which {unresolved} unresolved; contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
-        "{?is_restricted}only the cases that this reader may open are counted\n{/}"
+        "{?is_restricted}only the cases that this reader can read in full are counted\n{/}"
         "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
         "{<46}{/}  cases  95 % interval\n"
         "{*definitions}{?is_hidden}{;}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"

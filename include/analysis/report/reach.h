@@ -14,7 +14,7 @@ typedef struct Reach {
 
 /* The reader may open the case, or could when its rep had it. Then a list shows it, masked if it has moved on. */
 bool reach_includes(const Principal *reader, Operation operation, const Fact *f);
-/* A query that names accounts covers only the cases that the reader may open. Returns whether that may leave some out. */
+/* A query that names accounts covers only the cases that the reader sees in full. Returns whether that may leave some out. */
 bool reach_restrict(const Principal *reader, FigureQuery *query);
 int reach_find(Store *store, const Principal *reader, const FigureQuery *query, Reach *ret) MUST_CHECK;
 

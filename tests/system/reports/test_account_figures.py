@@ -32,9 +32,9 @@ def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> N
     assert company.ctl("report", "--only", f"account={ACME.lower()}")["all"]["at_risk"]["value"] == 900
     assert at_risk(company.ctl("report", "--by", "account", "--for", "joe")) == {ACME: 800, None: 70}
     assert company.ctl("report", "--only", "account=Secret Ltd", "--for", "joe")["all"]["cases"] == 0
-    assert company.ctl("report", "--by", "account", "--for", "rita")["groups"] == []
+    assert [company.ctl("report", "--by", "account", "--for", who)["groups"] for who in ("rita", "otto")] == [[], []]
     page = company.page("joe", "report", "by=account").text
-    assert "only the cases that you may open" in page and "Söhne" in page and "Secret" not in page
+    assert "only the cases that you can read in full" in page and "Söhne" in page and "Secret" not in page
     assert [row["at_risk.value"] for row in csv.DictReader(company.output("report", "--by", "account", "--csv").splitlines())] == ["5000", "900", "70"]
 
     company.ctl("contact", 1, "--by", "ana")
