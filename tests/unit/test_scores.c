@@ -117,6 +117,15 @@ static void starter_topics_match_words_not_their_parts(void **state UNUSED)
                 { "So rude!", "staff" },
                 { "It doesn’t work", "quality" },
                 { "Nobody called", "communication" },
+                { "The export menu is odd", "" },
+                { "Le menu Fichier est vide", "" },
+                { "Nothing vegan\\non the menu", "food and drink" },
+                { "Too few templates are available", "" },
+                { "No dates were available", "appointments" },
+                { "Our test environment keeps resetting", "" },
+                { "The ward is a cold environment", "facilities" },
+                { "There is room for improvement in the file manager since the update", "" },
+                { "The manager shouted", "staff" },
                 { "I feel that Carol's latest chocolate is related to a billion", "" },
         };
         const Taxonomy *t = config->reports.taxonomy;
@@ -130,6 +139,16 @@ static void starter_topics_match_words_not_their_parts(void **state UNUSED)
         }
 }
 
+static void starter_topics_have_distinct_labels_in_every_language(void **state UNUSED)
+{
+        const Taxonomy *t = config->reports.taxonomy;
+        for (size_t language = 0; language < LANGUAGE_MAX; language++)
+                for (size_t i = 0; i < t->topic_count; i++)
+                        for (size_t j = 0; j < i; j++)
+                                assert_false(text_equal(topic_label(&t->topics[i], language_of(language)),
+                                                        topic_label(&t->topics[j], language_of(language))));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
 int main(void)
@@ -140,6 +159,7 @@ int main(void)
                 TEST(what_was_rolled_back_counts_when_it_is_read_again),
                 TEST(a_quarter_is_compared_with_the_one_before_across_new_year),
                 TEST(starter_topics_match_words_not_their_parts),
+                TEST(starter_topics_have_distinct_labels_in_every_language),
         };
         return cmocka_run_group_tests(tests, NULL, NULL);
 }

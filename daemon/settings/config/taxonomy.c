@@ -7,13 +7,16 @@
  * The last alternative only saves time. */
 #define WORDS(latin, arabic) "comment matches /(?<!\\pL)(" latin ")|" arabic "|[a-z]+\\W?(*SKIP)(*F)/i"
 
+/* An alternative for words with other common meanings: they count only if the comment also has one of the signs. */
+#define AMBIGUOUS(words, signs) "^(?s)(?=.*(?<!\\pL)(" words "))(?=.*(?<!\\pL)(" signs "))"
+
 static const struct {
         const char *name, *when;
 } STARTER_TOPICS[] = {
         { PHRASE("billing"),
-          WORDS("bill(s|ed|ing)?(?!\\pL)|invoic|overcharg|charge[ds](?!\\pL)|refund|payment|direct debit|statement|"
+          WORDS("bill(s|ed|ing)?(?!\\pL)|invoic|overcharg|charge[ds](?!\\pL)|refund|payment|direct debit|"
                 "\\w*rechnung|abgebucht|abbuchung|erstattung|mahnung|factur|fatura|cobr[oa]|reembols|rembours|"
-                "prélèv|paiement|pagament",
+                "prélèv|paiement|pagament|" AMBIGUOUS("statement", "bank|account|monthly|annual|card|balance|amount"),
                 "فاتور|فواتير|استرداد") },
         { PHRASE("price"),
           WORDS("pric(e|ing)|overpriced|expensive|cost(s|ly)?(?!\\pL)|fees?(?!\\pL)|cheaper|afford|value for money|"
@@ -33,10 +36,14 @@ static const struct {
         { PHRASE("staff"),
           WORDS("staff|rude|unfriendly|impolite|unhelpful|attitude|employee|unprofessional|incompeten|disrespect|"
                 "dismissive|arrogant|patroni[sz]|abrupt|manner|empath|compassion|train(ed|ing)|(agent|advis[eo]r|"
-                "engineer|technician|driver|manager|receptionist|waiter|cashier|operator|handler|assistant|worker|"
+                "engineer|technician|receptionist|waiter|cashier|"
                 "doctor|nurse|crew)s?(?!\\pL)|unfreundlich|unhöflich|mitarbeiter|techniker|berater|groser|"
                 "maleducad|empleado|técnico|grosseir|funcionári|atendente|impoli|désagréable|conseill(er|ère)|"
-                "technicien|personnel(?!\\pL)",
+                "technicien|personnel(?!\\pL)|" AMBIGUOUS(
+                        "(driver|manager|operator|handler|assistant|worker)s?(?!\\pL)",
+                        "(s?he|his|her|him|who|late|left|came|met)(?!\\pL)|said|told|spoke|speak|talk|ask|call|phone|"
+                        "arriv|refus|help|polite|friendly|kn[eo]w|listen|shout|drove|store|shop|branch|account|deliver|"
+                        "sales|support|social|care"),
                 "موظف|وقح") },
         { PHRASE("quality"),
           WORDS("quality|broke|defect|fault(s|y)?(?!\\pL)|damaged|leak|not work|(doesn|didn|isn).?t work|"
@@ -47,21 +54,29 @@ static const struct {
         { PHRASE("communication"),
           WORDS("no (reply|answer|response|contact)|(nobody|no.one|never|not|n.t) (\\w+ )?(call|answer|repl|told|"
                 "tell|respond|contact|hear|rang|ring)|(call|ring|rang|get|got)\\w* (me )?back|communicat|listen|"
-                "ignor|explain|explanation|inform|updates?(?!\\pL)|updated|follow.?up|unclear|misleading|rückruf|"
+                "ignor|explain|explanation|inform|follow.?up|unclear|misleading|rückruf|"
                 "keine antwort|erreichbar|auskunft|sin respuesta|nadie (contest|respond|llam)|comunica|explica|"
-                "sem resposta|ninguém (atend|respond|lig)|(sans|aucune) réponse|injoignable",
+                "sem resposta|ninguém (atend|respond|lig)|(sans|aucune) réponse|injoignable|" AMBIGUOUS(
+                        "update[sd]?(?!\\pL)",
+                        "(no|any|more|without|an) updates?(?!\\pL)|never|kept|keep (me|us|pat|cust|people)|status|"
+                        "progress|regular|chas(e|ing)|wait|order|(me|us)(?!\\pL)"),
                 "تواصل|معلومات|لم يرد") },
         { PHRASE("support"),
-          WORDS("support|customer (service|care)|help(ed|ing|line|desk)?(?!\\pL)|advice|unresolved|(re)?solv|"
+          WORDS("(?<!does not |doesn.t )support(?! for |ed (format|file|browser|version))|"
+                "customer (service|care)|help(ed|ing|line|desk)?(?!\\pL)|advice|unresolved|(re)?solv|"
                 "not (fixed|sorted)|passed (around|on|from)|complain|cared?(?!\\pL)|treat(ed|ment)|kunden(dienst|"
                 "service)|hotline|hilfe|geholfen|beschwerde|soporte|ayud|atención al|reclam|suporte|ajud|"
                 "atendimento|service (client|après)|assistance|aidé?e?(?!\\pL)|réclam",
                 "دعم|خدمة العملاء|مساعد|شكوى") },
         { PHRASE("appointments"),
-          WORDS("appointment|appts?(?!\\pL)|booking|booked|reserv(at|ier|a(?!\\pL))|(re)?schedul|rearrang|"
-                "cancell?ed|no.show|(turn|show)(ed)? up|slots?(?!\\pL)|availab|opening (hours|times)|referr|"
+          WORDS("appointment|appts?(?!\\pL)|booking|booked|reserv(at|ier|a(?!\\pL))|reschedul|rearrang|"
+                "no.show|turn(ed)? up|opening (hours|times)|referral|"
                 "termine?s?(?!\\pL)|buchung|öffnungszeit|citas?(?!\\pL)|horario|horário|agendam|marcação|"
-                "rendez.vous|réserv|horaires",
+                "rendez.vous|réserv|horaires|" AMBIGUOUS(
+                        "availab|schedul|cancell?ed|show(ed)? up|slots?(?!\\pL)|referr",
+                        "visit|doctor|nurse|engineer|technician|clinic|hospital|consult|specialist|surgery|operation|"
+                        "flight|meeting|session|class|lesson|nobody|no.one|last minute|morning|evening|weekend|"
+                        "(gp|s?he|dates?|times|time slots?|days?|weeks?|months?)(?!\\pL)"),
                 "موعد|مواعيد|حجز") },
         { PHRASE("ease of use"),
           WORDS("web ?site|apps?(?!\\pL)|online|portal|log.?in|password|crash|bug(s|gy)?(?!\\pL)|confus|"
@@ -70,15 +85,21 @@ static const struct {
                 "complicad|senha|site (web|internet)|appli(cation)?(?!\\pL)|mot de passe|compliqué",
                 "تطبيق|الموقع|معقد") },
         { PHRASE("facilities"),
-          WORDS("dirty|filthy|clean|smell|nois[ey]|toilet|bathroom|shower|rooms?(?!\\pL)|beds?(?!\\pL)|parking|"
-                "car park|seat|uncomfortable|crowded|building|facilit(y|ies)|environment|wi.?fi|schmutzig|sauber|"
+          WORDS("dirty|filthy|clean(li|er|ing|ed)|smell|nois[ey]|toilet|bathroom|shower|rooms?(?!\\pL| for | to )|"
+                "beds?(?!\\pL)|parking|car park|seating|uncomfortable|crowded|facilities|wi.?fi|schmutzig|sauber|"
                 "zimmer|parkpl|sucio|limpie|habitaci|aparcamiento|sujo|limpeza|estacionamento|saleté|propreté|"
-                "chambre|bruit|ruido",
+                "chambre|bruit|ruido|" AMBIGUOUS(
+                        "environment|building|facility|clean|seat",
+                        "ward|hospital|clinic|hotel|office|restaurant|waiting|floor|cramped|comfort|sleep|quiet|calm|"
+                        "entrance|stairs|flight|train|broken|(not|n.t) (very )?clean|"
+                        "(cold|hot|warm|dark|loud|air|old|area|place|shop|store|bus|sit)(?!\\pL)"),
                 "نظاف|غرف|مواقف") },
         { PHRASE("food and drink"),
-          WORDS("food|meals?(?!\\pL)|menu(?!\\pL)|breakfast|lunch|dinner|drinks?(?!\\pL)|coffee|taste|portion|"
+          WORDS("food|meals?(?!\\pL)|breakfast|lunch|dinner|drinks?(?!\\pL)|coffee|taste|portion(?! of)|"
                 "essen(?!\\pL)|frühstück|getränk|comida|desayuno|bebida|refeiç|nourriture|repas(?!\\pL)|déjeuner|"
-                "boisson",
+                "boisson|" AMBIGUOUS("menus?(?!\\pL)",
+                                     "restaurant|caf[eé]|dish|vegan|v[eé]g[eé]tari|dessert|wine|kitchen|waiter|gluten|"
+                                     "allerg|diet|(eat|eating|kids|plats?|pratos?)(?!\\pL)"),
                 "طعام|وجب[ةا]") },
 };
 
