@@ -146,6 +146,8 @@ static void dates_are_read_unless_they_are_ambiguous(void **state UNUSED)
                 { "2026-12-23 17:07:00 +0000 UTC", time },
                 { "2026-12-23T18:07+01:00[Europe/Berlin]", time },
                 { "23/12/26 5:07\u202fp.m.", time },
+                { "2026/12/23 12:07:00 p.\u00a0m. GMT-5", time },
+                { "2026/12/23 5:07 م", time },
                 { "15.03.98", "1998-03-15T00:00" },
                 { "03/04/2026", "?" },
                 { "2026-12-23 17:07 IST", "?" },

@@ -59,12 +59,16 @@ static bool minutes_take(Text *rest, TimeOfDay *t)
 
 static void suffix_take(Text *rest, TimeOfDay *t)
 {
+        static const char MORNING[] = "am|a.m|a.m.|a. m|a. m.|vorm.|ص", AFTERNOON[] = "pm|p.m|p.m.|p. m|p. m.|nachm.|م";
         Text after = text_from_offset(*rest, text_blank_bytes(*rest, 0)), word = spelling_word(after);
-        if (spelling_is_one_of(text_cut(after, 4), "a.m.|p.m."))
-                word = text_cut(after, 4);
-        t->has_meridiem = t->hour >= 1 && t->hour <= 12 && spelling_is_one_of(word, "am|pm|a.m.|p.m.");
+        for (size_t len = word.len + 1; word.len > 0 && len <= MIN_OF(after.len, strlen("nachm.")); len++)
+                if (spelling_is_one_of(text_cut(after, len), MORNING) ||
+                    spelling_is_one_of(text_cut(after, len), AFTERNOON))
+                        word = text_cut(after, len);
+        const bool is_afternoon = spelling_is_one_of(word, AFTERNOON);
+        t->has_meridiem = t->hour >= 1 && t->hour <= 12 && (is_afternoon || spelling_is_one_of(word, MORNING));
         if (t->has_meridiem)
-                t->hour = t->hour % 12 + (char_lower(word.data[0]) == 'p' ? 12 : 0);
+                t->hour = t->hour % 12 + (is_afternoon ? 12 : 0);
         if (t->has_meridiem || spelling_is_one_of(word, "h|uhr|hrs")) {
                 *rest = text_from_offset(after, word.len);
                 t->is_bare = false;
@@ -216,11 +220,36 @@ bool datetime_parse(Text text, DateOrder order, DateTime *ret)
         return serial_read(plain, ret) || (parts_read(plain, &parts) && parts_resolve(&parts, order, ret));
 }
 
+bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret)
+{
+        enum {
+                ZONE_WORDS_MAX = 5 /* "(hora de verano del Pacífico)" */
+        };
+        char buffer[PLAIN_BYTES];
+        DateTime t;
+        if (datetime_parse(text, order, ret))
+                return true;
+        if (text.len == 0 || !memchr(text.data, ':', text.len))
+                return false;
+        text = spelling_plain(text, buffer);
+        for (int i = 0; i < ZONE_WORDS_MAX; i++) {
+                const char *space = memrchr(text.data, ' ', text.len);
+                if (!space || char_is_digit(space[1]))
+                        return false;
+                text.len = (size_t)(space - text.data);
+                if (datetime_parse(text, order, &t) && t.has_time) {
+                        *ret = t;
+                        return true;
+                }
+        }
+        return false;
+}
+
 DateOrder datetime_order(Text text)
 {
         DateTime t;
-        bool is_day_first = datetime_parse(text, DATE_ORDER_DAY_FIRST, &t);
-        if (is_day_first == datetime_parse(text, DATE_ORDER_MONTH_FIRST, &t))
+        bool is_day_first = datetime_parse_any_zone(text, DATE_ORDER_DAY_FIRST, &t);
+        if (is_day_first == datetime_parse_any_zone(text, DATE_ORDER_MONTH_FIRST, &t))
                 return DATE_ORDER_UNKNOWN;
         return is_day_first ? DATE_ORDER_DAY_FIRST : DATE_ORDER_MONTH_FIRST;
 }

@@ -206,8 +206,8 @@ static RowSummary row_summarize(const CsvScanner *s)
                 if (!char_is_letter(s->cells[i].data[0]) && number_parse(s->cells[i], &(Number){ 0 })) /* not "NPS 1" */
                         row.has_number = true;
                 else if (!row.has_time)
-                        row.has_time = datetime_parse(s->cells[i], DATE_ORDER_DAY_FIRST, &t) ||
-                                       datetime_parse(s->cells[i], DATE_ORDER_MONTH_FIRST, &t);
+                        row.has_time = datetime_parse_any_zone(s->cells[i], DATE_ORDER_DAY_FIRST, &t) ||
+                                       datetime_parse_any_zone(s->cells[i], DATE_ORDER_MONTH_FIRST, &t);
         }
         row.has_value = row.has_time || row.has_number;
         return row;
@@ -403,8 +403,8 @@ static void date_order_infer(SurveyReader *r, size_t column)
                 const Text cell = column < s->count ? s->cells[column] : TEXT("");
                 DateTime t;
                 r->date_order |= datetime_order(cell);
-                is_ambiguous = is_ambiguous || (!datetime_parse(cell, DATE_ORDER_UNKNOWN, &t) &&
-                                                datetime_parse(cell, DATE_ORDER_DAY_FIRST, &t));
+                is_ambiguous = is_ambiguous || (!datetime_parse_any_zone(cell, DATE_ORDER_UNKNOWN, &t) &&
+                                                datetime_parse_any_zone(cell, DATE_ORDER_DAY_FIRST, &t));
         }
         r->has_ambiguous_dates = is_ambiguous && r->date_order == DATE_ORDER_UNKNOWN;
 }
@@ -481,12 +481,13 @@ static Text time_text(SurveyReader *r, const SurveyColumn *column, Text cell, ch
         if (source->timestamp_format == TIMESTAMP_PATTERN &&
             timestamp_pattern_read(source->timestamp_pattern, zone, cell, &at))
                 return wall_format(at, buffer);
-        if (datetime_parse(cell, r->date_order, &t)) {
+        if (datetime_parse_any_zone(cell, r->date_order, &t)) {
                 if (!t.has_time)
                         t.civil.hour = 12;
                 return wall_format(datetime_instant(&t, zone), buffer);
         }
-        if (datetime_parse(cell, DATE_ORDER_DAY_FIRST, &t) || datetime_parse(cell, DATE_ORDER_MONTH_FIRST, &t))
+        if (datetime_parse_any_zone(cell, DATE_ORDER_DAY_FIRST, &t) ||
+            datetime_parse_any_zone(cell, DATE_ORDER_MONTH_FIRST, &t))
                 r->fault = arena_join(r->arena, TEXT("the order of day and month in \""), cell,
                                       TEXT("\" is ambiguous; set date_order to \"day-first\" or \"month-first\""))
                                    .data;

@@ -22,6 +22,10 @@ typedef struct DateTime {
  * False if it is no date, or is ambiguous and the order is not known. */
 bool datetime_parse(Text text, DateOrder order, DateTime *ret);
 
+/* The same, but an unknown zone after the time ("CST", "America/Chicago") is skipped. This is for exports, in which the day
+ * as written matters and there is no other time to fall back on. */
+bool datetime_parse_any_zone(Text text, DateOrder order, DateTime *ret);
+
 /* The order that this date proves, as 12/31/2026 does. */
 DateOrder datetime_order(Text text);
 
