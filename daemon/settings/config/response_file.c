@@ -13,6 +13,7 @@ enum {
         RECORD_BYTES_MAX = 64 << 20,
         HELD_BYTES_MAX = 512 << 20,
         PAGE_DEPTH_MAX = 3,
+        LARGE_ARRAY_IN_STREAM = 100, /* RESPONSE_FILE_LARGE_ARRAY, if further records follow */
 };
 
 static const char PAGE_KEYS[] = "responses|data|items|results|result|records|rows|value|elements|entries|submissions|"
@@ -104,19 +105,26 @@ static bool key_take(Text *rest, Text *ret)
         return true;
 }
 
-/* An object with such a member is a response, whatever it lists. */
+static bool is_field_key(const Pass *p, FieldId field, Text key)
+{
+        const FieldPlace *place = p->source->place_of[field];
+        for (size_t i = 0; place && i < place->path_count; i++)
+                if (text_equal(place->paths[i].segments->key, key))
+                        return true;
+        return field_guess(field, key) > 0 && !spelling_is_one_of(key, PAGE_KEYS);
+}
+
+static bool is_score_key(const Pass *p, Text key)
+{
+        return is_field_key(p, FIELD_NPS, key) || is_field_key(p, FIELD_CSAT, key) || is_field_key(p, FIELD_CES, key) ||
+               spelling_is_one_of(key, "score|rating");
+}
+
+/* An object with such a member is a response, unless it has a large array of responses. */
 static bool is_response_key(const Pass *p, Text key)
 {
-        static const FieldId FIELDS[] = { FIELD_CUSTOMER, FIELD_EMAIL, FIELD_NPS, FIELD_CSAT, FIELD_CES };
-        for (const FieldId *field = FIELDS; field < FIELDS + COUNT_OF(FIELDS); field++) {
-                const FieldPlace *place = p->source->place_of[*field];
-                for (size_t i = 0; place && i < place->path_count; i++)
-                        if (text_equal(place->paths[i].segments->key, key))
-                                return true;
-                if (field_guess(*field, key) > 0 && !spelling_is_one_of(key, PAGE_KEYS))
-                        return true;
-        }
-        return spelling_is_one_of(key, "score|rating|comment");
+        return is_score_key(p, key) || is_field_key(p, FIELD_CUSTOMER, key) || is_field_key(p, FIELD_EMAIL, key) ||
+               spelling_is_one_of(key, "comment");
 }
 
 /* The answers of one response name their questions. */
@@ -131,26 +139,74 @@ static bool lists_responses(Text items)
         return true;
 }
 
+static bool has_score_key(const Pass *p, Text object)
+{
+        blanks_skip(&object);
+        if (!text_scan(&object, "{"))
+                return false;
+        for (Text key, value; key_take(&object, &key) && value_take(&object, &value);)
+                if (is_score_key(p, key))
+                        return true;
+        return false;
+}
+
+/* Counts the objects that have the first key of the first one, as far as a large array needs. */
+static size_t similar_count(Text items)
+{
+        Text first = TEXT_NONE, item, key, value;
+        size_t count = 0;
+        for (blanks_skip(&items);
+             count < LARGE_ARRAY_IN_STREAM && text_starts(items, TEXT("{")) && value_take(&items, &item);
+             blanks_skip(&items)) {
+                for (item = text_from_offset(item, 1); key_take(&item, &key) && value_take(&item, &value);) {
+                        first = first.data ? first : key;
+                        count += text_equal(key, first);
+                }
+        }
+        return count;
+}
+
+/* What an object's members say about it. */
+typedef struct PageScan {
+        Text items;     /* of the array that may hold the responses */
+        unsigned depth; /* the objects around that array; 0: there is none */
+        bool has_page_key, is_response;
+} PageScan;
+
+static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, bool is_alone)
+{
+        if (p->f->pages > 0) /* the last page may be short */
+                return scan->has_page_key || has_score_key(p, scan->items);
+        return similar_count(scan->items) >= (is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM) &&
+               (has_score_key(p, scan->items) || (scan->has_page_key && !has_score_key(p, object)));
+}
+
 /* Moves to the first item of a page's array. Returns the number of objects around it; 0 if this is no page. */
 static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
 {
-        Text rest = *text, items = TEXT_NONE, key, value;
-        unsigned found = 0;
+        Text rest = *text, key, value;
+        PageScan scan = { 0 };
         if (depth > PAGE_DEPTH_MAX || !text_scan(&rest, "{"))
                 return 0;
         while (key_take(&rest, &key)) {
-                if (!found && spelling_is_one_of(key, PAGE_KEYS)) {
-                        items = rest;
-                        found = !text_scan(&items, "[") ? page_enter(p, &items, depth + 1)
-                                                        : depth * lists_responses(items);
-                }
-                if (is_response_key(p, key) || (!found && field_guess(FIELD_ID, key) > 0))
-                        return 0;
+                const bool is_page_key = spelling_is_one_of(key, PAGE_KEYS);
+                Text items = rest;
+                unsigned found = 0;
+                if (!scan.has_page_key && !is_score_key(p, key) && text_scan(&items, "["))
+                        found = depth * (lists_responses(items) &&
+                                         (is_page_key || similar_count(items) > similar_count(scan.items)));
+                else if (!scan.has_page_key && !is_score_key(p, key) && is_page_key)
+                        found = page_enter(p, &items, depth + 1);
+                if (found)
+                        scan = (PageScan){ items, found, is_page_key, scan.is_response };
+                scan.is_response |= is_response_key(p, key) || (!scan.has_page_key && field_guess(FIELD_ID, key) > 0);
                 (void)value_take(&rest, &value);
         }
-        if (found)
-                *text = items;
-        return found;
+        const bool is_alone = strspn(rest.data, " \t\r\n}") >= rest.len || depth > 1;
+        if (!scan.depth || ((scan.is_response || !scan.has_page_key) && !holds_large_array(p, &scan, *text, is_alone)))
+                return 0;
+        *text = scan.items;
+        return scan.depth;
 }
 
 /* The first object decides whether the file consists of pages. */

@@ -9,6 +9,10 @@
 
 #include "config/survey_csv.h"
 
+enum {
+        RESPONSE_FILE_LARGE_ARRAY = 20 /* one response hardly lists so many similar objects */
+};
+
 typedef struct ResponseFile {
         Arena *arena;
         FILE *file;    /* to be read more than once, it must be seekable */
