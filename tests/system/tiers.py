@@ -1,7 +1,8 @@
 """tiers - which make target runs a system test. Entries are files or FILE:TEST; what is not listed runs in check-full."""
 
 # make check: the main paths, chosen by measured duration. They need only the "check" set of tests/packages.txt.
-MAIN = {"test_init", "test_init_detection", "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
+MAIN = {"test_init", "test_init_detection", "test_contradictions",
+        "test_assess:test_figures_agree_with_python_however_a_spreadsheet_saves_the_file",
         "test_response_files:test_all_commands_get_the_same_count_or_the_same_reason",
         "test_inputs:test_records_are_read_like_their_clean_twins", "test_inputs:test_files_are_read_like_their_clean_twins",
         "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",

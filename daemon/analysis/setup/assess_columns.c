@@ -4,6 +4,7 @@
 
 #include "rules/response.h"
 #include "rules/timestamp.h"
+#include "setup/contradiction.h"
 #include "setup/score_direction.h"
 #include "values/number.h"
 
@@ -44,7 +45,7 @@ static const char *scores_detect(AssessColumns *c, const SampleLeaf **ret)
         const bool is_pair = second && others.count == 1 && score_kind(others.items[0]) == FIELD_NPS;
         if (!is_pair && !found.is_certain)
                 return arena_textf(s->arena, "%s; choose one with --score COLUMN:%s", score_problem(s, found),
-                                   leaves_text(s->arena, found.leaves.count > 0 ? found.leaves : sample_leaves(s)))
+                                   leaves_text(s->arena, score_choices(s, found)))
                         .data;
         *ret = is_pair ? others.items[0] : found.leaves.items[0];
         c->plan.is_score_guessed = !found.is_named;
@@ -107,31 +108,38 @@ static const char *scores_choose(AssessColumns *c, const ColumnOptions *o)
         const char *fault = o->score.data ? option_read(c, "score", o->score, &leaf) : scores_detect(c, &leaf);
         if (fault || !leaf || !leaf->path.data)
                 return fault ? fault : "--score takes a column";
+        c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
+        if ((fault = contradiction_question_choose(&c->sample, leaf, o->question, &c->plan)))
+                return fault;
+        if (c->plan.question.data) {
+                c->plan.is_score_guessed = false;
+                c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE, false);
+        }
         scores[0] = score_detect(&c->sample, leaf);
+        if ((fault = contradiction_summary(&c->sample, &c->plan))) {
+                c->is_refused = true;
+                return fault;
+        }
         if (o->scale.data && !score_scale_set(scores, o->scale))
                 return "--scale takes " SCALE_FORMS;
-        c->plan.detected = fields_detect(&c->sample, leaf, WALL_NONE);
         score_direction_check(&c->sample, source_plan_comments(&c->plan, arena), NULL, scores);
+        const UnreadAnswers unread = contradiction_unread(&c->sample, scores);
+        if (unread.scale.data && !o->scale.data)
+                return unread.message;
         if (scores[0].doubt)
                 return scale_question(scores, arena);
         c->is_subject_unclear = !o->score.data && !measures_satisfaction(&c->sample, scores);
         if (scores[1].leaf)
                 score_direction_check(&c->sample, (LeafList){ 0 }, scores, &scores[1]);
-        if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]))) {
+        if (scores[1].leaf && (scores[0].field != FIELD_NPS || scores[1].doubt || score_warning(&scores[1]) ||
+                               contradiction_unread(&c->sample, &scores[1]).message)) {
                 c->unused_score = scores[1].leaf;
                 scores[1].leaf = NULL;
         }
         return rule_make(c, o->threshold);
 }
 
-/* ---- Units and values ---- */
-
-static bool is_free(const AssessColumns *c, const SampleLeaf *leaf)
-{
-        return !leaf->is_label && !words_are_question(leaf->words) && leaf->owner != REFERENT_STAFF &&
-               leaf != c->plan.scores[0].leaf && leaf != c->plan.scores[1].leaf &&
-               leaf != source_plan_leaf(&c->plan, FIELD_CUSTOMER) && !score_is_named(&c->sample, leaf);
-}
+/* ---- Units ---- */
 
 static bool holds_ratings(const ResponseSample *s, const SampleLeaf *leaf)
 {
@@ -193,7 +201,7 @@ static const SampleLeaf *unit_find(const AssessColumns *c, bool may_guess)
                                        UNIT_NAMES[i]) &&
                             (!found || words_have(leaf->words, "name")) && (has_suffix || !is_rated_subject(c, leaf)) &&
                             leaf->distinct < SAMPLE_RESPONSES_MAX && (may_guess || names_unit(leaf)) &&
-                            is_free(c, leaf))
+                            !words_are_question(leaf->words) && source_plan_has_spare(&c->plan, s, leaf))
                                 found = leaf;
                 }
                 if (found)
@@ -207,115 +215,6 @@ static const SampleLeaf *unit_detect(AssessColumns *c)
         const SampleLeaf *named = unit_find(c, false), *found = named ? named : unit_find(c, true);
         c->is_unit_guessed = found != named;
         return found;
-}
-
-static Text currency_of(Arena *arena, const SampleLeaf *leaf)
-{
-        static const char *const CURRENCIES[][2] = { { "€", "EUR" }, { "£", "GBP" }, { "$", "USD" }, { "CHF", "CHF" } };
-        const Text seen = arena_join(arena, leaf->name, TEXT(" "), leaf->example);
-        for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++)
-                if (strstr(seen.data, CURRENCIES[i][0]))
-                        return text_from(CURRENCIES[i][0]);
-                else if (words_have(words_from(arena, seen), arena_lower(arena, text_from(CURRENCIES[i][1])).data))
-                        return text_from(CURRENCIES[i][1]);
-        return TEXT_NONE;
-}
-
-/* Not counts, ratings or years. */
-static bool holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
-{
-        size_t count = 0, small = 0, years = 0;
-        for (size_t i = 0; i < s->count; i++) {
-                Number n;
-                if (!number_parse(leaf->values[i], &n) && !text_number(leaf->values[i], &n.grouped))
-                        continue;
-                count++;
-                small += n.grouped == floor(n.grouped) && n.grouped <= 10;
-                years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
-        }
-        return leaf_is_mostly(leaf, count) &&
-               (currency_of(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
-}
-
-#define REVENUE_WORDS "revenue*|*umsatz|affaires|facturacion|faturamento|*ايرادات"
-#define AMOUNT_WORDS                                                                                                   \
-        "arr|acv|mrr|ltv|clv|turnover|ca|ingresos|receita|spend|spent|value|wert|kundenwert|auftragswert|bestellwert|" \
-        "vertragswert|valeur|valor|amount|*betrag|montant|importe|sales|ventes|ventas|vendas|*مبلغ|*قيمه|*مبيعات"
-#define SUBJECT_WORDS                                                                                           \
-        "order|invoice|contract|deal|purchase|transaction|booking|basket|subscription|customer|account|client|" \
-        "cliente|pedido|compra|contrato|factura|fatura|commande|contrat|facture|achat|الطلب|العقد|الفاتوره"
-
-/* Words such as "sales" and "amount" are also used for people and counts, so every word beside them must fit money. */
-static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
-{
-        Text words = leaf->words;
-        while (words.len > 1 && (char_is_digit(words_last(words).data[1]) ||
-                                 words_have(words_last(words), "€|£|eur|usd|gbp|chf|in|en|em")))
-                words = words_without_last(words);
-        if (words_have(words,
-                       "id|no|nr|nº|n°|number|num|nummer|numero|code|count|rank|band|tier|range|class|growth|change|"
-                       "share|pct|percent*|custom|money|rep|رقم|عدد") ||
-            words_have(words_last(words), "year|month|quarter|date|jahr") >
-                    words_have(words, "last|per|prior|previous|this") ||
-            memchr(leaf->name.data, '%', leaf->name.len))
-                return 0;
-        if (words_have(words, REVENUE_WORDS))
-                return 3;
-        if (!words_have(words, AMOUNT_WORDS) ||
-            (words_have(words, "sales") && words_have(words_last(words), SUBJECT_WORDS)))
-                return 0;
-        const bool fits = words_are_all(
-                words, AMOUNT_WORDS
-                "|" SUBJECT_WORDS "|annual*|anual*|annuel*|yearly|monthly|mensu*|mensal|lifetime|total*|net|gross|paid|"
-                "ytd|last|per|this|year|month|of|de|del|du|do|da|la|السنوي*|اجمالي");
-        return !fits && !currency_of(s->arena, leaf).data          ? 0
-               : words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2
-                                                                   : 1;
-}
-
-static const SampleLeaf *value_detect(AssessColumns *c)
-{
-        const ResponseSample *s = &c->sample;
-        const SampleLeaf *found = NULL;
-        int best = 0;
-        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
-                const int rank = money_rank(s, leaf);
-                if (rank == 0 || rank < best || !is_free(c, leaf) || !holds_amounts(s, leaf))
-                        continue;
-                c->is_value_guessed = rank == best || (rank == 1 && !currency_of(s->arena, leaf).data);
-                found = rank > best ? leaf : found;
-                best = rank;
-        }
-        return found;
-}
-
-static char last_separator(Text text)
-{
-        for (size_t i = text.len; i > 0; i--)
-                if (text.data[i - 1] == '.' || text.data[i - 1] == ',')
-                        return text.data[i - 1];
-        return 0;
-}
-
-/* "12,5" or "1.200,50" shows how to read "1.200" in the same column. */
-static void amounts_study(AssessColumns *c)
-{
-        for (size_t i = 0; i < c->sample.count && !c->decimal_mark; i++) {
-                Number n;
-                if (number_parse(c->value->values[i], &n) && n.decimal == n.grouped && n.decimal != floor(n.decimal))
-                        c->decimal_mark = last_separator(c->value->values[i]);
-        }
-}
-
-bool columns_amount(const AssessColumns *c, const JsonValue *value, double *ret)
-{
-        Number n;
-        if (json_number(value, ret))
-                return true;
-        if (!number_parse(json_text(value), &n))
-                return text_number(json_text(value), ret); /* 1.2E+07 */
-        *ret = last_separator(json_text(value)) == c->decimal_mark ? n.decimal : n.grouped;
-        return true;
 }
 
 /* ---- Dates ---- */
@@ -348,8 +247,8 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
         }
         for (size_t i = 0; time && i < c->sample.count; i++) {
                 scan.order |= datetime_order(time->values[i]);
-                if (!datetime_parse(time->values[i], DATE_ORDER_UNKNOWN, &t) &&
-                    datetime_parse(time->values[i], DATE_ORDER_DAY_FIRST, &t))
+                if (!datetime_parse_any_zone(time->values[i], DATE_ORDER_UNKNOWN, &t) &&
+                    datetime_parse_any_zone(time->values[i], DATE_ORDER_DAY_FIRST, &t))
                         ambiguous = time->values[i];
         }
         if (ambiguous.data && scan.order == DATE_ORDER_UNKNOWN &&
@@ -372,7 +271,7 @@ bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret
 {
         DateTime t;
         int64_t count;
-        if (datetime_parse(text, c->date_order, &t)) {
+        if (datetime_parse_any_zone(text, c->date_order, &t)) {
                 if (!t.has_time)
                         t.civil.hour = 12;
                 *ret = datetime_instant(&t, &ZONE_UTC);
@@ -400,19 +299,19 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
                 { "customer", o->customer, &chosen[FIELD_CUSTOMER] },
                 { "comment", o->comment, &chosen[FIELD_COMMENT] },
                 { "unit", o->unit, &c->unit },
-                { "value", o->value, &c->value },
+                { "value", o->value, &c->value.leaf },
+                { "account", o->account, &c->value.account },
         };
         c->plan = (SourcePlan){ &PRESET_GENERIC, TEXT("export") };
-        const char *fault = NULL;
+        const char *fault = file->is_table ? contradiction_headings(&c->sample) : NULL;
+        c->is_refused = fault != NULL;
         for (size_t i = 0; i < COUNT_OF(columns) && !fault; i++)
                 fault = option_read(c, columns[i].option, columns[i].given, columns[i].leaf);
         fault = fault ? fault : scores_choose(c, o);
         if (fault)
                 return fault;
         c->unit = !c->unit ? unit_detect(c) : c->unit->path.data ? c->unit : NULL;
-        c->value = !c->value ? value_detect(c) : c->value->path.data ? c->value : NULL;
-        c->currency = o->currency.data || !c->value ? o->currency : currency_of(c->sample.arena, c->value);
-        if (c->value)
-                amounts_study(c);
+        c->value.is_per_case = text_is(o->value_per, "case");
+        value_column_complete(&c->sample, &c->plan, o->currency, &c->value);
         return date_order_choose(file, o->date_order, c);
 }

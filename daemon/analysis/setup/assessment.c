@@ -8,6 +8,7 @@
 #include "text/mask.h"
 #include "text/name_index.h"
 #include "values/customer_id.h"
+#include "values/placeholder.h"
 
 enum {
         SIMULATED_MAX = 3000,
@@ -33,7 +34,7 @@ typedef struct Counter {
         const Config *config;
         Arena *arena, *scratch;
         WallTime now;
-        Path time, unit, value, scores[2], *names, *comments;
+        Path time, unit, value, account, currency, question, scores[2], *names, *comments;
         size_t name_count, comment_count;
         NumberSet ids, customers;
         char (*quotes)[EXCERPT_BYTES_MAX];
@@ -196,23 +197,49 @@ static void topics_count(Counter *x, Response *r)
         x->a.unmatched += !is_matched;
 }
 
-/* Returns the value that the response adds to the revenue at risk. at: unset if it has no time. */
-static double flagged_count(Counter *x, Response *r, Text customer, WallTime at)
+static void unit_share(void *userdata, int64_t key, double value)
+{
+        Counter *x = userdata;
+        (key != 0 ? group_find(x->arena, &x->a.units, key) : &x->a.other_units)->value += value;
+}
+
+/* A value belongs to the account, else to the customer, else to the response. */
+static void value_count(Counter *x, Response *r, Text customer, RevenueEntry entry)
+{
+        const ValueColumn *column = &x->a.columns->value;
+        const Text account = cell_text(x, &x->account, r);
+        Amount amount = { NAN };
+        if (account.len > 0 && !placeholder_is_identity(account))
+                entry.account = ~hash_of(name_key(x->scratch, account));
+        else
+                entry.account =
+                        hash_of(customer.data && !column->is_per_case ? customer : place_text(&r->place, x->scratch));
+        if (!value_column_read(column, path_find(&x->value, r->root), x->scratch, &amount))
+                x->a.revenue.unreadable += cell_text(x, &x->value, r).len > 0;
+        entry.value = amount.value;
+        /* The column tells which dollar a "$" is. */
+        const Text named = text_cut(cell_text(x, &x->currency, r), UNIT_BYTES_MAX);
+        if (revenue_add(&x->a.revenue, entry,
+                        named.len > 0             ? named
+                        : amount.currency.len > 0 ? amount.currency
+                                                  : column->currency)) {
+                revenue_settle(&x->a.revenue, unit_share, x);
+                x->a.has_forgotten = true;
+        }
+}
+
+/* at: unset if the response has no time. */
+static void flagged_count(Counter *x, Response *r, Text customer, WallTime at, const GroupCount *unit)
 {
         const bool is_anonymous = !customer.data && r->source->place_of[FIELD_CUSTOMER];
         const uint64_t hash = hash_of(customer.data ? customer : place_text(&r->place, x->scratch));
-        double value;
         topics_count(x, r);
         x->a.anonymous += is_anonymous;
         if (wall_is_set(at) && !is_anonymous)
                 complaint_keep(x, (Complaint){ hash, at });
-        if (customer.data && !is_first(x, &x->customers, hash))
-                return 0;
-        x->a.customers++;
-        if (x->value.count == 0 || !columns_amount(x->a.columns, path_find(&x->value, r->root), &value))
-                return 0;
-        x->a.valued++;
-        return value;
+        x->a.customers += !customer.data || is_first(x, &x->customers, hash);
+        if (x->value.count > 0)
+                value_count(x, r, customer, (RevenueEntry){ .at = at, .unit = unit->key });
 }
 
 /* ---- Rows ---- */
@@ -262,11 +289,11 @@ static void scored_count(Counter *x, Response *r, Text customer, bool is_flagged
         WallTime at = WALL_NONE;
         GroupCount *day = x->time.count > 0 ? day_find(x, r, &at) : NULL,
                    *groups[] = { &x->a.all, unit_find(x, r), day };
-        const double value = is_flagged ? flagged_count(x, r, customer, day ? at : WALL_NONE) : 0;
+        if (is_flagged)
+                flagged_count(x, r, customer, day ? at : WALL_NONE, groups[1]);
         for (size_t i = 0; i < COUNT_OF(groups) && groups[i]; i++) {
                 groups[i]->scored++;
                 groups[i]->flagged += is_flagged;
-                groups[i]->value += value;
                 score_count_in(&groups[i]->scores, r, &scores[0]);
         }
         score_count_in(&x->a.second_scores, r, &scores[1]);
@@ -291,7 +318,10 @@ static void row_count(void *userdata, Text json)
                 return;
         }
         if (answer_is_ignored(&r)) {
-                x->a.ignored++;
+                const Text question = x->a.columns->plan.question;
+                const bool is_other = question.data && !names_match(cell_text(x, &x->question, &r), question);
+                x->a.other_answers += is_other;
+                x->a.ignored += !is_other;
                 return;
         }
         const Text id = source->place_of[FIELD_ID] ? cell_text(x, source->place_of[FIELD_ID]->paths, &r) : TEXT("");
@@ -348,7 +378,7 @@ static void names_find(Counter *x, const AssessColumns *c)
                 const bool is_answer = leaf_is_mostly(leaf, leaf->sentences) || score_is_named(s, leaf);
                 if (is_name || (leaf->addresses > 0 && leaf_is_mostly(leaf, leaf->addresses)) ||
                     (referent == REFERENT_STAFF && !is_answer) || leaf == d->first_name || leaf == d->last_name ||
-                    leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] ||
+                    leaf == d->fields[FIELD_NAME] || leaf == d->fields[FIELD_ACCOUNT] || leaf == c->value.account ||
                     leaf == source_plan_leaf(&c->plan, FIELD_CUSTOMER))
                         x->names[x->name_count++] = leaf_path(x->arena, leaf);
         }
@@ -363,7 +393,7 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         const Taxonomy *taxonomy = config->reports.taxonomy;
         Arena *arena = file->arena;
         Counter x = {
-                .a = { file, columns, .days.limit = SIZE_MAX, .units.limit = ASSESS_UNITS_MAX,
+                .a = { file, columns, .revenue.arena = arena, .days.limit = SIZE_MAX, .units.limit = ASSESS_UNITS_MAX,
                        .topics = arena_array(arena, AssessedTopic, taxonomy->topic_count + 1),
                        .topic_count = taxonomy->topic_count },
                 .config = config,
@@ -372,7 +402,10 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
                 .now = now,
                 .time = leaf_path(arena, source_plan_leaf(&columns->plan, FIELD_SUBMITTED)),
                 .unit = leaf_path(arena, columns->unit),
-                .value = leaf_path(arena, columns->value),
+                .value = leaf_path(arena, columns->value.leaf),
+                .account = leaf_path(arena, columns->value.account),
+                .currency = leaf_path(arena, columns->value.currencies),
+                .question = leaf_path(arena, columns->plan.questions),
                 .quotes = arena_alloc(arena, (taxonomy->topic_count + 1) * EXCERPT_BYTES_MAX),
                 .complaints = arena_array(arena, Complaint, SIMULATED_MAX),
         };
@@ -386,6 +419,7 @@ const char *assessment_make(ResponseFile *file, const AssessColumns *columns, co
         for (size_t i = 0; i < COUNT_OF(x.scores); i++)
                 tally_begin(&x, i);
         const char *fault = response_file_read(file, row_count, &x);
+        revenue_settle(&x.a.revenue, unit_share, &x);
         number_set_done(&x.ids);
         number_set_done(&x.customers);
         if (!fault && x.a.all.scored == 0)

@@ -1,6 +1,9 @@
+#include <math.h>
 #include <stdlib.h>
 
 #include "assessment_writer.h"
+#include "setup/contradiction.h"
+#include "setup/scale_wording.h"
 #include "setup/score_direction.h"
 
 enum {
@@ -14,7 +17,7 @@ enum {
 static Text score_question(const Writer *x, const SampleLeaf *leaf)
 {
         const Text question = sample_question(&x->a->columns->sample, leaf);
-        return question.len > leaf_title(leaf).len ? question : leaf_title(leaf);
+        return leaf->question.data || question.len > leaf_title(leaf).len ? question : leaf_title(leaf);
 }
 
 static Text file_number(const Writer *x, const ScoreChoice *score, double mirrored)
@@ -121,11 +124,51 @@ static void guesses_write(const Writer *x)
         if (x->a->columns->unused_score)
                 guess_write(x, "score", PHRASE("“%question%” is not used, as its scale is unclear."), scores,
                             x->a->columns->unused_score);
+        if (x->a->columns->value.factor > 1)
+                json_object(x->w, J_WORD("option", "currency"),
+                            J_TEXT("text", say(x, PHRASE("The values of “%column%” are multiplied by %n%."),
+                                               { "column", leaf_title(x->a->columns->value.leaf) },
+                                               { "n", count(x, (int64_t)x->a->columns->value.factor) })));
         json_close(x->w, ']');
         json_field_open(x->w, "not_comments", '[');
         for (size_t i = 0; i < others.count; i++)
                 json_put_text(x->w, leaf_title(others.items[i]));
         json_close(x->w, ']');
+}
+
+/* The sample may have missed it, or --scale may have left it out. */
+static bool has_unread_answer(const ScoreTally *t)
+{
+        for (const GroupCount *g = t->off_scale.items; g < t->off_scale.items + t->off_scale.count; g++)
+                if (g->scored > 1 && scale_is_worded_answer(g->name))
+                        return true;
+        return false;
+}
+
+static void value_warnings_write(const Writer *x)
+{
+        const ValueColumn *column = &x->a->columns->value;
+        const Revenue *r = &x->a->revenue;
+        Buffer rivals = buffer_in(x->arena), sums = buffer_in(x->arena);
+        for (size_t i = 0; i < column->rivals.count; i++)
+                buffer_putf(&rivals, "%s“" TEXT_F "”", i > 0 ? ", " : "",
+                            TEXT_ARG(leaf_title(column->rivals.items[i])));
+        if (rivals.len > 0)
+                json_put_text(x->w, say(x,
+                                        PHRASE("Revenue at risk is taken from “%column%”, but there is also %others%; "
+                                               "choose with --value"),
+                                        { "column", leaf_title(column->leaf) }, { "others", buffer_text(&rivals) }));
+        for (const CurrencySum *sum = r->sums; !x->has_revenue && sum < r->sums + r->sum_count; sum++)
+                if (sum->accounts > 0)
+                        buffer_putf(&sums, "%s" TEXT_F, sums.len > 0 ? "; " : "",
+                                    TEXT_ARG(money(x, sum->value, sum->currency)));
+        if (sums.len > 0)
+                json_put_text(x->w,
+                              say(x, PHRASE("Revenue at risk is in several currencies, which are not added up: %sums%"),
+                                  { "sums", buffer_text(&sums) }));
+        if (r->unreadable > 0)
+                json_put_text(x->w, say(x, PHRASE("Values that are not amounts, missing from revenue at risk: %n%"),
+                                        { "n", count(x, r->unreadable) }));
 }
 
 static void warnings_write(const Writer *x)
@@ -142,6 +185,7 @@ static void warnings_write(const Writer *x)
                                 : NULL,
                         /* An unknown label may be the one that the dissatisfied chose. */
                         a->tallies[i].unknown_count * 10 > (score->labels ? a->all.flagged : a->all.scored) ||
+                                        has_unread_answer(&a->tallies[i]) ||
                                         (a->tallies[i].exceeds_scale &&
                                          (score->is_range_guessed || score->field == FIELD_NPS))
                                 ? PHRASE("Some values of “%question%” are not on the scale and are not counted; check "
@@ -176,6 +220,9 @@ static void warnings_write(const Writer *x)
         for (size_t i = 0; i < COUNT_OF(doubts); i++)
                 if (doubts[i].applies && !x->plan->chosen[doubts[i].field])
                         json_put_text(x->w, words(x, doubts[i].text));
+        if (x->plan->counts)
+                json_put_text(x->w, say(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
+        value_warnings_write(x);
         if (a->columns->is_unit_guessed)
                 json_put_text(x->w,
                               words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));
@@ -209,7 +256,9 @@ static void columns_write(const Writer *x)
         field_write(x, "time", PHRASE("Date"), FIELD_SUBMITTED);
         field_write(x, "customer", PHRASE("Customer"), FIELD_CUSTOMER);
         column_write(x, "unit", words(x, PHRASE("Unit")), x->a->columns->unit, x->a->columns->is_unit_guessed);
-        column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value, x->a->columns->is_value_guessed);
+        column_write(x, "value", words(x, PHRASE("Revenue")), x->a->columns->value.leaf,
+                     x->a->columns->value.is_guessed);
+        column_write(x, "account", words(x, PHRASE("Account")), x->a->columns->value.account, false);
         for (size_t i = 0; i < comments.count; i++)
                 column_write(x, "comment", words(x, PHRASE("Comments")), comments.items[i],
                              !x->plan->chosen[FIELD_COMMENT] &&
@@ -226,18 +275,21 @@ static void omissions_write(const Writer *x)
         } omissions[] = {
                 { !source_plan_leaf(x->plan, FIELD_SUBMITTED), "time",
                   PHRASE("No date column, so no trend and no figures per week.") },
+                { a->days.count > 0 && isnan(x->volume.weeks), NULL,
+                  PHRASE("The responses cover less than a week, so no figures per week.") },
                 { !source_plan_leaf(x->plan, FIELD_CUSTOMER), "customer",
                   PHRASE("No customer column, so each response counts as another customer.") },
                 { !a->columns->unit, "unit", PHRASE("No unit column, so units are not compared.") },
                 { source_plan_comments(x->plan, x->arena).count == 0, "comment",
                   PHRASE("No comment column, so no topics.") },
-                { !a->columns->value, "value", PHRASE("No value column, so no revenue at risk.") },
+                { !a->columns->value.leaf, "value", PHRASE("No value column, so no revenue at risk.") },
                 { !source_plan_leaf(x->plan, FIELD_ID), "id",
                   PHRASE("No response ID, so duplicate rows are not detected.") },
                 { a->responses - a->all.scored, "scale", PHRASE("Responses without a score on the scale: %n%.") },
                 { a->undated, "time", PHRASE("Responses without a plausible date, missing from the trend: %n%.") },
                 { a->anonymous, "customer", PHRASE("Dissatisfied but anonymous, so not called: %n%.") },
                 { a->duplicates, "id", PHRASE("Rows that repeat a response ID, not counted: %n%.") },
+                { a->other_answers, "question", PHRASE("Answers to other questions, not counted: %n%.") },
                 { a->ignored, NULL, PHRASE("Previews and tests, not counted: %n%.") },
                 { a->unreadable, NULL, PHRASE("Unreadable rows, not counted: %n%.") },
                 { a->has_forgotten ? ASSESS_REMEMBERED_MAX : 0, NULL,

@@ -5,13 +5,11 @@
 
 #include "message/wording.h"
 #include "stats/pilot.h"
-#include "text/localize.h"
 
 enum {
         GROUP_MIN = 5, /* responses of a unit or a period that is shown */
         UNITS_SHOWN = 8,
         QUOTES_SHOWN = 3,
-        PAUSE_DAYS = 35,
         PILOT_WEEKS_MAX = 52,
 };
 
@@ -27,13 +25,6 @@ static Text rounded(const Writer *x, double value, int digits)
         return fabs(value) < 9.5 && fabs(value - round(value)) >= 0.05
                        ? amount(x, QUANTITY_SCORE, value)
                        : amount(x, QUANTITY_COUNT, round(value / step) * step);
-}
-
-static Text money(const Writer *x, double value)
-{
-        const Text currency = x->notation.currency;
-        const Text number = localize_rounded(value, x->notation.language, x->arena);
-        return currency.len > 0 ? arena_join(x->arena, number, TEXT(" "), currency) : number;
 }
 
 static Text date(const Writer *x, int64_t day)
@@ -92,8 +83,9 @@ static void measures_write(const Writer *x)
         }
 }
 
-/* Compares the earlier half of the responses with the later one. Absent if there are too few. */
-static Text change_text(const Writer *x)
+/* Compares the earlier half of the responses with the later one. Absent if there are too few, or if the
+ * change must be clear and is not. */
+static Text change_text(const Writer *x, bool must_be_clear)
 {
         const ScoreChoice *score = x->plan->scores;
         const GroupList *days = &x->a->days;
@@ -105,6 +97,8 @@ static Text change_text(const Writer *x)
                 return TEXT_NONE;
         const double change = late.value - early.value,
                      margin = hypot(early.high - early.low, late.high - late.low) / 2;
+        if (must_be_clear && !(fabs(change) > margin))
+                return TEXT_NONE;
         const char *english = change > margin ? PHRASE("Up from %early% in the earlier half to %late% in the later")
                               : change < -margin
                                       ? PHRASE("Down from %early% in the earlier half to %late% in the later")
@@ -167,21 +161,10 @@ static void trend_write(const Writer *x)
                    &(Plot){ PLOT_LINE, say(x, step->title, { "score", text_from(MEASURE(score).name) }),
                             MEASURE(score).quantity, points, steps, .has_gaps = true },
                    &x->notation);
-        json_field_text(x->w, "change", change_text(x));
+        json_field_text(x->w, "change", change_text(x, false));
 }
 
 /* ---- Workload and pilot ---- */
-
-/* A yearly survey would look like little work if the months between its rounds counted. */
-static double weeks_covered(const GroupList *days)
-{
-        int64_t covered = 1;
-        for (size_t i = 1; i < days->count; i++) {
-                const int64_t gap = days->items[i].key - days->items[i - 1].key;
-                covered += gap > PAUSE_DAYS ? 7 : gap;
-        }
-        return days->count == 0 ? NAN : fmax(1, (double)covered / 7);
-}
 
 static double busiest_week(const Assessment *a)
 {
@@ -193,19 +176,29 @@ static double busiest_week(const Assessment *a)
                 sum += day->flagged;
                 most = MAX_OF(most, sum);
         }
-        return a->days.count == 0 ? NAN : most == 0 ? 0 : (double)most * a->cases / (double)a->all.flagged;
+        return most == 0 ? 0 : (double)most * a->cases / (double)a->all.flagged;
 }
 
 static void workload_write(const Writer *x, int64_t minutes)
 {
-        const double calls = x->a->cases / x->weeks, busiest = busiest_week(x->a);
+        const Volume *v = &x->volume;
+        const double calls = x->a->cases * v->weekly_share, average = x->a->cases / v->weeks,
+                     busiest = x->a->days.count > 0 ? busiest_week(x->a) : NAN;
         json_field_open(x->w, "workload", '{');
         json_members(x->w, J_INTEGER("calls", lround(x->a->cases)), J_INTEGER("minutes", minutes),
                      J_INTEGER("react", ASSESS_REACT_PERCENT), J_INTEGER("within_hours", ASSESS_REACT_HOURS),
                      J_TEXT("calls_text", rounded(x, round(x->a->cases), 3)),
-                     J_TEXT("weeks_text", rounded(x, x->weeks, 3)),
+                     J_TEXT("weeks_text", rounded(x, v->weeks, 3)),
                      J_TEXT("busiest_text", rounded(x, round(busiest), 2)));
-        json_field_number(x->w, "weeks", x->weeks);
+        json_field_text(x->w, "rate_note",
+                        v->recent_weeks == 0
+                                ? TEXT_NONE
+                                : say(x,
+                                      PHRASE("Weekly figures are those of the last %weeks% weeks. Calls per week over "
+                                             "the whole file: %average%."),
+                                      { "weeks", count(x, v->recent_weeks) }, { "average", rounded(x, average, 2) }));
+        json_field_number(x->w, "weeks", v->weeks);
+        json_field_number(x->w, "average_calls_per_week", average);
         json_field_number(x->w, "calls_per_week", calls);
         json_field_number(x->w, "hours_per_week", calls * (double)minutes / 60);
         json_field_number(x->w, "busiest_week", busiest);
@@ -223,7 +216,7 @@ static void pilot_write(const Writer *x)
                 const double customers =
                         ceil((double)ASSUMED.n * pow(100 * pilot_can_see(GAUGE_KEPT, ASSUMED) / GAINS[i], 2));
                 const double callable = (double)(x->a->customers - x->a->anonymous),
-                             weeks = ceil(customers * x->weeks / callable);
+                             weeks = ceil(customers / (callable * x->volume.weekly_share));
                 json_open(x->w, '{');
                 json_members(x->w, J_INTEGER("gain", GAINS[i]), J_INTEGER("customers", customers),
                              J_TEXT("customers_text", rounded(x, customers, 2)),
@@ -232,7 +225,7 @@ static void pilot_write(const Writer *x)
                                                           : rounded(x, weeks, 2)));
                 json_field_number(x->w, "weeks", weeks);
                 json_close(x->w, '}');
-                is_feasible |= isnan(x->weeks) || weeks <= PILOT_WEEKS_MAX;
+                is_feasible |= isnan(x->volume.weeks) || weeks <= PILOT_WEEKS_MAX;
         }
         json_close(x->w, ']');
         json_field_text(
@@ -246,9 +239,37 @@ static void pilot_write(const Writer *x)
 
 /* ---- The finding ---- */
 
-static void card_write(const Writer *x, Text title, Text text, Text note)
+static void card_write(const Writer *x, Text title, Text text, Text note, Text change)
 {
-        json_object(x->w, J_TEXT("title", title), J_TEXT("text", text), J_TEXT("note", note));
+        json_object(x->w, J_TEXT("title", title), J_TEXT("text", text), J_TEXT("note", note), J_TEXT("change", change));
+}
+
+static const char *revenue_note(const Writer *x)
+{
+        const ValueColumn *column = &x->a->columns->value;
+        if (column->account)
+                return PHRASE("dissatisfied accounts, each counted once: %n%");
+        return !column->is_per_case && source_plan_leaf(x->plan, FIELD_CUSTOMER)
+                       ? PHRASE("dissatisfied customers, each counted once: %n%")
+                       : PHRASE("dissatisfied responses with a value: %n%");
+}
+
+static void revenue_write(const Writer *x)
+{
+        const Revenue *r = &x->a->revenue;
+        json_members(x->w, J_BOOL("has_value", x->has_revenue),
+                     J_WORD("value_per", x->a->columns->value.is_per_case ? "case" : "account"));
+        json_field_number(x->w, "revenue_at_risk", x->has_revenue ? x->revenue.value : NAN);
+        json_field_open(x->w, "revenue_by_currency", '[');
+        for (const CurrencySum *sum = r->sums; sum < r->sums + r->sum_count; sum++) {
+                if (sum->accounts == 0)
+                        continue;
+                json_open(x->w, '{');
+                json_field_text(x->w, "currency", sum->currency);
+                json_field_number(x->w, "revenue_at_risk", sum->value);
+                json_close(x->w, '}');
+        }
+        json_close(x->w, ']');
 }
 
 static void cards_write(const Writer *x, Text hours)
@@ -262,27 +283,30 @@ static void cards_write(const Writer *x, Text hours)
                 const Text range = quantity_range(MEASURE(score).quantity, e.low, e.high, &x->notation, x->arena);
                 if (e.n > 0)
                         card_write(x, text_from(MEASURE(score).name), amount(x, MEASURE(score).quantity, e.value),
-                                   range.data ? say(x, PHRASE("probably %range%"), { "range", range }) : range);
+                                   range.data ? say(x, PHRASE("probably %range%"), { "range", range }) : range,
+                                   i == 0 ? change_text(x, true) : TEXT_NONE);
         }
         card_write(x, words(x, PHRASE("Dissatisfied")), count(x, a->all.flagged),
-                   say(x, PHRASE("of %n% responses with a score"), { "n", count(x, a->all.scored) }));
-        if (!isnan(x->weeks))
-                card_write(x, words(x, PHRASE("Calls per week")), rounded(x, a->cases / x->weeks, 2),
-                           say(x, PHRASE("hours of work: %n%"), { "n", hours }));
-        if (a->columns->value)
-                card_write(x, words(x, PHRASE("Revenue at risk")), money(x, a->all.value),
-                           say(x, PHRASE("dissatisfied customers with a value: %n%"), { "n", count(x, a->valued) }));
+                   say(x, PHRASE("of %n% responses with a score"), { "n", count(x, a->all.scored) }), TEXT_NONE);
+        if (!isnan(x->volume.weeks))
+                card_write(x, words(x, PHRASE("Calls per week")), rounded(x, a->cases * x->volume.weekly_share, 2),
+                           say(x, PHRASE("hours of work: %n%"), { "n", hours }), TEXT_NONE);
+        if (x->has_revenue)
+                card_write(x, words(x, PHRASE("Revenue at risk")), money(x, x->revenue.value, x->notation.currency),
+                           say(x, revenue_note(x), { "n", count(x, x->revenue.accounts) }), TEXT_NONE);
         json_close(x->w, ']');
 }
 
 static void finding_write(const Writer *x, int64_t minutes)
 {
         const Assessment *a = x->a;
-        const double share = flagged_share(&a->all), weeks = isnan(x->weeks) ? 1 : x->weeks;
-        const Text hours = rounded(x, a->cases * (double)minutes / 60 / weeks, 2);
+        const double share = flagged_share(&a->all), weekly = isnan(x->volume.weeks) ? 1 : x->volume.weekly_share;
+        const Text hours = rounded(x, a->cases * (double)minutes / 60 * weekly, 2);
         const char *english =
-                a->all.flagged == 0 ? PHRASE("No response is dissatisfied")
-                : isnan(x->weeks)
+                a->all.flagged == 0 && a->tallies[0].unknown_count > 0
+                        ? PHRASE("No counted response is dissatisfied, but some answers are not on the scale")
+                : a->all.flagged == 0 ? PHRASE("No response is dissatisfied")
+                : isnan(x->volume.weeks)
                         ? PHRASE("%share% are dissatisfied; calling them back would take about %hours% h")
                         : PHRASE("%share% are dissatisfied; calling them back would take about %hours% h a week");
         const Text percent = share < 0.005 ? TEXT("< 1 %") : amount(x, QUANTITY_SHARE, share);
@@ -315,9 +339,9 @@ static void unit_write(const Writer *x, const GroupCount *unit, int64_t most)
                      J_TEXT("share_text", amount(x, QUANTITY_SHARE, flagged_share(unit))),
                      J_TEXT("score_text", amount(x, MEASURE(score).quantity, e.value)));
         json_field_number(x->w, "score", e.value);
-        if (x->a->columns->value) {
+        if (x->has_revenue) {
                 json_field_number(x->w, "revenue_at_risk", unit->value);
-                json_field_text(x->w, "revenue_text", money(x, unit->value));
+                json_field_text(x->w, "revenue_text", money(x, unit->value, x->notation.currency));
         }
         json_close(x->w, '}');
 }
@@ -374,9 +398,10 @@ static void topics_write(const Writer *x)
 void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const Language *language)
 {
         CLEANUP(arena_freep) Arena *arena = arena_new(16384);
-        const Writer x = {
-                w, arena, a, &a->columns->plan, { language, a->columns->currency }, weeks_covered(&a->days)
-        };
+        const ValueColumn *value = &a->columns->value;
+        Writer x = { w, arena, a, &a->columns->plan, { language }, volume_of(&a->days) };
+        x.has_revenue = value->leaf && revenue_total(&a->revenue, &x.revenue);
+        x.notation.currency = value->label.data ? value->label : x.revenue.currency;
         json_members(w, J_INTEGER("responses", a->responses), J_INTEGER("flagged", a->all.flagged));
         measures_write(&x);
         json_members(w, J_INTEGER("scored", a->all.scored), J_INTEGER("customers", a->customers),
@@ -384,8 +409,8 @@ void assessment_write(JsonWriter *w, const Assessment *a, int64_t minutes, const
                      J_INTEGER("duplicates", a->duplicates), J_INTEGER("ignored", a->ignored),
                      J_INTEGER("unreadable", a->unreadable), J_TEXT("rule", a->columns->rule),
                      J_WORD("language", language_tag(language)), J_WORD("score_name", MEASURE(x.plan->scores).name),
-                     J_TEXT("responses_text", count(&x, a->responses)), J_BOOL("has_value", a->columns->value != NULL));
-        json_field_number(w, "revenue_at_risk", a->columns->value ? a->all.value : NAN);
+                     J_TEXT("responses_text", count(&x, a->responses)), J_INTEGER("other_answers", a->other_answers));
+        revenue_write(&x);
         finding_write(&x, minutes);
         if (a->days.count > 0) {
                 json_members(w, J_TEXT("from_text", date(&x, a->days.items->key)),

@@ -3,6 +3,8 @@
 
 #include "report/plot.h"
 #include "setup/assessment.h"
+#include "setup/volume.h"
+#include "text/localize.h"
 
 typedef struct Writer {
         JsonWriter *w;
@@ -10,7 +12,9 @@ typedef struct Writer {
         const Assessment *a;
         const SourcePlan *plan;
         Notation notation;
-        double weeks; /* NAN without dates */
+        Volume volume;
+        CurrencySum revenue;
+        bool has_revenue; /* there are values, in one currency */
 } Writer;
 
 #define say(x, english, ...) phrase_with((x)->arena, (x)->notation.language, english, __VA_ARGS__)
@@ -23,6 +27,12 @@ static inline Text words(const Writer *x, const char *english)
 static inline Text count(const Writer *x, int64_t n)
 {
         return quantity_text(QUANTITY_COUNT, (double)n, &x->notation, x->arena);
+}
+
+static inline Text money(const Writer *x, double value, Text currency)
+{
+        const Text number = localize_rounded(value, x->notation.language, x->arena);
+        return currency.len > 0 ? arena_join(x->arena, number, TEXT(" "), currency) : number;
 }
 
 /* How the file was read: the scores with their values, the columns, guesses and warnings, and what was left out. */

@@ -20,6 +20,7 @@ typedef struct Detector {
         Arena *arena;
         const SampleLeaf *score;
         WallTime now;
+        bool is_for_alerts;
         Detection found;
 } Detector;
 
@@ -227,15 +228,16 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
         const bool is_own = leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && closeness(d, leaf) > 0);
         if (!is_own ||
             words_have(leaf->words, "start*|begin*|beginn|debut|inicio|landed|sent|opened|invit*|shown|seen|"
-                                    "due|expir*|sign*|joined|regist*|since|seit|*birth*|dob|geburts*|first|"
+                                    "due|expir*|sign*|joined|enrol*|regist*|since|seit|*birth*|dob|geburts*|first|"
                                     "export*|import*|ingest*|loaded|sync*|renew*|closed|resolved|prev*|next"))
                 return TIME_NONE;
         if (referent == REFERENT_PERSON || referent == REFERENT_ACCOUNT || referent == REFERENT_STAFF)
                 return TIME_NONE;
         if (referent == REFERENT_OTHER && leaf->owner != REFERENT_OTHER)
-                return wall_is_set(d->now) ? TIME_NONE : TIME_UNNAMED;
+                return d->is_for_alerts ? TIME_NONE : TIME_UNNAMED;
         if (words_have(leaf->words, "submi*|answer*|respon*|repl*|complet*|finish*|end|ended|recorded|rated|feedback|"
-                                    "scored|voted|antwort*|beantwortet|abgeschlossen|reponse|respuesta|resposta"))
+                                    "scored|voted|publi*|posted|review*|veroffentlich*|"
+                                    "antwort*|beantwortet|abgeschlossen|reponse|respuesta|resposta"))
                 return TIME_OF_RESPONSE;
         if (words_are_all(leaf->words, PLAIN) || field_guess(FIELD_SUBMITTED, leaf->name) > 0)
                 return TIME_OF_RECORD;
@@ -443,14 +445,17 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
                   words_have(leaf->words, "name|title|subject|address|street|city|description")));
 }
 
-Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now)
+Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts)
 {
         static const FieldId PLAIN[] = { FIELD_NAME,       FIELD_PHONE,    FIELD_ACCOUNT,    FIELD_TERRITORY,
                                          FIELD_DEPARTMENT, FIELD_LANGUAGE, FIELD_TOUCHPOINT, FIELD_CONTACT_ME };
-        Detector d = { s, s->arena, score, now };
+        Detector d = { s, s->arena, score, now, is_for_alerts };
         customer_detect(&d);
         id_detect(&d);
         time_detect(&d);
+        if (!d.found.fields[FIELD_SUBMITTED])
+                d.found.other_time =
+                        best_leaf(&(Detector){ s, s->arena, score }, time_rank, FIELD_SUBMITTED, &(int){ 0 });
         for (size_t i = 0; i < COUNT_OF(PLAIN); i++)
                 d.found.fields[PLAIN[i]] = best_leaf(&d, plain_rank, PLAIN[i], &(int){ 0 });
         d.found.first_name = sample_named(s, "first name|given name|recipient first name|vorname|prénom|first");
@@ -500,7 +505,7 @@ static bool holds_responses(const ResponseSample *records, const JsonValue *arra
                 return false;
         const bool has_known_score = scores.count > 0 && score_kind(scores.items[0]) != FIELD_KNOWN_MAX;
         const SampleLeaf *question = sample_named(&items, "question|question id");
-        const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE);
+        const Detection found = fields_detect(&items, scores.count > 0 ? scores.items[0] : NULL, WALL_NONE, false);
         if (!has_known_score && has_own_customer(records))
                 return false;
         if (is_in_most(&items, found.fields[FIELD_CUSTOMER]))

@@ -1,6 +1,7 @@
 #include "setup/preview.h"
 
 #include "classify/judge.h"
+#include "setup/contradiction.h"
 #include "setup/score_direction.h"
 #include "text/sink.h"
 
@@ -144,6 +145,15 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->is_score_guessed)
                 buffer_putf(b, "unsure of --score %s: its values fill a scale, but its name does not say so\n",
                             score->leaf->path.data);
+        if (plan->questions && !plan->question.data)
+                buffer_putf(b, "%s holds the answers to different kinds of question; choose one with --question\n",
+                            score->leaf->path.data);
+        if (plan->counts)
+                buffer_putf(b, "%s\n",
+                            phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);
+        const char *unread = score->leaf ? contradiction_unread(x->sample, score).message : NULL;
+        if (unread)
+                buffer_putf(b, "%s\n", unread);
         if (score->doubt)
                 buffer_putf(b, "unsure of --scale %s: %s\n", score_scale_text(score, b->arena).data, score->doubt);
         else if (score->leaf && x->sample->count > 0 && score_warning(score))

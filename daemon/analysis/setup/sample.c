@@ -7,6 +7,7 @@
 #include "rules/connect.h"
 #include "rules/response.h"
 #include "rules/timestamp.h"
+#include "text/name_index.h"
 #include "text/sink.h"
 #include "values/customer_id.h"
 #include "values/datetime.h"
@@ -314,7 +315,8 @@ static bool day_read(const JsonValue *value, Text text, int64_t *ret)
         DateTime t;
         if (timestamp_read(&(Source){ 0 }, value, &at))
                 *ret = zone_day(&ZONE_UTC, at);
-        else if (datetime_parse(text, DATE_ORDER_DAY_FIRST, &t) || datetime_parse(text, DATE_ORDER_MONTH_FIRST, &t))
+        else if (datetime_parse_any_zone(text, DATE_ORDER_DAY_FIRST, &t) ||
+                 datetime_parse_any_zone(text, DATE_ORDER_MONTH_FIRST, &t))
                 *ret = datetime_day(&t);
         else
                 return false;
@@ -325,6 +327,8 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         leaf->values = arena_array(s->arena, Text, s->count + 1);
+        leaf->filled = leaf->distinct = leaf->na_count = 0;
+        leaf->numbers = leaf->times = leaf->addresses = leaf->sentences = 0;
         for (size_t i = 0; i < s->count; i++) {
                 const JsonValue *value = value_at(scratch, s->responses[i], leaf->path);
                 const Text text = leaf->values[i] = arena_text(s->arena, sample_value_text(scratch, value));
@@ -336,7 +340,10 @@ static void leaf_analyse(const ResponseSample *s, SampleLeaf *leaf)
                 if (leaf->filled++ == 0)
                         leaf->example = text;
                 leaf->distinct += !text_is_among(text, leaf->values, i);
-                leaf->numbers += score_parse(text, 10, &number) || score_parse(text, 5, &number);
+                if (score_parse(text, 10, &number) || score_parse(text, 5, &number)) {
+                        leaf->lowest = leaf->numbers > 0 ? MIN_OF(leaf->lowest, number) : number;
+                        leaf->highest = leaf->numbers++ > 0 ? MAX_OF(leaf->highest, number) : number;
+                }
                 leaf->addresses += customer_is_address(text) && !memchr(text.data, ' ', text.len);
                 if (day_read(value, text, &day))
                         leaf->mean_day += ((double)day - leaf->mean_day) / (double)++leaf->times;
@@ -372,6 +379,23 @@ void sample_analyse(ResponseSample *s)
         sample_number(s, (LeafList){ 0 });
 }
 
+void sample_narrow(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers)
+{
+        size_t kept = 0;
+        for (size_t i = 0; i < s->count; i++)
+                if (names_match(column->values[i], question))
+                        s->responses[kept++] = s->responses[i];
+        s->count = kept;
+        for (SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                leaf_analyse(s, leaf);
+                leaf->is_label |= leaf == column;
+                if (leaf == answers) {
+                        leaf->question = question;
+                        leaf->about = words_from(s->arena, question);
+                }
+        }
+}
+
 bool sample_has_path(const ResponseSample *s, Text path)
 {
         for (size_t i = 0; i < s->count; i++)
@@ -396,7 +420,7 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path)
 
 Text sample_question(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        return json_text(json_at(json_get(s->questions, leaf->name), 0));
+        return leaf->question.data ? leaf->question : json_text(json_at(json_get(s->questions, leaf->name), 0));
 }
 
 /* NULL if none fits, or several. */
@@ -513,13 +537,26 @@ bool leaves_have(LeafList list, const SampleLeaf *leaf)
         return list.count > 0;
 }
 
+static const char *leaf_summary(Arena *arena, const SampleLeaf *leaf)
+{
+        if (!leaf_is_mostly(leaf, leaf->numbers) || leaf->lowest == leaf->highest)
+                return sample_example_text(arena, leaf->example);
+        return arena_join(arena, number_written(leaf->lowest, arena), TEXT(" to "),
+                          number_written(leaf->highest, arena))
+                .data;
+}
+
 const char *leaves_text(Arena *arena, LeafList list)
 {
         Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < MIN_OF(list.count, (size_t)LISTED_MAX); i++)
-                buffer_putf(&b, "\n  %2zu  %-30s  %s", list.items[i]->number, list.items[i]->path.data,
-                            sample_example_text(arena, list.items[i]->example));
-        if (list.count > LISTED_MAX)
-                buffer_putf(&b, "\n      and %zu more", list.count - LISTED_MAX);
+        for (size_t i = 0; i < list.count; i++) {
+                const SampleLeaf *leaf = list.items[i];
+                if (i < LISTED_MAX)
+                        buffer_putf(&b, "\n  %2zu  %-30s  %s", leaf->number, leaf->path.data,
+                                    leaf_summary(arena, leaf));
+                else
+                        buffer_putf(&b, "%s%zu %s (%s)", (i - LISTED_MAX) % 3 == 0 ? "\n  " : ", ", leaf->number,
+                                    leaf->path.data, leaf_summary(arena, leaf));
+        }
         return arena_text(arena, sink_terminal(arena, buffer_text(&b))).data;
 }

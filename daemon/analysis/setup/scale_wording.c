@@ -21,6 +21,31 @@ bool scale_measures_trouble(const SampleLeaf *leaf)
         return words_have(leaf->words, WORDS) || words_have(leaf->about, WORDS);
 }
 
+bool scale_is_worded_answer(Text cell)
+{
+        static const char NO_ANSWER[] =
+                "know|not sure|unsure|undecided|applicable|apply|opinion|*answer*|response|prefer*|rather not|t say|"
+                "cannot say|declin*|refus*|skip*|remember|recall|not used|did not use|do not use|didn t use|don t "
+                "use|never used|not rated|unrated|no rating|"
+                "no score|*offered|pending|missing|unknown|blank|angabe|antwort|weiss|weiß|beurteil*|zutreffend|"
+                "trifft nicht zu|meinung|genutzt|sabe|no se|no lo se|*aplica*|no contesta|respon*|respuesta|procede|"
+                "sais|sait|avis|prononce*|concerne*|reponse|sans objet|sei|opiniao|resposta|"
+                "اعرف|اعلم|ادري|ينطبق|راي|اجابه|متاكد*";
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1024);
+        double number;
+        bool has_letter = false;
+        for (size_t i = 0; i < cell.len; i++)
+                has_letter |= char_is_letter(cell.data[i]) || (cell.data[i] & 0x80);
+        if (!has_letter || cell.len >= PLAIN_BYTES || cell.data[0] == '#' || /* a spreadsheet's error */
+            text_number(cell, &number) || score_parse(cell, 10, &number) || score_parse(cell, 5, &number) ||
+            score_parse(cell, 100, &number) || score_parse(cell, 7, &number))
+                return false;
+        const Text words = words_from(scratch, cell);
+        if (tone_sign(tone_of(cell, scratch)) < 0) /* "Poor response" */
+                return true;
+        return !words_have(words, NO_ANSWER) && !words_are_all(words, "n|a|d|k|r|s|c|x|na|dk|ka|nr|ns|nc|nd|nsp|nil");
+}
+
 /* 1: good, -1: bad, 0: neither. */
 static int label_sign(const SampleLeaf *leaf, Text label, Arena *arena)
 {

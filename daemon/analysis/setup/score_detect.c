@@ -4,6 +4,7 @@
 
 #include "files/field_guess.h"
 #include "setup/scale_wording.h"
+#include "setup/tone.h"
 #include "text/name_index.h"
 #include "values/number.h"
 #include "values/spelling.h"
@@ -17,23 +18,33 @@ static const struct {
         const char *labels;
         bool is_score; /* whatever the field is called */
 } VERBAL_SCALES[] = {
-        { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied|"
-          "dissatisfied,somewhat dissatisfied,unsatisfied|neutral,neither satisfied nor dissatisfied|"
+        { "very dissatisfied,extremely dissatisfied,highly dissatisfied,very unsatisfied,not at all satisfied,"
+          "not satisfied at all|dissatisfied,somewhat dissatisfied,unsatisfied,not very satisfied,not so satisfied,"
+          "not satisfied|neutral,neither satisfied nor dissatisfied|"
           "satisfied,somewhat satisfied|very satisfied,extremely satisfied,highly satisfied",
           true },
         { "very poor,terrible|poor|neither good nor poor,fair,average|good|very good,excellent", true },
-        { "extremely unlikely,very unlikely|unlikely|neither likely nor unlikely,neutral|likely|"
+        { "extremely unlikely,very unlikely,not at all likely|unlikely,not very likely,not so likely|"
+          "neither likely nor unlikely,neutral|likely|"
           "extremely likely,very likely",
           true },
-        { "sehr unzufrieden|unzufrieden,eher unzufrieden|neutral,teils/teils,weder noch|zufrieden,eher zufrieden|"
+        { "sehr unzufrieden,gar nicht zufrieden,überhaupt nicht zufrieden|"
+          "unzufrieden,eher unzufrieden,weniger zufrieden,wenig zufrieden,nicht zufrieden,nicht sehr zufrieden|"
+          "neutral,teils/teils,weder noch|zufrieden,eher zufrieden|"
           "sehr zufrieden",
           true },
-        { "très insatisfait,pas du tout satisfait|insatisfait,plutôt insatisfait,peu satisfait|neutre|"
+        { "très insatisfait,pas du tout satisfait|insatisfait,plutôt insatisfait,peu satisfait,pas très satisfait,"
+          "pas satisfait|neutre|"
           "satisfait,plutôt satisfait|très satisfait",
           true },
-        { "muy insatisfecho|insatisfecho|neutral,indiferente|satisfecho|muy satisfecho", true },
-        { "muito insatisfeito|insatisfeito|neutro,indiferente|satisfeito|muito satisfeito", true },
-        { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا|غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
+        { "muy insatisfecho,nada satisfecho|insatisfecho,poco satisfecho|neutral,indiferente,regular|"
+          "satisfecho|muy satisfecho",
+          true },
+        { "muito insatisfeito,nada satisfeito|insatisfeito,pouco satisfeito|neutro,indiferente,regular|"
+          "satisfeito|muito satisfeito",
+          true },
+        { "غير راض جدا,غير راض إطلاقا,غير راض على الإطلاق,غير راضٍ جدًا,غير راضٍ إطلاقًا,غير راضٍ على الإطلاق|"
+          "غير راض,غير راضٍ|محايد|راض,راضٍ|راض جدا,راضٍ جدًا",
           true },
         { "sehr schlecht|schlecht|mittel,mittelmäßig|gut|sehr gut,ausgezeichnet" },
         { "très mauvais,très mauvaise|mauvais,mauvaise|moyen,moyenne|bien,bon,bonne|très bien,très bon,très "
@@ -126,9 +137,42 @@ static int verbal_scale(const ResponseSample *s, const SampleLeaf *leaf)
         return found;
 }
 
+/* Some exports write the label in place of the number at either end of a scale: "Not at all likely", 1 ... 9, "Extremely
+ * likely". Each end has one word or none. */
+typedef struct EndWords {
+        Text words[2]; /* the bad one and the good one */
+        size_t counts[2];
+} EndWords;
+
+static EndWords end_words_find(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        EndWords ends = { 0 };
+        if (leaf->lowest >= leaf->highest || leaf->numbers == leaf->filled || leaf->distinct > MANY_VALUES)
+                return ends;
+        for (const Text *value = leaf->values; value < leaf->values + s->count; value++) {
+                const int sign = scale_is_worded_answer(*value) ? tone_sign(tone_of(*value, scratch)) : 0;
+                if (sign == 0)
+                        continue;
+                if (ends.counts[sign > 0]++ > 0 && !names_match(ends.words[sign > 0], *value))
+                        return (EndWords){ 0 };
+                ends.words[sign > 0] = *value;
+        }
+        const size_t count = ends.counts[0] + ends.counts[1];
+        return count > 1 && leaf_is_mostly(leaf, leaf->numbers + count) ? ends : (EndWords){ 0 };
+}
+
+static bool holds_numbers(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        if (leaf_is_mostly(leaf, leaf->numbers))
+                return true;
+        const EndWords ends = end_words_find(s, leaf);
+        return ends.counts[0] + ends.counts[1] > 0 && (leaf->highest > 5 || verbal_scale(s, leaf) < 0);
+}
+
 /* ---- Names ---- */
 
-static FieldId kind_in(Text words)
+FieldId score_kind_in(Text words)
 {
         static const struct {
                 FieldId field;
@@ -147,21 +191,20 @@ static FieldId kind_in(Text words)
         return FIELD_KNOWN_MAX;
 }
 
-/* Whether the responses declare different kinds for the same path. */
-static bool kinds_are_mixed(const SampleLeaf *leaf)
+bool score_kinds_are_mixed(const SampleLeaf *leaf)
 {
         for (Text rest = leaf->about, line; text_split(&rest, '\n', &line);)
-                if (line.len > 0 && kind_in(line) != kind_in(leaf->about))
+                if (line.len > 0 && score_kind_in(line) != score_kind_in(leaf->about))
                         return true;
         return false;
 }
 
 FieldId score_kind(const SampleLeaf *leaf)
 {
-        if (kind_in(leaf->words) != FIELD_KNOWN_MAX)
-                return kind_in(leaf->words);
-        if (kind_in(leaf->about) != FIELD_KNOWN_MAX)
-                return kind_in(leaf->about);
+        if (score_kind_in(leaf->words) != FIELD_KNOWN_MAX)
+                return score_kind_in(leaf->words);
+        if (score_kind_in(leaf->about) != FIELD_KNOWN_MAX)
+                return score_kind_in(leaf->about);
         for (FieldId field = FIELD_NPS; field <= (FieldId)FIELD_CES; field++)
                 if (field_guess(field, leaf->parent) > 1)
                         return field;
@@ -218,7 +261,7 @@ static ScoreRank score_rank(const ResponseSample *s, const SampleLeaf *leaf)
                 return RANK_NONE;
         const FieldId kind = score_kind(leaf);
         const bool is_named = kind != FIELD_KNOWN_MAX || is_named_score(leaf);
-        if (!leaf_is_mostly(leaf, leaf->numbers)) {
+        if (!holds_numbers(s, leaf)) {
                 const int scale = verbal_scale(s, leaf);
                 return scale < 0 ? RANK_NONE : is_named || VERBAL_SCALES[scale].is_score ? RANK_NAMED : RANK_POSSIBLE;
         }
@@ -286,6 +329,30 @@ ScoreCandidates score_candidates(const ResponseSample *s)
         return found;
 }
 
+/* From 0: a scale up to 10, a shorter one that customers seem to have filled, any other, and the rest. */
+static int choice_order(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const ScoreValues v = values_count(s, leaf);
+        if (!leaf_is_mostly(leaf, leaf->numbers))
+                return verbal_scale(s, leaf) >= 0 ? 1 : 3;
+        if (values_between(&v, 0, 10) * 10 < v.count * 9 || leaf->distinct < 3)
+                return 3;
+        return values_between(&v, 9, 10) > 0 && values_between(&v, 6, 8) > 0 ? 0 : fills_scale(leaf, &v) ? 1 : 2;
+}
+
+/* The numbers of the leaves do not follow this order, because scripts choose columns by them. */
+LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates)
+{
+        const LeafList all = candidates.leaves.count > 0 ? candidates.leaves : sample_leaves(s);
+        LeafList by_order[4] = { 0 }, sorted = { 0 };
+        for (size_t i = 0; i < all.count; i++)
+                leaves_add(s->arena, &by_order[choice_order(s, all.items[i])], all.items[i]);
+        for (const LeafList *list = by_order; list < by_order + COUNT_OF(by_order); list++)
+                for (size_t i = 0; i < list->count; i++)
+                        leaves_add(s->arena, &sorted, list->items[i]);
+        return sorted;
+}
+
 void score_number_first(ResponseSample *s)
 {
         const ScoreCandidates found = score_candidates(s);
@@ -324,14 +391,19 @@ static ScoreChoice scale_of(const SampleLeaf *leaf, int64_t min, int64_t max, co
                               .is_range_guessed = true };
 }
 
+/* "never|1|2|3|4|5|6|7|8|9|surely" runs from 0 to 10. */
 static ScoreChoice labelled_scale(const SampleLeaf *leaf, const char *labels)
 {
-        ScoreChoice score = scale_of(leaf, 1, 1, NULL);
+        int64_t points = 1;
+        for (const char *c = labels; *c; c++)
+                points += *c == '|';
+        const bool starts_at_0 =
+                points == 11 && label_number(TEXT("5"), labels) == 6 && label_number(TEXT("6"), labels) == 7;
+        ScoreChoice score = scale_of(leaf, !starts_at_0, points - starts_at_0, NULL);
         score.labels = labels;
+        score.labels_start_at_0 = starts_at_0;
         score.is_range_guessed = false;
         score.evidence = EVIDENCE_STATED;
-        for (const char *c = labels; *c; c++)
-                score.max += *c == '|';
         return score;
 }
 
@@ -389,7 +461,7 @@ static ScoreChoice stated_scale(const ResponseSample *s, const SampleLeaf *leaf,
                                 const ScoreValues *v)
 {
         ScoreChoice score = scale_of(leaf, stated.min, stated.max, NULL);
-        size_t within = 0;
+        size_t within = v->count - leaf->numbers; /* words at the ends */
         for (size_t i = 0; i < s->count; i++)
                 within += isnan(score_value(&score, leaf->values[i])) ? 0 : 1;
         if (within * 3 < v->count * 2)
@@ -420,20 +492,48 @@ static ScoreChoice observed_scale(const SampleLeaf *leaf, ScoreValues v)
         return score;
 }
 
+/* The number that a word for the best score stands for; 0 if the other values leave that open. */
+static size_t top_of_words(const SampleLeaf *leaf, const ScoreValues *v, StatedScale stated)
+{
+        size_t highest = 10;
+        while (highest > 0 && v->points[highest] == 0)
+                highest--;
+        const size_t top = stated.max > 0                                                   ? (size_t)stated.max
+                           : highest <= 4                                                   ? 5
+                           : highest >= 8 || (highest > 5 && score_kind(leaf) == FIELD_NPS) ? 10
+                           : highest == 6                                                   ? 7
+                                                                                            : 0;
+        return highest < top && top <= 10 ? top : 0;
+}
+
+static ScoreChoice numeric_scale(const ResponseSample *s, const SampleLeaf *leaf, ScoreValues v, StatedScale stated)
+{
+        const EndWords ends = stated.direction < 0 ? (EndWords){ 0 } : end_words_find(s, leaf);
+        const size_t top = ends.counts[1] > 0 ? top_of_words(leaf, &v, stated) : 0;
+        ScoreValues all = v; /* the worst score is 0 or 1, and every scale has a 1 */
+        all.points[1] += ends.counts[0];
+        all.points[top] += top > 0 ? ends.counts[1] : 0;
+        all.count += ends.counts[0] + (top > 0 ? ends.counts[1] : 0);
+        ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &all) : observed_scale(leaf, all);
+        if (score.max <= 10 && v.points[score.min] == 0)
+                score.end_words[0] = ends.words[0];
+        if (top > 0)
+                score.end_words[1] = ends.words[1];
+        return score;
+}
+
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf)
 {
-        const int verbal = leaf_is_mostly(leaf, leaf->numbers) ? -1 : verbal_scale(s, leaf);
+        const int verbal = holds_numbers(s, leaf) ? -1 : verbal_scale(s, leaf);
         if (verbal >= 0)
                 return labelled_scale(leaf, VERBAL_SCALES[verbal].labels);
         if (leaf->filled > 0 && leaf->numbers == 0)
                 return scale_of(leaf, 1, 5, "its values are not numbers");
-        if (kinds_are_mixed(leaf))
-                return scale_of(
-                        leaf, 0, 10,
-                        "it holds the answers to different kinds of question, of which source.ignore must leave one");
+        if (score_kinds_are_mixed(leaf))
+                return scale_of(leaf, 0, 10, "it holds the answers to different kinds of question");
         const ScoreValues v = values_count(s, leaf);
         const StatedScale stated = scale_stated(s, leaf);
-        ScoreChoice score = stated.max > 0 ? stated_scale(s, leaf, stated, &v) : observed_scale(leaf, v);
+        ScoreChoice score = numeric_scale(s, leaf, v, stated);
         score.is_reversed = stated.direction < 0;
         score.may_be_summary =
                 (v.count >= SOME_VALUES && v.fractions * 2 > v.count) || (score.max == 100 && score.is_range_guessed);
@@ -460,6 +560,7 @@ bool score_scale_set(ScoreChoice *score, Text scale)
                 return false;
         *score = scale_of(score->leaf, MIN_OF(worst, best), MAX_OF(worst, best), NULL);
         score->labels = detected.labels;
+        memcpy(score->end_words, detected.end_words, sizeof(score->end_words));
         score->is_reversed = worst > best;
         score->is_range_guessed = false;
         score->evidence = detected.evidence == EVIDENCE_STATED && detected.is_reversed != score->is_reversed
@@ -481,8 +582,13 @@ double score_mirror(const ScoreChoice *score, double value)
 
 double score_value(const ScoreChoice *score, Text cell)
 {
-        double value = score->labels ? label_number(cell, score->labels) : 0;
-        if (value == 0 && !score_parse(cell, (double)score->max, &value))
+        for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
+                if (score->end_words[i].data && cell.len > 0 && cell.len < PLAIN_BYTES &&
+                    names_match(score->end_words[i], cell))
+                        return (double)(i == 0 ? score->min : score->max);
+        const int label = score->labels ? label_number(cell, score->labels) : 0;
+        double value = label - score->labels_start_at_0;
+        if (label == 0 && !score_parse(cell, (double)score->max, &value))
                 return NAN;
         return value >= (double)score->min && value <= (double)score->max ? score_mirror(score, value) : NAN;
 }

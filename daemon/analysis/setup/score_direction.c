@@ -76,6 +76,9 @@ void score_direction_check(const ResponseSample *s, LeafList comments, const Sco
 
 const char *score_warning(const ScoreChoice *score)
 {
+        if (score_kinds_are_mixed(score->leaf))
+                return PHRASE(
+                        "“%question%” holds the answers to different kinds of question, and these results pool them");
         if (score->evidence == EVIDENCE_AGAINST)
                 return PHRASE(
                         "The wording or the comments suggest that the scale of “%question%” runs the other way. If so, "

@@ -111,6 +111,13 @@ const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field)
         return leaf && leaf->path.data ? leaf : NULL;
 }
 
+bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf)
+{
+        return !leaf->is_label && leaf->owner != REFERENT_STAFF && leaf != plan->scores[0].leaf &&
+               leaf != plan->scores[1].leaf && leaf != source_plan_leaf(plan, FIELD_CUSTOMER) &&
+               !score_is_named(s, leaf);
+}
+
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena)
 {
         LeafList list = { 0 };
@@ -119,20 +126,29 @@ LeafList source_plan_comments(const SourcePlan *plan, Arena *arena)
         return plan->chosen[FIELD_COMMENT] ? list : plan->detected.comments;
 }
 
+static void label_put(Buffer *b, Text label, double number, size_t *count)
+{
+        buffer_putf(b, "%s\n      { label = %s; number = %.0f; }", (*count)++ > 0 ? "," : " labels = (",
+                    conf_quote(b->arena, label), number);
+}
+
 static void score_put(Buffer *b, const ScoreChoice *score)
 {
         Text rest = text_from(score->labels), labels, label;
-        const char *before = " labels = (";
+        size_t count = 0;
         buffer_putf(b, "    %-9s = { at = %s; type = \"number\"; scale = [%lld, %lld];",
                     field_known(score->field)->name, conf_quote(b->arena, score->leaf->path), (long long)score->min,
                     (long long)score->max);
         if (score->is_reversed)
                 buffer_put_literal(b, " reversed = true;");
-        for (int number = 1; text_split(&rest, '|', &labels); number++)
-                for (; text_split(&labels, ',', &label); before = ",")
-                        buffer_putf(b, "%s\n      { label = %s; number = %d; }", before, conf_quote(b->arena, label),
-                                    number);
-        buffer_putf(b, "%s };\n", score->labels ? " );" : "");
+        for (int number = !score->labels_start_at_0; text_split(&rest, '|', &labels); number++)
+                while (text_split(&labels, ',', &label))
+                        label_put(b, label, number, &count);
+        for (size_t i = 0; i < COUNT_OF(score->end_words); i++)
+                if (score->end_words[i].data)
+                        label_put(b, score->end_words[i],
+                                  score_mirror(score, (double)(i == 0 ? score->min : score->max)), &count);
+        buffer_putf(b, "%s };\n", count > 0 ? " );" : "");
 }
 
 /* join: NULL if the first path that is present counts. */
@@ -182,6 +198,19 @@ static const char *test_field_put(Buffer *b, const Detection *d)
         return "distribution in ['preview', 'test']";
 }
 
+/* Returns the condition for the answers to other questions, and for what `ignore` selects. */
+static const char *question_field_put(Buffer *b, const SourcePlan *plan, const char *ignore)
+{
+        Buffer literal = buffer_in(b->arena);
+        for (size_t i = 0; i < plan->question.len; i++)
+                buffer_put(&literal,
+                           plan->question.data[i] == '\'' ? TEXT("''") : (Text){ plan->question.data + i, 1 });
+        buffer_putf(b, "    question  = %s;\n", conf_quote(b->arena, plan->questions->path));
+        return arena_textf(b->arena, "%s%snot exists question or question != '%s'", ignore ? ignore : "",
+                           ignore ? " or " : "", buffer_text(&literal).data)
+                .data;
+}
+
 /* The fields that the preset has not mapped, and the end of the group. */
 static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSample *s, bool *is_mapped)
 {
@@ -197,9 +226,12 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
         for (size_t i = 0; i < COUNT_OF(plan->scores) && plan->scores[i].leaf; i++)
                 score_put(b, &plan->scores[i]);
         const char *ignore = is_generic ? test_field_put(b, &plan->detected) : NULL;
+        if (plan->question.data)
+                ignore = question_field_put(b, plan, ignore);
         buffer_put_literal(b, "  };\n");
         if (ignore)
-                buffer_putf(b, "  ignore = \"%s\";    # previews and tests\n", ignore);
+                buffer_putf(b, "  ignore = %s;    # %s\n", conf_quote(b->arena, text_from(ignore)),
+                            plan->question.data ? "each record is one answer" : "previews and tests");
         if (is_generic && id && id->distinct < id->filled)
                 buffer_put_literal(b, "  updates = \"7 days\";    # the sample has several records of one response\n");
         if (!is_mapped[FIELD_CUSTOMER])

@@ -18,7 +18,7 @@ static const char PRAISE[] =
         "bueno|buena|buen|bien|excelente*|genial|encant*|contento|contenta|amable*|gracias|facil*|probable|"
         "bon|bonne|parfait*|ravi*|aimable*|agreable*|merci|"
         "bom|boa|bem|otim*|ador*|simpatic*|obrigad*|provavel|"
-        "جيد*|ممتاز*|رايع*|راض|راضي*|راضون|شكرا|سهل*|سعيد*|الافضل|لطيف*";
+        "محتمل*|مرجح*|جيد*|ممتاز*|رايع*|راض|راضي*|راضون|شكرا|سهل*|سعيد*|الافضل|لطيف*";
 static const char COMPLAINT[] =
         "bad|badly|worst|worse|poor*|terrible|awful|horrible|dreadful|appalling|disgust*|unacceptable|disappoint*|"
         "dissatisf*|unsatisf*|unhappy|unlikely|unfriendly|unhelpful|useless|rude*|wrong*|late|slow*|delay*|waited|"

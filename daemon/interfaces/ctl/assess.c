@@ -31,11 +31,14 @@ static Config *config_make(Request *q, Text source, Text rule)
 
 static bool columns_find(Request *q, const AssessArgs *a, ResponseFile *file, AssessColumns *ret)
 {
-        const ColumnOptions options = { a->score,   a->scale, a->threshold, a->id,       a->time,      a->customer,
-                                        a->comment, a->unit,  a->value,     a->currency, a->date_order };
+        const ColumnOptions options = { a->score,      a->scale,    a->threshold, a->id,       a->time,
+                                        a->customer,   a->comment,  a->unit,      a->value,    a->currency,
+                                        a->date_order, a->question, a->account,   a->value_per };
         if (!input_file_check(q, a->file, sample_read_file(file, &ret->sample)))
                 return false;
         const char *fault = columns_choose(file, &options, ret);
+        if (fault && ret->is_refused)
+                return request_fail(q, ERROR_REFUSED, "cannot assess \"%s\": %s", a->file.data, fault);
         return !fault || request_fail(q, ERROR_USAGE, "%s", fault);
 }
 
@@ -67,7 +70,7 @@ void command_assess(Request *q, const AssessArgs *a, const ClientOptions *option
 {
         ResponseFile file = { 0 };
         progress_begin("Finding the columns", "");
-        if (input_file_open(q, a->file, a->sheet, INPUT_READ_AGAIN, &file))
+        if (input_responses_open(q, a->file, (SheetChoice){ a->sheet, a->score }, INPUT_READ_AGAIN, &file))
                 (void)file_assess(q, a, &file);
         progress_end();
         input_file_close(&file);

@@ -289,6 +289,9 @@ static void notes_print(InitRun *x)
                 fprintf(x->prompt.out, "No response id was found (--id), so duplicates are not detected.\n");
         if (!x->config->sources->place_of[FIELD_SUBMITTED])
                 fprintf(x->prompt.out, "No time of the response was found (--time), so Kafka's timestamp is used.\n");
+        if (!x->config->sources->place_of[FIELD_SUBMITTED] && x->source.detected.other_time)
+                fprintf(x->prompt.out, "If %s is when the customer responded, choose it with --time.\n",
+                        sample_example_text(x->q->arena, x->source.detected.other_time->path));
         if (!x->config->sources->place_of[FIELD_COMMENT])
                 fprintf(x->prompt.out, "No comment was found (--comment), so alerts do not quote the customer.\n");
         if (x->answers.is_container && strstr(x->answers.smtp.data, "//localhost"))

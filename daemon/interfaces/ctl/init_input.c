@@ -4,6 +4,7 @@
 #include "intake/history.h"
 #include "intake/registry.h"
 #include "progress.h"
+#include "setup/contradiction.h"
 #include "setup/reservoir.h"
 
 typedef struct SampleReader {
@@ -97,6 +98,18 @@ static bool has_batches(const ResponseFile *f)
         return (f->pages > 0 || f->arrays > 1) && f->bytes / f->arrays <= KAFKA_RECORD_BYTES;
 }
 
+/* A long page for which no split path is found is no response either, so its items are the sample. */
+static bool is_unsplittable(const ResponseFile *f, const Reservoir *pages, const Reservoir *items)
+{
+        ResponseSample s = { f->arena };
+        if (pages->seen == 0 || items->seen / pages->seen < RESPONSE_FILE_LARGE_ARRAY)
+                return false;
+        for (size_t i = 0; i < pages->count; i++)
+                (void)sample_add(&s, pages->records[i]);
+        sample_analyse(&s);
+        return s.count > 0 && !split_detect(&s).data;
+}
+
 static bool records_sample(SampleReader *x, ResponseFile *f)
 {
         static const Path ROOT, MEMBER = { .count = 1 };
@@ -108,8 +121,10 @@ static bool records_sample(SampleReader *x, ResponseFile *f)
         const char *fault = response_file_read(f, reservoir_add, &r);
         if (!fault && f->arrays > 0 && (has_batches(f) || (a->split.data && !text_is(a->split, "none")))) {
                 f->split = text_is(a->split, ".") || (f->pages == 0 && f->arrays > 1) ? &ROOT : &MEMBER;
-                r = (Reservoir){ x->q->arena };
-                fault = response_file_read(f, reservoir_add, &r);
+                Reservoir batches = { x->q->arena };
+                fault = response_file_read(f, reservoir_add, &batches);
+                if (a->split.data || !is_unsplittable(f, &batches, &r))
+                        r = batches;
         }
         x->input.has_csv_keys = f->is_table && !f->options.source;
         x->questions = x->input.has_csv_keys ? f->questions : NULL;
@@ -122,8 +137,9 @@ static bool file_sample(SampleReader *x)
 {
         const InitArgs *a = x->prompt->args;
         ResponseFile file = { 0 };
+        const SheetChoice sheet = { a->sheet, a->score };
         const bool is_read =
-                input_file_open(x->q, a->sample, a->sheet, INPUT_READ_AGAIN, &file) && records_sample(x, &file);
+                input_responses_open(x->q, a->sample, sheet, INPUT_READ_AGAIN, &file) && records_sample(x, &file);
         input_file_close(&file);
         return is_read;
 }
@@ -152,6 +168,8 @@ static bool sample_read(SampleReader *x)
         if (!(file.data ? file_sample(x) : topic_sample(x)))
                 return false;
         sample_build(x, NULL);
+        if (x->input.has_csv_keys && !input_file_check(x->q, file, contradiction_headings(&x->input.sample)))
+                return false;
         if (!split_ask(x))
                 return false;
         if (x->input.sample.count == 0 && text_starts(x->records[0], TEXT("{")))

@@ -1,12 +1,13 @@
 #include "init_mapping.h"
 
 #include "base/clock.h"
+#include "setup/contradiction.h"
 #include "setup/score_direction.h"
 
 typedef struct MappingDialog {
         Request *q;
         InitPrompt *prompt;
-        const ResponseSample *sample;
+        ResponseSample *sample;
         SourcePlan *source;
         Text rule;
 } MappingDialog;
@@ -58,7 +59,7 @@ static bool score_choose(MappingDialog *x, const SampleLeaf **ret)
                 *ret = found.leaves.items[0];
                 return true;
         }
-        const LeafList choices = found.leaves.count > 0 ? found.leaves : sample_leaves(x->sample);
+        const LeafList choices = score_choices(x->sample, found);
         const char *problem = score_problem(x->sample, found), *list = leaves_text(x->q->arena, choices);
         if (!x->prompt->is_interactive)
                 return request_fail(x->q, ERROR_USAGE, "%s; choose one with --score PATH:%s", problem, list);
@@ -87,6 +88,13 @@ static bool scale_ask(MappingDialog *x, ScoreChoice *score)
         Text scale = proposed;
         const bool is_answered = x->prompt->is_interactive || x->prompt->args->scale.data;
         const char *doubt = x->sample->count > 0 ? score->doubt : NULL;
+        const UnreadAnswers unread = contradiction_unread(x->sample, score);
+        if (unread.scale.data && !is_answered && !x->prompt->args->yes)
+                return request_fail(x->q, ERROR_USAGE, "%s", unread.message);
+        if (unread.scale.data && x->prompt->is_interactive && !x->prompt->args->scale.data) {
+                fprintf(stderr, "In the sample, %s\n", unread.message);
+                scale = unread.scale;
+        }
         if (doubt && score->needs_answer && !is_answered && !x->prompt->args->yes)
                 return request_fail(x->q, ERROR_USAGE, "cannot tell the scale of %s: %s. Give --scale " SCALE_FORMS,
                                     score->leaf->path.data, doubt);
@@ -108,6 +116,9 @@ static bool rule_ask(MappingDialog *x, const SampleLeaf *leaf)
         ScoreChoice *score = x->source->scores;
         double highest;
         *score = score_detect(x->sample, leaf);
+        const char *summary = contradiction_summary(x->sample, x->source);
+        if (summary)
+                return request_fail(x->q, ERROR_REFUSED, "cannot use the sample: %s", summary);
         if (!scale_ask(x, score))
                 return false;
         Text threshold = number_written(score_mirror(score, (double)score_threshold(score)), x->q->arena);
@@ -145,6 +156,36 @@ static bool preset_scale_fits(MappingDialog *x, const SampleLeaf *leaf)
                (!score.doubt || (leaf->filled < 3 && leaf->about.len == 0));
 }
 
+/* A file is an export, whose responses need not be recent. */
+static void fields_find(MappingDialog *x, const SampleLeaf *score)
+{
+        x->source->detected =
+                fields_detect(x->sample, score, x->prompt->args->sample.data ? WALL_NONE : clock_wall(), true);
+}
+
+/* With --yes, the preview warns instead. The presets' records hold whole responses. */
+static bool question_ask(MappingDialog *x, const SampleLeaf *score)
+{
+        const InitArgs *a = x->prompt->args;
+        if (x->source->preset != &PRESET_GENERIC)
+                return !a->question.data || request_fail(x->q, ERROR_USAGE, "--question does not apply to a preset");
+        const char *problem = contradiction_question_choose(x->sample, score, a->question, x->source);
+        if (problem && !x->prompt->is_interactive && (a->question.data || !a->yes))
+                return request_fail(x->q, ERROR_USAGE, "%s", problem);
+        for (Text answer; problem && x->prompt->is_interactive;) {
+                fprintf(stderr, "%s\n", problem);
+                if (!prompt_line(x->prompt, "Which question is the score? Enter a part of it, or all", TEXT(""),
+                                 &answer))
+                        return false;
+                problem = contradiction_question_choose(x->sample, score, answer, x->source);
+        }
+        if (x->source->question.data) {
+                x->source->is_score_guessed = false;
+                fields_find(x, score);
+        }
+        return true;
+}
+
 static bool mapping_ask(MappingDialog *x)
 {
         SourcePlan *plan = x->source;
@@ -163,11 +204,13 @@ static bool mapping_ask(MappingDialog *x)
                 return false;
         if (x->prompt->is_interactive && score && score->filled > 0)
                 fprintf(stderr, "The score is read from:%s\n", leaves_text(x->q->arena, (LeafList){ &score, 1 }));
-        plan->detected = fields_detect(x->sample, score, clock_wall());
+        fields_find(x, score);
+        if (!question_ask(x, score))
+                return false;
         return is_from_preset && preset_scale_fits(x, score) ? preset_rule_take(x) : rule_ask(x, score);
 }
 
-bool init_mapping_ask(InitPrompt *prompt, const ResponseSample *s, SourcePlan *source, Text *ret_rule)
+bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source, Text *ret_rule)
 {
         MappingDialog x = { prompt->q, prompt, s, source };
         if (!mapping_ask(&x))
@@ -176,7 +219,7 @@ bool init_mapping_ask(InitPrompt *prompt, const ResponseSample *s, SourcePlan *s
         return true;
 }
 
-bool init_ids_ask(InitPrompt *prompt, const ResponseSample *s, const Source *loaded, SourcePlan *source)
+bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source)
 {
         MappingDialog x = { prompt->q, prompt, s, source };
         return (loaded->place_of[FIELD_ID] || missing_field_ask(&x, FIELD_ID, "response id")) &&

@@ -6,7 +6,7 @@
 #include "setup/source_plan.h"
 
 /* *ret_rule: the condition for a dissatisfied response. */
-bool init_mapping_ask(InitPrompt *prompt, const ResponseSample *s, SourcePlan *source, Text *ret_rule);
+bool init_mapping_ask(InitPrompt *prompt, ResponseSample *s, SourcePlan *source, Text *ret_rule);
 
 /* Asks for the ids that `loaded`, the source as planned so far, does not map. */
-bool init_ids_ask(InitPrompt *prompt, const ResponseSample *s, const Source *loaded, SourcePlan *source);
+bool init_ids_ask(InitPrompt *prompt, ResponseSample *s, const Source *loaded, SourcePlan *source);

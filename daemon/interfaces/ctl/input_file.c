@@ -7,6 +7,8 @@
 
 #include "files/workbook.h"
 #include "progress.h"
+#include "setup/contradiction.h"
+#include "setup/reservoir.h"
 #include "text/sink.h"
 
 /* A container may have no writable /tmp. */
@@ -52,12 +54,12 @@ static bool stream_open(ResponseFile *f, Text path, InputPasses passes)
         return S_ISREG(info.st_mode) || (passes == INPUT_READ_ONCE && !may_be_workbook) || pipe_copy(f);
 }
 
-static bool workbook_open(Request *q, Text path, Text sheet, ResponseFile *f)
+static bool workbook_open(Request *q, Text path, SheetWanted sheet, ResponseFile *f)
 {
         char start[4];
         WorkbookResult result;
         if (pread(fileno(f->file), start, sizeof(start), 0) != sizeof(start) || memcmp(start, "PK\x03\x04", 4) != 0)
-                return !sheet.data || request_fail(q, ERROR_USAGE, "--sheet applies only to an .xlsx workbook");
+                return !sheet.name.data || request_fail(q, ERROR_USAGE, "--sheet applies only to an .xlsx workbook");
         FILE *csv = temporary_open();
         if (!csv)
                 return request_fail(q, ERROR_IO, "could not create a temporary file: %s", strerror(errno));
@@ -74,7 +76,7 @@ static bool workbook_open(Request *q, Text path, Text sheet, ResponseFile *f)
         return true;
 }
 
-bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, ResponseFile *ret)
+static bool file_open(Request *q, Text path, SheetWanted sheet, InputPasses passes, ResponseFile *ret)
 {
         ResponseFile f = { q->arena, .progress = progress_set };
         const bool is_open =
@@ -86,6 +88,42 @@ bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, Resp
         else
                 response_file_close(&f);
         return is_open;
+}
+
+bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, ResponseFile *ret)
+{
+        return file_open(q, path, (SheetWanted){ sheet }, passes, ret);
+}
+
+/* A summary has scores too, but they are few, averages or counted. */
+static bool sheet_has_score(const void *userdata, Text csv)
+{
+        enum {
+                RESPONSES_MIN = 3
+        };
+        CLEANUP(arena_freep) Arena *arena = arena_new(16384);
+        const Text *given = userdata;
+        ResponseFile file = response_file_from_bytes(csv, arena);
+        ResponseSample s = { 0 };
+        const char *fault = sample_read_file(&file, &s);
+        response_file_close(&file);
+        if (fault || s.count < RESPONSES_MIN)
+                return false;
+        const SampleLeaf *leaf = NULL;
+        const ScoreCandidates found = score_candidates(&s);
+        if (given->data && !text_integer(*given, &(int64_t){ 0 }))
+                return !sample_choose(&s, *given, &leaf);
+        if (!found.is_named && !found.is_certain)
+                return false;
+        leaf = found.leaves.items[0];
+        SourcePlan plan = { .scores = { score_detect(&s, leaf) },
+                            .detected = fields_detect(&s, leaf, WALL_NONE, false) };
+        return !plan.scores->may_be_summary && !contradiction_summary(&s, &plan);
+}
+
+bool input_responses_open(Request *q, Text path, SheetChoice choice, InputPasses passes, ResponseFile *ret)
+{
+        return file_open(q, path, (SheetWanted){ choice.sheet, sheet_has_score, &choice.score }, passes, ret);
 }
 
 bool input_file_check(Request *q, Text path, const char *fault)

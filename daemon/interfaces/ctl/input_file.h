@@ -13,6 +13,14 @@ typedef enum InputPasses {
 /* path: "-" is standard input. */
 bool input_file_open(Request *q, Text path, Text sheet, InputPasses passes, ResponseFile *ret);
 
+/* The values of --sheet and --score; either may be absent. */
+typedef struct SheetChoice {
+        Text sheet, score;
+} SheetChoice;
+
+/* The same for responses that have a score: of a workbook's sheets, those with one come first. */
+bool input_responses_open(Request *q, Text path, SheetChoice choice, InputPasses passes, ResponseFile *ret);
+
 /* Fails the request unless the fault, a result of response_file_read(), is NULL. */
 bool input_file_check(Request *q, Text path, const char *fault);
 

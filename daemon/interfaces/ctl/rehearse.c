@@ -153,7 +153,7 @@ static void file_record_take(void *userdata, Text value)
 
 static bool file_take(Rehearsing *x, const Source *source, Text path)
 {
-        if (!input_file_open(x->q, path, x->args->sheet, INPUT_READ_ONCE, &x->file))
+        if (!input_responses_open(x->q, path, (SheetChoice){ x->args->sheet }, INPUT_READ_ONCE, &x->file))
                 return false;
         x->file.options = (SurveyOptions){ x->config, source };
         const char *fault = response_file_read(&x->file, file_record_take, x);
@@ -209,6 +209,12 @@ static bool plays_run(Rehearsing *x)
         const Zone *zone = x->config->zone;
         if (x->registry_error)
                 return request_fail(x->q, ERROR_UNAVAILABLE, "%s", x->registry_error);
+        const Source *of_file = x->file.options.source;
+        if (!wall_is_set(x->last) && of_file && !of_file->place_of[FIELD_SUBMITTED])
+                return request_fail(x->q, ERROR_REFUSED,
+                                    "cannot date the responses of the file: the field \"submitted\" is not mapped in "
+                                    "source \"" TEXT_F "\"; add it to the source's fields",
+                                    TEXT_ARG(of_file->name));
         if (!wall_is_set(x->last))
                 return request_fail(
                         x->q, ERROR_REFUSED, "there are no responses in that period%s",

@@ -19,6 +19,8 @@ enum {
         FORMATS_MAX = 1 << 16,
         ROWS_MAX = 1 << 20,
         PREVIEW_ROWS = 2000,
+        TESTED_ROWS = 200,
+        TESTED_BYTES = 1 << 20,
         DOMINANCE = 4, /* a sheet is chosen if it has so many times the cells of any other */
 };
 
@@ -34,6 +36,7 @@ typedef struct Sheet {
         /* Of its first rows. */
         int64_t cells, width;
         bool has_results; /* a formula's is not 0 */
+        bool has_score;
 } Sheet;
 
 typedef struct Workbook {
@@ -212,7 +215,8 @@ static const char *shared_parts_read(Workbook *w)
 typedef struct SheetPass {
         Workbook *w;
         Sheet *sheet;
-        FILE *csv; /* NULL: only the first rows are measured */
+        FILE *csv;       /* NULL: only the first rows are measured */
+        bool is_preview; /* only the first rows are written */
         int64_t row, filled_rows, bytes, uncalculated;
         int64_t column, written_columns; /* from 1 */
         char type;                       /* of the cell: n(umber), s(hared), b(oolean), e(rror) or t(ext) */
@@ -351,7 +355,7 @@ static bool sheet_end(void *userdata, Text name, Text content)
                         (void)putc_unlocked('\n', p->csv);
         }
         p->w->is_phonetic &= !text_is(name, "rPh");
-        return !p->fault && (p->csv || p->filled_rows < PREVIEW_ROWS);
+        return !p->fault && (p->is_preview ? p->filled_rows < TESTED_ROWS : p->csv || p->filled_rows < PREVIEW_ROWS);
 }
 
 static const char *sheet_read(SheetPass *p)
@@ -389,31 +393,52 @@ static const char *sheet_find(Workbook *w, Text name, WorkbookResult *result, Sh
         return sheet_read(&(SheetPass){ w, *ret });
 }
 
-static const char *sheet_choose(Workbook *w, WorkbookResult *result, Sheet **ret)
+/* Rows beyond the buffer are cut off. */
+static bool sheet_has_score(Workbook *w, Sheet *s, SheetWanted wanted)
 {
-        Sheet *largest = w->sheets;
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        char *bytes = arena_alloc(scratch, TESTED_BYTES + 1);
+        FILE *csv = fmemopen(bytes, TESTED_BYTES, "w");
+        must(csv != NULL);
+        const char *fault = sheet_read(&(SheetPass){ w, s, csv, .is_preview = true });
+        (void)fclose(csv);
+        return !fault && wanted.has_score(wanted.userdata, text_from(bytes));
+}
+
+static const char *sheet_choose(Workbook *w, SheetWanted wanted, WorkbookResult *result, Sheet **ret)
+{
+        Sheet *largest = w->sheets, *chosen = w->sheets;
+        size_t filled = 0, scored = 0;
         for (Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++) {
                 const char *fault = s->is_hidden ? NULL : sheet_read(&(SheetPass){ w, s });
                 if (fault)
                         return fault;
+                filled += s->cells > 0;
                 largest = s->cells > largest->cells ? s : largest;
         }
+        for (Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++) {
+                s->has_score = filled > 1 && wanted.has_score && s->cells > 0 && sheet_has_score(w, s, wanted);
+                scored += s->has_score;
+                if (s->has_score != chosen->has_score ? s->has_score : s->cells > chosen->cells)
+                        chosen = s;
+        }
         for (const Sheet *s = w->sheets; s < w->sheets + w->sheet_count; s++)
-                result->needs_sheet |= s != largest && s->cells * DOMINANCE > largest->cells;
-        const char *others = sheet_names(w, result->needs_sheet ? NULL : largest, true);
+                result->needs_sheet |=
+                        s != chosen && s->has_score == chosen->has_score && s->cells * DOMINANCE > chosen->cells;
+        const char *others = sheet_names(w, result->needs_sheet ? NULL : chosen, true);
         if (result->needs_sheet)
                 return arena_textf(w->arena, "several sheets could hold the responses; choose one with --sheet: %s",
                                    others)
                         .data;
-        if (*others)
-                result->other_sheets =
-                        arena_textf(w->arena, "only the largest sheet, %s, is read; --sheet chooses among %s",
-                                    report_quote(w->arena, largest->name), others);
-        *ret = largest;
+        if (*others && (chosen == largest || scored > 1))
+                result->other_sheets = arena_textf(
+                        w->arena, "only the largest sheet%s, %s, is read; --sheet chooses among %s",
+                        chosen == largest ? "" : " with a score", report_quote(w->arena, chosen->name), others);
+        *ret = chosen;
         return NULL;
 }
 
-const char *workbook_convert(int fd, Text sheet, FILE *csv, Arena *arena, WorkbookResult *result)
+const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena, WorkbookResult *result)
 {
         CLEANUP(arena_freep) Arena *memory = arena_new(1 << 20);
         CLEANUP(xml_archive_freep) XmlArchive *archive = NULL;
@@ -427,7 +452,8 @@ const char *workbook_convert(int fd, Text sheet, FILE *csv, Arena *arena, Workbo
                 return NULL;
         fault = fault ? fault : shared_parts_read(w);
         if (!fault)
-                fault = sheet.data ? sheet_find(w, sheet, result, &pass.sheet) : sheet_choose(w, result, &pass.sheet);
+                fault = sheet.name.data ? sheet_find(w, sheet.name, result, &pass.sheet)
+                                        : sheet_choose(w, sheet, result, &pass.sheet);
         must(fault || pass.sheet);
         fault = fault ? fault : sheet_read(&pass);
         if (!fault && (fflush(csv) != 0 || ferror(csv)))

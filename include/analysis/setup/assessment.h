@@ -7,6 +7,7 @@
 #include "config/taxonomy.h"
 #include "math/score.h"
 #include "setup/assess_columns.h"
+#include "setup/revenue.h"
 
 enum {
         ASSESS_UNITS_MAX = 2000,
@@ -19,7 +20,7 @@ typedef struct GroupCount {
         int64_t key; /* a day, or the hash of a unit */
         Text name;   /* of a unit */
         int64_t scored, flagged;
-        double value;
+        double value; /* of a unit: its share of the revenue at risk */
         ScoreHistogram scores; /* of the first score */
 } GroupCount;
 
@@ -46,12 +47,13 @@ typedef struct ScoreTally {
 typedef struct Assessment {
         const ResponseFile *file;
         const AssessColumns *columns;
-        int64_t responses, unreadable, ignored, duplicates, undated, anonymous;
+        int64_t responses, unreadable, ignored, other_answers, duplicates, undated, anonymous;
         GroupCount all, other_units; /* the latter: without a unit, or beyond the limit */
         ScoreHistogram second_scores;
         ScoreTally tallies[2];
         GroupList days, units; /* sorted by key */
-        int64_t customers, valued; /* the dissatisfied, and those of them with a value */
+        int64_t customers;     /* the dissatisfied */
+        Revenue revenue;
         int64_t comments, unmatched; /* of dissatisfied responses */
         AssessedTopic *topics;
         size_t topic_count;

@@ -18,6 +18,7 @@ typedef struct SampleLeaf {
         Text holder;       /* the path of the object or list that has the name */
         Referent owner;     /* of the holder */
         Text about;        /* of an answer: the words of its question and type; one line for each variant */
+        Text question;     /* to which sample_narrow() has reduced its answers; absent: none */
         bool is_question;  /* it is in an object that pairs a question with its answer */
         bool is_label;     /* it describes a question */
         size_t number;     /* by which the user can choose it; 0: none */
@@ -27,6 +28,7 @@ typedef struct SampleLeaf {
         size_t filled, distinct;
         size_t na_count; /* not among the filled, although NA may be North America */
         size_t numbers, times, addresses, sentences; /* values of each kind */
+        double lowest, highest;                      /* of the numbers */
         double mean_day;                             /* of the times, since 1970 */
 } SampleLeaf;
 
@@ -50,6 +52,9 @@ const char *sample_add(ResponseSample *s, Text json);
 void sample_analyse(ResponseSample *s); /* after the last one */
 void sample_number(ResponseSample *s, LeafList first); /* renumbers the leaves, beginning with these */
 
+/* Keeps the responses in which the column names this question. The leaves stay where they are. */
+void sample_narrow(ResponseSample *s, const SampleLeaf *column, Text question, const SampleLeaf *answers);
+
 bool sample_has_path(const ResponseSample *s, Text path);
 /* The leaf of a path or a column heading; it has no values if the sample lacks it. */
 const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
@@ -57,7 +62,7 @@ const SampleLeaf *sample_leaf(const ResponseSample *s, Text path);
 const char *sample_choose(const ResponseSample *s, Text given, const SampleLeaf **ret);
 const SampleLeaf *sample_named(const ResponseSample *s, const char *names); /* separated by '|'; NULL: none */
 LeafList sample_leaves(const ResponseSample *s);
-Text sample_question(const ResponseSample *s, const SampleLeaf *leaf); /* from a second header row; absent: none */
+Text sample_question(const ResponseSample *s, const SampleLeaf *leaf); /* as from a second header row; absent: none */
 
 bool sample_is_na(const JsonValue *value); /* as R writes a missing value */
 Text path_member(Arena *arena, Text path, Text key);
@@ -73,4 +78,4 @@ Referent leaf_referent(const SampleLeaf *leaf);  /* by its name, else its owner 
 
 void leaves_add(Arena *arena, LeafList *list, const SampleLeaf *leaf);
 bool leaves_have(LeafList list, const SampleLeaf *leaf);
-const char *leaves_text(Arena *arena, LeafList list); /* numbered lines with an example each */
+const char *leaves_text(Arena *arena, LeafList list); /* numbered lines, each with its range or an example */

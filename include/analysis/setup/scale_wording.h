@@ -11,5 +11,8 @@ typedef struct StatedScale {
 /* Reads "(1-5)", "1 = very satisfied, 5 = very dissatisfied", "poor (1) to good (4)", and values like "1 - Very good". */
 StatedScale scale_stated(const ResponseSample *s, const SampleLeaf *leaf);
 
+/* The cell is in words, and they do not mean "no answer", as "Don't know" and "Not applicable" do. */
+bool scale_is_worded_answer(Text cell);
+
 /* It asks for an amount of something bad, such as effort. */
 bool scale_measures_trouble(const SampleLeaf *leaf);

@@ -18,6 +18,8 @@ typedef struct ScoreChoice {
         FieldId field;
         int64_t min, max;
         const char *labels; /* "bad,poor|fair|good": the words for each point from 1 on; NULL: it is a number */
+        bool labels_start_at_0; /* instead of 1 */
+        Text end_words[2];  /* in place of the worst and the best number; absent: none */
         const char *doubt;  /* why the scale may be another; NULL: it is certain */
         bool needs_answer;  /* the doubt is more than a lack of high scores in the sample */
         bool is_reversed;   /* min is the best score */
@@ -36,9 +38,12 @@ ScoreCandidates score_candidates(const ResponseSample *s);
 void score_number_first(ResponseSample *s); /* if the user must choose, the candidates get the first numbers */
 const char *score_problem(const ResponseSample *s, ScoreCandidates candidates); /* if it is not certain */
 bool score_is_named(const ResponseSample *s, const SampleLeaf *leaf);
+LeafList score_choices(const ResponseSample *s, ScoreCandidates candidates); /* to offer, the likeliest first */
 
 /* NPS, CSAT or CES, by its name or question; FIELD_KNOWN_MAX if those do not say. */
 FieldId score_kind(const SampleLeaf *leaf);
+FieldId score_kind_in(Text words); /* the same for the result of words_from() */
+bool score_kinds_are_mixed(const SampleLeaf *leaf); /* the responses declare different kinds for it */
 
 ScoreChoice score_detect(const ResponseSample *s, const SampleLeaf *leaf);
 #define SCALE_FORMS "the scale from worst to best, such as 0-10, 1-5, 5-1 or \"bad|okay|good\""

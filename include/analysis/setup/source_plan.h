@@ -23,6 +23,9 @@ typedef struct SourcePlan {
         const SampleLeaf *chosen[FIELD_KNOWN_MAX]; /* by the user; a leaf without a path unmaps the field */
         ScoreChoice scores[2];                     /* without a leaf in the first: the preset's */
         bool is_score_guessed;                     /* from its values alone */
+        const SampleLeaf *questions;               /* if a record is one answer: the field that names its question */
+        Text question;                             /* the one whose answers count; absent: all of them */
+        const SampleLeaf *counts;                  /* a column that may hold numbers of responses */
         Detection detected;
 } SourcePlan;
 
@@ -36,6 +39,7 @@ const SampleLeaf *preset_score(const SourcePreset *preset, const ResponseSample 
 
 /* What the user chose, or else what was detected; NULL: nothing. */
 const SampleLeaf *source_plan_leaf(const SourcePlan *plan, FieldId field);
+bool source_plan_has_spare(const SourcePlan *plan, const ResponseSample *s, const SampleLeaf *leaf); /* no score or person */
 LeafList source_plan_comments(const SourcePlan *plan, Arena *arena);
 Text source_plan_text(const SourcePlan *plan, const ResponseSample *s);
 

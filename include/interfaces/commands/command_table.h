@@ -373,6 +373,7 @@
           ARG(TEXT, file, "FILE", OPERAND, REQUIRED) ARG_HTML ARG(TEXT, score, "COLUMN", .about = "the column with the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "the scale of the score, from worst to best") \
           ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
+          ARG(TEXT, question, "TEXT", .about = "with one row per answer: the question to use, a part of it, or all") \
           ARG(TEXT, id, "COLUMN", .about = "the column with the response ID") \
           ARG(TEXT, time, "COLUMN", .about = "the column with the time of the response") \
           ARG(TEXT, customer, "COLUMN", .about = "the column with the customer ID") \
@@ -380,6 +381,9 @@
           ARG(TEXT, unit, "COLUMN", .about = "the column with the shop, team or region") \
           ARG(TEXT, value, "COLUMN", .about = "the column with the customer's value") \
           ARG(TEXT, currency, "NAME", .about = "the currency of that value") \
+          ARG(TEXT, account, "COLUMN", .about = "the column with the account that the value belongs to") \
+          ARG(CHOICE, value_per, .choices = "account|case", \
+              .about = "count each account's latest value once (the default), or every response's, such as an order's") \
           ARG(CHOICE, date_order, .choices = "day-first|month-first", .about = "how to read dates such as 03/04/2026") \
           ARG(NUMBER, minutes, "N", .max = 24 * 60, .about = "minutes of work per call; default: 30") \
           ARG(CHOICE, language, .choices = "en|de|es|fr|pt|ar", .about = "the language of the HTML page") ARG_SHEET \
@@ -403,6 +407,7 @@
           ARG(TEXT, score, "PATH", .about = "the path of the score") \
           ARG(TEXT, scale, "MIN-MAX", .about = "from worst to best: 1-5, 5-1 or \"bad|okay|good\"") \
           ARG(TEXT, threshold, "N", .about = "the best score that still needs a call") \
+          ARG(TEXT, question, "TEXT", .about = "with one row per answer: the question to use, a part of it, or all") \
           ARG(TEXT, id, "PATH", .about = "the path of the response ID, or none") \
           ARG(TEXT, customer, "PATH", .about = "the path of the customer ID, or none") \
           ARG(TEXT, comment, "PATH", .about = "the path of the comment, or none") \

@@ -16,5 +16,12 @@ typedef struct WorkbookResult {
         bool needs_sheet;    /* the error is about the choice of the sheet */
 } WorkbookResult;
 
-/* sheet: its name or number; absent: the one that has by far the most cells. The result is set also after an error. */
-const char *workbook_convert(int fd, Text sheet, FILE *csv, Arena *arena, WorkbookResult *result) MUST_CHECK;
+typedef struct SheetWanted {
+        Text name; /* or its number; absent: the one that has by far the most cells */
+        /* Optional. If the first rows of some sheets pass this test, the choice is among those. */
+        bool (*has_score)(const void *userdata, Text csv);
+        const void *userdata;
+} SheetWanted;
+
+/* The result is set also after an error. */
+const char *workbook_convert(int fd, SheetWanted sheet, FILE *csv, Arena *arena, WorkbookResult *result) MUST_CHECK;

@@ -182,7 +182,7 @@ def test_a_keyword_in_a_heading_does_not_make_a_comment(env: Env) -> None:
 
 def test_labels_are_neither_dropped_nor_reversed_unnoticed(env: Env) -> None:
     file = export(env, {"Satisfaction": ["Very satisfied", "Satisfied"] * 48 + ["Not at all satisfied"] * 4})
-    assert "not counted" in ctl("assess", file)["warnings"][0]
+    assert ctl("assess", file)["flagged"] == 4
     assert "bad|okay|good" in run(CTL, "assess", file, "--scale", "1-4").stderr
     for labels in ("Excelente", "Buena", "Regular", "Mala"), ("Très bien", "Bien", "Moyen", "Mauvais"), ("Ótimo", "Bom", "Regular", "Ruim"), \
             ("Sehr gut", "Gut", "Mittel", "Schlecht"), ("Excellent", "Good", "OK", "Bad"), ("Great", "Good", "Okay", "Poor"):
@@ -225,12 +225,12 @@ def test_quotes_are_readable_complaints_and_can_be_left_out(env: Env) -> None:
     assert "<blockquote" not in run(CTL, "assess", file, "--html", "--no-quotes").stdout
 
 
-def test_text_and_page_begin_with_the_reading(env: Env) -> None:
+def test_text_and_page_show_the_reading(env: Env) -> None:
     file = export(env, {"Date": [f"2026-{1 + i // 25:02}-{1 + i % 25:02}" for i in range(101)], "How do you rate us?": [*LOW_IS_GOOD, 9]})
     text, page = (run(CTL, "assess", file, "--scale", "5-1", *form).stdout for form in ((), ("--html",)))
-    assert re.match(r'How the file was read.*\n +"How do you rate us\?": CSAT \(1 is best.*\n +dissatisfied +5 \(10\), 4 \(0\)\n'
-                    r" +not dissatisfied +3 \(10\), 2 \(30\), 1 \(50\)\n +not counted +9 \(1\)\n", text), text
-    shown = " ".join(re.sub("<[^>]*>", " ", page.partition("<main>")[2].partition("<h1>")[0]).split())
+    assert re.search(r'\nHow the file was read.*\n +"How do you rate us\?": CSAT \(1 is best.*\n +dissatisfied +5 \(10\), 4 \(0\)\n'
+                     r" +not dissatisfied +3 \(10\), 2 \(30\), 1 \(50\)\n +not counted +9 \(1\)\n", text), text
+    shown = " ".join(re.sub("<[^>]*>", " ", page.partition('<section class="reading"')[2].partition("</section>")[0]).split())
     assert "How do you rate us?" in shown and "Dissatisfied 5 10× 4 0× Not dissatisfied 3 10×" in shown, shown
     assert all("volume is too low" in form and "To detect" not in form for form in (text, page))
 

@@ -61,6 +61,8 @@ READABLE = {
     "an array": documents(RECORDS, indent=1),
     "two arrays": documents(*HALVES),
     "a page": documents({"responses": RECORDS}, indent=0),
+    "a page with an ID": documents({"id": "export-7", "data": RECORDS}),
+    "a page with a comment and a score": documents({"nps": 25, "data": RECORDS, "comment": "autumn"}),
     "a nested page": documents({"result": {"elements": RECORDS, "nextPage": None}, "meta": {"status": "200"}}),
     "several pages": documents(*({"page": i, "links": ["]"], "data": half, "next": '"}'} for i, half in enumerate((*HALVES, [])))),
     "length prefixes": b"".join(len(line).to_bytes(4, "big") + line for line in LINES),
@@ -166,7 +168,8 @@ def test_files_larger_than_one_piece_are_read_whole(env: Env) -> None:
 
 def test_a_response_that_lists_something_is_no_page(env: Env) -> None:
     file = env.folder / "export"
-    for listed in {"items": [{"sku": 1}, {"sku": 2}]}, {"responses": [{"question": "Q1", "answer": "a"}]}, {"data": []}:
+    for listed in {"items": [{"sku": 1}, {"sku": 2}]}, {"responses": [{"question": "Q1", "answer": "a"}]}, {"data": []}, \
+            {"items": [{"sku": i, "rating": 4} for i in range(30)]}:
         file.write_bytes(documents(*(listed | record for record in RECORDS)))
         assert ctl("assess", file)["scored"] == len(ctl("map", "test", "-c", BASE, "s", file)) == 60, listed
     file.write_bytes(b"% Reached end of topic\n" + READABLE["JSON lines"])
@@ -174,3 +177,12 @@ def test_a_response_that_lists_something_is_no_page(env: Env) -> None:
     file.write_bytes(b"[null, " + b",".join(LINES))
     result = ctl("assess", file)
     assert result["scored"] == 60 and "truncated" in result["warnings"][0], result
+
+
+def test_a_large_array_is_the_responses_whatever_its_name_and_neighbours(env: Env) -> None:
+    file = env.folder / "export"
+    for content, count in ((documents({"email": "ana@example.com", "tags": [{"a": 1}], "reviews": RECORDS}), 60),
+                           (documents({"id": 1, "data": RECORDS * 2}, {"id": 2, "data": RECORDS[:3]}), 123),
+                           (documents(RECORDS[0] | {"items": [{"sku": i} for i in range(200)]}), 1)):
+        file.write_bytes(content)
+        assert ctl("assess", file, "--id", "none")["scored"] == count, content[:60]

@@ -1,0 +1,251 @@
+#include "setup/value_column.h"
+
+#include <math.h>
+
+#include "text/name_index.h"
+#include "values/number.h"
+#include "values/spelling.h"
+
+/* ---- Currencies and multiples ---- */
+
+static const struct {
+        const char *sign, *code, *words;
+} CURRENCIES[] = {
+        { "€", "EUR", "eur|euro|euros|keur|teur|meur" },
+        { "£", "GBP", "gbp|kgbp|mgbp" },
+        { "R$", "BRL", "brl|reais" },
+        { "$", "USD", "usd|kusd|tusd|musd" },
+        { "¥", "JPY", "jpy|yen" },
+        { "CHF", "CHF", "chf|kchf|tchf|mchf" },
+};
+
+/* The text ends with a NUL. */
+static Text currency_in(Arena *arena, Text text)
+{
+        const Text words = words_from(arena, text);
+        for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++) {
+                if (strstr(text.data, CURRENCIES[i].sign))
+                        return text_from(CURRENCIES[i].sign);
+                if (words_have(words, CURRENCIES[i].words))
+                        return text_from(CURRENCIES[i].code);
+        }
+        return TEXT_NONE;
+}
+
+static Text currency_code(Text written)
+{
+        for (size_t i = 0; i < COUNT_OF(CURRENCIES); i++)
+                if (text_is(written, CURRENCIES[i].sign) || spelling_is_one_of(written, CURRENCIES[i].words))
+                        return text_from(CURRENCIES[i].code);
+        return text_is(written, "US$") ? TEXT("USD") : written;
+}
+
+bool currency_equal(Text a, Text b)
+{
+        return text_equal(a, b) || names_match(currency_code(a), currency_code(b));
+}
+
+/* What stands before or after the digits of an amount; empty if nothing. */
+static Text currency_beside(Text amount, Arena *arena)
+{
+        char buffer[PLAIN_BYTES];
+        Text rest = spelling_plain(amount, buffer);
+        rest = text_from_offset(rest, strspn(rest.data, "0123456789.,'+-() "));
+        return arena_text(arena, text_trim((Text){ rest.data, strcspn(rest.data, "0123456789+-()") }));
+}
+
+/* 1,000 for "kEUR", "(000)" or "in Tsd."; but "12M" are months, and "mil" is a million only in English. */
+static double factor_in(Arena *arena, Text heading)
+{
+        const Text words = words_from(arena, heading);
+        const bool is_months = words_have(words, "3 m|6 m|12 m|24 m|36 m|per m") || strchr(heading.data, '/');
+        const bool has_m = words_have(words, "m|mm|m€|€m|m£|£m") && !is_months &&
+                           (currency_in(arena, heading).data || strchr(heading.data, '('));
+        if (words_have(words, "bn|billion*|mrd|milliard*|*مليار*"))
+                return 1e9;
+        if (has_m || words_have(words, "mio*|mn|mln|million*|millon*|milho*|meur|musd|mgbp|mchf|*مليون|*ملايين") ||
+            (words_have(words, "mil") && words_have(words, "revenue*|sales|turnover|value|spend")))
+                return 1e6;
+        return words_have(words, "k|k€|€k|k£|£k|t€|keur|teur|kusd|tusd|kgbp|kchf|tchf|ksek|knok|kdkk|000|1000|"
+                                 "thousand*|tsd*|tausend*|mil|miles|millier*|milhar*|*الاف|الف|بالالف")
+                       ? 1e3
+                       : 1;
+}
+
+/* ---- The column with the amounts ---- */
+
+static Text currency_of(Arena *arena, const SampleLeaf *leaf)
+{
+        return currency_in(arena, arena_join(arena, leaf->name, TEXT(" "), leaf->example));
+}
+
+/* Not counts, ratings or years. */
+static bool holds_amounts(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        size_t count = 0, small = 0, years = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                Number n;
+                if (!number_parse(leaf->values[i], &n) && !text_number(leaf->values[i], &n.grouped))
+                        continue;
+                count++;
+                small += n.grouped == floor(n.grouped) && n.grouped <= 10;
+                years += n.grouped == floor(n.grouped) && n.grouped >= 1980 && n.grouped <= 2050;
+        }
+        return leaf_is_mostly(leaf, count) &&
+               (currency_of(s->arena, leaf).data || (small < count && (years < count || leaf->distinct == 1)));
+}
+
+#define REVENUE_WORDS "revenue*|*umsatz|affaires|facturacion|faturamento|*ايرادات"
+#define AMOUNT_WORDS                                                                                                   \
+        "arr|acv|mrr|ltv|clv|turnover|ca|ingresos|receita|spend|spent|value|wert|kundenwert|auftragswert|bestellwert|" \
+        "vertragswert|valeur|valor|amount|*betrag|montant|importe|sales|ventes|ventas|vendas|*مبلغ|*قيمه|*مبيعات"
+#define SUBJECT_WORDS                                                                                           \
+        "order|invoice|contract|deal|purchase|transaction|booking|basket|subscription|customer|account|client|" \
+        "cliente|pedido|compra|contrato|factura|fatura|commande|contrat|facture|achat|الطلب|العقد|الفاتوره"
+
+/* The words of a heading without its year and currency; absent if they name no amount of money. */
+static Text money_words(const SampleLeaf *leaf)
+{
+        Text words = leaf->words;
+        while (words.len > 1 && (char_is_digit(words_last(words).data[1]) ||
+                                 words_have(words_last(words), "€|£|eur|usd|gbp|chf|in|en|em")))
+                words = words_without_last(words);
+        if (words_have(words,
+                       "id|no|nr|nº|n°|number|num|nummer|numero|code|count|rank|band|tier|range|class|growth|change|"
+                       "share|pct|percent*|custom|money|rep|رقم|عدد") ||
+            words_have(words_last(words), "year|month|quarter|date|jahr") >
+                    words_have(words, "last|per|prior|previous|this") ||
+            memchr(leaf->name.data, '%', leaf->name.len))
+                return TEXT_NONE;
+        const bool is_amount = words_have(words, AMOUNT_WORDS) &&
+                               !(words_have(words, "sales") && words_have(words_last(words), SUBJECT_WORDS));
+        return is_amount || words_have(words, REVENUE_WORDS) ? words : TEXT_NONE;
+}
+
+/* Words such as "sales" and "amount" are also used for people and counts, so every word beside them must fit money. */
+static int money_rank(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        const Text words = money_words(leaf);
+        if (!words.data || words_are_question(leaf->words))
+                return 0;
+        if (words_have(words, REVENUE_WORDS))
+                return 3;
+        const bool fits = words_are_all(
+                words, AMOUNT_WORDS
+                "|" SUBJECT_WORDS "|annual*|anual*|annuel*|yearly|monthly|mensu*|mensal|lifetime|total*|net|gross|paid|"
+                "ytd|last|per|this|year|month|of|de|del|du|do|da|la|السنوي*|اجمالي");
+        return !fits && !currency_of(s->arena, leaf).data          ? 0
+               : words_have(words, "arr|acv|turnover|mrr|ltv|clv") ? 2
+                                                                   : 1;
+}
+
+static void amounts_detect(const ResponseSample *s, const SourcePlan *plan, ValueColumn *v)
+{
+        LeafList all = { 0 };
+        int best = 0;
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                if (!money_words(leaf).data || !source_plan_has_spare(plan, s, leaf) || !holds_amounts(s, leaf))
+                        continue;
+                const int rank = money_rank(s, leaf);
+                leaves_add(s->arena, &all, leaf);
+                v->leaf = rank > best ? leaf : v->leaf;
+                best = MAX_OF(best, rank);
+        }
+        for (size_t i = 0; i < all.count && v->leaf; i++)
+                if (all.items[i] != v->leaf)
+                        leaves_add(s->arena, &v->rivals, all.items[i]);
+        v->is_guessed = v->rivals.count > 0 || (v->leaf && best == 1 && !currency_of(s->arena, v->leaf).data);
+}
+
+static char last_separator(Text text)
+{
+        for (size_t i = text.len; i > 0; i--)
+                if (text.data[i - 1] == '.' || text.data[i - 1] == ',')
+                        return text.data[i - 1];
+        return 0;
+}
+
+/* "12,5" or "1.200,50" shows how to read "1.200" in the same column. */
+static char decimal_mark_find(const ResponseSample *s, const SampleLeaf *leaf)
+{
+        for (size_t i = 0; i < s->count; i++) {
+                Number n;
+                if (number_parse(leaf->values[i], &n) && n.decimal == n.grouped && n.decimal != floor(n.decimal))
+                        return last_separator(leaf->values[i]);
+        }
+        return 0;
+}
+
+/* ---- The columns beside it ---- */
+
+static const SampleLeaf *currencies_find(const ResponseSample *s)
+{
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                size_t codes = 0;
+                for (size_t i = 0; i < s->count && leaf->numbers == 0 && leaf->example.len <= strlen("EUR"); i++)
+                        codes += leaf->values[i].len > 0 &&
+                                 number_parse(arena_join(s->arena, TEXT("1 "), leaf->values[i]), &(Number){ 0 });
+                const bool is_named =
+                        words_have(leaf->words, "currency|ccy|*wahrung*|moneda|divisa|devise|monnaie|moeda|*عمله");
+                if (leaf->filled > 0 && leaf->numbers == 0 && (is_named || codes == leaf->filled))
+                        return leaf;
+        }
+        return NULL;
+}
+
+/* An account that every row has is the survey's owner. An ID is better than a name, which people spell differently. */
+static const SampleLeaf *account_find(const ResponseSample *s, const SourcePlan *plan)
+{
+#define ACCOUNT_WORDS                                                                                            \
+        "account|company|organi*|org|firma|firmen*|unternehmen*|konto|cuenta|empresa|compte|entreprise|societe|" \
+        "conta|*حساب|*شركه"
+#define ID_WORDS "id|no|nr|number|nummer|numero|n°|nº|code|codigo|key|رقم"
+        const SampleLeaf *found = NULL;
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                const bool is_named =
+                        (words_have(leaf->words, ACCOUNT_WORDS) || leaf->owner == REFERENT_ACCOUNT) &&
+                        words_are_all(leaf->words, ACCOUNT_WORDS "|" ID_WORDS "|customer|client|crm|name|nom|nombre|"
+                                                                 "nome|de|du|da|la|l|اسم");
+                if ((is_named || leaf == plan->detected.fields[FIELD_ACCOUNT]) && leaf->owner != REFERENT_STAFF &&
+                    leaf->filled > 0 && !leaf_is_constant(leaf) &&
+                    (leaf->numbers > 0 || leaf->distinct > 2 || !flag_parse(leaf->example, &(bool){ false })) &&
+                    (!found || (words_have(leaf->words, ID_WORDS) && leaf->filled >= found->filled)))
+                        found = leaf;
+        }
+        return found;
+}
+
+void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v)
+{
+        if (!v->leaf)
+                amounts_detect(s, plan, v);
+        if (!v->leaf || !v->leaf->path.data) {
+                *v = (ValueColumn){ 0 };
+                return;
+        }
+        const Text heading = arena_join(s->arena, v->leaf->name, TEXT(" "), sample_question(s, v->leaf));
+        v->account = v->account ? v->account : account_find(s, plan);
+        v->account = v->account && v->account->path.data && !v->is_per_case ? v->account : NULL;
+        v->label = currency;
+        v->currency = currency_in(s->arena, heading);
+        /* A heading that names the currency says that the amounts were converted. */
+        v->currencies = v->currency.data ? NULL : currencies_find(s);
+        v->factor = currency.data && factor_in(s->arena, currency) > 1 ? 1 : factor_in(s->arena, heading);
+        v->decimal_mark = decimal_mark_find(s, v->leaf);
+}
+
+bool value_column_read(const ValueColumn *v, const JsonValue *cell, Arena *arena, Amount *ret)
+{
+        const Text text = json_text(cell);
+        Amount amount = { 0 };
+        Number n;
+        if (number_parse(text, &n)) {
+                amount.value = last_separator(text) == v->decimal_mark ? n.decimal : n.grouped;
+                amount.currency = currency_beside(text, arena);
+        } else if (!json_number(cell, &amount.value) && !text_number(text, &amount.value)) { /* 1.2E+07 */
+                return false;
+        }
+        amount.value *= v->factor;
+        *ret = amount;
+        return true;
+}
