@@ -43,6 +43,11 @@ CaseFilter case_list_filter(const CaseQuery *query, Arena *arena)
         filter.visible.owners = is_listed(query, &of_stranger) ? TEXT_NONE : listed_owners(query, of_stranger, arena);
         filter.visible.hides_drills = access_decide(p, operation, &drill) == ACCESS_NONE;
         filter.visible.hides_silent = access_decide(p, operation, &shadow) == ACCESS_NONE;
+        if (filter.is_by_value) { /* the order must not tell a value that the case page hides */
+                const CaseQuery in_full = { *p, query->config, .reads_fields = true };
+                filter.valued_owners =
+                        is_listed(&in_full, &of_stranger) ? TEXT_NONE : listed_owners(&in_full, of_stranger, arena);
+        }
         if (p->territory.data) {
                 filter.visible.territory[0] = p->territory;
                 filter.visible.territory[1] = roster_canonical_territory(&query->config->roster, p->territory);
@@ -99,7 +104,7 @@ int case_list(Store *store, const CaseQuery *query, Arena *arena, CaseResults *r
 {
         const bool is_search = query->search.data || query->topic || query->lists_comments;
         CaseFilter filter = case_list_filter(query, arena);
-        if (query->principal.has_counted_cases && !is_search && !query->reads_fields)
+        if (query->principal.has_counted_cases && !is_search && !query->reads_fields && filter.account == 0)
                 filter.visible.owners = TEXT_NONE; /* also those that have moved on, whose rows stay blank */
         const int r = (is_search ? page_search : page_select)(store, query, filter, arena, ret);
         if (r < 0)

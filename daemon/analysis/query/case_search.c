@@ -107,12 +107,16 @@ static int case_visit(const void *row, void *userdata)
                 give_way();
         run->dated_cases += is_within(key->asked_at, query->previous_from, query->filter.until);
         const bool is_named = key->number == run->search.number;
+        const AccessLevel level = level_of(run, key);
+        const int64_t value_rank =
+                key->value.is_known && level == ACCESS_FULL ? (int64_t)(key->value.number * -1000) : INT64_MAX;
         hit_add(run, &run->candidates,
                 (CaseHit){ .number = key->number,
-                           .rank = !query->filter.is_urgent_first ? -key->number
-                                   : is_named                     ? INT64_MIN
-                                                                  : key->urgency,
-                           .level = (uint8_t)level_of(run, key),
+                           .rank = query->filter.is_by_value        ? value_rank
+                                   : !query->filter.is_urgent_first ? -key->number
+                                   : is_named                       ? INT64_MIN
+                                                                    : key->urgency,
+                           .level = (uint8_t)level,
                            .is_match = !query->topic && is_named });
         return 0;
 }

@@ -49,7 +49,7 @@ static void next_add(ApiVisit *v, const CasesArgs *a)
         int64_t last = 0;
         Text piece, rest = v->request->query;
         (void)json_integer(json_get(json_at(list, json_count(list) - 1), TEXT("number")), &last);
-        const bool is_by_number = !text_is(text_trim(a->sort), "urgent");
+        const bool is_by_number = !text_is(text_trim(a->sort), "urgent") && !text_is(text_trim(a->sort), "value");
         if (is_by_number)
                 buffer_putf(&b, "<?cursor=%lld", (long long)last);
         else

@@ -109,7 +109,10 @@ static bool reads_little(const Request *q)
         const CasesArgs *list = q->arguments;
         switch ((int)q->command->id) {
         case COMMAND_CASES:
-                return list->search.len == 0 && list->topic.len == 0 && !list->csv && list->limit <= PAGE_ROWS;
+                return list->search.len == 0 && list->topic.len == 0 && !list->csv && list->limit <= PAGE_ROWS &&
+                       !text_is(list->sort, "value");
+        case COMMAND_ACCOUNT:
+                return ((const AccountArgs *)q->arguments)->limit <= PAGE_ROWS;
         case COMMAND_CASE:
         case COMMAND_QUEUE:
         case COMMAND_WHEN:

@@ -38,7 +38,7 @@ static int csv_piece_write(const Listing *l, bool wants_all)
         list_export_header(l, &header, &export);
         const int r = list_export_rows(&l->view, &export, export.count, &rows);
         if (wants_all && l->results.has_more)
-                next = !filter->is_urgent_first && filter->skip == 0
+                next = !filter->is_urgent_first && !filter->is_by_value && filter->skip == 0
                                ? arena_textf(q->arena, "--before=%lld", (long long)export.hits[export.count - 1].number)
                                : arena_textf(q->arena, "--skip=%zu", filter->skip + export.count);
         json_object(&q->json, J_TEXT("header", buffer_text(&header)), J_TEXT("rows", buffer_text(&rows)),
@@ -62,7 +62,8 @@ void command_cases(Request *q, const CasesArgs *a, Session *session, WallTime no
                   [FILTER_FROM] = a->from,
                   [FILTER_UNTIL] = a->until,
                   [FILTER_DEPARTMENT] = a->department,
-                  [FILTER_CUSTOMER] = a->customer },
+                  [FILTER_CUSTOMER] = a->customer,
+                  [FILTER_ACCOUNT] = a->account },
                 .query.filter = { .before = a->before, .skip = (size_t)a->skip },
         };
         l.query.filter.limit = a->limit > 0 ? (size_t)MIN_OF(a->limit, (int64_t)LIMIT_MAX)

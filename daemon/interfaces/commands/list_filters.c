@@ -5,6 +5,7 @@
 #include "report/period.h"
 #include "report/reach.h"
 #include "report/summary.h"
+#include "values/account_name.h"
 
 enum {
         VALUE_BYTES_MAX = 1000
@@ -45,7 +46,12 @@ static const FilterChoice PERIODS[] = {
         { "last-year", PHRASE("Last year") },
         { 0 },
 };
-static const FilterChoice SORTS[] = { { "urgent", PHRASE("Most urgent") }, { "newest", PHRASE("Newest") }, { 0 } };
+static const FilterChoice SORTS[] = {
+        { "urgent", PHRASE("Most urgent") },
+        { "newest", PHRASE("Newest") },
+        { "value", PHRASE("Highest value") },
+        { 0 },
+};
 
 const FilterKind FILTER_KINDS[FILTER_MAX] = {
         [FILTER_SEARCH] = { "search", PHRASE("Search") },
@@ -63,6 +69,7 @@ const FilterKind FILTER_KINDS[FILTER_MAX] = {
         [FILTER_DEPARTMENT] = { "department", PHRASE("Department") },
         [FILTER_CUSTOMER] = { "customer", PHRASE("Customer") },
         [FILTER_CAUSE] = { "cause", PHRASE("Cause") },
+        [FILTER_ACCOUNT] = { "account", PHRASE("Account") },
         [FILTER_FIGURE] = { "figure", PHRASE("Report figure") },
         [FILTER_GROUP] = { "group", PHRASE("Report row") },
 };
@@ -200,6 +207,11 @@ static bool filters_read(Listing *l)
         filter->severities = (1U << chosen[FILTER_SEVERITY]) >> 1;
         if (chosen[FILTER_SORT] > 0)
                 filter->is_urgent_first = text_is(values[FILTER_SORT], "urgent");
+        filter->is_by_value = text_is(values[FILTER_SORT], "value") && !l->query.lists_comments;
+        if (values[FILTER_ACCOUNT].data && l->query.lists_comments) /* it would tell whose a masked comment is */
+                return reject(l, FILTER_ACCOUNT, TEXT_NONE);
+        if (values[FILTER_ACCOUNT].data)
+                filter->account = account_key(values[FILTER_ACCOUNT], l->view.q->arena) ?: -1;
         return period_read(l) && topic_read(l);
 }
 

@@ -75,6 +75,21 @@ static const char CASES[] =
         "{*data}" CASE_LINE "{/}{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}"
         "{;}no such cases\n{/}";
 
+static const char ACCOUNTS[] =
+        "{?data}        value  open  overdue  cases  status   account\n"
+        "{*data}{value:>13}{open:>6}{overdue:>9}{case_count:>7}  {status:7}  {account:log}\n{/}"
+        "{?about.is_cut}(the first {data:count}; --limit N for more)\n{/}{;}no case names an account\n{/}";
+
+static const char ACCOUNT[] =
+        "{*data}{account:log}{?value}: {value}{?currency} {currency}{/}{/}{?status}, {status}{/}\n"
+        "{case_count:+case}, {open} open, {overdue} overdue\n"
+        "{?people}\nperson                           cases  open\n"
+        "{*people}{<32}{customer_name|customer:name=31}{/}{case_count:>6}{open:>6}\n{/}{/}"
+        "\n  case state     severity owner      deadline                customer\n{*cases}" CASE_LINE "{/}"
+        "{?is_cut}(the first {cases:count}; --limit N for more)\n{/}"
+        "{?commitments}\n  case keeper     due                     commitment\n"
+        "{*commitments}{case:>6} {who:10} {due:time} {?overdue}OVERDUE {/}{~8}{what:log}{/}\n{/}{/}{/}";
+
 static const char QUEUE[] =
         "{*data}{?items}section kind          case due                     customer\n"
         "{*items}{section:7} {kind:11} {case:>6} {<23}{due:time}{/} {customer_name|customer:name=20}{?overdue} OVERDUE{/}\n"

@@ -119,9 +119,10 @@ static int results_write(const PageView *p, const SheetReader *reader, const Cas
         if (r < 0)
                 return r;
         figures_write(w, &table.all, &reader->notation);
+        const Text scope = reader->under.data ? TEXT("scope=team&") : TEXT("");
         json_members(
-                w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first),
-                J_TEXT("list", arena_join(p->q->arena, TEXT("from="), tally_day_text(p->q->arena, first), TEXT("&"))),
+                w, J_INTEGER("days", zone_day(reader->zone, p->now) + 1 - first), J_TEXT("list_scope", scope),
+                J_TEXT("list", arena_join(p->q->arena, scope, TEXT("from="), tally_day_text(p->q->arena, first), TEXT("&"))),
                 J_INTEGER("missed", summary_missed(&table.all)), J_INTEGER("older_overdue", period.older),
                 J_BOOL("is_of_company", !reader->under.data), J_BOOL("has_links", reach.has_cases));
         groups_write(w, "territories", "by_territory", BY_TERRITORY, table.by[0], &reader->notation);
@@ -136,6 +137,9 @@ int board_page(const PageView *p)
         if (!sheet_reader(q, p->config, p->now, &reader))
                 return -ENOENT;
         const bool has_team = principal_has_team(&p->principal);
+        /* One scope for the whole page. A manager who may read the company's results finds them under Reports. */
+        if (p->principal.is_manager && !p->principal.is_operator)
+                reader.under = p->principal.person;
         const CaseQuery open = {
                 p->principal, p->config, { STATE_FILTER_OPEN, p->now }, has_team ? SCOPE_FILTER_TEAM : SCOPE_FILTER_ANY
         };

@@ -221,6 +221,10 @@ void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scr
                         J_BOOL("is_late", case_is_overdue(c, p->now)),
                         J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
                                                                                      : TEXT_NONE));
+        if (row->is_full && c->measure.value.is_known)
+                json_field_text(w, "case_value",
+                                quantity_text(QUANTITY_MONEY, c->measure.value.number,
+                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
         json_field_open(w, "tags", '[');
         for (size_t i = 0; i < tags.count; i++)
                 json_put_text(w, tags.texts[i]);

@@ -214,6 +214,8 @@ static int body_write(CasePage *page)
         if (r >= 0)
                 r = linked_write(p, c);
         if (r >= 0)
+                r = page_account_write(p, c);
+        if (r >= 0)
                 r = page_actions_write(p, s, case_page_is_cut(page) && s->role != RECIPIENT_CATCH_ALL);
         if (r >= 0)
                 r = response_write(page);

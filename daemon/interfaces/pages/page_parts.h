@@ -14,6 +14,8 @@ int own_page(const PageView *p) MUST_CHECK;
 int list_page(const PageView *p) MUST_CHECK; /* the entries of a grouped notification; the query says how many to skip */
 int board_page(const PageView *p) MUST_CHECK;
 int cases_page(const PageView *p) MUST_CHECK;
+int accounts_page(const PageView *p) MUST_CHECK;
+int account_page(const PageView *p) MUST_CHECK;
 int feedback_page(const PageView *p) MUST_CHECK;
 int improvements_page(const PageView *p) MUST_CHECK;
 
@@ -62,6 +64,9 @@ int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST
 /* page_work.c */
 void page_facts_write(const PageView *p, const CaseSight *s);       /* severity, account value and attempts */
 int page_next_write(const PageView *p, int64_t current) MUST_CHECK; /* the reader's next due item in another case */
+
+/* account_pages.c */
+int page_account_write(const PageView *p, const Case *c) MUST_CHECK; /* its link, and its other open cases */
 
 /* improvement_page.c */
 int page_improvements_write(const PageView *p) MUST_CHECK; /* the reader's own open ones */

@@ -256,6 +256,8 @@ const WebRoute PAGE_ROUTES[] = {
         PAGE("/absence/", true, absence_page, PAGE_ABSENCE_HTML, "absence", .post = absence_form_post),
         PAGE("/cases/", true, cases_page, PAGE_CASES_HTML, "cases", .name = "cases", .get = list_get,
              .post = list_post),
+        PAGE("/accounts/", false, accounts_page, PAGE_ACCOUNTS_HTML, "accounts", .is_long = true),
+        PAGE("/account/", false, account_page, PAGE_ACCOUNT_HTML, "accounts"),
         PAGE("/feedback/", false, feedback_page, PAGE_FEEDBACK_HTML, "feedback", .name = "feedback", .get = list_get,
              .is_long = true),
         PAGE("/improvements/", true, improvements_page, PAGE_IMPROVEMENTS_HTML, "improvements",

@@ -13,6 +13,7 @@
 enum {
         MONTHS = 6,         /* of the default period, with the current one */
         CASE_AGE_DAYS = 90, /* actions are also looked for in cases that are so much older than the period */
+        CHART_POINTS_MIN = 3,
         NOTES_MAX = 10,
         NOTE_CHARACTERS = 400
 };
@@ -120,6 +121,44 @@ static int history_write(const PageView *p, const FigureQuery *query)
         return r;
 }
 
+/* ---- results ----------------------------------------------------------------------------------------------------- */
+
+static void count_write(JsonWriter *w, const char *key, const Figure *share)
+{
+        json_key(w, key);
+        json_object(w, J_INTEGER("part", (int64_t)share->moments.sum), J_INTEGER("n", share->moments.n));
+}
+
+/* A rep has few cases a month. Counts claim no more than happened, so unlike shares they need no minimum. */
+static void counts_write(const PageView *p, const Figures *f)
+{
+        JsonWriter *w = &p->q->json;
+        json_members(w, J_TEXT("name", f->name), J_INTEGER("cases", f->cases),
+                     J_TEXT("median", quantity_text(QUANTITY_SECONDS, f->of[FIGURE_WORKING_WAIT].estimate.value,
+                                                    &(Notation){ p->eyes.language }, p->q->arena)));
+        count_write(w, "on_time", &f->of[FIGURE_IN_TIME_OWN]);
+        count_write(w, "recovered", &f->of[FIGURE_RECOVERY]);
+}
+
+static void results_write(const PageView *p, const FigureTable *table)
+{
+        JsonWriter *w = &p->q->json;
+        const FigureGroups months = table->by[0];
+        size_t points = 0;
+        json_field_open(w, "months", '[');
+        for (size_t i = 0; i < months.count; i++) {
+                points += months.items[i].of[FIGURE_IN_TIME_OWN].is_enough;
+                json_open(w, '{');
+                counts_write(p, &months.items[i]);
+                json_close(w, '}');
+        }
+        json_close(w, ']');
+        json_field_bool(w, "has_chart", points >= CHART_POINTS_MIN && 2 * points > months.count);
+        json_field_open(w, "counts", '{');
+        counts_write(p, &table->all);
+        json_close(w, '}');
+}
+
 /* ---- the page ---------------------------------------------------------------------------------------------------- */
 
 static void tasks_keep(WorkQueue *tasks, Text who)
@@ -205,6 +244,8 @@ int rep_page(const PageView *p)
         if (r >= 0)
                 r = summary_write(&request, &(FigureQuery){ .scope = BY_REP, .name = id, .by = { BY_MONTH } },
                                   &summary);
+        if (r >= 0)
+                results_write(p, &summary.table);
         report_links_write(&request, TEXT("rep"), id);
         json_close(w, '}');
         if (r >= 0)

@@ -83,6 +83,7 @@ static void navigation_write(const Visit *v, JsonWriter *w)
                 J_WORD("section", v->kind->section), J_TEXT("name", person ? person->name : TEXT_NONE),
                 J_BOOL("owns_improvements", v->improvements_owned > 0), J_BOOL("has_own_cases", v->has_own_cases),
                 J_BOOL("has_cases", v->has_cases),
+                J_BOOL("has_accounts", v->has_cases && config_has_accounts(v->config)),
                 J_BOOL("has_feedback", (v->has_cases || reader.is_feedback_reader) &&
                                                access_decide(&reader, OPERATION_READ_COMMENTS, NULL) != ACCESS_NONE),
                 J_BOOL("has_reports", access_decide(&reader, OPERATION_READ_REPORTS, NULL) != ACCESS_NONE));
@@ -252,7 +253,8 @@ static void page_run(Request *q, Session *session, WallTime now)
 static bool reads_much(const Visit *v)
 {
         static const char *const PARAMETERS[] = { "search", "topic", "figure", "group" };
-        bool is_long = v->kind->is_long || visit_parameter(v, "export").data;
+        bool is_long =
+                v->kind->is_long || visit_parameter(v, "export").data || text_is(visit_parameter(v, "sort"), "value");
         for (size_t i = 0; i < COUNT_OF(PARAMETERS); i++)
                 is_long |= visit_parameter(v, PARAMETERS[i]).len > 0;
         return is_long;

@@ -5,12 +5,15 @@
 
 enum {
         RECENT_CASES = 2000, /* tried first for a page of the newest */
-        FACET_CASES = 5000
+        FACET_CASES = 5000,
+        WHOLE_TABLE = -1
 };
 
 /* ---- conditions -------------------------------------------------------------------------------------------------- */
 
 #define UNIT "coalesce(unit, rep_unit)"
+#define OWNER_IS_LISTED \
+        "owner" AMONG(EITHER("SELECT value FROM json_each(?)", "SELECT json_array_elements_text(?::json)"))
 #define IS_WAITING "state = 1 AND mode IN (0, 2) AND is_drill = 0"
 /* clang-format off */
 #define URGENCY                                                                                 \
@@ -80,10 +83,7 @@ static void conditions_put(Select *s, const CaseFilter *f)
         };
         buffer_putf(&s->sql, " %s AND mode IN (0, 2, 3%s)%s", STATES[f->state], f->visible.hides_silent ? "" : ", 1, 4",
                     f->visible.hides_drills ? " AND is_drill = 0" : "");
-        text_put(s,
-                 " AND owner" AMONG(
-                         EITHER("SELECT value FROM json_each(?)", "SELECT json_array_elements_text(?::json)")),
-                 f->visible.owners);
+        text_put(s, " AND " OWNER_IS_LISTED, f->visible.owners);
         spellings_put(s, "territory", f->visible.territory[0], f->visible.territory[1]);
         if (f->state == STATE_FILTER_OVERDUE)
                 sql_put(s, " AND window_ends_at < ? AND " CALL_BY " < ?", (BoundValue)V_INTEGER(f->now.us));
@@ -100,23 +100,26 @@ static void conditions_put(Select *s, const CaseFilter *f)
         number_put(s, " AND coalesce(asked_at, 0) < ?", f->until.us);
         number_put(s, " AND number < ?", f->before);
         number_put(s, " AND number = ?", f->number);
+        number_put(s, " AND account = ? AND account <> 0", f->account);
         text_put(s,
                  EITHER(" AND +number IN (SELECT value FROM json_each(?))",
                         " AND number IN (SELECT json_array_elements_text(?::json)::bigint)"),
                  f->numbers);
 }
 
-/* SQLite keeps no statistics here, so it is told the index. recent: only so many of the newest cases count; 0: all. */
+/* SQLite keeps no statistics here, so it is told the index. recent: only so many of the newest cases count; 0: all;
+ * WHOLE_TABLE: all, for columns that are not in the index. */
 static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t recent)
 {
         buffer_putf(&s->sql, "%s FROM cases %s", head,
-                    f->customer.data               ? EITHER("INDEXED BY case_customer", "") " WHERE"
-                    : recent > 0 || f->number != 0 ? EITHER("NOT INDEXED", "") " WHERE"
-                                                   : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
+                    f->customer.data                ? EITHER("INDEXED BY case_customer", "") " WHERE"
+                    : f->account != 0               ? EITHER("INDEXED BY case_account", "") " WHERE"
+                    : recent != 0 || f->number != 0 ? EITHER("NOT INDEXED", "") " WHERE"
+                                                    : EITHER("INDEXED BY case_list", "") " WHERE " IN_CASE_LIST " AND");
         conditions_put(s, f);
         if (recent > 0 && f->before > 0)
                 number_put(s, " AND number >= ?", MAX_OF(f->before - recent, INT64_C(1)));
-        else
+        else if (recent > 0)
                 number_put(s, " AND number > (SELECT max(number) FROM cases) - ?", recent);
 }
 
@@ -128,9 +131,17 @@ static Statement select_end(Store *store, Select *s, const char *tail, const Tab
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
 
-static const char *order_of(const CaseFilter *f, int64_t recent)
+static void order_put(Select *s, const CaseFilter *f, int64_t recent)
 {
-        return f->is_urgent_first ? URGENCY ", number" : recent > 0 ? "number DESC" : "-number";
+        if (f->is_by_value && f->valued_owners.data)
+                text_put(s, " ORDER BY CASE WHEN " OWNER_IS_LISTED " THEN cases.value END DESC NULLS LAST, number",
+                         f->valued_owners);
+        else
+                buffer_putf(&s->sql, " ORDER BY %s",
+                            f->is_by_value       ? "value DESC NULLS LAST, number"
+                            : f->is_urgent_first ? URGENCY ", number"
+                            : recent > 0         ? "number DESC"
+                                                 : "-number");
 }
 
 /* The page is chosen in the index, and only its own rows are read. columns NULL: only their numbers, in order. */
@@ -139,7 +150,7 @@ static void page_put(Select *s, const char *columns, const CaseFilter *f, int64_
         if (columns)
                 buffer_putf(&s->sql, "SELECT %s FROM cases WHERE number" EITHER(" IN (", " = ANY (ARRAY("), columns);
         select_put(s, columns ? "SELECT number" : "SELECT {number}", f, recent);
-        buffer_putf(&s->sql, " ORDER BY %s", order_of(f, recent));
+        order_put(s, f, recent);
         number_put(s, " LIMIT ?", f->limit > 0 ? (int64_t)f->limit : INT32_MAX);
         number_put(s, " OFFSET ?", (int64_t)f->skip);
         if (columns)
@@ -152,7 +163,7 @@ static int page_select(Store *store, const CaseFilter *f, int64_t recent, bool i
         Select s = { .sql = buffer_in(scratch) };
         page_put(&s, is_whole ? "{cases}" : NULL, f, recent);
         if (is_whole)
-                buffer_putf(&s.sql, " ORDER BY %s", order_of(f, recent));
+                order_put(&s, f, recent);
         const Statement statement = select_end(store, &s, "", NULL);
         return rows_find(store->db, &statement, s.values, arena, ret_rows);
 }
@@ -164,7 +175,7 @@ static int page_find(Store *store, const CaseFilter *f, bool is_whole, Arena *ar
         CaseFilter open = *f;
         int count = 0;
         open.state = STATE_FILTER_OPEN;
-        if (f->limit == 0 || f->customer.data)
+        if (f->limit == 0 || f->customer.data || f->account != 0 || f->is_by_value)
                 return page_select(store, f, 0, is_whole, arena, ret_rows);
         if (!f->is_urgent_first)
                 count = page_select(store, f, RECENT_CASES + (int64_t)f->limit, is_whole, arena, ret_rows);
@@ -257,13 +268,32 @@ int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, Case
 ROW_TYPE(CASE_KEY, "case_key", CaseKey, { OF(CaseKey, number) }, { AS(URGENCY, CaseKey, urgency) },
          { OF(CaseKey, mode) }, { OF(CaseKey, owner) }, { OF(CaseKey, asked_at) });
 
+ROW_TYPE(VALUED_CASE_KEY, "case_key", CaseKey, { OF(CaseKey, number) }, { OF(CaseKey, mode) }, { OF(CaseKey, owner) },
+         { OF(CaseKey, asked_at) }, { OF(CaseKey, value) });
+
 int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
         select_put(&s, "SELECT {case_key}", filter, 0);
-        const Statement statement = select_end(store, &s, "", &CASE_KEY);
+        const Statement statement = select_end(store, &s, "", filter->is_by_value ? &VALUED_CASE_KEY : &CASE_KEY);
         return rows_visit(store->db, &statement, s.values, visit_key, userdata);
+}
+
+ROW_TYPE(ACCOUNT_CASE, "account_case", AccountCase, { OF(AccountCase, account) }, { OF(AccountCase, number) },
+         { OF(AccountCase, state), .end = CASE_STATE_MAX }, { OF(AccountCase, mode), .end = MODE_MAX },
+         { CODED(outcome_codec, "outcome", AccountCase, outcome) }, { OF(AccountCase, owner) },
+         { OF(AccountCase, territory) }, { OF(AccountCase, customer) }, { OF(AccountCase, asked_at) },
+         { AS(CALL_BY, AccountCase, call_by) }, { OF(AccountCase, value) }, { OF(AccountCase, has_tasks) });
+
+int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Select s = { .sql = buffer_in(scratch) };
+        select_put(&s, "SELECT {account_case}", filter, filter->visible.owners.data ? 0 : WHOLE_TABLE);
+        const Statement statement =
+                select_end(store, &s, " AND account <> 0 ORDER BY account, asked_at, number", &ACCOUNT_CASE);
+        return rows_visit(store->db, &statement, s.values, visit_case, userdata);
 }
 
 /* ---- responses and follow-ups ------------------------------------------------------------------------------------ */

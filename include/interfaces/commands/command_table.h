@@ -150,6 +150,7 @@
           ARG(FLAG, overdue, NULL, OR, .about = "only cases that are past their deadline without a contact") \
           ARG(PERSON, owner, "ID", .about = "only cases of this person or group") \
           ARG(TEXT, customer, "ID", .about = "only cases of this customer") \
+          ARG(TEXT, account, "NAME", .about = "only cases of this account") \
           ARG(TEXT, state, .choices = "open|waiting|overdue|contacted|unresolved|closed", \
               .about = "open: not closed; waiting: not contacted; overdue: waiting past the deadline; unresolved: contacted, " \
                        "and past the resolution deadline") \
@@ -160,7 +161,7 @@
           ARG(TEXT, topic, "NAME", .about = "only cases whose comment has this topic") \
           ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES, .about = "only responses of this period") \
           ARG(TEXT, from, "DAY", .about = "first day of submission") ARG(TEXT, until, "DAY", .about = "last day of submission") \
-          ARG(TEXT, sort, .choices = "newest|urgent", .about = "the order; default: newest") ARG_LIMIT \
+          ARG(TEXT, sort, .choices = "newest|urgent|value", .about = "the order; default: newest") ARG_LIMIT \
           ARG(NUMBER, before, "NUMBER", .api_name = "cursor", .about = "only lower case numbers; see the Link header") ARG_SKIP \
           ARG(VIEWER, viewer, "PERSON", CLI_ONLY, .name = "for", .about = "use this person's access and language") \
           ARG(CSV, csv, NULL, CLI_ONLY, .about = "export all matches for a spreadsheet"), \
@@ -171,6 +172,13 @@
           ARG_LIMIT ARG_SKIP, \
           "show a person's work queue, in working order", .view = QUEUE, .is_filtered = true, \
           .route = { "queue", "getQueue", "Queue" }, .example = "ana") \
+        X(ACCOUNTS, "accounts", FIND, CLI | API, READ_CASES, READ, command_accounts, AccountsArgs, ARG_LIMIT ARG_SKIP ARG_FOR, \
+          "list accounts by value at risk", .view = ACCOUNTS, .is_filtered = true, \
+          .route = { "accounts", "listAccounts", "Account", .is_list = true }, .example = "--limit 10") \
+        X(ACCOUNT, "account", FIND, CLI | API, READ_CASES, READ, command_account, AccountArgs, \
+          ARG(TEXT, name, "NAME", OPERAND, REQUIRED, .api_name = "name", .about = "case and spacing do not matter") ARG_LIMIT ARG_FOR, \
+          "show an account's people, cases and commitments", .view = ACCOUNT, .is_filtered = true, \
+          .route = { "account", "getAccount", "Account" }, .example = "\"Acme Ltd\"") \
         X(CASE, "case", FIND, CLI | API, READ_CASES, READ, command_case, CaseArgs, ARG_CASE ARG_LIMIT ARG_SKIP, \
           "show a case with its events and notifications", .view = CASE, \
           .route = { "cases/{number}", "getCase", "CaseHistory" }, .example = "12") \

@@ -20,6 +20,7 @@ typedef enum FilterId {
         FILTER_DEPARTMENT,
         FILTER_CUSTOMER,
         FILTER_CAUSE,
+        FILTER_ACCOUNT,
         FILTER_FIGURE, /* the cases behind a figure of the reader's report ... */
         FILTER_GROUP,  /* ... and behind one of its rows: "rep=ana" */
         FILTER_MAX,

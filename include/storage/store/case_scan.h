@@ -31,6 +31,7 @@ typedef struct CaseFilter {
         WallTime from, until; /* of the first response; half-open */
         int64_t before;       /* only lower case numbers */
         int64_t number;
+        int64_t account; /* its key */
         Text numbers; /* a JSON array */
         struct {
                 Text owners; /* a JSON array */
@@ -40,6 +41,8 @@ typedef struct CaseFilter {
 
         /* Waiting cases, critical ones first, by deadline and severity; then other open ones by deadline, then closed ones; otherwise the newest first. */
         bool is_urgent_first;
+        bool is_by_value;   /* instead: the highest first, then the lowest number */
+        Text valued_owners; /* a JSON array: only their cases' values count in that order; absent: all */
         size_t skip, limit; /* limit 0: all */
 } CaseFilter;
 
@@ -48,7 +51,19 @@ typedef struct CaseKey {
         CaseMode mode;
         Text owner;
         WallTime asked_at;
+        Real value; /* only with is_by_value */
 } CaseKey;
+
+typedef struct AccountCase {
+        int64_t account, number;
+        CaseState state;
+        CaseMode mode;
+        Outcome outcome; /* OUTCOME_MAX: it is not closed */
+        Text owner, territory, customer;
+        WallTime asked_at, call_by;
+        Real value;
+        bool has_tasks;
+} AccountCase;
 
 typedef struct CaseFacets {
         Text owner, unit, territory;
@@ -78,6 +93,8 @@ int store_case_count(Store *store, const CaseFilter *filter, int64_t *ret) MUST_
 int store_case_exists(Store *store, const CaseFilter *filter) MUST_CHECK; /* 1 or 0 */
 int store_owner_loads(Store *store, const CaseFilter *filter, Arena *arena, OwnerLoad **ret_rows) MUST_CHECK; /* by owner */
 int store_scan_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_key, void *userdata) MUST_CHECK; /* unsorted */
+/* Visits each AccountCase, by account and then the oldest first. Cases without an account are left out. */
+int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata) MUST_CHECK;
 /* The distinct values among the 5,000 most urgent open cases and the newest 5,000. */
 int store_case_facets(Store *store, const CaseFilter *filter, Arena *arena, CaseFacets **ret_rows) MUST_CHECK;
 

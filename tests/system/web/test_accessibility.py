@@ -13,7 +13,7 @@ def test_the_managers_pages_are_accessible(env: Env) -> None:
     company = Company(env)
     company.people["mia"]["language"], company.people["ines"]["language"] = "ar", "de"
     company.main["reports"]["case_readers"] = ["pam"]
-    company.start(*(complaint(f"Client {rep} {i}", rep, "The invoice is wrong.", 30 * i, order="SO-1") for rep in REPS for i in range(2)))
+    company.start(*(complaint(f"Client {rep} {i}", rep, "The invoice is wrong.", 30 * i, order="SO-1", company=f"{rep} & Söhne") for rep in REPS for i in range(2)))
     company.ctl("away", "dan", "--from", day(5), "--until", day(9))
     company.ctl("attempt", 7, "--by", "dan")
     company.ctl("commit", 8, "--by", "dan", "--what", "Send a new invoice", "--due", f"{day(2)} 12:00")
@@ -24,6 +24,7 @@ def test_the_managers_pages_are_accessible(env: Env) -> None:
     pages = [company.page("ines", "absence"), company.page("mia", "absence", "person=dan"), company.page("ines", "queue", "person=dan"),
              company.page("mia", "cases", "owner=dan"), company.page("ines", "board"), company.page("joe", "feedback"),
              company.page("ines", "report", "page=scores"), company.page("mia", "rep", "person=eva"),
+             company.page("ines", "accounts"), company.page("mia", "accounts").follow("dan & Söhne"),
              company.page("pam", "cases").follow("Client dan 1"),
              company.page("ana").follow("Client ana 0").submit(result="declined")]
     assert [page.status for page in pages] == [200] * len(pages)

@@ -176,7 +176,8 @@ def test_a_rep_has_a_page_for_them_and_their_managers(env: Env) -> None:
         assert re.findall(r"Note \d|No stock", page.text) == ["No stock", "Note 4", "Note 3", "Note 2", "Note 1"]
         assert "Results: 5" in page.follow("5").text
     figure = company.ctl("report", "--only", "rep=ana")["all"]["in_time_own"]
-    assert (figure["text"] or "too few to say") in own.text
+    assert figure["text"] is None and f"{figure['n']} of {figure['n']}" in own.text and figure["n"] == 4, "few cases are shown as counts"
+    assert "<svg" not in own.body and sum(map(int, re.findall(r"<td><bdi>(\d) of \d</bdi></td><td>", own.body))) == 4
     earlier = own.submit(("from", day(-60)), until=day(-30))
     assert "Cases: 0" in earlier.text and "Note 1" not in earlier.text
     assert [own.submit(("from", first), until=day(0)).status for first in ("soon", day(1))] == [400, 400]
@@ -196,3 +197,13 @@ def test_requests_for_help_come_first_until_they_are_answered(env: Env) -> None:
     assert "Requests for help · 2" in operators and "May I refund" not in operators
     company.ctl("note", 2, "--by", "joe", "--note", "Yes")
     assert "Requests for help" not in company.page("joe", "board").text
+
+
+def test_the_team_page_has_one_scope_and_names_it(env: Env) -> None:
+    company = Company(env)
+    company.people["cara"]["manager"] = "rita"       # who reads all reports
+    company.start(*(complaint(f"Late {i}", rep, hours_ago=30) for i, rep in enumerate(("ana", "dan", "dan"))))
+    own = company.page("rita", "board")
+    assert "Your team" in own.text and re.search(r"Waiting for a call ?0", own.text) and not re.search("Whole company|Missed|DAN", own.text), own.text
+    whole = company.page("otto", "board")
+    assert "Whole company" in whole.text and re.search(r"Waiting for a call ?3", whole.text) and "DAN" in whole.text

@@ -1,0 +1,179 @@
+#include "query/account_list.h"
+
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "base/beside.h"
+#include "store/retention.h"
+#include "text/mask.h"
+#include "values/account_name.h"
+#include "values/customer_id.h"
+
+enum {
+        ROWS_PER_YIELD = 1024
+};
+
+typedef struct AccountScan {
+        const CaseQuery *query;
+        Arena *arena;
+        AccountList list;
+        AccountCase *cases; /* kept only for a single account */
+        size_t capacity, case_capacity, rows;
+} AccountScan;
+
+static void owner_add(Account *account, Text owner, Arena *arena)
+{
+        if (text_is_among(owner, account->owners, account->owner_count))
+                return;
+        if (account->owner_count == ACCOUNT_OWNERS_MAX)
+                account->has_more_owners = true;
+        else
+                account->owners[account->owner_count++] = arena_text(arena, owner);
+}
+
+static void value_add(const AccountScan *scan, Account *account, const AccountCase *row)
+{
+        const Case c = { .number = row->number, .owner = row->owner, .territory = row->territory, .mode = row->mode };
+        if (access_decide(&scan->query->principal, OPERATION_READ_CASES, &c) != ACCESS_FULL)
+                return;
+        if (!scan->query->config->reports.is_value_per_case)
+                account->value = row->value;
+        else if (row->state != CASE_CLOSED)
+                account->value = (Real){ account->value.number + row->value.number, true };
+}
+
+/* An account's cases arrive together, the oldest first. */
+static int case_add(const void *scanned, void *userdata)
+{
+        const AccountCase *row = scanned;
+        AccountScan *scan = userdata;
+        AccountList *list = &scan->list;
+        if (++scan->rows % ROWS_PER_YIELD == 0)
+                give_way();
+        if (list->count == 0 || list->items[list->count - 1].key != row->account) {
+                list->items = arena_grow(scan->arena, list->items, list->count, &scan->capacity, sizeof(Account));
+                list->items[list->count++] = (Account){ row->account, row->number, .status = VALUE_CLASS_MAX };
+        }
+        Account *account = &list->items[list->count - 1];
+        const bool is_open = row->state != CASE_CLOSED;
+        if (is_open || account->open == 0) {
+                account->latest_case = row->number;
+                account->status =
+                        value_class(row->outcome) < VALUE_CLASS_MAX ? value_class(row->outcome) : account->status;
+        }
+        account->latest_at = row->asked_at;
+        account->open += is_open;
+        account->overdue += row->state == CASE_OPEN && wall_before(row->call_by, scan->query->filter.now);
+        if (is_open)
+                owner_add(account, row->owner, scan->arena);
+        if (row->value.is_known)
+                value_add(scan, account, row);
+        if (scan->query->filter.account != 0) {
+                const size_t at = (size_t)account->cases;
+                scan->cases = arena_grow(scan->arena, scan->cases, at, &scan->case_capacity, sizeof(AccountCase));
+                scan->cases[at] = *row;
+                scan->cases[at].customer = arena_text(scan->arena, row->customer);
+                scan->cases[at].owner = scan->cases[at].territory = TEXT_NONE;
+        }
+        account->cases++;
+        return 0;
+}
+
+static int accounts_scan(Store *store, AccountScan *scan)
+{
+        CaseFilter filter = case_list_filter(scan->query, scan->arena);
+        filter.visible.hides_drills = filter.visible.hides_silent = true;
+        return store_scan_account_cases(store, &filter, case_add, scan);
+}
+
+static int risk_of(const Account *account)
+{
+        return account->open > 0 ? 2 : account->status == VALUE_AT_RISK;
+}
+
+static int account_order(const void *a, const void *b)
+{
+        const Account *x = a, *y = b;
+        const double first = x->value.is_known ? x->value.number : -INFINITY;
+        const double second = y->value.is_known ? y->value.number : -INFINITY;
+        if (risk_of(x) != risk_of(y))
+                return risk_of(y) - risk_of(x);
+        if (first > second || first < second)
+                return first > second ? -1 : 1;
+        if (x->open != y->open)
+                return x->open > y->open ? -1 : 1;
+        return (x->latest_case < y->latest_case) - (x->latest_case > y->latest_case);
+}
+
+int account_list(Store *store, const CaseQuery *query, Arena *arena, AccountList *ret)
+{
+        AccountScan scan = { query, arena };
+        const int r = accounts_scan(store, &scan);
+        if (r < 0)
+                return r;
+        if (scan.list.count > 1)
+                qsort(scan.list.items, scan.list.count, sizeof(Account), account_order);
+        *ret = scan.list;
+        return 0;
+}
+
+/* ---- one account ------------------------------------------------------------------------------------------------ */
+
+static int case_order(const void *a, const void *b)
+{
+        const AccountCase *x = a, *y = b;
+        if ((x->state == CASE_CLOSED) != (y->state == CASE_CLOSED))
+                return x->state == CASE_CLOSED ? 1 : -1;
+        if (x->asked_at.us != y->asked_at.us)
+                return x->asked_at.us > y->asked_at.us ? -1 : 1;
+        return (x->number < y->number) - (x->number > y->number);
+}
+
+/* Anonymous cases belong to nobody. */
+static void people_find(AccountDetails *d, Arena *arena)
+{
+        const size_t count = (size_t)d->account.cases, slot_count = 2 * count;
+        struct {
+                Text customer;
+                AccountPerson *person;
+        } *slots = arena_alloc(arena, slot_count * sizeof(*slots));
+        d->people = arena_array(arena, AccountPerson, count);
+        for (const AccountCase *c = d->cases; c < d->cases + count; c++) {
+                if (c->customer.len == 0)
+                        continue;
+                size_t at = customer_hash(c->customer) % slot_count;
+                while (slots[at].person && !customer_equal(slots[at].customer, c->customer))
+                        at = (at + 1) % slot_count;
+                if (!slots[at].person) {
+                        slots[at].customer = c->customer;
+                        slots[at].person = &d->people[d->person_count++];
+                        slots[at].person->latest_case = c->number;
+                }
+                slots[at].person->cases++;
+                slots[at].person->open += c->state != CASE_CLOSED;
+        }
+}
+
+int account_details(Store *store, const CaseQuery *query, Arena *arena, AccountDetails *ret)
+{
+        AccountScan scan = { query, arena };
+        const int r = query->filter.account != 0 ? accounts_scan(store, &scan) : 0;
+        if (r < 0 || scan.list.count == 0)
+                return r < 0 ? r : -ENOENT;
+        *ret = (AccountDetails){ scan.list.items[0], scan.cases };
+        qsort(ret->cases, (size_t)ret->account.cases, sizeof(AccountCase), case_order);
+        people_find(ret, arena);
+        return 0;
+}
+
+int account_name_load(Store *store, const Account *account, Arena *arena, Text *ret)
+{
+        ResponseRow *first;
+        const int count = store_responses_after(store, account->first_case, 0, 1, arena, &first);
+        if (count < 0)
+                return count;
+        const Text name = count > 0 ? account_name_in(first->fields, arena) : TEXT_NONE;
+        *ret = name.data ? name : TEXT(WORDS_ERASED);
+        return 0;
+}
