@@ -166,6 +166,23 @@ static bool reps_have_pages(const Dashboard *d, FigureGroups reps)
         return has_pages;
 }
 
+/* 1 if a breakdown by account would not be empty for this reader. */
+static int accounts_are_offered(const Dashboard *d)
+{
+        const FigureQuery *q = d->query;
+        const CaseQuery in_full = { d->view->principal,
+                                    d->view->config,
+                                    { .unit = d->unit,
+                                      .department = q->scope == BY_DEPARTMENT ? q->name : TEXT_NONE,
+                                      .from = q->from,
+                                      .until = q->until },
+                                    .reads_fields = true };
+        if (!config_has_accounts(d->view->config))
+                return 0;
+        const CaseFilter filter = case_list_filter(&in_full, d->request->arena);
+        return store_case_exists(d->request->store, &filter);
+}
+
 int dashboard_write(const PageView *view, const ReportRequest *request, const Summary *summary)
 {
         const FigureQuery *query = &summary->query;
@@ -175,12 +192,13 @@ int dashboard_write(const PageView *view, const ReportRequest *request, const Su
         int r = improvements_load(&d);
         if (r >= 0)
                 r = top_improvements_write(&d);
+        if (r >= 0)
+                r = accounts_are_offered(&d);
         if (r < 0)
                 return r;
         report_links_write(request, scope, query->name);
         json_members(d.w, J_TEXT("only_unit", d.unit),
-                     J_BOOL("has_rep_pages", reps_have_pages(&d, summary->table.by[0])),
-                     J_BOOL("has_accounts", config_has_accounts(view->config)),
+                     J_BOOL("has_rep_pages", reps_have_pages(&d, summary->table.by[0])), J_BOOL("has_accounts", r > 0),
                      J_INTEGER("missed", summary_missed(&summary->table.all)));
         units_write(&d);
         r = causes_write(&d, summary);

@@ -67,7 +67,8 @@ def customers(now: int, reps: int, days: int, count: int) -> Iterator[Line]:
         rep, other = (f"rep{rng.randrange(reps - reps // 6)}" for _ in range(2))
         comment, cause = rng.choice(COMPLAINTS)
         response = {"response_id": f"r{index}", "submitted_at": time_text(at), "account": {"territory": rep.upper(), "product": f"P{index % 2}"},
-                    "customer": {"id": f"c{index}", "name": f"{name_of(index + 3)}-{index}", "value": rng.randrange(100, 9000, 100)},
+                    "customer": {"id": f"c{index}", "name": f"{name_of(index + 3)}-{index}", "value": rng.randrange(100, 9000, 100),
+                                 "company": f"Firm {index % 70}" if index % 9 else None},
                     "answers": {"nps": rng.randrange(7) if index % 4 else 9, "reason": comment}}
         yield at, "record", SOURCE, json.dumps(response)
         if index % 4:

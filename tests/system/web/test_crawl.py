@@ -15,7 +15,7 @@ from harness.history import ROLES, company_with_history
 EMPTY = ("Nothing matches", "No cases in this period", "No data for this period", "has this case now", "no matching cases that you can open")
 LINK = re.compile(r'<a\b[^>]*?\shref="([^"]+)"[^>]*>(.*?)</a>(?: \((\d+)\))?', re.DOTALL)
 SAME_KIND_MAX = 2       # links that differ only in a name or number
-NAMES = {"owner", "person", "cause", "topic", "unit", "only", "seen"}
+NAMES = {"owner", "person", "cause", "topic", "unit", "only", "seen", "key", "name"}
 DAYS = {"from", "until", "period"}
 
 
@@ -88,5 +88,5 @@ def test_no_role_finds_a_dead_end_or_a_wrong_count(env: Env) -> None:
     routes = {role: set(crawl(company, who)) for role, who in (ROLES | {"unit leader": "mia"}).items()}
     leaders = {"me", "board", "rep", "cases", "c", "report", "improvements", "digest"}
     assert all(routes[role] >= leaders for role in ("manager", "manager's manager", "director", "operator", "programme manager")), routes
-    assert routes["rep"] >= {"rep", "cases", "c"} and "improvements" in routes["improvement owner"]
+    assert routes["rep"] >= {"rep", "cases", "c", "accounts", "account"} and "improvements" in routes["improvement owner"]
     assert "report" in routes["finance reader"] and not routes["finance reader"] & {"cases", "feedback", "c"}

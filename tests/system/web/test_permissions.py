@@ -30,7 +30,7 @@ def commands() -> list[dict[str, Any]]:
 def started(env: Env, **options: Any) -> Company:
     company = Company(env)
     company.main |= options | {"pilot": {}, "signals": {"tell": ["ines"]}, "reports.second_score": "90 days"}
-    return company.start(complaint("Visible", "ana"), complaint("Secret", "dan"))
+    return company.start(complaint("Visible", "ana", company="Visible"), complaint("Secret", "dan", company="Secret"))
 
 
 def actions_on(company: Company, number: int) -> list[dict]:
@@ -77,6 +77,11 @@ def test_every_token_against_every_command(env: Env) -> None:
                 for person in ("ana", "dan"):
                     expected = 200 if limits.get("person", person) == person else 403
                     assert status(name, f"queue?person={person}") == expected, (name, person)
+            elif route == "accounts":
+                assert status(name, route) == 200, name
+            elif route == "account":
+                for number, account in (1, "Visible"), (2, "Secret"):
+                    assert status(name, f"account?name={account}") == (200 if number in seen else 404), (name, account)
             elif route and route.startswith("improvements"):
                 check_improvements(name, command)
             elif route and "{number}" not in route:
