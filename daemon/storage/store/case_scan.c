@@ -6,6 +6,7 @@
 enum {
         RECENT_CASES = 2000, /* tried first for a page of the newest */
         FACET_CASES = 5000,
+        FEW_OWNERS_BYTES = 256, /* of their JSON array: about one team */
         WHOLE_TABLE = -1
 };
 
@@ -123,6 +124,14 @@ static void select_put(Select *s, const char *head, const CaseFilter *f, int64_t
                 number_put(s, " AND number > (SELECT max(number) FROM cases) - ?", recent);
 }
 
+/* For a query that needs columns outside case_list: one pass over the table beats a look-up for most of its rows. */
+static int64_t reach_of(const CaseFilter *f)
+{
+        const bool has_few_owners =
+                f->owner.data || (f->visible.owners.data && f->visible.owners.len < FEW_OWNERS_BYTES);
+        return has_few_owners || (f->state != STATE_FILTER_ANY && f->state != STATE_FILTER_CLOSED) ? 0 : WHOLE_TABLE;
+}
+
 static Statement select_end(Store *store, Select *s, const char *tail, const Table *rows)
 {
         buffer_put(&s->sql, text_from(tail));
@@ -176,7 +185,7 @@ static int page_find(Store *store, const CaseFilter *f, bool is_whole, Arena *ar
         int count = 0;
         open.state = STATE_FILTER_OPEN;
         if (f->limit == 0 || f->customer.data || f->account != 0 || f->is_by_value)
-                return page_select(store, f, 0, is_whole, arena, ret_rows);
+                return page_select(store, f, f->is_by_value ? reach_of(f) : 0, is_whole, arena, ret_rows);
         if (!f->is_urgent_first)
                 count = page_select(store, f, RECENT_CASES + (int64_t)f->limit, is_whole, arena, ret_rows);
         else if (f->state == STATE_FILTER_ANY)
@@ -290,7 +299,7 @@ int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Select s = { .sql = buffer_in(scratch) };
-        select_put(&s, "SELECT {account_case}", filter, filter->visible.owners.data ? 0 : WHOLE_TABLE);
+        select_put(&s, "SELECT {account_case}", filter, reach_of(filter));
         const Statement statement =
                 select_end(store, &s, " AND account <> 0 ORDER BY account, asked_at, number", &ACCOUNT_CASE);
         return rows_visit(store->db, &statement, s.values, visit_case, userdata);
