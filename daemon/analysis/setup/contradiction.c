@@ -14,6 +14,7 @@
 
 enum {
         QUESTIONS_MAX = 60,
+        GROUP_SCORES_MIN = 8,
         UNREAD_WORDS_MAX = 12,
         SUMMARY_ROWS_MIN = 4,
 };
@@ -181,15 +182,16 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
                         continue;
                 const bool is_named =
                         names_count_clearly(leaf) || (names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
-                if (is_named ? has_each_score_once(s, score)
-                             : lists_scale && largest > 10 && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED))
+                const bool is_beside_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED) &&
+                                             (largest > 10 || !score_is_named(s, leaf));
+                if (is_named ? has_each_score_once(s, score) : is_beside_scale && largest > 10)
                         return arena_textf(s->arena,
                                            "it is a summary: each score has one row, and \"%s\" seems to count its "
                                            "responses. Export one row per response; if the rows are single "
                                            "responses, remove that column",
                                            sample_example_text(s->arena, leaf_title(leaf)))
                                 .data;
-                plan->counts = names_count_clearly(leaf) ? leaf : plan->counts;
+                plan->counts = is_beside_scale || names_count_clearly(leaf) ? leaf : plan->counts;
         }
         return NULL;
 }
@@ -199,7 +201,7 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
 typedef struct Question {
         Text text;
         FieldId kind;
-        size_t scores;
+        size_t scores, fours_and_fives;
         double lowest, highest;
 } Question;
 
@@ -214,13 +216,14 @@ static QuestionList questions_list(const ResponseSample *s, const SampleLeaf *co
         for (size_t row = 0; row < s->count && list.count < QUESTIONS_MAX; row++) {
                 if (!is_first_of_its_value(column, row))
                         continue;
-                Question q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])), 0,
-                               INFINITY, -INFINITY };
+                Question q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])),
+                               .lowest = INFINITY, .highest = -INFINITY };
                 for (size_t i = row; i < s->count; i++) {
                         double number;
                         if (!text_equal(column->values[i], q.text) || !score_parse(answers->values[i], 10, &number))
                                 continue;
                         q.scores++;
+                        q.fours_and_fives += number == 4 || number == 5;
                         q.lowest = fmin(q.lowest, number);
                         q.highest = fmax(q.highest, number);
                 }
@@ -239,33 +242,87 @@ static bool names_questions(const SampleLeaf *leaf)
                                                          "number|nummer|libelle|intitule|de|la|da|نص");
 }
 
+/* One group gives mostly 4 and 5, and never more, while another uses the whole scale up to 10. Detractors, as a group of
+ * their own, would leave no low scores to the others. */
+static bool has_two_scales(const QuestionList *list)
+{
+        bool has_short = false, has_long = false;
+        for (const Question *q = list->items; q < list->items + list->count; q++) {
+                has_short |= q->scores >= GROUP_SCORES_MIN && q->lowest >= 1 && q->highest == 5 &&
+                             q->fours_and_fives * 3 >= q->scores * 2;
+                has_long |= q->scores >= GROUP_SCORES_MIN && q->lowest <= 5 && q->highest >= 9;
+        }
+        return has_short && has_long;
+}
+
+/* The rows have one response ID, or one customer and time. */
+static bool is_same_response(const SampleLeaf *id, const Detection *d, size_t a, size_t b)
+{
+        const SampleLeaf *keys[] = { id ? id : d->fields[FIELD_CUSTOMER], id ? id : d->fields[FIELD_SUBMITTED] };
+        for (size_t i = 0; i < COUNT_OF(keys); i++)
+                if (!keys[i] || keys[i]->values[a].len == 0 || !text_equal(keys[i]->values[a], keys[i]->values[b]))
+                        return false;
+        return true;
+}
+
+/* Many responses have several rows with different scores, which the column tells apart. */
+static bool divides_responses(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
+                              const Detection *d)
+{
+        const SampleLeaf *id =
+                d->fields[FIELD_ID] ? d->fields[FIELD_ID] : sample_named(s, "response id|submission id|id");
+        size_t further = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                bool has_other_score = false;
+                for (size_t j = 0; j < i; j++) {
+                        if (!is_same_response(id, d, i, j) || text_equal(answers->values[i], answers->values[j]))
+                                continue;
+                        if (text_equal(column->values[i], column->values[j]))
+                                return false;
+                        has_other_score = true;
+                }
+                further += has_other_score;
+        }
+        return further >= GROUP_SCORES_MIN && further * 4 >= s->count;
+}
+
 /* Translations of one question are no contradiction: they ask for the same score, or each respondent has one row. */
+static bool reads_as_questions(const QuestionList *list, bool is_named, bool has_one_row_each)
+{
+        size_t nps = 0, other_kinds = 0, asking = 0, short_scales = 0, long_scales = 0;
+        for (const Question *q = list->items; q < list->items + list->count; q++) {
+                nps += q->kind == FIELD_NPS;
+                other_kinds += q->kind != FIELD_NPS && q->kind != FIELD_KNOWN_MAX;
+                asking += memchr(q->text.data, '?', q->text.len) || text_ends(q->text, TEXT("؟"));
+                short_scales += q->scores >= 3 && q->highest <= 5;
+                long_scales += q->highest > 5;
+        }
+        if (nps == list->count)
+                return false;
+        if ((nps > 0 && other_kinds > 0) || ((is_named || nps > 0) && short_scales > 0 && long_scales > 0))
+                return true;
+        return !has_one_row_each && (is_named || (asking > 1 && nps + other_kinds > 0));
+}
+
 static bool holds_questions(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *answers,
                             const Detection *d)
 {
         const SampleLeaf *respondent = d->fields[FIELD_CUSTOMER] ? d->fields[FIELD_CUSTOMER] : d->fields[FIELD_ID];
         const bool is_named = names_questions(column);
         if (column == answers || !text_equal(column->holder, answers->holder) || column->distinct < 2 ||
-            column->filled * 10 < s->count * 9 ||
-            (!is_named && (column->distinct * 2 > column->filled || words_are_question(column->words) ||
-                           field_guess(FIELD_COMMENT, column->name) > 0)))
+            column->filled * 10 < s->count * 9)
+                return false;
+        if (!is_named && (column->distinct * 2 > column->filled || column->numbers > 0 || column->times > 0 ||
+                          words_are_question(column->words) || field_guess(FIELD_COMMENT, column->name) > 0))
                 return false;
         const QuestionList list = questions_list(s, column, answers);
-        size_t nps = 0, other_kinds = 0, asking = 0, short_scales = 0, long_scales = 0;
-        for (const Question *q = list.items; q < list.items + list.count; q++) {
-                nps += q->kind == FIELD_NPS;
-                other_kinds += q->kind != FIELD_NPS && q->kind != FIELD_KNOWN_MAX;
-                asking += strchr(q->text.data, '?') || strstr(q->text.data, "؟");
-                short_scales += q->scores >= 3 && q->highest <= 5;
-                long_scales += q->highest > 5;
-        }
-        const bool has_one_row_each = s->count < SAMPLE_RESPONSES_MAX && respondent && respondent->distinct == s->count;
-        if (nps == list.count)
-                return false;
-        if ((nps > 0 && other_kinds > 0) || ((is_named || nps > 0) && short_scales > 0 && long_scales > 0))
-                return true;
-        return !has_one_row_each && column->distinct < column->filled &&
-               (is_named || (asking > 1 && nps + other_kinds > 0));
+        const bool has_one_row_each =
+                column->distinct == column->filled ||
+                (s->count < SAMPLE_RESPONSES_MAX && respondent && respondent->distinct == s->count);
+        /* Under a heading such as "NPS", only the values can show that there are other questions. */
+        const bool is_one_kind = score_kind_in(answers->words) != FIELD_KNOWN_MAX;
+        return has_two_scales(&list) || divides_responses(s, column, answers, d) ||
+               (!is_one_kind && reads_as_questions(&list, is_named, has_one_row_each));
 }
 
 static const char *questions_text(const ResponseSample *s, const QuestionList *list)
@@ -301,15 +358,14 @@ static Text question_meant(const ResponseSample *s, const QuestionList *list, Te
 
 const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan)
 {
-        const bool is_one_kind = score_kind_in(answers->words) != FIELD_KNOWN_MAX;
         const SampleLeaf *column = NULL;
         plan->questions = NULL;
         if (text_is(given, "all"))
                 return NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 const bool has_given = given.len > 0 && leaf != answers && text_is_among(given, leaf->values, s->count);
-                const bool fits = (given.data && names_questions(leaf)) ||
-                                  (!is_one_kind && holds_questions(s, leaf, answers, &plan->detected));
+                const bool fits =
+                        (given.data && names_questions(leaf)) || holds_questions(s, leaf, answers, &plan->detected);
                 /* The text of a question says more than its ID. */
                 if (fits ? !column || has_given || (column->sentences == 0 && leaf->sentences > 0)
                          : has_given && !column)

@@ -127,25 +127,34 @@ static bool is_response_key(const Pass *p, Text key)
                spelling_is_one_of(key, "comment");
 }
 
-/* The answers of one response name their questions. */
+/* The answers of one response name their questions, and do not repeat one many times. items: up to the array's end. */
 static bool lists_responses(Text items)
 {
         blanks_skip(&items);
         if (!text_scan(&items, "{"))
                 return text_starts(items, TEXT("]"));
-        for (Text key, value; key_take(&items, &key) && value_take(&items, &value);)
-                if (spelling_is_one_of(key, "question|question_id|questionid|field|key"))
-                        return false;
+        for (Text key, value; key_take(&items, &key) && value_take(&items, &value);) {
+                if (!spelling_is_one_of(key, "question|question_id|questionid|field|key"))
+                        continue;
+                const Text member = text_trim((Text){ key.data, (size_t)(items.data - key.data) });
+                size_t count = 1;
+                for (const char *at;
+                     count < RESPONSE_FILE_LARGE_ARRAY && (at = memmem(items.data, items.len, member.data, member.len));
+                     count++)
+                        items = text_from_offset(items, (size_t)(at - items.data) + member.len);
+                return count == RESPONSE_FILE_LARGE_ARRAY;
+        }
         return true;
 }
 
-static bool has_score_key(const Pass *p, Text object)
+/* Also in its members' objects, such as "answers". */
+static bool has_score_key(const Pass *p, Text object, unsigned depth)
 {
         blanks_skip(&object);
-        if (!text_scan(&object, "{"))
+        if (depth > PAGE_DEPTH_MAX || !text_scan(&object, "{"))
                 return false;
         for (Text key, value; key_take(&object, &key) && value_take(&object, &value);)
-                if (is_score_key(p, key))
+                if (is_score_key(p, key) || has_score_key(p, value, depth + 1))
                         return true;
         return false;
 }
@@ -176,9 +185,9 @@ typedef struct PageScan {
 static bool holds_large_array(const Pass *p, const PageScan *scan, Text object, bool is_alone)
 {
         if (p->f->pages > 0) /* the last page may be short */
-                return scan->has_page_key || has_score_key(p, scan->items);
+                return scan->has_page_key || has_score_key(p, scan->items, 1);
         return similar_count(scan->items) >= (is_alone ? RESPONSE_FILE_LARGE_ARRAY : LARGE_ARRAY_IN_STREAM) &&
-               (has_score_key(p, scan->items) || (scan->has_page_key && !has_score_key(p, object)));
+               (has_score_key(p, scan->items, 1) || (scan->has_page_key && !has_score_key(p, object, 1)));
 }
 
 /* Moves to the first item of a page's array. Returns the number of objects around it; 0 if this is no page. */
@@ -190,19 +199,22 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                 return 0;
         while (key_take(&rest, &key)) {
                 const bool is_page_key = spelling_is_one_of(key, PAGE_KEYS);
+                const bool may_hold = !scan.has_page_key && !is_score_key(p, key);
                 Text items = rest;
                 unsigned found = 0;
-                if (!scan.has_page_key && !is_score_key(p, key) && text_scan(&items, "["))
-                        found = depth * (lists_responses(items) &&
+                (void)value_take(&rest, &value);
+                const size_t after =
+                        text_ends(value, TEXT("]")) ? rest.len : 0; /* a long array ends in a later piece */
+                if (may_hold && text_scan(&items, "["))
+                        found = depth * (lists_responses((Text){ items.data, items.len - after }) &&
                                          (is_page_key || similar_count(items) > similar_count(scan.items)));
-                else if (!scan.has_page_key && !is_score_key(p, key) && is_page_key)
+                else if (may_hold && (is_page_key || !scan.depth))
                         found = page_enter(p, &items, depth + 1);
                 if (found)
                         scan = (PageScan){ items, found, is_page_key, scan.is_response };
                 scan.is_response |= is_response_key(p, key) || (!scan.has_page_key && field_guess(FIELD_ID, key) > 0);
-                (void)value_take(&rest, &value);
         }
-        const bool is_alone = strspn(rest.data, " \t\r\n}") >= rest.len || depth > 1;
+        const bool is_alone = depth > 1 || strspn(rest.data, " \t\r\n}") >= rest.len;
         if (!scan.depth || ((scan.is_response || !scan.has_page_key) && !holds_large_array(p, &scan, *text, is_alone)))
                 return 0;
         *text = scan.items;

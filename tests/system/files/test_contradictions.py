@@ -105,6 +105,14 @@ def test_questions_are_found_by_heading_or_wording_in_six_languages(env: Env) ->
     assert flagged(env, records, "--question", "nps") == [4, 4]
 
 
+def test_questions_are_found_by_their_scales_or_by_a_repeated_response(env: Env) -> None:
+    aspects = ["Overall", "Delivery"] * 20
+    for key, heading, other in ("Customer", "NPS", 5), ("Response ID", "Score", 8):
+        file = export(env, {key: [f"r{i // 2}" for i in range(40)], "Category": aspects, heading: [s for nps in NPS[:20] for s in (nps, other)]})
+        assert all("--question" in message for message in refusals(env, file, 64))
+        assert flagged(env, file, "--question", "Overall") == [4, 4]
+
+
 def test_init_asks_for_the_question_on_a_terminal(env: Env) -> None:
     terminal = Terminal(env, "init", env.folder / "etc", "--sample", EXPORTS / "02-one-row-per-answer.csv", "--brokers", "localhost:9092", "--topic", "t")
     terminal.expect("Which question is the score?", "recommend")
@@ -119,7 +127,8 @@ def test_a_table_of_counts_is_refused(env: Env) -> None:
     for file in files:
         assert all("is a summary" in message for message in refusals(env, file, 65))
     daily = export(env, {"Date": [f"2026-03-{1 + i:02}" for i in range(11)], "NPS": NPS[:11], "Responses": counts})
-    assert all("numbers of responses" in "".join(result["warnings"]) for result in (ctl("assess", daily), initialised(daily)[0]))
+    for file in daily, export(env, {"Rating": range(1, 6), "Shop A": [1, 1, 2, 6, 9]}):
+        assert all("numbers of responses" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
 
 
 def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) -> None:
@@ -137,6 +146,7 @@ def test_ordinary_files_raise_no_question(env: Env) -> None:
     people, groups = [f"c{i}" for i in range(100)], [("Detractor", "Passive", "Promoter")[(score > 6) + (score > 8)] for score in NPS]
     for columns in ({"Customer ID": people, "NPS": NPS, "Count": [1 + i % 4 for i in range(100)]},
                     {"NPS": NPS, "Total": [20 + i for i in range(0, 300, 3)], "Group": groups},
+                    {"Customer ID": people[:25] * 4, "NPS": NPS, "Wave": [wave for wave in "ABCD" for _ in range(25)]},
                     {"NPS": NPS, "Question": ["Billing", "Delivery"] * 50},
                     {"Score": NPS, "Question": ["Would you recommend us?", "Würden Sie uns empfehlen?"] * 50},
                     {"Rating": NPS, "Item": ["Chair", "Table"] * 50, "Follow-up": ["What went wrong?" if s < 7 else "What did you like?" for s in NPS]},

@@ -163,7 +163,7 @@ def test_files_larger_than_one_piece_are_read_whole(env: Env) -> None:
                     f"id,submitted,customer,nps,more\n{dates}".encode()):
         file.write_bytes(content)
         assert ctl("rehearse", "-c", BASE, "--from", "2026-01-01", "--file", file)["answers"]["read"] == 60, content[:50]
-        assert ctl("assess", file)["scored"] == 60
+        assert [ctl("assess", file)[key] for key in ("scored", "unreadable")] == [60, 0]
 
 
 def test_a_response_that_lists_something_is_no_page(env: Env) -> None:
@@ -183,6 +183,8 @@ def test_a_large_array_is_the_responses_whatever_its_name_and_neighbours(env: En
     file = env.folder / "export"
     for content, count in ((documents({"email": "ana@example.com", "tags": [{"a": 1}], "reviews": RECORDS}), 60),
                            (documents({"id": 1, "data": RECORDS * 2}, {"id": 2, "data": RECORDS[:3]}), 123),
+                           (documents({"id": 1, "export": {"comment": "a", "feedback": [{"answers": each} for each in RECORDS]}}), 60),
+                           (documents({"id": 1, "data": [{"question": "Recommend us?"} | each for each in RECORDS]}), 60),
                            (documents(RECORDS[0] | {"items": [{"sku": i} for i in range(200)]}), 1)):
         file.write_bytes(content)
         assert ctl("assess", file, "--id", "none")["scored"] == count, content[:60]
