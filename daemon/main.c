@@ -24,7 +24,6 @@
 #include "rehearsal/stories.h"
 #include "service/service.h"
 #include "service/volume_watch.h"
-#include "store/accounts.h"
 #include "store/file.h"
 #include "text/sink.h"
 
@@ -263,8 +262,6 @@ static int engine_open(Config *config, Arena *arena, Engine **ret, Text *message
         *message = TEXT("could not open the database");
         int r = shared->conninfo.data ? store_open_postgres(&login, arena, &store, message)
                                       : store_open(config->sqlite_path.data, arena, &store, message);
-        if (r >= 0 && (r = store_accounts_fill(store)) < 0)
-                *message = arena_textf(arena, "could not link the stored cases to their accounts: %s", store_error(store));
         if (r >= 0)
                 r = engine_new(store, arena, &engine, message);
         if (r < 0)

@@ -80,6 +80,16 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_NUMBER(informs_customer);
         SAME_NUMBER(customer_view);
         SAME_NUMBER(measure.deadlines.count);
+        SAME_NUMBER(resolutions.count);
+        for (size_t i = 0; i < a->resolutions.count && !found; i++) {
+                SAME_TIME(resolutions.items[i].due_at);
+                SAME_TIME(resolutions.items[i].missed_at);
+                SAME_TEXT(resolutions.items[i].missed_by);
+                SAME_TIME(resolutions.items[i].closed_at);
+                SAME_NUMBER(resolutions.items[i].answer);
+                SAME_NUMBER(resolutions.items[i].is_corrected);
+                SAME_TIME(resolutions.items[i].ended_at);
+        }
         SAME_NUMBER(attempts);
         SAME_TIME(last_attempt_at);
         SAME_NUMBER(attempts_apart);

@@ -65,7 +65,7 @@ static const ExpectedCell expected_cells[] = {
         { "open", "amend", "the case is not closed", "open" },
         { "open", "prefer", "add to the history", "open" },
         { "open", "confirm", "the case is not closed", "open" },
-        { "open", "reject", "the case is not closed", "open" },
+        { "open", "reject", "take over a no from the customer's earlier case", "open" },
         { "contacted", "flagged", "reopen, unless the response predates the contact", "open" },
         { "contacted", "due", "send due reminders", "contacted" },
         { "contacted", "attempt", "add to the history", "contacted" },
@@ -115,7 +115,7 @@ static const ExpectedCell expected_cells[] = {
         { "closed", "amend", "correct the outcome and cause", "closed" },
         { "closed", "prefer", "the case is closed", "closed" },
         { "closed", "confirm", "count the recovery as confirmed", "closed" },
-        { "closed", "reject", "restart escalation", "open" },
+        { "closed", "reject", "reopen, or join the customer's other unclosed case", "open" },
 };
 
 static void the_table_is_the_one_that_was_agreed(void **state UNUSED)

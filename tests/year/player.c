@@ -6,13 +6,17 @@
  *     record SOURCE JSON
  *     act CUSTOMER MEMBERS    with their newest case, as on the acts topic; it may be refused
  *     customer CUSTOMER confirm|reject [COMMENT]     their answer to "Is it resolved?"
+ *     undo CUSTOMER           the administrator takes back the last action in their newest case
  *     ask WORD ...            as closedloopctl would; writes one line {"answer", "text", "html"}
  *     audit SOURCE            as the daemon would; writes the report on one line, where "fresh" has the outcomes of the
- *                             records since the last audit. Operators are notified also of the cases that nobody hears of */
+ *                             records since the last audit. Operators are notified also of the cases that nobody hears of
+ *
+ * Under tests/system/harness/postgres.py, it empties that database and uses it instead of STORE. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../unit/postgres_sample.h"
 #include "audit/report.h"
 #include "commands/action_json.h"
 #include "commands/sheet.h"
@@ -184,6 +188,13 @@ static int customer_answer(Text customer, Text answer, Text comment, Arena *aren
         return stage_turn(&stage);
 }
 
+static int undo(Text customer, Arena *arena)
+{
+        Act act = { EVENT_UNDO, case_of(customer, arena), .by = TEXT("administrator") };
+        batch_add(stage_batch(&stage), INPUT_ACT)->act = &act;
+        return stage_turn(&stage);
+}
+
 static int act(Text customer, Text members, Arena *arena)
 {
         const DeadLetterRow told = {
@@ -243,6 +254,7 @@ static int line_play(const char *store, Text line, Arena *arena)
                : text_is(words[1], "record") ? record(words[2], words[3])
                : text_is(words[1], "audit")  ? audit(words[2], arena)
                : text_is(words[1], "customer") ? customer_answer(words[2], words[3], words[4], arena)
+               : text_is(words[1], "undo")   ? undo(words[2], arena)
                : text_is(words[1], "act")    ? act(words[2], words[3], arena)
                                              : ask(words + 2, count - 2, arena);
 }
@@ -254,8 +266,12 @@ int main(int argc, char **argv)
         char line[4096];
         must(argc == 2);
         stage.arena = lasting;
+        stage.is_shared = postgres_conninfo() != NULL;
+        if (stage.is_shared)
+                postgres_empty();
+        const char *store = stage.is_shared ? postgres_conninfo() : argv[1];
         for (; fgets(line, sizeof(line), stdin); arena_reset(arena))
-                if (line_play(argv[1], text_trim(text_from(line)), arena) < 0)
+                if (line_play(store, text_trim(text_from(line)), arena) < 0)
                         give_up(stage.fault);
         problem_watch_end(&watch);
         stage_end(&stage);

@@ -17,6 +17,12 @@ typedef struct Task {
         Party owner, keeper, stand_in;
 } Task;
 
+typedef struct AbsentOwner {
+        Text id;
+        WallTime back_at;
+        Party stand_in;
+} AbsentOwner;
+
 typedef struct QueueBuild {
         Store *store;
         Staff staff;
@@ -24,6 +30,8 @@ typedef struct QueueBuild {
         int64_t limit; /* of cases for each owner */
         Task *tasks;
         size_t task_count, task_capacity;
+        AbsentOwner *absent;
+        size_t absent_count;
 } QueueBuild;
 
 static bool party_includes(Party party, const Person *person)
@@ -77,6 +85,21 @@ static int tasks_load(QueueBuild *b)
                         b->tasks[b->task_count++] = t;
                 }
         return MIN_OF(count, 0);
+}
+
+static void absent_owners_find(QueueBuild *b)
+{
+        const Staff *staff = &b->staff;
+        b->absent = arena_array(b->scratch, AbsentOwner, staff->absences.count);
+        for (const Absence *a = staff->absences.items; a < staff->absences.items + staff->absences.count; a++) {
+                const Party owner = absence_at(staff->absences, a->person, staff->now) == a
+                                            ? roster_party(staff->roster, a->person, staff->now)
+                                            : (Party){ 0 };
+                if (owner.person)
+                        b->absent[b->absent_count++] =
+                                (AbsentOwner){ a->person, absence_back_at(staff->absences, a->person, staff->now),
+                                               staff_stand_in(staff, owner, TEXT_NONE, b->scratch).party };
+        }
 }
 
 static void item_add(const QueueBuild *b, const Case *c, WorkItem item, WorkQueue *queue)
@@ -144,7 +167,8 @@ static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
         return 0;
 }
 
-static int owner_add(const QueueBuild *b, Text owner, WorkQueue *queue)
+/* back_at: of an absent owner, whose stand-in gets the contacted cases that must be resolved before; unset: all cases. */
+static int owner_add(const QueueBuild *b, Text owner, WallTime back_at, WorkQueue *queue)
 {
         CLEANUP(arena_freep) Arena *rows = arena_new(1 << 16);
         int r = 0;
@@ -154,7 +178,10 @@ static int owner_add(const QueueBuild *b, Text owner, WorkQueue *queue)
                 queue->is_partial |= count == b->limit;
                 r = MIN_OF(count, 0);
                 for (int i = 0; i < count && r >= 0; i++)
-                        r = case_add(b, &cases[i], queue);
+                        if (!wall_is_set(back_at))
+                                r = case_add(b, &cases[i], queue);
+                        else if (case_is_unresolved(&cases[i], back_at))
+                                item_add(b, &cases[i], outcome_item(&cases[i], b->staff.now), queue);
         }
         return r;
 }
@@ -237,10 +264,13 @@ static int item_order(const void *a, const void *b)
 static int queue_build(const QueueBuild *b, const Person *person, WorkQueue *queue)
 {
         const Roster *roster = b->staff.roster;
-        int r = owner_add(b, person->id, queue);
+        int r = owner_add(b, person->id, WALL_NONE, queue);
         for (size_t i = 0; i < roster->group_count && r >= 0; i++)
                 if (group_has(&roster->groups[i], person->id))
-                        r = owner_add(b, roster->groups[i].id, queue);
+                        r = owner_add(b, roster->groups[i].id, WALL_NONE, queue);
+        for (size_t i = 0; i < b->absent_count && r >= 0; i++)
+                if (party_includes(b->absent[i].stand_in, person))
+                        r = owner_add(b, b->absent[i].id, b->absent[i].back_at, queue);
         for (size_t i = 0; i < b->task_count && r >= 0; i++)
                 r = task_add(b, &b->tasks[i], person, queue);
         if (queue->count > 1)
@@ -258,6 +288,7 @@ static int queues_build(Session *session, TextList people, WallTime now, int64_t
                          .limit = limit };
         WorkQueue *queues = arena_array(arena, WorkQueue, people.count);
         int r = tasks_load(&b);
+        absent_owners_find(&b);
         for (size_t i = 0; i < people.count && r >= 0; i++) {
                 const Person *person = roster_person(b.staff.roster, people.texts[i], now);
                 queues[i] = (WorkQueue){ 0 };

@@ -478,13 +478,23 @@ static Text confirmation_text(const Digesting *g, const Figures *all)
 {
         if (!all->of[FIGURE_RECOVERY_CONFIRMED].is_enough)
                 return TEXT_NONE;
-        return say_with(g,
-                        PHRASE("Recovered, as recorded: %recorded%. Of %n% customers asked, %answered% answered and "
-                               "%confirmed% say that it is resolved."),
-                        { "recorded", figure_text(g, all, FIGURE_RECOVERY) },
-                        { "n", count_text(g, all->of[FIGURE_ANSWERED].moments.n) },
-                        { "answered", figure_text(g, all, FIGURE_ANSWERED) },
-                        { "confirmed", figure_text(g, all, FIGURE_RECOVERY_CONFIRMED) });
+        const int64_t unasked = (int64_t)all->of[FIGURE_NOT_ASKED].moments.sum;
+        Text text = say_with(g,
+                             PHRASE("Recovered, as recorded: %recorded%. Of %n% customers asked, %answered% answered and "
+                                    "%confirmed% say that it is resolved."),
+                             { "recorded", figure_text(g, all, FIGURE_RECOVERY) },
+                             { "n", count_text(g, all->of[FIGURE_ANSWERED].moments.n) },
+                             { "answered", figure_text(g, all, FIGURE_ANSWERED) },
+                             { "confirmed", figure_text(g, all, FIGURE_RECOVERY_CONFIRMED) });
+        if (unasked > 0)
+                text = both(g, text, " ", say_with(g, PHRASE("Not asked: %n%."), { "n", count_text(g, unasked) }));
+        return text;
+}
+
+/* A director's digest has the funnel in the place of most of this note. */
+static bool has_funnel(const Digesting *g)
+{
+        return g->role == ROLE_DIRECTOR && g->tables[0].all.cases >= g->config->reports.at_least;
 }
 
 static void resolution_write(const Digesting *g)
@@ -495,6 +505,16 @@ static void resolution_write(const Digesting *g)
         Text text = TEXT_NONE;
         if (all->unresolved > 0)
                 text = say_with(g, PHRASE("Unresolved: %n%."), { "n", count_text(g, all->unresolved) });
+        if (all->resolutions_missed > 0)
+                text = both(g, text, " ",
+                            say_with(g, PHRASE("Missed resolution deadlines: %n%."), { "n", count_text(g, all->resolutions_missed) }));
+        if (has_funnel(g)) {
+                note_write(g, (DigestNote){ PHRASE("Resolution deadlines"), text,
+                                            cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "resolutions-missed", TEXT_NONE) });
+                return;
+        }
+        if (all->noes > 0)
+                text = both(g, text, " ", say_with(g, PHRASE("Not resolved, says the customer: %n%."), { "n", count_text(g, all->noes) }));
         if (all->contacted > 0)
                 text = both(
                         g, text, " ",
@@ -774,6 +794,10 @@ int digest_write(Digesting *g, JsonWriter *w)
         numbers_write(g);
         bars_write(g);
         links_write(g);
+        if (has_funnel(g)) {
+                json_field_text(w, "cases_url", cases_url(g, 0, NULL, TEXT_NONE));
+                figures_funnel_write(w, &g->tables[0], 0, &g->notation);
+        }
         definitions_write(w, &g->tables[0].all, &g->tables[1].all, &g->notation);
         int r = voices_write(g);
         return r < 0 ? r : notes_write(g);

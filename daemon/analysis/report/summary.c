@@ -193,6 +193,7 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
         }
         fields_write(p);
         object_write(p, "all", &p->table.all);
+        figures_funnel_write(w, &p->table, p->config->reports.at_least, &p->request->notation);
         list_write(p, "groups", groups, query->by[OF_GROUPS]);
         list_write(p, "causes", causes, BY_CAUSE);
         if (no_cause)

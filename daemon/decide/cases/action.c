@@ -303,6 +303,7 @@ static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                              tx->arena);
         steps_append(&tells, steps_without(s->asked, act->by), tx->arena);
         event->tells = tells;
+        outcome_override_report(tx, s, act, event);
         return 0;
 }
 

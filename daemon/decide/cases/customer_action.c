@@ -1,5 +1,9 @@
 /* customer_action.c - what the customer says: when to call, whether it is resolved, or something else by mail. */
+#include <errno.h>
+
+#include "cases/events.h"
 #include "cases/inputs.h"
+#include "store/cases.h"
 #include "store/events.h"
 #include "text/outside.h"
 
@@ -20,17 +24,45 @@ static int unanswered_count(Txn *tx, const Case *c)
         return count < 0 ? count : i;
 }
 
-static void reject(Txn *tx, Subject *s, Text words, CaseEvent *event)
+static void no_say(Subject *s, Text words)
 {
         subject_say(s,
                     words.data ? PHRASE("The customer says that it is not resolved: %what%")
                                : PHRASE("The customer says that it is not resolved."),
                     TEXT_NONE, words);
-        reopening_resolve(tx, s, tx->now, event);
-        StepList above = ladder_tell_above(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
-        for (size_t i = 0; i < event->tells.count; i++)
-                above = steps_without(above, event->tells.items[i].recipient);
-        steps_append(&event->tells, above, tx->arena);
+}
+
+/* As for a reopening by staff, a customer who was never contacted has waited since their response. */
+static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
+{
+        no_say(s, words);
+        if (s->c.state == CASE_OPEN)
+                event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
+        else
+                reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+        event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
+}
+
+/* Like a new response, a no joins the customer's unclosed case from the same source. Returns 1 if there is one. */
+static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
+{
+        Case found;
+        Subject other;
+        int r = s->c.customer.data && s->policy->joins
+                        ? store_case_not_closed_of_customer(tx->store, s->c.source, s->c.customer, tx->arena, &found)
+                        : -ENOENT;
+        if (r < 0 || found.mode != MODE_LIVE || (r = subject_load(tx, found.number, true, &other)) < 0)
+                return r == -ENOENT ? 0 : MIN_OF(r, 0);
+
+        CaseEvent joined = *event;
+        CaseOutcome outcome;
+        joined.key = TEXT_NONE;
+        joined.other_case = s->c.number;
+        event->other_case = found.number;
+        no_resolve(tx, &other, words, &joined);
+        r = case_apply(tx, &other, &joined, &outcome);
+        subject_done(&other);
+        return r < 0 ? r : 1;
 }
 
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
@@ -41,8 +73,10 @@ int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (is_answer && !case_takes_customer_view(&s->c))
                 return act_refuse(tx->batch, act, PHRASE("the case is not closed"));
         if (act->kind == EVENT_REJECT) {
-                reject(tx, s, words, event);
-                return 0;
+                const int is_joined = no_join(tx, s, words, event);
+                if (is_joined == 0)
+                        no_resolve(tx, s, words, event);
+                return MIN_OF(is_joined, 0);
         }
 
         const int count = unanswered_count(tx, &s->c);

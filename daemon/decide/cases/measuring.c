@@ -1,8 +1,10 @@
 /* measuring.c - what figures will need of the roster, the calendars and the answer is written down while it is true. */
 #include "case/deadline.h"
 #include "case/measure.h"
+#include "case/resolution_history.h"
 #include "cases/events.h"
 #include "store/reporting.h"
+#include "txn/contact_details.h"
 
 /* Whole seconds. An answer that is read at once asks no calendar. */
 static Span working_time(const Txn *tx, Text owner, WallTime from, WallTime until)
@@ -103,6 +105,61 @@ static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *ev
                        : 0;
 }
 
+/* The last of those who had the case before the deadline, and for long enough. A contacted case stays with an owner who is
+ * away, so whoever stands in for them counts as having it. */
+static Text miss_accountable(Txn *tx, const Subject *s, const Resolution *r, const EventRow *newest, int count)
+{
+        Staff staff = txn_staff(tx);
+        staff.now = r->due_at;
+        const Absence *absence = absence_at(staff.absences, s->c.owner, r->due_at);
+        const Party stand_in = absence ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party : (Party){ 0 };
+        if (party_is_somebody(stand_in) &&
+            !lacks_time(tx, s, party_id(stand_in), wall_later(absence->from, r->began_at), r->due_at, true))
+                return party_id(stand_in);
+
+        Text owner = s->c.owner;
+        WallTime until = r->due_at, since = r->due_at;
+        for (int i = 0; i < count && wall_before(r->began_at, since); i++) {
+                const CaseEvent *e = &newest[i].event;
+                if (!e->owner.data)
+                        continue;
+                if (!text_equal(e->owner, owner)) {
+                        if (!lacks_time(tx, s, owner, since, until, true))
+                                return owner;
+                        owner = e->owner;
+                        until = since;
+                }
+                since = wall_earlier(since, e->at);
+        }
+        return lacks_time(tx, s, owner, r->began_at, until, false) ? TEXT_NONE : owner;
+}
+
+/* What resolutions_step() needs to know of calendars and earlier events. */
+static int resolution_measure(Txn *tx, const Subject *s, CaseEvent *event)
+{
+        const Roster *roster = &tx->config->roster;
+        const Channel *channel = tx->config->customers.channel;
+        const ContactDetail address = !channel || channel_addresses_by_email(channel) ? DETAIL_EMAIL : DETAIL_PHONE;
+        const Resolution *r = resolution_last(s->c.resolutions);
+        const bool is_missed = resolution_is_missed_by(r, event);
+        const bool needs_address = s->c.is_corrected && event->kind == EVENT_CLOSE;
+        EventRow *events = NULL;
+        const int count = is_missed || needs_address ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events) : 0;
+        if (count < 0)
+                return count;
+        event->has_corrected_address = event->kind == EVENT_CORRECT ? event->correction.value[address].data != NULL
+                                                                    : needs_address && correction_latest(events, count, address);
+        if (!is_missed)
+                return 0;
+        const Text accountable = miss_accountable(tx, s, r, events, count);
+        event->spares_rep = !accountable.data;
+        if (accountable.data && !text_equal(accountable, r->rep)) {
+                event->missed_by = accountable;
+                event->missed_unit = party_unit(roster, roster_party(roster, accountable, tx->now), tx->now);
+        }
+        return 0;
+}
+
 int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
 {
         const Roster *roster = &tx->config->roster;
@@ -110,13 +167,17 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
         const Text owner = event->owner.data ? event->owner : c->owner;
         const bool begins = measure_begins(c, event);
         Measure *m = &event->measure;
-        if (begins || !text_equal(owner, c->owner) || wall_is_set(event->window_ends_at))
+        const bool may_begin_attempt = event->kind == EVENT_CONTACT || event->kind == EVENT_CLOSE || event->kind == EVENT_AMEND;
+        if (begins || !text_equal(owner, c->owner) || wall_is_set(event->window_ends_at) ||
+            (may_begin_attempt && !text_equal(owner, deadline_current(c).rep)))
                 m->unit = party_unit(roster, roster_party(roster, owner, tx->now), tx->now);
         if (begins && event->kind == EVENT_FLAGGED && s->response)
                 answer_measure(tx->config, s->response, m);
         if (begins && (event->mode == MODE_LIVE || event->mode == MODE_TOO_OLD))
                 m->our_delay = working_time(tx, owner, event->submitted_at, tx->now);
-        const int r = event->kind == EVENT_UNDO ? 0 : deadline_measure(tx, s, owner, event);
+        int r = event->kind == EVENT_UNDO ? 0 : deadline_measure(tx, s, owner, event);
+        if (r >= 0)
+                r = resolution_measure(tx, s, event);
         if (r < 0 || begins || !wall_is_set(c->measure.asked_at))
                 return r;
         if (event->kind == EVENT_CONTACT) {

@@ -19,6 +19,35 @@ const char *outcome_warning(const Case *c, Outcome outcome)
                                          : NULL;
 }
 
+/* 1: the customer has said no, and no contact that stands was recorded after it. */
+static int no_is_unanswered(Txn *tx, const Case *c)
+{
+        EventRow *newest = NULL;
+        const bool may_be =
+                !wall_is_set(c->contacted_at) && (c->resolutions.count > 0 || c->customer_view == CUSTOMER_REJECTS);
+        const int count = may_be ? store_acts(tx->store, c->number, PAGE_ALL, tx->arena, &newest) : 0;
+        for (int i = 0; i < count; i++)
+                if (newest[i].event.kind == EVENT_REJECT ||
+                    (newest[i].event.kind == EVENT_CONTACT && !events_is_undone(newest, i)))
+                        return newest[i].event.kind == EVENT_REJECT;
+        return MIN_OF(count, 0);
+}
+
+void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        if (!event->overrides_no)
+                return;
+        s->overridden_by = act->by;
+        const StepList above =
+                steps_without(ladder_tell_above(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena), act->by);
+        for (size_t i = 0; i < above.count; i++)
+                event->tells = steps_without(event->tells, above.items[i].recipient);
+        steps_append(&event->tells, above, tx->arena);
+        if (above.count > 0)
+                act->warning = PHRASE("the customer has said that it is not resolved, and was not contacted again; the "
+                                      "manager is notified");
+}
+
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         EventRow *events = NULL;
@@ -28,6 +57,10 @@ int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (count < 0)
                 return count;
 
+        const int is_after_no = act->kind == EVENT_CLOSE || act->kind == EVENT_AMEND ? no_is_unanswered(tx, &s->c) : 0;
+        if (is_after_no < 0)
+                return is_after_no;
+        event->overrides_no = is_after_no > 0;
         event->attempts_needed =
                 contact_is_dead_end(events, count, s->response, tx->arena) ? 0 : s->policy->unreachable_after;
         const bool is_given = (act->kind == EVENT_CLOSE && s->c.state == CASE_CONTACTED) || act->kind == EVENT_AMEND;

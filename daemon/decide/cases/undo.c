@@ -356,6 +356,7 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         bool was_open = s->c.state == CASE_OPEN;
         LadderScene now = s->scene;
         event->back = back;
+        event->undone_at = undone->at;
         follow_ups_restore(s->c.follow_ups, back->follow_ups, tx->arena, event);
         event->owner = back->owner;
         event->owner_is_group = back->owner_is_group;
@@ -383,7 +384,18 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return 0; /* the table knows what to say */
         subject_say(s, PHRASE("Opened again by %who%: %what%"), act->by, text_trim(act->note));
         reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+        /* A closed case gets a new resolution deadline, so reopening it again and again would keep it from the manager. */
+        if (s->c.state == CASE_CLOSED && s->c.resolutions.count > 1 && s->policy->has_resolution && event->mode == MODE_LIVE)
+                event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
         return 0;
+}
+
+void event_notify_above(Txn *tx, const Subject *s, Message message, CaseEvent *event)
+{
+        StepList above = steps_without(ladder_tell_above(&s->scene, message, tx->arena), event->by);
+        for (size_t i = 0; i < event->tells.count; i++)
+                above = steps_without(above, event->tells.items[i].recipient);
+        steps_append(&event->tells, above, tx->arena);
 }
 
 void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)

@@ -222,6 +222,7 @@ int customer_message_bounced(Txn *tx, Delivery *row)
                 if (entries[i].delivery == row->row && (!last || entries[i].row > last->row))
                         last = &entries[i];
         delivery_end(row, DELIVERY_DROPPED, tx->now);
+        row->obstacle = OBSTACLE_BOUNCED;
         return last && row->fate.kind == FATE_GONE
                        ? address_suppress(tx, last->address, CUSTOMER_LOG_BOUNCED, row->case_number)
                        : MIN_OF(count, 0);
@@ -288,7 +289,7 @@ static void message_send(Txn *tx, Subject *s, const Delivery *row, Text address)
 }
 
 /* *ret: why the address does not get it; NULL: it does. Returns 1 if an earlier try was counted. */
-static int address_check(Txn *tx, const Delivery *row, Text address_hash, const char **ret)
+static int address_check(Txn *tx, Delivery *row, Text address_hash, const char **ret)
 {
         CustomerLogRow *entries;
         int64_t messages = 0, acknowledgements = 0;
@@ -296,9 +297,11 @@ static int address_check(Txn *tx, const Delivery *row, Text address_hash, const 
         const int count = store_customer_log_of_address(tx->store, address_hash, tx->arena, &entries);
         for (const CustomerLogRow *e = entries; e < entries + count; e++) {
                 const Span age = wall_since(tx->now, e->at);
-                if (e->delivery == 0)
+                if (e->delivery == 0) {
+                        row->obstacle = e->kind == CUSTOMER_LOG_BOUNCED ? OBSTACLE_BOUNCED : OBSTACLE_STOPPED;
                         *ret = e->kind == CUSTOMER_LOG_BOUNCED ? "the address does not exist"
                                                                : "the customer has unsubscribed";
+                }
                 is_counted |= e->delivery == row->row;
                 messages += age.us < LIMIT_DAYS * SPAN_DAY.us;
                 acknowledgements += e->kind == CUSTOMER_LOG_ACKNOWLEDGEMENT && age.us < SPAN_DAY.us;
@@ -311,7 +314,7 @@ static int address_check(Txn *tx, const Delivery *row, Text address_hash, const 
 }
 
 /* A restored database cannot know what was sent after its backup. */
-static int case_check(Txn *tx, const Subject *s, const Delivery *row, Text address, const char **ret)
+static int case_check(Txn *tx, const Subject *s, Delivery *row, Text address, const char **ret)
 {
         Discontinuity restore;
         const int r = store_last_restore(tx->store, WALL_NEVER, &restore);
@@ -319,10 +322,12 @@ static int case_check(Txn *tx, const Subject *s, const Delivery *row, Text addre
                 *ret = "the case has changed";
         else if (r >= 0 && wall_before(s->c.submitted_at, restore.at))
                 *ret = "it may have been sent before the database was restored";
-        else if (!address.data)
-                *ret = uses_email(tx->config) ? "there is no valid email address" : "there is no valid phone number";
-        else if (s->c.is_corrected && is_staff_address(tx, address))
-                *ret = "the address is in people.csv";
+        else if (!address.data || (s->c.is_corrected && is_staff_address(tx, address))) {
+                row->obstacle = OBSTACLE_NO_ADDRESS;
+                *ret = address.data             ? "the address is in people.csv"
+                       : uses_email(tx->config) ? "there is no valid email address"
+                                                : "there is no valid phone number";
+        }
         return r;
 }
 

@@ -3,6 +3,7 @@
 #include "case/deadline.h"
 #include "case/delivery.h"
 #include "case/measure.h"
+#include "case/resolution_history.h"
 #include "case_tbl.h"
 
 StepList steps_copy(StepList list, size_t room, Arena *arena)
@@ -618,13 +619,17 @@ static void verb_amend(CaseWork *w)
         w->refusal = text_equal(outcome, w->c->outcome) ? NULL : end_refusal(w->c, w->event);
         w->next.outcome = outcome;
         w->next.cause = w->event->cause;
+        if (w->event->engine >= 4 && w->c->customer_view == CUSTOMER_REJECTS && !case_claims_resolution(w->c) &&
+            case_claims_resolution(&w->next))
+                w->next.customer_view = CUSTOMER_SILENT; /* a new claim, about which they are asked */
         questions_drop(w);
         tells_of_event(w);
 }
 
 static void verb_confirm(CaseWork *w)
 {
-        w->next.customer_view = CUSTOMER_CONFIRMS;
+        if (w->event->engine < 4 || case_claims_resolution(w->c))
+                w->next.customer_view = CUSTOMER_CONFIRMS;
         questions_drop(w);
         tells_of_event(w);
 }
@@ -673,6 +678,20 @@ static void verb_go_on(CaseWork *w)
         if (w->event->kind == EVENT_REJECT || w->c->customer_view == CUSTOMER_CONFIRMS)
                 w->next.customer_view = w->event->kind == EVENT_REJECT ? CUSTOMER_REJECTS : CUSTOMER_SILENT;
         ladder_start(w);
+}
+
+/* A customer has one unclosed case: a no about an earlier one is recorded in both, and changes the state of neither. */
+static void verb_object(CaseWork *w)
+{
+        if (w->event->other_case != 0) {
+                w->next.state = w->c->state;
+                w->next.customer_view = CUSTOMER_REJECTS;
+                tells_of_event(w);
+        } else if (w->c->state == CASE_OPEN) {
+                w->refusal = PHRASE("the case is not closed");
+        } else {
+                verb_go_on(w);
+        }
 }
 
 /* Nobody can be called any more, and no promise be kept. */
@@ -807,6 +826,7 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
         unread_note_update(&w);
         w.next.measure = measure_step(c, event, &w.next);
         w.next.measure.deadlines = deadlines_step(c, event, &w.next, arena);
+        w.next.resolutions = resolutions_step(c, event, &w.next, arena);
         case_check(&w.next);
         *ret = (CaseOutcome){
                 .is_recorded = true,

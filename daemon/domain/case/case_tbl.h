@@ -29,6 +29,8 @@
         X(CORRECT, verb_correct, "use the corrected contact details")                                          \
         X(AMEND,   verb_amend,   "correct the outcome and cause")                                              \
         X(CONFIRM, verb_confirm, "count the recovery as confirmed")                                            \
+        X(OBJECT,  verb_object,  "reopen, or join the customer's other unclosed case")                         \
+        X(ADOPT,   verb_object,  "take over a no from the customer's earlier case")                            \
         X(FORGET,  verb_forget,  "erase the customer, permanently")                                            \
         X(REFUSE,  NULL,         "refuse")
 
@@ -82,7 +84,7 @@
         X(OPEN,      AMEND,       REFUSE, OPEN,      PHRASE("the case is not closed"))              \
         X(OPEN,      PREFER,      NOTE,   OPEN,      NULL)                                          \
         X(OPEN,      CONFIRM,     REFUSE, OPEN,      PHRASE("the case is not closed"))              \
-        X(OPEN,      REJECT,      REFUSE, OPEN,      PHRASE("the case is not closed"))              \
+        X(OPEN,      REJECT,      ADOPT,  OPEN,      NULL)                                          \
         X(OPEN,      NOTE,        NOTE,   OPEN,      NULL)                                          \
         X(CONTACTED, FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
         X(CONTACTED, CHANGED,     FOLLOW, CONTACTED, NULL)                                          \
@@ -132,5 +134,5 @@
         X(CLOSED,    AMEND,       AMEND,  CLOSED,    NULL)                                          \
         X(CLOSED,    PREFER,      REFUSE, CLOSED,    PHRASE("the case is closed"))                  \
         X(CLOSED,    CONFIRM,     CONFIRM, CLOSED,    NULL)                                         \
-        X(CLOSED,    REJECT,      GO_ON,  OPEN,      NULL)                                          \
+        X(CLOSED,    REJECT,      OBJECT, OPEN,      NULL)                                          \
         X(CLOSED,    NOTE,        NOTE,   CLOSED,    NULL)

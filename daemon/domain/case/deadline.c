@@ -55,7 +55,8 @@ static Deadline deadline_new(const CaseEvent *event, const Case *next)
                            .lacks_time = event->measure.lacks_time };
 }
 
-/* Whoever reopens a case that was closed without a contact resumes its deadline: the customer has waited all along. */
+/* Whoever reopens a case that was closed without a contact resumes its deadline: the customer has waited all along. So does
+ * the customer's no. */
 static bool event_adds_deadline(const Case *c, const CaseEvent *event, const Case *next, const Deadline *last)
 {
         if (next->state != CASE_OPEN || next->epoch == c->epoch ||
@@ -63,8 +64,9 @@ static bool event_adds_deadline(const Case *c, const CaseEvent *event, const Cas
                 return false;
         if (event->kind == EVENT_CONTACT) /* recorded late, and the customer has responded again since */
                 return next->submitted_at.us != last->asked_at.us;
-        return c->state != CASE_OPEN && (event->kind != EVENT_REOPEN || wall_is_set(c->contacted_at) ||
-                                         next->submitted_at.us != c->submitted_at.us);
+        const bool may_resume = event->kind == EVENT_REOPEN || (event->kind == EVENT_REJECT && event->engine >= 4);
+        return c->state != CASE_OPEN &&
+               (!may_resume || wall_is_set(c->contacted_at) || next->submitted_at.us != c->submitted_at.us);
 }
 
 static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *next)
@@ -81,6 +83,14 @@ static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *
                 d->since = event->at;
 }
 
+/* Only a closing or an amendment in time waives a deadline, and not against the customer's no. */
+static bool may_waive(const Deadline *d, const Case *c, const CaseEvent *event)
+{
+        const bool sets_outcome = c->state != CASE_CLOSED || event->kind == EVENT_AMEND;
+        return event->engine < 4 || wall_is_set(d->waived_at) ||
+               (sets_outcome && !event->overrides_no && event->at.us <= d->due_at.us);
+}
+
 /* Of the last deadline, while it is not met. */
 static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, const Case *next)
 {
@@ -91,8 +101,9 @@ static void deadline_follow(Deadline *d, const Case *c, const CaseEvent *event, 
         }
         if (!text_equal(c->owner, next->owner) && case_event_done_at(event).us <= d->due_at.us)
                 deadline_hand_over(d, event, next);
-        d->waived_at = is_closed_in_time(next, d) && !is_unreachable(next) ? next->closed_at : WALL_NONE;
-        if (is_closed_in_time(next, d) && is_unreachable(next)) {
+        const bool is_waived = is_closed_in_time(next, d) && !is_unreachable(next) && may_waive(d, c, event);
+        d->waived_at = is_waived ? next->closed_at : WALL_NONE;
+        if (is_closed_in_time(next, d) && is_unreachable(next) && (event->engine < 4 || event->at.us <= d->due_at.us)) {
                 d->lacks_time = true;
                 d->former = d->former_unit = TEXT_NONE;
         }
@@ -111,10 +122,49 @@ static void deadlines_meet(DeadlineList list, const CaseEvent *event)
         }
 }
 
+static size_t deadline_count(const Case *c)
+{
+        return MAX_OF(c->measure.deadlines.count, (size_t)1);
+}
+
+static Deadline deadline_at(const Case *c, size_t index)
+{
+        return c->measure.deadlines.count > 0 ? c->measure.deadlines.items[index] : deadline_implied(c);
+}
+
+static bool is_missed(const Deadline *d, WallTime now)
+{
+        return wall_before(d->due_at, now) && !wall_is_set(d->waived_at) && !deadline_is_met_in_time(d);
+}
+
+/* An undo takes back a miss only if the undone action itself has caused it, as a mistaken reopening does. */
+static DeadlineList deadlines_restore(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
+{
+        const size_t restored = deadline_count(next);
+        DeadlineList list = { arena_array(arena, Deadline, restored + deadline_count(c)), restored };
+        bool keeps_miss = false;
+        for (size_t i = 0; i < restored; i++)
+                list.items[i] = deadline_at(next, i);
+        for (size_t i = 0; i < deadline_count(c); i++) {
+                const Deadline d = deadline_at(c, i);
+                size_t j = 0;
+                while (j < restored && list.items[j].asked_at.us != d.asked_at.us)
+                        j++;
+                const bool is_lost = j == restored || !is_missed(&list.items[j], event->at);
+                if (is_lost && is_missed(&d, event->at) && !wall_before(d.due_at, event->undone_at)) {
+                        list.items[j < restored ? j : list.count++] = d;
+                        keeps_miss = true;
+                }
+        }
+        return keeps_miss ? list : next->measure.deadlines;
+}
+
 DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
 {
         if (event->kind == EVENT_UNDO)
-                return next->measure.deadlines;
+                return event->engine >= 4 && wall_is_set(c->measure.promised_at)
+                               ? deadlines_restore(c, event, next, arena)
+                               : next->measure.deadlines;
         if (event->engine < 3 || c->state == CASE_NEW || next->mode == MODE_UNIT ||
             !wall_is_set(next->measure.asked_at))
                 return c->measure.deadlines;

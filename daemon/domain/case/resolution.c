@@ -1,10 +1,14 @@
 #include "case/resolution.h"
 
 #include "case/follow_up.h"
+#include "case/resolution_history.h"
 
 enum {
         REMINDER_HOURS = 8 /* working hours before the deadline, at most */
 };
+
+/* The case may have moved to a policy without a resolution deadline. */
+static const Delay AT_MOST_WITHOUT_POLICY = { DELAY_ELAPSED, { 30 * INT64_C(86400) * 1000000 } };
 
 static WallTime after_notice(const LadderScene *scene, WallTime from)
 {
@@ -42,9 +46,17 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
             next->is_drill || !(old || scene->policy->has_resolution))
                 return false;
 
-        const WallTime by_policy = old ? next->resolve_by_policy
-                                       : ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
-        WallTime due_at = wall_later(by_policy, last_promised(scene, next));
+        /* After a reopening by staff, the attempt goes on with its first contact and deadline. */
+        const Resolution *attempt = resolution_last(next->resolutions);
+        const WallTime began_at = attempt ? attempt->began_at : next->contacted_at;
+        const WallTime by_policy =
+                old ? next->resolve_by_policy
+                : attempt && wall_is_set(attempt->first_due_at)
+                        ? attempt->first_due_at
+                        : ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
+        const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
+        const WallTime limit = ladder_delay_from(scene, at_most, began_at);
+        WallTime due_at = wall_later(by_policy, wall_earlier(last_promised(scene, next), limit));
         if (old) /* when a commitment ends early, the owner has time to close the case */
                 due_at = wall_later(due_at, wall_earlier(old->due_at, after_notice(scene, scene->now)));
         const bool has_moved = !old || old->due_at.us != due_at.us;

@@ -83,6 +83,10 @@ static const ExportColumn REPORT[] = {
         { PHRASE("resolved on time"), "resolved_in_time.value", CELL_PERCENT },
         { PHRASE("recovery confirmed"), "recovery_confirmed.value", CELL_PERCENT },
         { PHRASE("answered"), "answered.value", CELL_PERCENT },
+        { PHRASE("resolved the first time"), "resolved_first_time.value", CELL_PERCENT },
+        { PHRASE("said no"), "said_no.value", CELL_PERCENT },
+        { PHRASE("not asked"), "not_asked.value", CELL_PERCENT },
+        { PHRASE("Missed resolution deadlines"), "resolutions_missed", CELL_WHOLE },
         { 0 },
 };
 static const ExportColumn SCORES[] = {

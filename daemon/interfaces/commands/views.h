@@ -295,14 +295,14 @@ static const char REPORT[] =
         "{<46}{/}  cases  95 % interval\n"
         "{*definitions}{?is_hidden}{;}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}{/}"
-        "{?added}{~0}{added}{/}\n{/}"
+        "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT
         "{?groups}\n{by:17}  cases       in time   median wait      won back          kept\n"
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{cases:>7}"
         "{?by=rep}" CELL("in_time_own") CELL("working_wait") "{;}" CELL("in_time") CELL("wait") "{/}"
         CELL("recovery") CELL("kept") "\n{/}{?by=rep}without our delays; waits in working hours\n{/}{/}"
-        "{?all.unresolved|all.answered.n}\n{by:17}unresolved    to resolve{?all.answered.n}     confirmed      answered{/}\n"
+        "{?all.unresolved|all.answered.n}\n{by:17}unresolved    to resolve{?all.answered.n}     confirmed      answered    noes{/}\n"
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{unresolved:>10}" CELL("resolution")
-        "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{/}\n{/}{/}"
+        "{?all.answered.n}" CELL("recovery_confirmed") CELL("answered") "{noes:>8}{/}\n{/}{/}"
         "{?all.sampled}\nContacts claimed: {all.claimed}. Customers asked: {all.sampled}.\n{by:17}claimed  asked  answered     confirmed\n"
         "{*groups}{<17}{?name}{name:name=17}{;}(none){/}{/}{claimed:>7}{sampled:>7}{confirmed.n:>10}" CELL("confirmed") "\n{/}{/}"
         "{?causes}\ncause              cases          cost\n"

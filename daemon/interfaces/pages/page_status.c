@@ -1,4 +1,5 @@
 /* page_status.c - the top of the case page: where the case stands, what is due, and what others ask of the reader. */
+#include "case/resolution_history.h"
 #include "config/taxonomy.h"
 #include "page_parts.h"
 #include "query/work_queue.h"
@@ -26,6 +27,9 @@ static void progress_write(const CasePage *page)
                 J_BOOL("is_unresolved", case_is_unresolved(c, p->now)),
                 J_BOOL("asks_customer", c->informs_customer && (c->state != CASE_CLOSED || case_claims_resolution(c))),
                 J_BOOL("is_confirmed", c->customer_view == CUSTOMER_CONFIRMS));
+        const Resolution *last = resolution_last(c->resolutions);
+        json_members(&p->q->json, J_TEXT("missed_at", page_time(p, last ? last->missed_at : WALL_NONE)),
+                     J_BOOL("has_corrected_address", last && last->is_corrected));
 }
 
 static void help_write(CasePage *page)

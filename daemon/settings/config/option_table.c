@@ -478,6 +478,8 @@ const Option OPTIONS[] = {
         { "policy.resolution", OPTION_GROUP, .sentence = "a second deadline, for closing a contacted case" },
         { "policy.resolution.within", OPTION_DELAY, .min = 1, .max = 366 * 86400, .is_required = true,
           .sentence = "time from the contact; a later commitment or appointment extends it" },
+        { "policy.resolution.at_most", OPTION_DELAY, .min = 1, .max = 366 * 86400, .fallback = "\"30 days\"",
+          .sentence = "time from the contact beyond which nothing extends it" },
         { "policy.resolution.repeat", OPTION_DELAY, .min = 1, .max = 366 * 86400, .fallback = "\"2 working days\"",
           .sentence = "how often owner and manager are notified once it has passed" },
         { "policy.attempt", OPTION_GROUP, .fallback = "{}", .sentence = "effect of an unsuccessful contact attempt" },

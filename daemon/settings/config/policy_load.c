@@ -185,6 +185,7 @@ bool policy_read(Loader *l, Setting *group, Policy *ret)
                 .has_resolution = resolution != NULL,
                 .resolve_within = setting_delay(resolution, "within"),
                 .resolve_repeat = setting_delay(resolution, "repeat"),
+                .resolve_at_most = setting_delay(resolution, "at_most"),
         };
         Buffer text = buffer_in(l->arena);
         setting_write(group, false, 0, &text);

@@ -5,6 +5,7 @@
 #include "definitions.h"
 
 #include "case/deadline.h"
+#include "resolution_figures.h"
 #include "stats/ledger.h"
 #include "store/reporting.h"
 
@@ -39,13 +40,19 @@ const FigureKind FIGURE_KINDS[FIGURE_MAX] = {
         [FIGURE_RESOLUTION] = { "resolution", QUANTITY_SECONDS, PHRASE("to resolve"),
                 PHRASE("Half of the contacted cases were closed sooner, counted from the response. Those not yet closed count too.") },
         [FIGURE_RESOLVED_IN_TIME] = { "resolved_in_time", QUANTITY_SHARE, PHRASE("resolved on time"),
-                PHRASE("Share closed by the resolution deadline, among cases that were closed or have passed it.") },
+                PHRASE("Share of cases closed without missing a resolution deadline. Each missed deadline counts, also if it was extended or the case was reopened afterwards.") },
         [FIGURE_RECOVERY_CONFIRMED] = { "recovery_confirmed", QUANTITY_SHARE, PHRASE("recovery confirmed"),
                 PHRASE("Share who say that it is resolved, among all customers who were asked. Silence is not a yes.") },
         [FIGURE_ANSWERED] = { "answered", QUANTITY_SHARE, PHRASE("answered"),
                 PHRASE("Share of those customers who answered, with yes or no.") },
         [FIGURE_KEPT_CONFIRMED] = { "kept_confirmed", QUANTITY_MONEY, PHRASE("revenue kept, confirmed"),
                 PHRASE("The part of the revenue kept whose customers say that it is resolved.") },
+        [FIGURE_RESOLVED_FIRST_TIME] = { "resolved_first_time", QUANTITY_SHARE, PHRASE("resolved the first time"),
+                PHRASE("Share who never said no, among the customers who answered.") },
+        [FIGURE_SAID_NO] = { "said_no", QUANTITY_SHARE, PHRASE("said no"),
+                PHRASE("Share who said no at least once, among the customers who were asked. A later yes does not change this.") },
+        [FIGURE_NOT_ASKED] = { "not_asked", QUANTITY_SHARE, PHRASE("not asked"),
+                PHRASE("Share of the cases recorded as resolved whose customer has not been asked.") },
 };
 /* clang-format on */
 
@@ -106,15 +113,29 @@ static void resolution_value(const Fact *f, WallTime now, double *v)
         const WallTime end = wall_is_set(f->closed_at) ? f->closed_at : now;
         if (wall_is_set(f->reached_at))
                 v[FIGURE_RESOLUTION] = seconds_between(f->asked_at, end);
-        if (wall_is_set(f->resolve_by) && (wall_is_set(f->closed_at) || wall_before(f->resolve_by, now)))
-                v[FIGURE_RESOLVED_IN_TIME] = !wall_before(f->resolve_by, end);
-        if (!wall_is_set(f->customer_asked_at) && f->customer_view == CUSTOMER_SILENT)
-                return;
-        v[FIGURE_RECOVERY_CONFIRMED] = f->customer_view == CUSTOMER_CONFIRMS;
-        v[FIGURE_ANSWERED] = f->customer_view != CUSTOMER_SILENT;
-        if (f->worth.is_known)
-                v[FIGURE_KEPT_CONFIRMED] =
-                        f->customer_view == CUSTOMER_CONFIRMS && f->outcome == OUTCOME_RECOVERED ? f->worth.number : 0;
+        if (f->worth.is_known && f->resolutions.count > 0) {
+                const CaseStage stage = case_stage(f, now);
+                if (stage >= STAGE_SILENT || fact_first_no(f, now))
+                        v[FIGURE_KEPT_CONFIRMED] =
+                                stage == STAGE_CONFIRMED && fact_value_class(f) == VALUE_KEPT ? f->worth.number : 0;
+        }
+}
+
+Fact fact_of_attempt(const Fact *f, size_t index, FactPart part)
+{
+        const Resolution *r = &f->resolutions.items[index];
+        const bool is_missers = part == PART_MISS && r->missed_by.data;
+        Fact copy = *f;
+        copy.attempt = index;
+        copy.rep = is_missers ? r->missed_by : r->rep;
+        copy.unit = is_missers ? r->missed_unit : r->unit;
+        copy.spares_rep = is_missers && r->spares_rep;
+        return copy;
+}
+
+bool fact_has_no(const Fact *f, WallTime now)
+{
+        return resolution_answer(&f->resolutions.items[f->attempt], now) == CUSTOMER_REJECTS;
 }
 
 ContactAge fact_contact_age(const Fact *f, WallTime now)
@@ -128,15 +149,14 @@ bool fact_is_unresolved(const Fact *f, WallTime now)
         return wall_is_set(f->contacted_since) && wall_is_set(f->resolve_by) && wall_before(f->resolve_by, now);
 }
 
-static void money_value(Outcome outcome, double worth, double *v)
+static void money_value(ValueClass class, double worth, double *v)
 {
-        const bool is_at_risk = value_class(outcome) == VALUE_AT_RISK;
-        if (value_class(outcome) == VALUE_CLASS_MAX)
+        if (class == VALUE_CLASS_MAX)
                 return;
-        v[FIGURE_KEPT] = outcome == OUTCOME_RECOVERED ? worth : 0;
-        v[FIGURE_AT_RISK] = is_at_risk ? worth : 0;
-        v[FIGURE_LOST] = outcome == OUTCOME_LOST ? worth : 0;
-        v[FIGURE_COST] = outcome == OUTCOME_RECOVERED ? 0 : worth;
+        v[FIGURE_KEPT] = class == VALUE_KEPT ? worth : 0;
+        v[FIGURE_AT_RISK] = class == VALUE_AT_RISK ? worth : 0;
+        v[FIGURE_LOST] = class == VALUE_LOST ? worth : 0;
+        v[FIGURE_COST] = class == VALUE_KEPT ? 0 : worth;
 }
 
 void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX])
@@ -145,6 +165,10 @@ void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static 
                 ret[i] = NAN;
         if ((parts & PART_DEADLINE) && !fact_is_excused(f))
                 times_value(f, now, ret);
+        if (parts & PART_ATTEMPT)
+                resolution_values(f, now, ret);
+        if (parts & PART_MISS)
+                ret[FIGURE_RESOLVED_IN_TIME] = 0;
         if (!(parts & PART_CASE))
                 return;
         resolution_value(f, now, ret);
@@ -157,7 +181,7 @@ void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static 
         if (f->confirmation > CONFIRMATION_ASKED && wall_is_set(f->reached_at))
                 ret[FIGURE_CONFIRMED] = f->confirmation == CONFIRMATION_YES;
         if (f->worth.is_known)
-                money_value(f->outcome, f->worth.number, ret);
+                money_value(fact_value_class(f), f->worth.number, ret);
 }
 
 bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
@@ -168,13 +192,15 @@ bool fact_value(const Fact *fact, FigureId id, WallTime now, double *ret)
         return !isnan(*ret);
 }
 
-static const FigureKind *subset_kind(Subset subset)
+static FigureKind subset_kind(Subset subset)
 {
         static const FigureKind COUNTS[SUBSET_MAX] = {
                 [SUBSET_CASES] = { "cases", .title = PHRASE("All cases") },
                 [SUBSET_MISSED] = { "missed", .title = PHRASE("Missed deadlines") },
                 [SUBSET_DELAYED] = { "delayed", .title = PHRASE("Late alerts") },
                 [SUBSET_EXCUSED] = { "excused", .title = PHRASE("No call needed") },
+                [SUBSET_NOES] = { "noes", .title = PHRASE("Not resolved, says the customer") },
+                [SUBSET_RESOLUTIONS_MISSED] = { "resolutions-missed", .title = PHRASE("Missed resolution deadlines") },
                 [SUBSET_WAITING] = { "waiting", .title = PHRASE("Waiting for a call") },
                 [SUBSET_OVERDUE] = { "overdue", .title = PHRASE("Overdue") },
                 [SUBSET_CONTACTED] = { "contacted", .title = PHRASE("Contacted") },
@@ -183,14 +209,17 @@ static const FigureKind *subset_kind(Subset subset)
                 [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
                 [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Contacted 30 or more days ago") },
         };
-        return subset < SUBSET_CASES ? &FIGURE_KINDS[subset] : &COUNTS[subset];
+        const FunnelItem item = (FunnelItem)(subset - SUBSET_FUNNEL);
+        if (subset >= SUBSET_FUNNEL && subset < SUBSET_WAITING)
+                return (FigureKind){ funnel_item_key(item), .title = funnel_item_title(item) };
+        return subset < SUBSET_CASES ? FIGURE_KINDS[subset] : COUNTS[subset];
 }
 
 /* Staff must not learn which contacts were sampled for confirmation. */
 bool subset_parse(Text key, Subset *ret)
 {
         for (Subset subset = 0; subset < SUBSET_MAX; subset++)
-                if (subset != (Subset)FIGURE_CONFIRMED && text_is(key, subset_kind(subset)->key)) {
+                if (subset != (Subset)FIGURE_CONFIRMED && text_is(key, subset_kind(subset).key)) {
                         *ret = subset;
                         return true;
                 }
@@ -199,19 +228,24 @@ bool subset_parse(Text key, Subset *ret)
 
 const char *subset_title(Subset subset)
 {
-        return subset_kind(subset)->title;
+        return subset_kind(subset).title;
 }
 
 FactPart subset_part(Subset subset)
 {
         const bool counts_deadlines = subset < SUBSET_CASES ? subset <= (Subset)FIGURE_WORKING_WAIT
                                                             : subset >= SUBSET_MISSED && subset <= SUBSET_EXCUSED;
-        return counts_deadlines ? PART_DEADLINE : PART_CASE;
+        const bool counts_attempts = subset == (Subset)FIGURE_RECOVERY_CONFIRMED || subset == (Subset)FIGURE_ANSWERED ||
+                                     (subset >= (Subset)FIGURE_RESOLVED_FIRST_TIME && subset < SUBSET_CASES) ||
+                                     subset == SUBSET_NOES;
+        if (subset == (Subset)FIGURE_RESOLVED_IN_TIME || subset == SUBSET_RESOLUTIONS_MISSED)
+                return subset == SUBSET_RESOLUTIONS_MISSED ? PART_MISS : PART_ATTEMPT | PART_MISS;
+        return counts_deadlines ? PART_DEADLINE : counts_attempts ? PART_ATTEMPT : PART_CASE;
 }
 
-bool fact_is_in(const Fact *f, Subset subset, WallTime now)
+bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now)
 {
-        double value;
+        double values[FIGURE_MAX];
         if (subset == SUBSET_UNRESOLVED)
                 return fact_is_unresolved(f, now);
         if (subset >= SUBSET_CONTACTED)
@@ -221,11 +255,15 @@ bool fact_is_in(const Fact *f, Subset subset, WallTime now)
                 return wall_is_set(f->waits_until) && (subset == SUBSET_WAITING || wall_before(f->waits_until, now));
         if (!fact_was_promised(f))
                 return false;
+        if (subset >= SUBSET_FUNNEL)
+                return funnel_items(f, now) >> (subset - SUBSET_FUNNEL) & 1;
+        if (subset >= SUBSET_NOES)
+                return subset == SUBSET_RESOLUTIONS_MISSED || fact_has_no(f, now);
+        fact_values(f, parts, now, values);
         if (subset < SUBSET_CASES)
-                return fact_value(f, (FigureId)subset, now, &value) &&
-                       (FIGURE_KINDS[subset].quantity != QUANTITY_MONEY || fabs(value) > 0);
+                return FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? fabs(values[subset]) > 0 : !isnan(values[subset]);
         if (subset == SUBSET_MISSED)
-                return fact_value(f, FIGURE_IN_TIME, now, &value) && value < 1;
+                return values[FIGURE_IN_TIME] < 1;
         return subset == SUBSET_CASES || (subset == SUBSET_DELAYED ? fact_is_delayed(f) : fact_is_excused(f));
 }
 
@@ -264,11 +302,26 @@ void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *k
                 figure_write(w, figures, id, notation);
                 if (key && id == FIGURE_CONFIRMED) /* its published place among the CSV columns */
                         json_field_text(w, key, label);
+                if (id == FIGURE_KEPT_CONFIRMED) /* likewise */
+                        json_members(w, J_INTEGER("contacted", figures->contacted), J_INTEGER("unresolved", figures->unresolved),
+                                     J_INTEGER("contacted_week", figures->contacted_by_age[AGE_WEEK]),
+                                     J_INTEGER("contacted_month", figures->contacted_by_age[AGE_MONTH]),
+                                     J_INTEGER("contacted_older", figures->contacted_by_age[AGE_OLDER]));
         }
-        json_members(w, J_INTEGER("contacted", figures->contacted), J_INTEGER("unresolved", figures->unresolved),
-                     J_INTEGER("contacted_week", figures->contacted_by_age[AGE_WEEK]),
-                     J_INTEGER("contacted_month", figures->contacted_by_age[AGE_MONTH]),
-                     J_INTEGER("contacted_older", figures->contacted_by_age[AGE_OLDER]));
+        json_members(w, J_INTEGER("noes", figures->noes), J_INTEGER("resolutions_missed", figures->resolutions_missed));
+}
+
+void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_least, const Notation *notation)
+{
+        CLEANUP(arena_freep) Arena *words = arena_new(256);
+        const Figure *first = &table->all.of[FIGURE_RESOLVED_FIRST_TIME];
+        const Text share = quantity_text(QUANTITY_SHARE, first->estimate.value, notation, words);
+        funnel_write(w, &table->funnel, at_least,
+                     first->is_enough && share.data
+                             ? phrase_with(words, notation->language,
+                                           PHRASE("Of those who answered, %share% said yes the first time."), { "share", share })
+                             : TEXT_NONE,
+                     notation);
 }
 
 void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation)
@@ -279,7 +332,7 @@ void definitions_write(JsonWriter *w, const Figures *figures, const Figures *ear
                 json_open(w, '{');
                 json_members(w, J_WORD("key", kind->key), J_WORD("title", phrase(notation->language, kind->title)),
                              J_WORD("definition", phrase(notation->language, kind->definition)));
-                json_field_bool(w, "is_hidden", id >= FIGURE_RECOVERY_CONFIRMED && id <= FIGURE_KEPT_CONFIRMED && figures->of[FIGURE_ANSWERED].moments.n == 0);
+                json_field_bool(w, "is_hidden", id >= FIGURE_RECOVERY_CONFIRMED && figures->of[FIGURE_ANSWERED].moments.n == 0);
                 const Figure *now = &figures->of[id], *then = &earlier->of[id];
                 json_field_text(w, "trend", now->is_enough && then->is_enough ? text_from(estimate_trend(then->estimate, now->estimate))
                                                                               : TEXT_NONE);

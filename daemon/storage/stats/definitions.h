@@ -14,9 +14,13 @@ typedef enum FactPart {
         PART_CASE = 1,
         PART_DEADLINE = 2,
         PART_BOTH = PART_CASE | PART_DEADLINE,
+        PART_ATTEMPT = 4, /* one attempt to resolve, but for its miss */
+        PART_MISS = 8,
 } FactPart;
 FactPart subset_part(Subset subset);
 Fact fact_of_deadline(const Fact *f, size_t index); /* with the time, rep and unit that this deadline counts for */
+Fact fact_of_attempt(const Fact *f, size_t index, FactPart part); /* with the rep and unit that this part counts for */
+bool fact_has_no(const Fact *f, WallTime now);                    /* of its attempt */
 /* NAN: it is not one of that figure's n. */
 void fact_values(const Fact *f, FactPart parts, WallTime now, double ret[static FIGURE_MAX]);
-bool fact_is_in(const Fact *f, Subset subset, WallTime now);
+bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now);

@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "definitions.h"
 #include "math/tally.h"
+#include "resolution_figures.h"
 #include "stats/ledger.h"
 #include "store/counts.h"
 #include "store/reporting.h"
@@ -59,6 +60,7 @@ typedef struct Counting {
         const FigureQuery *query;
         Arena *arena;
         Figures all;
+        CaseFunnel funnel;
         GroupSet by[GROUPINGS_MAX];
         GroupNames names[BY_MAX];
         uint16_t numbers[BY_MAX]; /* of the names of the case at hand */
@@ -213,7 +215,7 @@ static bool case_name(Counting *k, const Fact *f)
 {
         const Text *texts[] = { [BY_REP] = &f->rep, &f->unit, &f->department, &f->territory, &f->rule, &f->source };
         for (Grouping by = BY_REP; by < BY_CAUSE; by++)
-                k->numbers[by] = name_number(k, by, *texts[by]);
+                k->numbers[by] = name_number(k, by, by == BY_REP && f->spares_rep ? TEXT_NONE : *texts[by]);
         k->numbers[BY_CAUSE] = name_number(k, BY_CAUSE, config_cause(k->config, f->cause));
         if (k->query->field.data)
                 k->numbers[BY_FIELD] = name_number(k, BY_FIELD, field_text(k, f));
@@ -335,7 +337,7 @@ static int waiting_count(const Fact *fact, void *userdata)
 
 /* What a case adds to each group that it is in. */
 typedef struct Contribution {
-        bool is_case, is_claimed, is_sampled, is_excused, is_delayed;
+        bool is_case, is_claimed, is_sampled, is_excused, is_delayed, is_no, is_miss;
         double values[FIGURE_MAX];
         Moments moments[FIGURE_MAX]; /* of nothing where it has no value: adding that takes less than asking */
 } Contribution;
@@ -347,6 +349,8 @@ static void contribution_find(const Fact *f, FactPart parts, WallTime now, Contr
         ret->is_sampled = ret->is_claimed && f->confirmation != CONFIRMATION_NONE;
         ret->is_excused = (parts & PART_DEADLINE) && fact_is_excused(f);
         ret->is_delayed = (parts & PART_DEADLINE) && fact_is_delayed(f);
+        ret->is_no = (parts & PART_ATTEMPT) && fact_has_no(f, now);
+        ret->is_miss = parts & PART_MISS;
         fact_values(f, parts, now, ret->values);
         for (int id = 0; id < FIGURE_MAX; id++) {
                 const bool has_value = !isnan(ret->values[id]);
@@ -362,6 +366,8 @@ static void figures_add(Figures *to, const Contribution *c)
         to->sampled += c->is_sampled;
         to->excused += c->is_excused;
         to->delayed += c->is_delayed;
+        to->noes += c->is_no;
+        to->resolutions_missed += c->is_miss;
         for (int id = 0; id < FIGURE_MAX; id++)
                 moments_join(&to->of[id].moments, c->moments[id]);
 }
@@ -396,7 +402,7 @@ static void waits_free(WaitSamples *waits)
                 (void)munmap((char *)waits->items + freed, mapped - freed);
 }
 
-/* Without what has happened since. An amount that was given at the close stays, and so does a confirmation. */
+/* Without what has happened since. An amount that was given at the close stays, and so does a confirmed contact. */
 static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
 {
         *ret = *f;
@@ -406,10 +412,12 @@ static const Fact *fact_as_of(const Fact *f, WallTime then, Fact *ret)
                 ret->deadline.met_at = WALL_NONE;
         if (wall_before(then, f->deadline.waived_at))
                 ret->deadline.waived_at = WALL_NONE;
-        if (wall_before(then, f->customer_asked_at)) {
-                ret->customer_asked_at = WALL_NONE;
+        if (wall_before(then, f->customer_asked_at) && f->question == QUESTION_ASKED)
+                ret->question = QUESTION_PENDING;
+        while (ret->resolutions.count > 0 && wall_before(then, f->resolutions.items[ret->resolutions.count - 1].began_at))
+                ret->resolutions.count--;
+        if (f->customer_view == CUSTOMER_REJECTS && f->resolutions.count > 0 && !fact_first_no(ret, then))
                 ret->customer_view = CUSTOMER_SILENT;
-        }
         if (wall_before(then, f->second_at))
                 ret->second_score.is_known = false;
         if (wall_before(then, f->closed_at)) {
@@ -427,12 +435,29 @@ static bool is_in_period(const FigureQuery *q, WallTime t)
         return !wall_before(t, q->from) && (!wall_is_set(q->until) || wall_before(t, q->until));
 }
 
+/* The case with its attempts to resolve it. The usual one attempt, by the same rep, needs no visit of its own. */
+static int case_visit(const Fact *f, FactPart parts, WallTime now, PartVisit visit, void *userdata)
+{
+        const Resolution *items = f->resolutions.items;
+        const bool is_usual = f->resolutions.count == 1 && !wall_before(now, items->began_at) &&
+                              text_equal(items->rep, f->rep) && text_equal(items->unit, f->unit);
+        int r = visit(f, is_usual ? parts | PART_ATTEMPT : parts, userdata);
+        for (size_t i = 0; i < f->resolutions.count && !wall_before(now, items[i].began_at); i++)
+                for (FactPart part = PART_ATTEMPT; part <= PART_MISS && r >= 0; part <<= 1)
+                        if (part == PART_MISS ? resolution_is_missed(&items[i], now) : !is_usual) {
+                                const Fact copy = fact_of_attempt(f, i, part);
+                                r = visit(&copy, part, userdata);
+                        }
+        return r;
+}
+
 /* The case and each of its deadlines, as far as they are in the period. */
 static int parts_visit(const Fact *f, const FigureQuery *q, PartVisit visit, void *userdata)
 {
+        const WallTime now = wall_sub(q->now, q->ago);
         if (f->deadlines.count == 0)
-                return visit(f, PART_BOTH, userdata);
-        int r = is_in_period(q, f->asked_at) ? visit(f, PART_CASE, userdata) : 0;
+                return case_visit(f, PART_BOTH, now, visit, userdata);
+        int r = is_in_period(q, f->asked_at) ? case_visit(f, PART_CASE, now, visit, userdata) : 0;
         for (size_t i = 0; i < f->deadlines.count && r >= 0; i++) {
                 const Fact part = fact_of_deadline(f, i);
                 r = is_in_period(q, part.asked_at) ? visit(&part, PART_DEADLINE, userdata) : 0;
@@ -495,6 +520,8 @@ static int part_count(const Fact *f, FactPart parts, void *userdata)
         f = fact_with_share(k, f, &earlier);
         contribution_find(f, parts, then, &c);
         figures_add(&k->all, &c);
+        if (parts & PART_CASE)
+                funnel_add(&k->funnel, f, then);
         for (size_t i = 0; i < GROUPINGS_MAX && q->by[i]; i++) {
                 sample.groups[i] = k->numbers[q->by[i]];
                 figures_add(group_of(k, i), &c);
@@ -629,7 +656,9 @@ static FigureGroups groups_take(const Counting *k, const GroupSet *set, Grouping
         FigureGroups groups = { arena_array(arena, Figures, set->count), 0 };
         for (size_t i = 0; i < set->count; i++) {
                 const Figures *f = &set->items[i];
-                if (f->cases + f->excused + f->of[FIGURE_WAIT].moments.n == 0 &&
+                const int64_t attempts = f->noes + f->of[FIGURE_RESOLVED_IN_TIME].moments.n + f->of[FIGURE_ANSWERED].moments.n +
+                                         f->of[FIGURE_RESOLVED_FIRST_TIME].moments.n + f->of[FIGURE_NOT_ASKED].moments.n;
+                if (f->cases + f->excused + f->of[FIGURE_WAIT].moments.n + attempts == 0 &&
                     (f->waiting + f->contacted == 0 || by >= BY_WEEK))
                         continue;
                 groups.items[groups.count] = set->items[i];
@@ -648,7 +677,7 @@ static void table_make(Counting *k, Arena *arena, FigureTable *ret)
                 medians_find(k, clock);
         groups_estimate(&k->all, 1);
         group_hide(k, figures_name_accounts(k->query) ? BY_ACCOUNT : BY_NOTHING, &k->all);
-        *ret = (FigureTable){ .all = k->all };
+        *ret = (FigureTable){ .all = k->all, .funnel = k->funnel };
         for (size_t i = 0; i < GROUPINGS_MAX && k->query->by[i]; i++) {
                 groups_estimate(k->by[i].items, k->by[i].count);
                 ret->by[i] = groups_take(k, &k->by[i], k->query->by[i], arena);
@@ -726,7 +755,7 @@ static int part_select(const Fact *fact, FactPart parts, void *userdata)
         Fact f = *fact;
         f.rep = scan->subset >= SUBSET_WAITING ? f.owner : f.rep;
         if ((parts & subset_part(scan->subset)) && is_under(scan->k, q->under, f.rep) && case_name(scan->k, &f) &&
-            fact_is_in(fact_with_share(scan->k, &f, &f), scan->subset, q->now))
+            fact_is_in(fact_with_share(scan->k, &f, &f), parts, scan->subset, q->now))
                 json_put_integer(&scan->numbers, f.number);
         return 0;
 }

@@ -35,6 +35,11 @@ ValueClass value_class(Outcome outcome)
         return is_at_risk ? VALUE_AT_RISK : VALUE_CLASS_MAX;
 }
 
+ValueClass fact_value_class(const Fact *f)
+{
+        return f->outcome != OUTCOME_LOST && fact_is_disputed(f) ? VALUE_AT_RISK : value_class(f->outcome);
+}
+
 static uint64_t key_of(KeyKind kind, uint64_t bits)
 {
         return (uint64_t)kind << 62 | (bits & (UINT64_MAX >> 2));
@@ -111,7 +116,7 @@ void ledger_done(Ledger *ledger)
 
 int ledger_add(Ledger *ledger, const Fact *f)
 {
-        const ValueClass class = value_class(f->outcome);
+        const ValueClass class = fact_value_class(f);
         LedgerEntry *e = entry_ensure(ledger, holder_key(f));
         if (!e)
                 return -E2BIG;
@@ -150,7 +155,7 @@ Real ledger_worth(const Ledger *ledger, const Fact *f)
         if (isnan(e->value))
                 return (Real){ 0, f->worth.is_known };
         const ValueClass class = e->has_unclosed ? VALUE_AT_RISK : e->latest_class;
-        const bool has_share = value_class(f->outcome) == class && e->cases[class] > 0;
+        const bool has_share = fact_value_class(f) == class && e->cases[class] > 0;
         return (Real){ has_share ? entry_value(ledger, e) / e->cases[class] : 0, true };
 }
 

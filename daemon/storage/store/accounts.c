@@ -1,12 +1,7 @@
 #include "store/accounts.h"
 
 #include "store/internal.h"
-#include "store/meta.h"
 #include "values/account_name.h"
-
-enum {
-        FILL_CASES = 2000 /* per transaction */
-};
 
 typedef struct StoredAccount {
         int64_t number, key;
@@ -16,59 +11,23 @@ typedef struct StoredAccount {
 ROW_TYPE(STORED_ACCOUNT, "stored_account", StoredAccount, { OF(StoredAccount, number) },
          { AS("account", StoredAccount, key) }, { AS(FIRST_RESPONSE, StoredAccount, fields) });
 STATEMENT(SQL_ACCOUNTS_STORED, SCAN,
-          "SELECT {stored_account} FROM cases WHERE number > ? AND number <= ? AND forgotten_at IS NULL AND " IS_FACT,
+          "SELECT {stored_account} FROM cases WHERE number BETWEEN ? AND ? AND forgotten_at IS NULL AND " IS_FACT,
           .rows = &STORED_ACCOUNT);
 STATEMENT(SQL_ACCOUNT_SET, KEYED, "UPDATE cases SET account = ? WHERE number = ?");
 
-typedef struct Filling {
-        Arena *scratch;
-        StoredAccount changes[FILL_CASES];
-        size_t count;
-} Filling;
-
-static int key_compute(const void *row, void *userdata)
+int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratch)
 {
-        const StoredAccount *stored = row;
-        Filling *filling = userdata;
-        arena_reset(filling->scratch);
-        const int64_t key = account_key(account_name_in(stored->fields, filling->scratch), filling->scratch);
-        if (key != 0 && key != stored->key)
-                filling->changes[filling->count++] = (StoredAccount){ .number = stored->number, .key = key };
-        return 0;
-}
-
-/* 1: more cases are left. The meta row holds the highest of their numbers. */
-static int batch_fill(Store *store)
-{
-        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-        Filling filling = { .scratch = scratch };
-        Text stored;
-        int64_t last;
-        int r = store_meta_get(store, "accounts_unfilled", scratch, &stored);
-        if (r < 0 || !text_integer(stored, &last))
-                return MIN_OF(r, 0);
-        const int64_t left = last - FILL_CASES;
-        r = rows_visit(store->db, &SQL_ACCOUNTS_STORED, VALUES(V_INTEGER(left), V_INTEGER(last)), key_compute,
-                       &filling);
-        for (size_t i = 0; i < filling.count && r >= 0; i++)
-                r = statement_run(store->db, &SQL_ACCOUNT_SET, NULL,
-                                  VALUES(V_INTEGER(filling.changes[i].key), V_INTEGER(filling.changes[i].number)));
-        if (r >= 0)
-                r = store_meta_set(store, "accounts_unfilled",
-                                   left > 0 ? arena_textf(scratch, "%lld", (long long)left) : TEXT_NONE);
-        return r < 0 ? r : left > 0;
-}
-
-int store_accounts_fill(Store *store)
-{
-        int more = 1, r = 0;
-        while (r >= 0 && more > 0) {
-                more = store_begin(store);
-                if (more >= 0)
-                        more = batch_fill(store);
-                r = store_end(store, more);
+        StoredAccount *rows = NULL;
+        const int count =
+                rows_find(store->db, &SQL_ACCOUNTS_STORED, VALUES(V_INTEGER(first), V_INTEGER(last)), scratch, &rows);
+        int r = MIN_OF(count, 0);
+        for (int i = 0; i < count && r >= 0; i++) {
+                const int64_t key = account_key(account_name_in(rows[i].fields, scratch), scratch);
+                if (key != 0 && key != rows[i].key)
+                        r = statement_run(store->db, &SQL_ACCOUNT_SET, NULL,
+                                          VALUES(V_INTEGER(key), V_INTEGER(rows[i].number)));
         }
-        return MIN_OF(r, 0);
+        return r;
 }
 
 #define COUNTS_VALUE "value IS NOT NULL AND value_repeats = 0 AND is_drill = 0 AND first_mode IN (0, 2)"

@@ -326,6 +326,13 @@ static const EventMember MEMBERS[] = {
         { { AS("had_no_time", CaseEvent, had_no_time) }, 0 },
         { { AS("own_work", CaseEvent, worked) }, IN(CONTACT) | IN(APPOINTMENT) },
         { { AS("resolve_by_policy", CaseEvent, resolve_by_policy) }, 0 },
+        { { AS("missed_by", CaseEvent, missed_by), OURS }, 0 },
+        { { AS("missed_unit", CaseEvent, missed_unit), OURS }, 0 },
+        { { AS("spares_rep", CaseEvent, spares_rep) }, 0 },
+        { { AS("corrected_address", CaseEvent, has_corrected_address) }, ~IN(FLAGGED) },
+        { { AS("overrides_no", CaseEvent, overrides_no) }, IN(CLOSE) | IN(AMEND) },
+        { { AS("other_case", CaseEvent, other_case) }, IN(REJECT) },
+        { { AS("undone_at", CaseEvent, undone_at) }, IN(UNDO) },
 };
 
 static bool has_member(const EventMember *m, EventKind kind)

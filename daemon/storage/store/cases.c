@@ -2,6 +2,7 @@
 #include "store/cases.h"
 #include "store/accounts.h"
 #include "store/internal.h"
+#include "store/resolutions.h"
 
 #include <errno.h>
 
@@ -228,6 +229,7 @@ Case case_copy(Arena *arena, const Case *c)
                 copy.follow_ups.items[i].what = arena_text(arena, c->follow_ups.items[i].what);
         }
         copy.measure.deadlines = deadlines_copy(arena, c->measure.deadlines);
+        copy.resolutions = resolutions_copy(arena, c->resolutions);
         return copy;
 }
 

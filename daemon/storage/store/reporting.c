@@ -41,6 +41,11 @@ static int outcome_read(Db *db, Cursor *cursor, int column, Arena *arena UNUSED,
 const Codec outcome_codec = { .read = outcome_read };
 
 /* ?3: whether they are wanted. */
+#define LAST_ATTEMPT EITHER("json_extract(resolutions, '$[#-1][0]')", "(resolutions::json -> -1 ->> 0)::bigint")
+#define LAST_QUESTION                                                                                    \
+        TYPED("CASE WHEN informs_customer = 1 AND state = 3 AND resolutions IS NOT NULL THEN " QUESTION( \
+                      "cases.number", ">= " LAST_ATTEMPT, "has_tasks = 1") " ELSE 0 END",                \
+              "bigint")
 #define FIRST_FIELDS "CASE WHEN NOT " IS_OFF("?3") " THEN " FIRST_RESPONSE " END"
 ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode), .end = MODE_MAX },
          { OF(Fact, asked_at) }, { OF(Fact, promised_at) }, { AS("first_contact_at", Fact, reached_at) },
@@ -55,7 +60,9 @@ ROW_TYPE(FACT, "case", Fact, { OF(Fact, number) }, { AS("first_mode", Fact, mode
          { OF(Fact, cause) }, { AS("coalesce(amount, value)", Fact, worth) }, { OF(Fact, our_delay) },
          { OF(Fact, worked) }, { OF(Fact, score) }, { OF(Fact, second_score) }, { OF(Fact, second_at) },
          { OF(Fact, amount) }, { OF(Fact, account) }, { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) },
-         { OF(Fact, confirmation) }, { AS(FIRST_FIELDS, Fact, fields) });
+         { OF(Fact, contacted_at) }, { CODED(resolutions_codec, "resolutions", Fact, resolutions) },
+         { AS(LAST_QUESTION, Fact, question), .end = QUESTION_MAX }, { OF(Fact, confirmation) },
+         { AS(FIRST_FIELDS, Fact, fields) });
 
 #define FACTS_WHERE "SELECT {case} FROM cases WHERE " IS_FACT " AND "
 #define IS_ASKED "asked_at BETWEEN ?1 AND ?2"
@@ -80,6 +87,14 @@ static Deadline fact_deadline(const Fact *f)
                                       .unit = f->unit,
                                       .lacks_time = f->deadline.lacks_time } };
         return deadline_implied(&c);
+}
+
+bool fact_is_disputed(const Fact *f)
+{
+        bool has_no = false;
+        for (size_t i = 0; i < f->resolutions.count && !wall_is_set(f->contacted_at); i++)
+                has_no |= f->resolutions.items[i].answer == CUSTOMER_REJECTS;
+        return f->customer_view == CUSTOMER_REJECTS || (has_no && f->customer_view != CUSTOMER_CONFIRMS);
 }
 
 static int fact_visit(const void *row, void *userdata)
@@ -126,7 +141,10 @@ int store_facts_with_fields(Store *store, WallTime from, WallTime until, FactVis
 ROW_TYPE(FACT_VALUE, "value", Fact, { OF(Fact, number) }, { OF(Fact, account) },
          { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) }, { OF(Fact, owner) }, { OF(Fact, territory) },
          { OF(Fact, asked_at) }, { OF(Fact, opened_at) }, { OF(Fact, closed_at) }, { OF(Fact, forgotten_at) },
-         { CODED(outcome_codec, "outcome", Fact, outcome) }, { AS(UNLESS_REPEATED("value"), Fact, value) });
+         { CODED(outcome_codec, "outcome", Fact, outcome) }, { AS(UNLESS_REPEATED("value"), Fact, value) },
+         { OF(Fact, contacted_at) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },
+         { CODED(resolutions_codec, "CASE WHEN contacted_at IS NULL OR customer_view = 1 THEN resolutions END", Fact,
+                 resolutions) });
 #define VALUES_WHERE "SELECT {value} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " IS_ASKED " AND "
 #define IN_RANGE "number BETWEEN ?3 AND ?4"
 #define WOKEN "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4"

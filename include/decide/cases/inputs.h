@@ -33,6 +33,8 @@ int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
 void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event);
+/* Adds the owner's manager, unless they have acted or get another message from this event. */
+void event_notify_above(Txn *tx, const Subject *s, Message message, CaseEvent *event);
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason);
 int act_refuse_stranger(const Txn *tx, Act *act, Text given);
@@ -59,6 +61,8 @@ int help_answer(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* ends the r
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
 int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 const char *outcome_warning(const Case *c, Outcome outcome); /* what closing leaves open, as a phrase; NULL: nothing */
+/* Adds the manager to those who hear of a closing that overrides the customer's no. */
+void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
 
 /* details.c */

@@ -26,8 +26,9 @@
 #include "rules/rules.h"
 
 /* Stored with every event: how case_step() read it. 1 took the time of telling for that of a contact or attempt. Up to 2, a
- * case had one deadline, which an appointment did not meet. */
-enum { CASE_ENGINE = 3 };
+ * case had one deadline, which an appointment did not meet. Up to 3, later actions could excuse a missed deadline, and the
+ * customer could confirm any outcome. */
+enum { CASE_ENGINE = 4 };
 
 typedef struct CaseId {
         uint8_t bytes[16]; /* UUID version 8: 48 bits of milliseconds of `submitted`, then a hash (see id.h) */
@@ -244,6 +245,48 @@ typedef enum CustomerView {
         CUSTOMER_VIEW_MAX,
 } CustomerView;
 
+/* Outcomes of a close. */
+typedef enum Outcome {
+        OUTCOME_RECOVERED, /* these three need a contact */
+        OUTCOME_PARTLY,
+        OUTCOME_LOST,
+        OUTCOME_DECLINED, /* these do not */
+        OUTCOME_WRONG_PERSON,
+        OUTCOME_ALREADY_HANDLED,
+        OUTCOME_DUPLICATE,
+        OUTCOME_NOT_A_COMPLAINT,
+        OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
+        OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
+        OUTCOME_REACHED_BEFORE, /* in another case, within the quarantine */
+        OUTCOME_FORGOTTEN, /* it was not closed when it was erased who its customer is */
+        OUTCOME_MAX,
+} Outcome;
+
+const char *outcome_text(Outcome outcome);
+bool outcome_parse(Text text, Outcome *ret);
+
+/* One attempt to resolve a case: see resolution_history.h. */
+typedef struct Resolution {
+        int32_t sequence; /* of the event that began it */
+        WallTime began_at;
+        WallTime first_due_at, due_at; /* the resolution deadline as first set, and as extended; unset: the policy has none */
+        WallTime missed_at;            /* the first deadline that passed */
+        Text missed_by, missed_unit;   /* who is accountable for that */
+        bool spares_rep;               /* nobody had the time to prevent the miss; missed_by had the case */
+        Text rep, unit;                /* the owner, as of the closing if there is one */
+        WallTime closed_at;
+        Outcome outcome;   /* OUTCOME_MAX: not closed */
+        bool is_corrected; /* staff had changed the address to which messages go */
+        CustomerView answer;
+        WallTime answered_at;
+        WallTime ended_at; /* by a no, a new response or a reopening; unset: it describes the case as it is */
+} Resolution;
+
+typedef struct ResolutionList {
+        Resolution *items;
+        size_t count;
+} ResolutionList;
+
 /* All zeros: there is none yet. */
 typedef struct Case {
         int64_t number; /* for people */
@@ -300,6 +343,7 @@ typedef struct Case {
         bool informs_customer; /* its response qualifies for messages to the customer */
         CustomerView customer_view; /* about the last closing */
         Measure measure;
+        ResolutionList resolutions;
 } Case;
 
 /* Another case of the same customer or account, as far as an owner has to know it. */
@@ -309,26 +353,6 @@ typedef struct Linked {
         Text owner, owner_name;
         WallTime reached_at; /* unset: the call is still to come */
 } Linked;
-
-/* Outcomes of a close. */
-typedef enum Outcome {
-        OUTCOME_RECOVERED, /* these three need a contact */
-        OUTCOME_PARTLY,
-        OUTCOME_LOST,
-        OUTCOME_DECLINED, /* these do not */
-        OUTCOME_WRONG_PERSON,
-        OUTCOME_ALREADY_HANDLED,
-        OUTCOME_DUPLICATE,
-        OUTCOME_NOT_A_COMPLAINT,
-        OUTCOME_UNREACHABLE, /* after the attempts the policy asks for */
-        OUTCOME_WITHDRAWN, /* from here on nobody chooses them: the answer was changed, and asks for no call any more */
-        OUTCOME_REACHED_BEFORE, /* in another case, within the quarantine */
-        OUTCOME_FORGOTTEN, /* it was not closed when it was erased who its customer is */
-        OUTCOME_MAX,
-} Outcome;
-
-const char *outcome_text(Outcome outcome);
-bool outcome_parse(Text text, Outcome *ret);
 
 typedef struct CaseEvent {
         EventKind kind;
@@ -407,8 +431,16 @@ typedef struct CaseEvent {
         bool had_no_time; /* the owner so far could not have met the deadline: alerted too late, or not at all */
         Real worked;      /* CONTACT, APPOINTMENT: for Deadline.worked */
 
+        /* For the Resolution whose deadline passes with this event; missed_by absent: the owner */
+        Text missed_by, missed_unit;
+        bool spares_rep;
+        bool has_corrected_address; /* for Resolution.is_corrected */
+        bool overrides_no;          /* CLOSE, AMEND: the customer has said no, and was not contacted since */
+        int64_t other_case;         /* REJECT: the customer's case that takes it over, or from which it comes */
+
         /* UNDO */
         int32_t undoes; /* the sequence of that act */
+        WallTime undone_at; /* when that was recorded */
         const Case *back; /* the case as it would be without it, but for who owns it and its steps */
 } CaseEvent;
 
@@ -485,16 +517,31 @@ static inline bool case_claims_resolution(const Case *c)
         return case_is_won(c) || text_is(c->outcome, outcome_text(OUTCOME_ALREADY_HANDLED));
 }
 
+static inline bool outcome_claims_resolution(Outcome outcome)
+{
+        return outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY || outcome == OUTCOME_ALREADY_HANDLED;
+}
+
+/* The customer has said no, and nobody has contacted them or claimed a resolution since. */
+static inline bool case_ends_with_no(ResolutionList list)
+{
+        return list.count > 0 && list.items[list.count - 1].answer == CUSTOMER_REJECTS;
+}
+
 static inline bool case_is_forgotten(const Case *c)
 {
         return wall_is_set(c->forgotten_at);
 }
 
-/* It is closed, and not because it was somebody else's or another case's matter. */
+/* It is closed, and not because it was somebody else's or another case's matter. A customer who has said no can repeat it
+ * whatever the outcome is, unless another case has taken the no over. */
 static inline bool case_takes_customer_view(const Case *c)
 {
-        return c->state == CASE_CLOSED && !case_is_forgotten(c) && !text_is(c->outcome, outcome_text(OUTCOME_WRONG_PERSON)) &&
-               !text_is(c->outcome, outcome_text(OUTCOME_DUPLICATE));
+        if (c->state != CASE_CLOSED || case_is_forgotten(c))
+                return false;
+        if (case_ends_with_no(c->resolutions) || c->customer_view == CUSTOMER_REJECTS)
+                return !case_claims_resolution(c) || !case_ends_with_no(c->resolutions);
+        return !text_is(c->outcome, outcome_text(OUTCOME_WRONG_PERSON)) && !text_is(c->outcome, outcome_text(OUTCOME_DUPLICATE));
 }
 
 /* The table, for the documentation: what the event does in that state, and which one follows. NULL: it is refused. */

@@ -90,6 +90,15 @@ enum {
         EPOCH_OF_LISTS = 1 /* of MESSAGE_LIST; other messages about no case have 0 */
 };
 
+/* Why a message did not reach the customer's address. Stored. */
+typedef enum Obstacle {
+        OBSTACLE_NONE,
+        OBSTACLE_NO_ADDRESS, /* none that is valid, or one of the staff's */
+        OBSTACLE_STOPPED,
+        OBSTACLE_BOUNCED,
+        OBSTACLE_MAX,
+} Obstacle;
+
 typedef struct About About; /* what its words need: see deliver/about.h */
 
 /* The key (promise S4) is (case, epoch, rung or event, occurrence, recipient, channel). */
@@ -119,6 +128,7 @@ struct Delivery {
         Text receipt;   /* what the receiver calls it, once it was accepted; absent: it cannot be changed */
         Text changes;   /* the receipt of an earlier message, which this one takes the place of; absent: it is a new one */
         Fate fate;      /* of it; in the store only its code */
+        Obstacle obstacle;
         Hold hold;
         int64_t list; /* the number of the list that it is an entry of; 0: it goes by itself */
         int64_t rank; /* there: see list_rank() */

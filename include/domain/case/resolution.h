@@ -1,6 +1,7 @@
 /* resolution.h - the deadline for closing a contacted case: a follow-up that reminds the owner before it, and notifies the
  * manager when it passes and then at intervals.
- * It is the policy's time after the contact, or that of the last open commitment or appointment if that is later.
+ * It is the policy's time after the contact, or that of the last open commitment or appointment if that is later,
+ * but never more than `at_most` after the contact.
  * Owns:    nothing. Pure; case_step() stores what is found here with the event. */
 #pragma once
 

@@ -174,7 +174,7 @@ typedef struct Policy {
         bool returns;          /* what is still open, to who is back from an absence */
         bool requires_cause;   /* for closing as recovered, partly or lost */
         bool has_resolution;
-        Delay resolve_within, resolve_repeat;
+        Delay resolve_within, resolve_repeat, resolve_at_most;
 } Policy;
 
 bool policy_counts_as_reached(const Policy *policy, Text result);

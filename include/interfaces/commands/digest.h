@@ -4,6 +4,7 @@
 #pragma once
 
 #include "commands/page_view.h"
+#include "stats/case_funnel.h"
 
 /* Writes d->about->digest, in the message's memory; its head is absent if the store could not be read. */
 void digest_fill(const Delivery *d, Session *session, WallTime now);
@@ -22,6 +23,7 @@ int digest_opened(Session *session, Text reader, const Text *addresses, size_t c
         "{?scores}\n" begin "{scores}" end "{/}"                                                                       \
         "\n{*numbers}{name}: {text}{?before} ({before}){/}\n{/}{?aside}" begin "{aside}" end "{/}"                      \
         "{?bars}\n{bars_title}\n{*bars}  {name}: {text}\n{/}{/}"                                                       \
+        FUNNEL_TEXT                                                                                                    \
         "{*voices}\n{?words}" begin "{words}" end "{/}" begin "{who}" end "{/}"                                        \
         "{*notes}{?is_in_mail}\n{name}\n" begin "{text}" end "{?url}{url}\n{/}{*actions}{name}:\n{url}\n{/}{/}{/}"     \
         "{?link}\n{*links}{name}:\n{url}\n{/}\n{small_print}\n{/}"

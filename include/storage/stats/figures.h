@@ -7,6 +7,7 @@
 
 #include "config/config.h"
 #include "math/estimate.h"
+#include "stats/case_funnel.h"
 #include "stats/quantity.h"
 #include "store/reporting.h"
 
@@ -28,6 +29,9 @@ typedef enum FigureId {
         FIGURE_RECOVERY_CONFIRMED, /* these three: of the customers who were asked whether it is resolved */
         FIGURE_ANSWERED,
         FIGURE_KEPT_CONFIRMED,
+        FIGURE_RESOLVED_FIRST_TIME,
+        FIGURE_SAID_NO,
+        FIGURE_NOT_ASKED,
         FIGURE_MAX,
 } FigureId;
 
@@ -98,7 +102,8 @@ typedef enum ContactAge {
         AGE_MAX,
 } ContactAge;
 
-/* Times and shares on time count deadlines (case/deadline.h), of which a reopened case has several; the rest counts cases. */
+/* Times and shares on time count deadlines (case/deadline.h), of which a reopened case has several; the rest counts cases.
+ * Resolution deadlines and the customer's answers count for the rep of the attempt (case/resolution_history.h). */
 typedef struct Figures {
         Text name; /* of the group; absent: those without one, or all */
         int64_t cases;
@@ -108,6 +113,7 @@ typedef struct Figures {
         int64_t claimed, sampled; /* were reached, it is said; of these, the customer was asked */
         int64_t waiting, overdue; /* now */
         int64_t contacted, unresolved, contacted_by_age[AGE_MAX]; /* likewise */
+        int64_t noes, resolutions_missed; /* attempts, of which a case may have several */
         Figure of[FIGURE_MAX];
 } Figures;
 
@@ -119,6 +125,7 @@ typedef struct FigureGroups {
 typedef struct FigureTable {
         Figures all;
         FigureGroups by[GROUPINGS_MAX];
+        CaseFunnel funnel; /* of all */
 } FigureTable;
 
 int figures_make(Store *store, const Config *config, const FigureQuery *query, Arena *arena,
@@ -131,7 +138,10 @@ typedef enum Subset {
         SUBSET_MISSED, /* not contacted on time */
         SUBSET_DELAYED,
         SUBSET_EXCUSED,
-        SUBSET_WAITING, /* from here on they ignore the period */
+        SUBSET_NOES,
+        SUBSET_RESOLUTIONS_MISSED,
+        SUBSET_FUNNEL, /* plus a FunnelItem */
+        SUBSET_WAITING = SUBSET_FUNNEL + FUNNEL_ITEM_MAX, /* from here on they ignore the period */
         SUBSET_OVERDUE,
         SUBSET_CONTACTED,
         SUBSET_UNRESOLVED,
@@ -161,6 +171,7 @@ void figure_write(JsonWriter *w, const Figures *figures, FigureId id, const Nota
 /* Members of an open object: name, the counts, and each figure by its key. */
 void figures_write(JsonWriter *w, const Figures *figures, const Notation *notation);
 void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation);
+void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_least, const Notation *notation);
 /* The member "definitions": [{"key", "title", "definition", "is_hidden", "trend", "figure", "earlier"}], for each figure.
  * Hidden are the customers' answers, if nobody was asked. */
 void definitions_write(JsonWriter *w, const Figures *figures, const Figures *earlier, const Notation *notation);

@@ -14,6 +14,8 @@ typedef enum ValueClass {
 } ValueClass;
 
 ValueClass value_class(Outcome outcome);
+/* The same, but a case that is closed against the customer's no stays at risk, unless it is lost. */
+ValueClass fact_value_class(const Fact *f);
 
 typedef struct Ledger {
         struct LedgerEntry *entries;

@@ -6,9 +6,8 @@
 #include "case/case.h"
 #include "store/connection.h"
 
-/* Earlier releases stored the key only with quiet.links. Computes it for their cases, in transactions of its own; it
- * continues where it was interrupted, and returns at once if nothing is left. */
-int store_accounts_fill(Store *store) MUST_CHECK;
+/* For a migration: earlier releases stored the key only with quiet.links. Computes it for these cases. */
+int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratch) MUST_CHECK;
 
 /* Erasure removes a case's link to its account, so it is decided beforehand whether other cases count the same value. */
 int store_value_release(Store *store, const Case *before_erasure) MUST_CHECK;

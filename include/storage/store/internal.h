@@ -21,7 +21,8 @@ Store *store_new(const Driver *driver, const Store *writer);
 
 extern const Table store_tables[]; /* cases first; the last one has no name */
 extern const Codec name_codec;     /* a Text that is stored as its number in the table `name` */
-extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec, deadlines_codec, event_codec;
+extern const Codec policy_codec, steps_codec, follow_ups_codec, has_tasks_codec, deadlines_codec, resolutions_codec,
+        event_codec;
 extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 
 /* ---- SQL ---- */
@@ -54,6 +55,15 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR forgotten_at IS NULL THEN " value " END"
 #define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
+/* Of the questions "Is it resolved?" that the events `which` decided in case `number`: one that was accepted, else the last. */
+#define OF_QUESTION(what, number, which)                                                                            \
+        "(SELECT " what " FROM delivery AS q WHERE q.case_number = " number " AND q.message = 40 AND q.sequence " which \
+        " ORDER BY q.state = 1 DESC, q.number DESC LIMIT 1)"
+/* A Question. In a closed case, tasks are commitments, or the doubt about the outcome that a declined one has left. */
+#define QUESTION(number, which, has_tasks)                                                                               \
+        "coalesce(" OF_QUESTION("CASE WHEN q.state = 1 THEN 7 WHEN " has_tasks " THEN 5 WHEN q.state = 0 THEN 6 "        \
+                                "WHEN q.obstacle > 0 THEN q.obstacle ELSE 4 END", number, which)                         \
+        ", CASE WHEN " has_tasks " THEN 5 ELSE 0 END)"
 /* From name to name, so that it costs as many look-ups as there are channels, however many messages wait. */
 #define PENDING_CHANNELS                                                                                        \
         "WITH RECURSIVE pending (text) AS (SELECT min(channel) FROM delivery WHERE state = 0 UNION ALL SELECT " \

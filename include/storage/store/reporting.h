@@ -4,6 +4,7 @@
 
 #include "case/case.h"
 #include "store/events.h"
+#include "store/resolutions.h"
 
 /* "Did we get in touch?" Stored. */
 typedef enum Confirmation {
@@ -27,7 +28,12 @@ typedef struct Fact {
         WallTime waits_until; /* when it becomes overdue; unset: it waits for no call */
         WallTime contacted_since; /* unset: it is not in the state contacted */
         WallTime resolve_by, customer_asked_at;
+        WallTime contacted_at; /* since the last opening */
         CustomerView customer_view;
+        ResolutionList resolutions;
+        Question question; /* about the last one, if the case is closed */
+        size_t attempt;    /* only in stats/: the one that this copy stands for */
+        bool spares_rep;   /* likewise: it stands for a miss that is in no rep's figures */
         Deadline deadline;      /* the first one */
         DeadlineList deadlines; /* all of them; empty: that one is implied */
         bool is_reopening;      /* only in stats/: this copy stands for a later deadline */
@@ -43,6 +49,9 @@ typedef struct Fact {
         Confirmation confirmation;
         Text fields; /* only on request: those of its first response, as a JSON object */
 } Fact;
+
+/* The customer has said no, and has neither said yes since nor been contacted and recovered. */
+bool fact_is_disputed(const Fact *f);
 
 typedef struct SecondScore {
         Real score;

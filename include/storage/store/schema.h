@@ -7,6 +7,10 @@
 extern const char *const schema_migrations[];
 extern const int schema_version;
 
+/* Completes the migrations, in transactions of its own. It continues after an interruption, and several instances may run
+ * it at once. */
+int store_backfill(Store *store) MUST_CHECK;
+
 /* The statement that makes the view of a table that has one. */
 Text view_sql(const Table *t, Arena *arena);
 

@@ -171,16 +171,24 @@ def test_from_c5571813_on_postgresql(env):
     upgraded(env, "c5571813", "postgresql")
 
 
+def assert_attempts_are_rebuilt(site):
+    """In case 7, the customer said no and then yes. The customer of case 2 has no phone number."""
+    report = site.query("report --period all")
+    assert (report["all"]["noes"], report["funnel"]["confirmed"]) == (1, 1)
+    assert {"key": "funnel-no-address", "title": "No usable address", "count": 1} in report["funnel"]["steps"][3]["remainders"]
+
+
 def test_from_9ae739c9(env):
     site, before = upgraded_with_links(env, "9ae739c9")
     assert site.query("case 7")["case"]["customer_confirmed"] is True
     old, new = ([(row["delivery"], row["state"]) for row in rows if row["recipient"] == "customer"]
                 for rows in (before["output"]["deliveries"], site.query("deliveries")))
     assert old and new == old, "no customer gets a message because of the upgrade"
+    assert_attempts_are_rebuilt(site)
 
 
 def test_from_9ae739c9_on_postgresql(env):
-    upgraded(env, "9ae739c9", "postgresql")
+    assert_attempts_are_rebuilt(upgraded(env, "9ae739c9", "postgresql")[0])
 
 
 def test_commands_that_earlier_releases_accepted_only_warn(env):

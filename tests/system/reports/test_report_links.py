@@ -55,8 +55,8 @@ def check_links(page: Page, report: dict) -> set[str]:
             row = next(each for each in report["causes"] if each["name"] == name)
         if name := query.get("group"):
             row = next(each for each in report["groups"] if (each["name"] or "") == name.partition("=")[2])
-        if link.text.isdigit():
-            assert total(listed) == int(link.text), query
+        if link.text.isdigit() or key.startswith("funnel-"):
+            assert total(listed) == int(link.text.split()[-1]), query
         elif key in ("kept", "lost", "at_risk", "cost"):
             assert 100 * sum(numbers(listed)) == row[key]["value"], query
         elif "topic" in query:
@@ -142,27 +142,33 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
             company.ctl("close", n, "--by", "ana", "--outcome", "recovered")
 
     def views() -> list[str]:
-        digest = company.output("digest", "joe", "--of", "first", "--until", day(0))
+        digest = company.output("digest", "joe", "--of", "first", "--until", day(0), "--role", "manager")
         return [*(company.page("joe", route, query).text for route, query in (("board", ""), ("rep", "person=ana"), ("report", ""))),
                 company.output("report"), " ".join(digest.split())]
 
     assert not any("answered" in text.replace("who answered the survey", "") for text in views()), "nobody was asked"
     company.daemon.stop()
     with closing(sqlite3.connect(env.folder / "asked.db")) as store, store:     # five say yes, one says no, four say nothing
-        store.execute("UPDATE cases SET customer_asked_at = closed_at, customer_view = CASE WHEN number <= 5 THEN 2 WHEN number = 6 THEN 1 ELSE 0 END "
-                      "WHERE state = 3")
+        store.execute("UPDATE cases SET informs_customer = 1, resolutions = json_replace(resolutions, '$[0][10]', closed_at, '$[0][2]', "
+                      "CASE WHEN number <= 5 THEN 2 WHEN number = 6 THEN 1 ELSE 0 END) WHERE state = 3")
+        store.execute("UPDATE delivery SET message = 40, state = 1, ended_at = due_at, sequence = 99 WHERE number IN "
+                      "(SELECT min(number) FROM delivery WHERE case_number BETWEEN 1 AND 10 GROUP BY case_number)")
         store.execute("UPDATE cases SET resolve_by = contacted_at WHERE number = 11")
     company.daemon.start()
-    *pages, text, digest = views()
+    *pages, report, text, digest = views()
+    assert re.search(r"Customers confirm 5 of 12 cases.*Did not answer: 4.*Median time to resolve 240 h .*Unresolved ?1 ", report), report
     for page in pages:
         assert re.search(r"Unresolved ?1 .*last 7 days 1.*29 days ago 1.*Median time to resolve 240 h .*"
                          r"as recorded 100 %.*says the customer 50 %.*who answered 60 %", page), page
     assert re.search(r"not closed: 2, of which 1 unresolved.*recovery confirmed +50 %.*answered +60 %", text, re.DOTALL), text
-    assert re.search(r"Unresolved: 1\. Not closed: 2 .* to resolve: 240 h.* 100 %\. Of 10 customers asked, 60 % answered and 50 % say", digest), digest
+    assert re.search(r"Unresolved: 1\. Missed resolution deadlines: 1\. Not resolved, says the customer: 1\. Not closed: 2 .* "
+                     r"to resolve: 240 h.* 100 %\. Of 10 customers asked, 60 % answered and 50 % say", digest), digest
     [row] = spreadsheet(company.page("joe", "report", "export").body)
-    assert list(row.items())[-2:] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60")] and row["Unresolved"] == "1"
+    assert list(row.items())[-6:-3] == [("Recovery confirmed (%)", "50"), ("Answered (%)", "60"), ("Resolved the first time (%)", "83.3")]
+    assert row["Unresolved"] == "1"
     columns = company.output("report", "--by", "rep", "--csv").splitlines()[0].split(",")
     assert columns[columns.index("person") - 1] == "confirmed.part", "new columns come last"
+    assert columns[columns.index("contacted") - 1] == "kept_confirmed.range"
 
 
 def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> None:

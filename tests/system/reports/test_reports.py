@@ -78,8 +78,9 @@ def test_board_page_api_metrics_status_csv_and_dashboard_say_the_same(env: Env) 
         assert of_board.items() <= row.items()
     assert "<dd>75 %</dd>" in served("ines", path="board").text and "75 % contacted on time" in printed("status")
     file = printed("report", "--by", "department", "--html")
-    for key in ("confirmed", "recovery_confirmed", "answered", "kept_confirmed", "resolved_in_time"):
+    for key in ("confirmed", "recovery_confirmed", "answered", "kept_confirmed", "resolved_in_time", "resolved_first_time", "said_no"):
         assert figures.pop(key)["n"] == 0, "nobody is asked here, and the policy has no resolution deadline"
+    assert figures.pop("not_asked")["value"] == 1
     for text in (printed("report"), file, served("ines").text):
         assert all(figure["text"] in text and (figure["range"] or "") in text for figure in figures.values()), text
     assert not re.search(r'<link|src=|href="[^#]', file) and HOSTILE not in served("ines", "by=territory").text

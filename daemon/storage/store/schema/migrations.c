@@ -11,6 +11,7 @@
 #include "store/dead_letters.h"
 #include "store/offsets.h"
 #include "store/reporting.h"
+#include "store/resolutions.h"
 #include "store/retention.h"
 #include "store/schema.h"
 
@@ -24,6 +25,9 @@ _Static_assert(DELIVERY_PENDING == 0 && DELIVERY_ACCEPTED == 1 && DELIVERY_FAILE
 _Static_assert(DEAD_LETTER_PENDING == 1 && DEAD_LETTER_PUBLISHED == 2 && DEAD_LETTER_REPLAYED == 3 &&
                        DEAD_LETTER_LEFT == 4,
                "stored");
+_Static_assert(MESSAGE_CUSTOMER_RESOLVED == 40 && OBSTACLE_BOUNCED == 3 && QUESTION_NOT_SENT == 4 && QUESTION_ASKED == 7,
+               "stored");
+_Static_assert(OUTCOME_PARTLY == 1 && OUTCOME_ALREADY_HANDLED == 5 && OUTCOME_FORGOTTEN == 11, "stored");
 _Static_assert(COVER_AWAY == 1, "stored");
 _Static_assert(GAP_EXPIRED == 0 && GAP_SKIPPED == 1 && GAP_WHY_MAX == 2, "stored");
 _Static_assert(SILENCE_ENDING == 2 && SILENCE_OVER == 3, "stored");
@@ -783,6 +787,19 @@ const char *const schema_migrations[] = {
         /* see store/accounts.h */
         "ALTER TABLE cases ADD COLUMN value_repeats INTEGER NOT NULL DEFAULT 0;"
         "INSERT INTO meta SELECT 'accounts_unfilled', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;",
+
+        /* version 29 */
+        /* see case/resolution_history.h; backfill.c fills it */
+        "ALTER TABLE cases ADD COLUMN resolutions TEXT;"
+        "INSERT INTO meta SELECT 'resolutions_to_rebuild', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;"
+        "ALTER TABLE delivery ADD COLUMN obstacle INTEGER NOT NULL DEFAULT 0;"
+        "CREATE INDEX delivery_question ON delivery (case_number) WHERE message = 40;"
+        "UPDATE delivery SET obstacle = CASE "
+        "WHEN detail LIKE 'not sent: there is no valid %' OR detail = 'not sent: the address is in people.csv' THEN 1 "
+        "WHEN detail = 'not sent: the customer has unsubscribed' THEN 2 "
+        "WHEN detail = 'not sent: the address does not exist' THEN 3 "
+        "WHEN detail NOT LIKE 'not sent: %' AND EXISTS (SELECT 1 FROM customer_log AS l "
+        "WHERE l.case_number = delivery.case_number AND l.kind = 3) THEN 3 ELSE 0 END WHERE message = 40 AND state = 3;",
 };
 /* clang-format on */
 

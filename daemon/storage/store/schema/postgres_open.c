@@ -127,6 +127,8 @@ int store_open_postgres(const StoreLogin *login, Arena *arena, Store **ret, Text
                 r = pgsql_peek(store->db, &store->db->snapshot);
         if (r >= 0)
                 r = counters_load(store);
+        if (r >= 0)
+                r = store_backfill(store);
         if (r < 0) {
                 *reterr_message =
                         newer.data ? arena_text(arena, newer)

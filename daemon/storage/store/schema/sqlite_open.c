@@ -219,7 +219,9 @@ static int store_start(const Opening *o)
         r = sqlite_prepare(o->store->db);
         if (r >= 0)
                 r = counters_load(o->store);
-        return r == -EIO ? store_file_refuse(o, r, o->store->db->error)
+        if (r >= 0)
+                r = store_backfill(o->store);
+        return r == -EIO || r == -ENOSPC ? store_file_refuse(o, r, o->store->db->error)
                : r < 0   ? refuse_damaged(o, o->store->db->error)
                          : 0;
 }

@@ -24,6 +24,7 @@
 #include "store/problems.h"
 #include "store/promoters.h"
 #include "store/reporting.h"
+#include "store/resolutions.h"
 #include "store/responses.h"
 #include "store/retention.h"
 #include "store/schema.h"
@@ -52,6 +53,8 @@ WORDS(rating_text, Rating)
 WORDS(tally_kind_text, TallyKind)
 WORDS(silence_state_text, SilenceState)
 WORDS(hold_text, Hold)
+WORDS(outcome_text, Outcome)
+WORDS(question_text, Question)
 
 /* The core has sentences for these. */
 static const char *submitted_note_of(int number)
@@ -174,6 +177,7 @@ static const Column CASES[] = {
         { OF(Case, is_corrected), SELDOM, .back = "is_corrected" },
         { MEASURED("lacks_time", lacks_time) },
         { CODED(deadlines_codec, "deadlines", Case, measure.deadlines), OURS },
+        { CODED(resolutions_codec, "resolutions", Case, resolutions), OURS },
         { CODED(has_tasks_codec, "has_tasks", Case, follow_ups), OURS },
         { OF(Case, appointments), .back = "appointments" },
         { OF(Case, agreed_at), .back = "agreed" },
@@ -256,6 +260,46 @@ static const Column DEADLINE[] = {
           MEANS = "0: delayed, or nobody could have prevented a miss" },
         { VIEW("worked_seconds", "coalesce(own_work, CASE WHEN position = 1 THEN worked - our_delay / 1e6 END)"),
           MEANS = "the rep's working time from their alert to met_at" },
+};
+
+/* The arrays of resolution_write() in resolutions.c. `until` is the event that began the next attempt. */
+#define OF_ATTEMPT(index) TYPED(DEADLINE_AT("attempt", index), "bigint")
+#define ATTEMPT_TIME(index) DEADLINE_NUMBER("attempt", index)
+#define ATTEMPT_POSITION EITHER("a.key + 1", "a.ordinality")
+#define EACH_RESOLUTION                                                                                              \
+        "(SELECT number, first_mode, has_tasks, informs_customer, " ATTEMPT_POSITION " AS position, a.value AS attempt, " \
+        "lead(" DEADLINE_NUMBER("a.value", 0) ") OVER (PARTITION BY number ORDER BY " ATTEMPT_POSITION ") AS until "   \
+        "FROM cases, "                                                                                               \
+        EITHER("json_each(resolutions) AS a", "json_array_elements(resolutions::json) WITH ORDINALITY AS a")         \
+        " WHERE resolutions IS NOT NULL AND " IS_FACT ") AS resolution"
+#define IN_ATTEMPT "BETWEEN " OF_ATTEMPT(0) " AND coalesce(until - 1, 2147483647)"
+#define ATTEMPT_CLAIMS OF_ATTEMPT(1) " IN (0, 1, 5)"
+static const Column RESOLUTION[] = {
+        { VIEW("case_number", "number"), MEANS = "case number" },
+        { VIEW("position", "position"), MEANS = "1, 2, ... within its case" },
+        { VIEW("mode", "first_mode"), WORD(case_mode_text, MODE_MAX), MEANS = "as in v_fact" },
+        { VIEW_TIME("began_at", ATTEMPT_TIME(5)), MEANS = "the contact, or a closing without one" },
+        { VIEW_TIME("first_due_at", ATTEMPT_TIME(6)), MEANS = "resolution deadline as first set, if the policy has one" },
+        { VIEW_TIME("due_at", ATTEMPT_TIME(7)), MEANS = "the same as extended" },
+        { VIEW_TIME("missed_at", ATTEMPT_TIME(8)), MEANS = "the first deadline that passed; never cleared" },
+        { VIEW("missed_by", "CASE WHEN " OF_ATTEMPT(3) " = 0 THEN " DEADLINE_AT("attempt", 14) " END"),
+          MEANS = "who is accountable for the miss; null: nobody had time to prevent it" },
+        { VIEW_TIME("closed_at", ATTEMPT_TIME(9)), MEANS = "closing time" },
+        { VIEW("outcome", OF_ATTEMPT(1)), WORD(outcome_text, OUTCOME_MAX), MEANS = "as in v_case" },
+        { VIEW("rep", DEADLINE_AT("attempt", 12)), MEANS = "the owner, as of the closing; the answer counts for them" },
+        { VIEW("unit", DEADLINE_AT("attempt", 13)), MEANS = "their unit" },
+        { VIEW("question", "CASE WHEN " ATTEMPT_CLAIMS " THEN "
+                           QUESTION("resolution.number", IN_ATTEMPT, "has_tasks = 1 AND informs_customer = 1 AND " OF_ATTEMPT(11) " = 0") " END"),
+          WORD(question_text, QUESTION_MAX),
+          MEANS = "asked, pending, commitment (waits for one), off, no-address, stopped, bounced or not-sent (see "
+                  "v_delivery); null: no resolution is claimed" },
+        { VIEW_TIME("asked_at", OF_QUESTION("CASE WHEN q.state = 1 THEN q.ended_at END", "resolution.number", IN_ATTEMPT)),
+          MEANS = "when \"Is it resolved?\" was sent" },
+        { VIEW("address_corrected", OF_ATTEMPT(4)), MEANS = "1: staff had changed the customer's address" },
+        { VIEW("customer_confirmed", "CASE WHEN " OF_ATTEMPT(2) " = 1 THEN 0 WHEN " OF_ATTEMPT(2) " = 2 AND " ATTEMPT_CLAIMS " THEN 1 END"),
+          MEANS = "customer's answer: 1 resolved, 0 not resolved" },
+        { VIEW_TIME("answered_at", ATTEMPT_TIME(10)), MEANS = "its time" },
+        { VIEW_TIME("ended_at", ATTEMPT_TIME(11)), MEANS = "a no, a new response or a reopening; null: the current attempt" },
 };
 
 static const Column RESPONSE[] = {
@@ -381,6 +425,7 @@ static const Column DELIVERY[] = {
         { VIEW("delay_seconds", "CASE WHEN state = 1 THEN (ended_at - due_at) / 1000000 END"),
           MEANS = "from due time to acceptance" },
         { OF(Delivery, rank) },
+        { OF(Delivery, obstacle), .end = OBSTACLE_MAX },
         { OF(Delivery, language), OURS, FIXED },
         { OF(Delivery, receipt), OURS },
         { OF(Delivery, changes), OURS, FIXED },
@@ -793,6 +838,8 @@ const Table store_tables[] = {
           .where = IS_FACT },
         { TABLE(DEADLINE, EACH_DEADLINE, Deadline, "deadline"), "v_deadline",
           "one row per response deadline, as on-time figures count it" },
+        { TABLE(RESOLUTION, EACH_RESOLUTION, Resolution, "resolution"), "v_resolution",
+          "one row per attempt to resolve a case" },
         { TABLE(RESPONSE, "response", ResponseRow, "response"), "v_response",
           "one row per flagged response", .where = OF_NO_DRILL },
         { TABLE(CASE_EVENT, "case_event", EventRow, "event of case"), "v_case_event",

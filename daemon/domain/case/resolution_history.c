@@ -1,0 +1,182 @@
+#include "case/resolution_history.h"
+
+#include "case/deadline.h"
+
+enum {
+        RESOLUTIONS_MAX = 256 /* of one case; further attempts replace the last */
+};
+
+/* The event, and the list that is being made from the one of c. */
+typedef struct History {
+        const Case *c, *next;
+        const CaseEvent *event;
+        ResolutionList list;
+} History;
+
+/* The attempt that describes the case as it is; NULL: there is none. */
+static Resolution *current(const History *h)
+{
+        Resolution *r = resolution_last(h->list);
+        return r && !wall_is_set(r->ended_at) ? r : NULL;
+}
+
+static Text owner_unit(const History *h)
+{
+        const Deadline d = deadline_current(h->next);
+        const Resolution *last = resolution_last(h->list);
+        if (text_equal(d.rep, h->next->owner))
+                return d.unit;
+        return last && text_equal(last->rep, h->next->owner) ? last->unit : h->event->measure.unit;
+}
+
+static Resolution *attempt_begin(History *h, WallTime at)
+{
+        const Resolution r = { .sequence = h->next->sequence,
+                               .began_at = at,
+                               .rep = h->next->owner,
+                               .unit = owner_unit(h),
+                               .outcome = OUTCOME_MAX };
+        h->list.count += h->list.count < RESOLUTIONS_MAX;
+        *resolution_last(h->list) = r;
+        return resolution_last(h->list);
+}
+
+static void closing_record(Resolution *r, const Case *closed)
+{
+        if (!wall_is_set(r->closed_at))
+                r->closed_at = wall_later(closed->closed_at, r->began_at);
+        if (!outcome_parse(closed->outcome, &r->outcome))
+                r->outcome = OUTCOME_MAX;
+}
+
+bool resolution_is_missed_by(const Resolution *r, const CaseEvent *event)
+{
+        /* A closing at the deadline is in time, unless the timer has already reported the miss. */
+        return resolution_is_running(r) && wall_is_set(r->due_at) && !wall_is_set(r->missed_at) &&
+               (event->kind == EVENT_DUE ? r->due_at.us <= event->at.us : r->due_at.us < event->at.us);
+}
+
+static void miss_record(const History *h)
+{
+        Resolution *r = current(h);
+        if (!r || !resolution_is_missed_by(r, h->event))
+                return;
+        const bool is_named = h->event->missed_by.data != NULL;
+        r->missed_at = r->due_at;
+        r->missed_by = is_named ? h->event->missed_by : r->rep;
+        r->missed_unit = is_named ? h->event->missed_unit : r->unit;
+        r->spares_rep = h->event->spares_rep;
+}
+
+/* Whether the contact or closing that began the attempt has been taken back, with nothing that must outlast that. */
+static bool is_void(const History *h, const Resolution *r)
+{
+        const bool keeps_miss = wall_is_set(r->missed_at) && !wall_before(r->missed_at, h->event->undone_at);
+        return r->sequence >= h->event->undoes && r->answer == CUSTOMER_SILENT && !keeps_miss &&
+               h->c->state != CASE_OPEN && r->began_at.us != h->next->contacted_at.us &&
+               r->began_at.us != h->next->closed_at.us;
+}
+
+static void undo_follow(History *h)
+{
+        Resolution *r = current(h);
+        if (r && is_void(h, r))
+                h->list.count--;
+        r = resolution_last(h->list);
+        if (!r || r->answer == CUSTOMER_REJECTS)
+                return;
+
+        const bool is_closed = h->next->state == CASE_CLOSED;
+        const bool was_reopening = r->ended_at.us == h->event->undone_at.us || !wall_is_set(h->event->undone_at);
+        if (is_closed && was_reopening && r->closed_at.us == h->next->closed_at.us)
+                r->ended_at = WALL_NONE;
+        if (is_closed || wall_is_set(r->ended_at))
+                return;
+        if (r->answer == CUSTOMER_CONFIRMS) {
+                r->ended_at = h->event->at;
+        } else {
+                r->closed_at = WALL_NONE;
+                r->outcome = OUTCOME_MAX;
+        }
+}
+
+/* A no counts whatever the outcome was, and replaces a yes. Only a claimed resolution can be confirmed. */
+static void answer_record(History *h)
+{
+        const bool is_no = h->event->kind == EVENT_REJECT;
+        Resolution *r = current(h);
+        if (!is_no && (!r || r->answer != CUSTOMER_SILENT || !outcome_claims_resolution(r->outcome)))
+                return;
+        if (!r) {
+                r = attempt_begin(h, h->c->closed_at);
+                r->rep = h->c->owner;
+                closing_record(r, h->c);
+        }
+        r->answer = is_no ? CUSTOMER_REJECTS : CUSTOMER_CONFIRMS;
+        r->answered_at = h->event->at;
+        if (is_no)
+                r->ended_at = h->event->at;
+}
+
+static void reopening_follow(const History *h)
+{
+        Resolution *r = current(h);
+        if (r && (wall_is_set(r->closed_at) || h->event->kind != EVENT_REOPEN))
+                r->ended_at = h->event->at;
+}
+
+/* Makes the current attempt agree with the case. */
+static void state_follow(History *h)
+{
+        const Case *next = h->next;
+        const bool is_claim =
+                next->state == CASE_CLOSED && case_claims_resolution(next) && next->customer_view != CUSTOMER_REJECTS;
+        Resolution *r = current(h);
+        if (!r && (next->state == CASE_CONTACTED || is_claim))
+                r = attempt_begin(h, is_claim ? next->closed_at : next->contacted_at);
+        if (!r)
+                return;
+
+        if (resolution_is_running(r) && !text_equal(r->rep, next->owner)) {
+                r->unit = h->event->measure.unit;
+                r->rep = next->owner;
+        }
+        if (next->state == CASE_CLOSED) {
+                closing_record(r, next);
+        } else if (wall_is_set(next->resolve_by)) {
+                r->due_at = next->resolve_by;
+                if (!wall_is_set(r->first_due_at))
+                        r->first_due_at = wall_is_set(next->resolve_by_policy) ? next->resolve_by_policy : r->due_at;
+        }
+}
+
+/* A correction after the answer says nothing about who gave it. Earlier events know only that some detail was corrected. */
+static void correction_follow(const History *h)
+{
+        Resolution *r = current(h);
+        if (r && r->answer == CUSTOMER_SILENT)
+                r->is_corrected |= h->event->engine >= 4 ? h->event->has_corrected_address : h->next->is_corrected;
+}
+
+ResolutionList resolutions_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena)
+{
+        if (next->mode == MODE_UNIT || (c->resolutions.count == 0 && c->state <= CASE_OPEN && next->state == CASE_OPEN))
+                return c->resolutions;
+
+        History h = {
+                c, next, event, { arena_array(arena, Resolution, c->resolutions.count + 2), c->resolutions.count }
+        };
+        for (size_t i = 0; i < h.list.count; i++)
+                h.list.items[i] = c->resolutions.items[i];
+        miss_record(&h);
+        if (event->kind == EVENT_UNDO)
+                undo_follow(&h);
+        else if (c->state == CASE_CLOSED && (event->kind == EVENT_CONFIRM || event->kind == EVENT_REJECT))
+                answer_record(&h);
+        else if (c->state != CASE_OPEN && next->state == CASE_OPEN)
+                reopening_follow(&h);
+        state_follow(&h);
+        correction_follow(&h);
+        miss_record(&h); /* of a contact that is recorded late, or a closing that is undone */
+        return h.list;
+}

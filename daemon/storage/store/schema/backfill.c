@@ -1,0 +1,58 @@
+/* backfill.c - the parts of migrations that need C. A migration stores the highest case number under a key of the table meta.
+ * The cases are then processed from there downwards, in batches, and the key is removed with the last one. */
+#include <systemd/sd-daemon.h>
+
+#include "store/accounts.h"
+#include "store/meta.h"
+#include "store/resolutions.h"
+#include "store/schema.h"
+
+typedef struct Backfill {
+        const char *key;
+        int (*run)(Store *store, int64_t first, int64_t last, Arena *scratch);
+} Backfill;
+
+static const Backfill BACKFILLS[] = {
+        { "accounts_unfilled", store_accounts_fill },
+        { "resolutions_to_rebuild", store_resolutions_rebuild },
+};
+
+enum {
+        BATCH_CASES = 1000
+};
+
+/* Returns 1 if cases are left. */
+static int batch_run(Store *store, const Backfill *backfill)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 20);
+        Text stored = TEXT_NONE;
+        int64_t last = 0;
+        int r = store_meta_get(store, backfill->key, scratch, &stored);
+        if (r < 0 || !text_integer(stored, &last))
+                return r;
+        (void)sd_notifyf(0, "STATUS=upgrading the database: %lld cases left\nEXTEND_TIMEOUT_USEC=%lld", (long long)last,
+                         (long long)span_times(SPAN_MINUTE, 2).us);
+        const int64_t left = last - BATCH_CASES;
+        r = backfill->run(store, left + 1, last, scratch);
+        if (r >= 0)
+                r = store_meta_set(store, backfill->key,
+                                   left > 0 ? arena_textf(scratch, "%lld", (long long)left) : TEXT_NONE);
+        return r < 0 ? r : left > 0;
+}
+
+int store_backfill(Store *store)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(256);
+        int r = 0;
+        for (size_t i = 0; i < COUNT_OF(BACKFILLS) && r >= 0; i++) {
+                /* Asked outside a transaction, which on PostgreSQL would wait for the other instances. */
+                Text stored = TEXT_NONE;
+                r = store_meta_get(store, BACKFILLS[i].key, scratch, &stored);
+                for (int is_left = stored.data != NULL; r >= 0 && is_left > 0;) {
+                        r = store_begin(store);
+                        is_left = r < 0 ? r : batch_run(store, &BACKFILLS[i]);
+                        r = store_end(store, is_left);
+                }
+        }
+        return r;
+}
