@@ -59,8 +59,11 @@ static int case_add(const void *scanned, void *userdata)
         const bool is_open = row->state != CASE_CLOSED;
         if (is_open || account->open == 0) {
                 account->latest_case = row->number;
-                account->status =
-                        value_class(row->outcome) < VALUE_CLASS_MAX ? value_class(row->outcome) : account->status;
+                const ValueClass class = fact_value_class(&(Fact){ .outcome = row->outcome,
+                                                                   .contacted_at = row->contacted_at,
+                                                                   .customer_view = row->customer_view,
+                                                                   .resolutions = row->resolutions });
+                account->status = class < VALUE_CLASS_MAX ? class : account->status;
         }
         account->latest_at = row->asked_at;
         account->open += is_open;
@@ -75,6 +78,7 @@ static int case_add(const void *scanned, void *userdata)
                 scan->cases[at] = *row;
                 scan->cases[at].customer = arena_text(scan->arena, row->customer);
                 scan->cases[at].owner = scan->cases[at].territory = TEXT_NONE;
+                scan->cases[at].resolutions = (ResolutionList){ 0 };
         }
         account->cases++;
         return 0;

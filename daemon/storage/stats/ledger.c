@@ -26,7 +26,7 @@ typedef struct LedgerEntry {
         bool has_unclosed;
 } LedgerEntry;
 
-ValueClass value_class(Outcome outcome)
+static ValueClass value_class(Outcome outcome)
 {
         if (outcome == OUTCOME_RECOVERED || outcome == OUTCOME_LOST)
                 return outcome == OUTCOME_LOST ? VALUE_LOST : VALUE_KEPT;

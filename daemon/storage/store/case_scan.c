@@ -293,7 +293,8 @@ ROW_TYPE(ACCOUNT_CASE, "account_case", AccountCase, { OF(AccountCase, account) }
          { OF(AccountCase, state), .end = CASE_STATE_MAX }, { OF(AccountCase, mode), .end = MODE_MAX },
          { CODED(outcome_codec, "outcome", AccountCase, outcome) }, { OF(AccountCase, owner) },
          { OF(AccountCase, territory) }, { OF(AccountCase, customer) }, { OF(AccountCase, asked_at) },
-         { AS(CALL_BY, AccountCase, call_by) }, { OF(AccountCase, value) }, { OF(AccountCase, has_tasks) });
+         { AS(CALL_BY, AccountCase, call_by) }, { OF(AccountCase, value) }, { OF(AccountCase, has_tasks) },
+         DISPUTE_COLUMNS(AccountCase));
 
 int store_scan_account_cases(Store *store, const CaseFilter *filter, ScanVisitor visit_case, void *userdata)
 {

@@ -142,9 +142,7 @@ ROW_TYPE(FACT_VALUE, "value", Fact, { OF(Fact, number) }, { OF(Fact, account) },
          { AS(CUSTOMER_WITHOUT_ACCOUNT, Fact, customer) }, { OF(Fact, owner) }, { OF(Fact, territory) },
          { OF(Fact, asked_at) }, { OF(Fact, opened_at) }, { OF(Fact, closed_at) }, { OF(Fact, forgotten_at) },
          { CODED(outcome_codec, "outcome", Fact, outcome) }, { AS(UNLESS_REPEATED("value"), Fact, value) },
-         { OF(Fact, contacted_at) }, { OF(Fact, customer_view), .end = CUSTOMER_VIEW_MAX },
-         { CODED(resolutions_codec, "CASE WHEN contacted_at IS NULL OR customer_view = 1 THEN resolutions END", Fact,
-                 resolutions) });
+         DISPUTE_COLUMNS(Fact));
 #define VALUES_WHERE "SELECT {value} FROM cases WHERE is_drill = 0 AND first_mode IN (0, 2) AND " IS_ASKED " AND "
 #define IN_RANGE "number BETWEEN ?3 AND ?4"
 #define WOKEN "is_woken = 1 AND number NOT BETWEEN ?3 AND ?4"

@@ -13,8 +13,7 @@ typedef enum ValueClass {
         VALUE_CLASS_MAX, /* the outcome says nothing about revenue, such as a duplicate */
 } ValueClass;
 
-ValueClass value_class(Outcome outcome);
-/* The same, but a case that is closed against the customer's no stays at risk, unless it is lost. */
+/* By its outcome. A case that is closed against the customer's no stays at risk, unless it is lost. */
 ValueClass fact_value_class(const Fact *f);
 
 typedef struct Ledger {

@@ -63,6 +63,10 @@ typedef struct AccountCase {
         WallTime asked_at, call_by;
         Real value;
         bool has_tasks;
+        /* for fact_is_disputed() */
+        WallTime contacted_at;
+        CustomerView customer_view;
+        ResolutionList resolutions;
 } AccountCase;
 
 typedef struct CaseFacets {

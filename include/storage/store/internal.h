@@ -54,6 +54,10 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 /* Of a case: NULL if it was erased while other cases counted the same value. See store/accounts.h. */
 #define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR forgotten_at IS NULL THEN " value " END"
 #define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
+/* The columns that fact_is_disputed() needs, for a struct with a Fact's members of these names. */
+#define DISPUTE_COLUMNS(Type)                                                                       \
+        { OF(Type, contacted_at) }, { OF(Type, customer_view), .end = CUSTOMER_VIEW_MAX },          \
+        { CODED(resolutions_codec, "CASE WHEN contacted_at IS NULL OR customer_view = 1 THEN resolutions END", Type, resolutions) }
 #define IS_FACT "is_drill = 0 AND first_mode <> 3"
 /* Of the questions "Is it resolved?" that the events `which` decided in case `number`: one that was accepted, else the last. */
 #define OF_QUESTION(what, number, which)                                                                            \

@@ -135,6 +135,10 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     company = Company(env)
     company.main |= {"store.sqlite": str(env.folder / "asked.db"), "store.postgresql": None, "store.folder": None}
     company.files["policies.d/one-day.conf"] = {"policy.resolution": {"within": "5 days"}}
+    company.files["channels.d/mail.conf"] = {"channel": {"name": "mail", "type": "email", "smtp": "smtp://127.0.0.1:1", "tls": "none",
+                                                         "from": "loop@example.com", "private_network": True}}
+    company.people["joe"]["channels"] += " mail"
+    company.main["digest"] = {"readers": ({"to": "joe", "role": "manager"},)}
     company.start(*(complaint(f"c{n}", "ana", hours_ago=24 * 10) for n in range(1, 13)))
     for n in range(1, 13):
         company.ctl("contact", n, "--by", "ana", *(["--at", f"{day(-9)} 12:00"] if n == 11 else []))
@@ -142,7 +146,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
             company.ctl("close", n, "--by", "ana", "--outcome", "recovered")
 
     def views() -> list[str]:
-        digest = company.output("digest", "joe", "--of", "first", "--until", day(0), "--role", "manager")
+        digest = company.output("digest", "joe", "--of", "week", "--until", day(-8))
         return [*(company.page("joe", route, query).text for route, query in (("board", ""), ("rep", "person=ana"), ("report", ""))),
                 company.output("report"), " ".join(digest.split())]
 
