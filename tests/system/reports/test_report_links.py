@@ -172,7 +172,7 @@ def test_every_view_shows_the_resolution_and_what_customers_confirmed(env: Env) 
     assert row["Unresolved"] == "1"
     columns = company.output("report", "--by", "rep", "--csv").splitlines()[0].split(",")
     assert columns[columns.index("person") - 1] == "confirmed.part", "new columns come last"
-    assert columns[columns.index("contacted") - 1] == "kept_confirmed.range"
+    assert columns[columns.index("contacted") - 1] == "kept_confirmed.high"
 
 
 def test_a_list_says_when_its_cases_have_more_deadlines_than_rows(env: Env) -> None:
