@@ -171,6 +171,22 @@ static void value_warnings_write(const Writer *x)
                                         { "n", count(x, r->unreadable) }));
 }
 
+static void volume_warnings_write(const Writer *x)
+{
+        const Volume *v = &x->volume;
+        if (v->stragglers > 0)
+                json_put_text(x->w, say(x,
+                                        PHRASE("Weekly figures end on %date%, when the survey seems to have ended. "
+                                               "Later responses: %n%"),
+                                        { "date", date(x, v->last_day) }, { "n", count(x, v->stragglers) }));
+        if (v->paused_weeks > 0)
+                json_put_text(x->w, say(x,
+                                        PHRASE("The survey paused for %paused% of %weeks% weeks. Weekly figures and "
+                                               "the length of a pilot count only the weeks in which it ran"),
+                                        { "paused", count(x, lround(v->paused_weeks)) },
+                                        { "weeks", count(x, lround(v->paused_weeks + v->weeks)) }));
+}
+
 static void warnings_write(const Writer *x)
 {
         const Assessment *a = x->a;
@@ -223,6 +239,7 @@ static void warnings_write(const Writer *x)
         if (x->plan->counts)
                 json_put_text(x->w, say(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
         value_warnings_write(x);
+        volume_warnings_write(x);
         if (a->columns->is_unit_guessed)
                 json_put_text(x->w,
                               words(x, PHRASE("The unit column may hold answers instead of units; check --unit")));

@@ -27,12 +27,6 @@ static Text rounded(const Writer *x, double value, int digits)
                        : amount(x, QUANTITY_COUNT, round(value / step) * step);
 }
 
-static Text date(const Writer *x, int64_t day)
-{
-        const Civil c = civil_from_days(day);
-        return arena_textf(x->arena, "%s %d", wording_date(x->arena, x->notation.language, c).data, (int)c.year);
-}
-
 static double flagged_share(const GroupCount *g)
 {
         return (double)g->flagged / (double)g->scored;

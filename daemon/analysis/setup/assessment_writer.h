@@ -1,6 +1,7 @@
 /* assessment_writer.h - what the parts of an assessment's JSON are written with. */
 #pragma once
 
+#include "message/wording.h"
 #include "report/plot.h"
 #include "setup/assessment.h"
 #include "setup/volume.h"
@@ -27,6 +28,12 @@ static inline Text words(const Writer *x, const char *english)
 static inline Text count(const Writer *x, int64_t n)
 {
         return quantity_text(QUANTITY_COUNT, (double)n, &x->notation, x->arena);
+}
+
+static inline Text date(const Writer *x, int64_t day)
+{
+        const Civil c = civil_from_days(day);
+        return arena_textf(x->arena, "%s %d", wording_date(x->arena, x->notation.language, c).data, (int)c.year);
 }
 
 static inline Text money(const Writer *x, double value, Text currency)

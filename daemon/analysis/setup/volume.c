@@ -3,21 +3,30 @@
 #include <math.h>
 
 enum {
-        PAUSE_DAYS = 35
+        PAUSE_DAYS = 35,
+        FEW_ONE_IN = 20, /* so few of the responses are no round of the survey */
+        STRAGGLING_DAYS_MIN = 14,
+        STRAGGLING_SLOWDOWN = 10,
 };
 
 typedef struct Stretch {
         double days, flagged;
 } Stretch;
 
-/* The last days of the file. A yearly survey would look like little work if the months between its rounds counted, so a
- * long pause counts as a week. */
+/* From a day to the next one with responses. A yearly survey would look like little work if the months between its rounds
+ * counted, so a long pause counts as a week. */
+static double gap_counted(const GroupCount *day)
+{
+        const int64_t gap = day[1].key - day->key;
+        return (double)(gap > PAUSE_DAYS ? 7 : gap);
+}
+
+/* The last days of the file. */
 static Stretch stretch_last(const GroupList *days, double days_max)
 {
         Stretch s = { 0 };
         for (size_t i = days->count; i > 0; i--) {
-                const int64_t gap = i < days->count ? days->items[i].key - days->items[i - 1].key : 1;
-                s.days += (double)(gap > PAUSE_DAYS ? 7 : gap);
+                s.days += i < days->count ? gap_counted(&days->items[i - 1]) : 1;
                 if (s.days > days_max)
                         return (Stretch){ days_max, s.flagged };
                 s.flagged += (double)days->items[i - 1].flagged;
@@ -33,6 +42,33 @@ static bool clearly_differs(Stretch part, Stretch whole)
                fabs(part.flagged - expected) > 3 * sqrt(expected * (1 - share));
 }
 
+/* Notes the long pauses, and returns the days without a long, thin tail of late responses. */
+static GroupList rounds_find(const GroupList *days, double all_days, Volume *v)
+{
+        GroupList running = *days;
+        int64_t total = 0, before = 0;
+        double elapsed = 1, paused = 0;
+        for (size_t i = 0; i < days->count; i++)
+                total += days->items[i].scored;
+        for (size_t i = 0; i + 1 < days->count && v->stragglers == 0; i++) {
+                const GroupCount *day = &days->items[i];
+                before += day->scored;
+                const int64_t after = total - before;
+                const double remaining = all_days - elapsed;
+                if (MIN_OF(before, after) * FEW_ONE_IN > total)
+                        paused += (double)(day[1].key - day->key) - gap_counted(day);
+                if (after * FEW_ONE_IN <= total && elapsed >= 7 && remaining >= STRAGGLING_DAYS_MIN &&
+                    (double)after / remaining * STRAGGLING_SLOWDOWN < (double)before / elapsed) {
+                        v->stragglers = after;
+                        v->last_day = day->key;
+                        running.count = i + 1;
+                }
+                elapsed += gap_counted(day);
+        }
+        v->paused_weeks = 2 * paused > all_days ? paused / 7 : 0;
+        return running;
+}
+
 Volume volume_of(const GroupList *days)
 {
         static const int RECENT_WEEKS[] = { 8, 4 };
@@ -40,9 +76,12 @@ Volume volume_of(const GroupList *days)
         if (all.days < 7)
                 return (Volume){ NAN, NAN };
         Volume v = { all.days / 7, 7 / all.days };
-        Stretch current = all;
+        const GroupList running = rounds_find(days, all.days, &v);
+        Stretch current = stretch_last(&running, INFINITY);
+        if (v.stragglers > 0 && all.flagged > 0)
+                v.weekly_share = current.flagged / all.flagged * 7 / current.days;
         for (size_t i = 0; i < COUNT_OF(RECENT_WEEKS); i++) {
-                const Stretch recent = stretch_last(days, 7 * RECENT_WEEKS[i]);
+                const Stretch recent = stretch_last(&running, 7 * RECENT_WEEKS[i]);
                 if (!clearly_differs(recent, current))
                         continue;
                 current = recent;

@@ -68,6 +68,21 @@ def test_an_accounts_latest_value_counts_once(env: Env) -> None:
     assert ctl("assess", ours)["revenue_at_risk"] == 1000
 
 
+def volume(env: Env, days: list[int]) -> tuple[float, str]:
+    result = ctl("assess", export(env, {"Date": [date(2025, 1, 6) + timedelta(days=day) for day in days], "NPS": [3] * len(days)}))
+    return result["workload"]["calls_per_week"], "".join(result["warnings"])
+
+
+def test_stragglers_do_not_set_the_weekly_figure(env: Env) -> None:
+    calls, warning = volume(env, [*range(21)] * 10 + [25, 33, 50, 70, 84])
+    assert calls == pytest.approx(70) and "end on 26 Jan 2025" in warning
+
+
+def test_pauses_between_waves_are_stated(env: Env) -> None:
+    assert "paused for 34 of 40 weeks" in volume(env, [91 * wave + day for wave in range(4) for day in range(5)] * 5)[1]
+    assert volume(env, [-400, *range(70)])[1] == ""
+
+
 def test_less_than_a_week_gives_no_weekly_figure() -> None:
     file = EXPORTS / "05a-two-days.csv"
     result = ctl("assess", file)

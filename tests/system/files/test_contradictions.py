@@ -6,6 +6,7 @@ import json
 import re
 import shlex
 import tempfile
+from datetime import date, timedelta
 from pathlib import Path
 
 from harness.core import CTL, Env
