@@ -158,6 +158,13 @@ static void value_warnings_write(const Writer *x)
                                         PHRASE("Revenue at risk is taken from “%column%”, but there is also %others%; "
                                                "choose with --value"),
                                         { "column", leaf_title(column->leaf) }, { "others", buffer_text(&rivals) }));
+        if (column->possible_account)
+                json_put_text(x->w,
+                              say(x,
+                                  PHRASE("Rows with the same “%other%” have the same “%column%”. If they are one "
+                                         "account, revenue at risk is too high: choose that column with --account"),
+                                  { "other", leaf_title(column->possible_account) },
+                                  { "column", leaf_title(column->leaf) }));
         for (const CurrencySum *sum = r->sums; !x->has_revenue && sum < r->sums + r->sum_count; sum++)
                 if (sum->accounts > 0)
                         buffer_putf(&sums, "%s" TEXT_F, sums.len > 0 ? "; " : "",

@@ -215,6 +215,53 @@ static const SampleLeaf *account_find(const ResponseSample *s, const SourcePlan 
         return found;
 }
 
+/* Different customers with the same entry in the column have the same amount, with few exceptions. */
+static bool determines_amount(const ResponseSample *s, const SampleLeaf *column, const SampleLeaf *amounts,
+                              const SampleLeaf *customer)
+{
+        enum {
+                REPEATS_MIN = 5
+        };
+        size_t same = 0, different = 0;
+        for (size_t i = 0; i < s->count; i++) {
+                for (size_t j = i; j-- > 0 && column->values[i].len > 0 && amounts->values[i].len > 0;) {
+                        if (!text_equal(column->values[i], column->values[j]) || amounts->values[j].len == 0 ||
+                            (customer && text_equal(customer->values[i], customer->values[j])))
+                                continue;
+                        const bool is_same = text_equal(amounts->values[i], amounts->values[j]);
+                        same += is_same;
+                        different += !is_same;
+                        break;
+                }
+        }
+        return same >= REPEATS_MIN && same >= 4 * different;
+}
+
+/* A plan, a product or a number of seats also determines an amount, and any column determines a constant one. So a column
+ * needs the name of a customer, or else many different amounts. */
+static const SampleLeaf *possible_account_find(const ResponseSample *s, const SourcePlan *plan,
+                                               const SampleLeaf *amounts)
+{
+        enum {
+                AMOUNTS_MIN = 8
+        };
+        for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
+                const bool is_id = words_have(words_last(leaf->words), ID_WORDS);
+                const bool has_suffix = is_id || words_have(words_last(leaf->words), "name");
+                const Referent referent =
+                        words_referent(words_last(has_suffix ? words_without_last(leaf->words) : leaf->words));
+                const bool is_named = referent == REFERENT_PERSON || referent == REFERENT_ACCOUNT;
+                const bool may_be = referent == REFERENT_UNKNOWN && amounts->distinct >= AMOUNTS_MIN &&
+                                    (is_id || leaf->numbers + leaf->times == 0) && !money_words(leaf).data &&
+                                    !words_have(leaf->words, "produ*|item|sku|arti*|model*|tari*|package|tier");
+                if ((is_named || may_be) && leaf != amounts && leaf->distinct > 2 &&
+                    source_plan_has_spare(plan, s, leaf) &&
+                    determines_amount(s, leaf, amounts, source_plan_leaf(plan, FIELD_CUSTOMER)))
+                        return leaf;
+        }
+        return NULL;
+}
+
 void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text currency, ValueColumn *v)
 {
         if (!v->leaf)
@@ -225,6 +272,7 @@ void value_column_complete(const ResponseSample *s, const SourcePlan *plan, Text
         }
         const Text heading = arena_join(s->arena, v->leaf->name, TEXT(" "), sample_question(s, v->leaf));
         v->account = v->account ? v->account : account_find(s, plan);
+        v->possible_account = v->account || v->is_per_case ? NULL : possible_account_find(s, plan, v->leaf);
         v->account = v->account && v->account->path.data && !v->is_per_case ? v->account : NULL;
         v->label = currency;
         v->currency = currency_in(s->arena, heading);

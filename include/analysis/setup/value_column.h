@@ -11,6 +11,7 @@ typedef struct ValueColumn {
 
         LeafList rivals; /* other columns with amounts, unless the user has chosen */
         bool is_guessed;
+        const SampleLeaf *possible_account; /* without an account: a column that determines the value; NULL: none */
         const SampleLeaf *currencies; /* the column that names each row's; NULL: none */
         Text currency, label;         /* by the heading, and by the user; absent: none */
         double factor;                /* 1,000 if the heading says that the amounts are thousands */

@@ -68,6 +68,19 @@ def test_an_accounts_latest_value_counts_once(env: Env) -> None:
     assert ctl("assess", ours)["revenue_at_risk"] == 1000
 
 
+def test_a_column_that_determines_the_value_is_offered_as_the_account(env: Env) -> None:
+    people, groups = {"Email": [f"c{i}@example.com" for i in range(100)], "NPS": NPS}, [f"Org {i % 11}" for i in range(100)]
+    varied = [1000 + 50 * (i % 11) for i in range(100)]
+    for heading, values in ("Client", [1000] * 100), ("Customer name", varied), ("Tenant", varied):
+        file = export(env, people | {heading: groups, "ARR": values})
+        assert [heading in warning and "--account" in warning for warning in ctl("assess", file)["warnings"]] == [True]
+    for options in ("--account", "Tenant"), ("--account", "none"), ("--value-per", "case"):
+        assert ctl("assess", file, *options)["warnings"] == []
+    for columns in ({"Product": groups, "ARR": varied}, {"City": groups, "ARR": [1000] * 100}, {"Client": groups, "ARR": range(100, 200)},
+                    {"Seats": [value // 50 for value in varied], "ARR": varied}, {"Customer type": ["Basic", "Pro"] * 50, "ARR": [90, 900] * 50}):
+        assert ctl("assess", export(env, people | columns))["warnings"] == [], list(columns)
+
+
 def volume(env: Env, days: list[int]) -> tuple[float, str]:
     result = ctl("assess", export(env, {"Date": [date(2025, 1, 6) + timedelta(days=day) for day in days], "NPS": [3] * len(days)}))
     return result["workload"]["calls_per_week"], "".join(result["warnings"])
