@@ -314,7 +314,10 @@ static void omissions_write(const Writer *x)
                 { a->anonymous, "customer", PHRASE("Dissatisfied but anonymous, so not called: %n%.") },
                 { a->duplicates, "id", PHRASE("Rows that repeat a response ID, not counted: %n%.") },
                 { a->other_answers, "question", PHRASE("Answers to other questions, not counted: %n%.") },
-                { a->ignored, NULL, PHRASE("Previews and tests, not counted: %n%.") },
+                { a->ignored, NULL,
+                  x->plan->detected.status
+                          ? PHRASE("Rows with the status of a preview, a test, spam or no response, not counted: %n%.")
+                          : PHRASE("Previews and tests, not counted: %n%.") },
                 { a->unreadable, NULL, PHRASE("Unreadable rows, not counted: %n%.") },
                 { a->has_forgotten ? ASSESS_REMEMBERED_MAX : 0, NULL,
                   PHRASE("IDs were compared in batches of %n%, so some repeats may count twice.") },

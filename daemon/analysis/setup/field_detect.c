@@ -226,6 +226,10 @@ static TimeTier time_tier(const Detector *d, const SampleLeaf *leaf)
                 "heure|et|und|y|de";
         const Referent referent = leaf_referent(leaf);
         const bool is_own = leaf->owner <= REFERENT_EVENT || (leaf->owner == REFERENT_OTHER && closeness(d, leaf) > 0);
+        /* Beside a response's ID, as in Qualtrics' exports, it is not the start of a contract or a job. */
+        if (is_own && !d->is_for_alerts && text_is(leaf->words, " start date ") &&
+            sample_named(d->sample, "response id"))
+                return TIME_UNNAMED;
         if (!is_own ||
             words_have(leaf->words, "start*|begin*|beginn|debut|inicio|landed|sent|opened|invit*|shown|seen|"
                                     "due|expir*|sign*|joined|enrol*|regist*|since|seit|*birth*|dob|geburts*|first|"
@@ -445,6 +449,53 @@ static bool is_comment(const Detector *d, const SampleLeaf *leaf)
                   words_have(leaf->words, "name|title|subject|address|street|city|description")));
 }
 
+/* "Not responded" may also say that the company has not replied to a review, so it counts only if 0 stands in for the
+ * score of all such rows. */
+static bool marks_unanswered(const Detector *d, const SampleLeaf *column, Text status)
+{
+        enum {
+                ZEROS_MIN = 3
+        };
+        size_t zeros = 0;
+        for (size_t i = 0; d->score && i < d->sample->count; i++) {
+                double score;
+                if (!text_is_in_any_case(column->values[i], status.data) || d->score->values[i].len == 0)
+                        continue;
+                if (!text_number(d->score->values[i], &score) || score != 0)
+                        return false;
+                zeros++;
+        }
+        return zeros >= ZEROS_MIN;
+}
+
+static bool marks_any(const Detector *d, const SampleLeaf *column, Text status)
+{
+        for (size_t i = 0; i < d->sample->count; i++)
+                if (text_is_in_any_case(column->values[i], status.data))
+                        return true;
+        return false;
+}
+
+static void status_detect(Detector *d)
+{
+        static const struct {
+                const char *statuses;
+                bool (*applies)(const Detector *d, const SampleLeaf *column, Text status);
+        } KINDS[] = {
+                { "survey preview|survey test|preview|test|spam", marks_any },
+                { "not responded|no response|not answered|unanswered|not started|sent|invited|pending|bounced|expired",
+                  marks_unanswered },
+        };
+        const SampleLeaf *column = sample_named(d->sample, "response type|response status|survey status|status");
+        Buffer b = buffer_in(d->arena);
+        for (size_t i = 0; column && column->owner <= REFERENT_EVENT && i < COUNT_OF(KINDS); i++)
+                for (Text rest = text_from(KINDS[i].statuses), status; text_split(&rest, '|', &status);)
+                        if (KINDS[i].applies(d, column, arena_text(d->arena, status)))
+                                buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? "|" : "", TEXT_ARG(status));
+        d->found.status = b.len > 0 ? column : NULL;
+        d->found.ignored_statuses = buffer_text(&b);
+}
+
 Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTime now, bool is_for_alerts)
 {
         static const FieldId PLAIN[] = { FIELD_NAME,       FIELD_PHONE,    FIELD_ACCOUNT,    FIELD_TERRITORY,
@@ -462,6 +513,7 @@ Detection fields_detect(const ResponseSample *s, const SampleLeaf *score, WallTi
         d.found.last_name = sample_named(s, "last name|family name|surname|recipient last name|nachname|nom|last");
         d.found.test_flag = sample_named(s, "is test|is test data|test mode|is preview");
         d.found.channel = sample_named(s, "distribution channel|collection mode");
+        status_detect(&d);
         LeafList texts = { 0 };
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++)
                 if (is_comment(&d, leaf))

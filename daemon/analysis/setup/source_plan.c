@@ -198,6 +198,16 @@ static const char *test_field_put(Buffer *b, const Detection *d)
         return "distribution in ['preview', 'test']";
 }
 
+/* Returns the condition for the rows that are no responses by their status, and for what `ignore` selects. */
+static const char *status_field_put(Buffer *b, const Detection *d, const char *ignore)
+{
+        buffer_putf(b, "    response_status = { at = %s; default = \"unknown\"; };\n",
+                    conf_quote(b->arena, d->status->path));
+        return arena_textf(b->arena, "%s%sresponse_status matches /^(%s)$/i", ignore ? ignore : "",
+                           ignore ? " or " : "", d->ignored_statuses.data)
+                .data;
+}
+
 /* Returns the condition for the answers to other questions, and for what `ignore` selects. */
 static const char *question_field_put(Buffer *b, const SourcePlan *plan, const char *ignore)
 {
@@ -226,6 +236,8 @@ static void other_fields_put(Buffer *b, const SourcePlan *plan, const ResponseSa
         for (size_t i = 0; i < COUNT_OF(plan->scores) && plan->scores[i].leaf; i++)
                 score_put(b, &plan->scores[i]);
         const char *ignore = is_generic ? test_field_put(b, &plan->detected) : NULL;
+        if (is_generic && plan->detected.status)
+                ignore = status_field_put(b, &plan->detected, ignore);
         if (plan->question.data)
                 ignore = question_field_put(b, plan, ignore);
         buffer_put_literal(b, "  };\n");

@@ -14,6 +14,8 @@ typedef struct Detection {
         LeafList guessed_comments; /* those of them whose headings do not ask for comments */
         LeafList other_texts; /* like comments, but praise, choices or unrelated */
         const SampleLeaf *test_flag, *channel; /* these tell previews from real responses */
+        const SampleLeaf *status; /* if it marks rows of the sample as no responses */
+        Text ignored_statuses;    /* its values that do, in lower case, separated by '|' */
 } Detection;
 
 /* score: NULL if it is not known. now: unset for an export of past responses, whose times need not be recent.

@@ -143,6 +143,20 @@ def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) ->
         assert all("headings are missing" in message for message in refusals(env, file, 65)), row
 
 
+def test_rows_whose_status_is_no_response_are_not_scored(env: Env) -> None:
+    for statuses in ["Not responded"] * 6, ["Survey Preview", "Survey Test", "Spam"] * 2:
+        file = export(env, {"Status": ["Completed"] * 100 + statuses, "NPS": NPS + [0] * 6})
+        assert flagged(env, file) == [20, 20] and ctl("assess", file)["ignored"] == 6
+    unanswered_by_staff = export(env, {"Status": ["Responded", "Not responded"] * 50, "NPS": [0, 0, *NPS[2:]]})
+    assert flagged(env, unanswered_by_staff) == [22, 22]
+
+
+def test_the_start_of_a_response_is_its_date_if_there_is_no_other(env: Env) -> None:
+    columns = {"StartDate": [f"2026-03-{1 + i % 28:02}" for i in range(100)], "NPS": NPS}
+    assert ctl("assess", export(env, columns | {"ResponseId": range(100)}))["workload"]["weeks"] == 4
+    assert ctl("assess", export(env, columns | {"Employee ID": range(100)}))["workload"]["weeks"] is None
+
+
 def test_ordinary_files_raise_no_question(env: Env) -> None:
     people, groups = [f"c{i}" for i in range(100)], [("Detractor", "Passive", "Promoter")[(score > 6) + (score > 8)] for score in NPS]
     for columns in ({"Customer ID": people, "NPS": NPS, "Count": [1 + i % 4 for i in range(100)]},
