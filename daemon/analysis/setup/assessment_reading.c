@@ -245,6 +245,9 @@ static void warnings_write(const Writer *x)
                         json_put_text(x->w, words(x, doubts[i].text));
         if (x->plan->counts)
                 json_put_text(x->w, say(x, COUNTS_WARNING, { "column", leaf_title(x->plan->counts) }));
+        const SampleLeaf *twin = contradiction_twin(&a->columns->sample, x->plan);
+        if (twin)
+                json_put_text(x->w, say(x, TWIN_WARNING, { "column", leaf_title(twin) }));
         value_warnings_write(x);
         volume_warnings_write(x);
         if (a->columns->is_unit_guessed)

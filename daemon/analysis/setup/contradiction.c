@@ -174,12 +174,19 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
         const bool has_details = source_plan_leaf(plan, FIELD_ID) || source_plan_leaf(plan, FIELD_CUSTOMER) ||
                                  source_plan_comments(plan, s->arena).count > 0;
         const bool lists_scale = score->distinct == score->filled && is_in_scale_order(s, plan->scores);
-        if (s->count < 2 || (has_details && !lists_scale))
+        if (s->count < 2)
                 return NULL;
         for (const SampleLeaf *leaf = s->leaves; leaf < s->leaves + s->leaf_count; leaf++) {
                 const double largest = leaf == score ? -1 : largest_count(s, leaf);
                 if (largest <= 0 || (largest == 1 && leaf->distinct == 1))
                         continue;
+                if (has_details && !lists_scale) { /* a plain "Count" may be of anything */
+                        if (names_count(leaf) && largest > 1 &&
+                            words_have(leaf->words, "responses|respondents|antworten|nennungen|respuestas|reponses|"
+                                                    "repondants|respostas|الردود|المستجيبين"))
+                                plan->counts = leaf;
+                        continue;
+                }
                 const bool is_named =
                         names_count_clearly(leaf) || (names_count(leaf) && s->count >= 2 * SUMMARY_ROWS_MIN);
                 const bool is_beside_scale = lists_scale && !has_details && !source_plan_leaf(plan, FIELD_SUBMITTED) &&
@@ -382,6 +389,24 @@ const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *a
                                    given.data ? ", and --question fits none or several" : "", questions_text(s, &list))
                         .data;
         sample_narrow(s, column, plan->question, answers);
+        return NULL;
+}
+
+/* ---- Scores in two columns ---- */
+
+const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan)
+{
+        const ScoreChoice *score = plan->scores;
+        for (const SampleLeaf *leaf = s->leaves; score->leaf && leaf < s->leaves + s->leaf_count; leaf++) {
+                size_t on_scale = 0, shared = 0;
+                for (size_t i = 0; i < s->count; i++) {
+                        on_scale += isnan(score_value(score, leaf->values[i])) ? 0 : 1;
+                        shared += leaf->values[i].len > 0 && score->leaf->values[i].len > 0;
+                }
+                if (shared == 0 && on_scale * 20 > s->count && leaf_is_mostly(leaf, on_scale) &&
+                    leaf != plan->scores[1].leaf && (leaf->distinct > 2 || score_is_named(s, leaf)))
+                        return leaf;
+        }
         return NULL;
 }
 

@@ -151,6 +151,9 @@ static void doubts_warn(Previewer *x, const SourcePlan *plan)
         if (plan->counts)
                 buffer_putf(b, "%s\n",
                             phrase_with(b->arena, NULL, COUNTS_WARNING, { "column", leaf_title(plan->counts) }).data);
+        const SampleLeaf *twin = contradiction_twin(x->sample, plan);
+        if (twin)
+                buffer_putf(b, "%s\n", phrase_with(b->arena, NULL, TWIN_WARNING, { "column", leaf_title(twin) }).data);
         const char *unread = score->leaf ? contradiction_unread(x->sample, score).message : NULL;
         if (unread)
                 buffer_putf(b, "%s\n", unread);

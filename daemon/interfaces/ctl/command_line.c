@@ -34,7 +34,8 @@ static bool option_set(Request *q, const Parameter *p, Text value, const Paramet
 }
 
 /* "--name VALUE", "--name=VALUE" or "--flag" at words[*at]. */
-static bool option_read(Request *q, const Text *words, size_t count, size_t *at, const Parameter **unused)
+static bool option_read(Request *q, const Text *words, size_t count, size_t *at, const Parameter **unused,
+                        Text *repeated)
 {
         Text name = TEXT(""), value = text_from_offset(words[*at], words[*at].data[1] == '-' ? 2 : 1);
         (void)text_split(&value, '=', &name);
@@ -44,6 +45,8 @@ static bool option_read(Request *q, const Text *words, size_t count, size_t *at,
         if (parameter_is_flag(p) && value.data)
                 return request_misused(q,
                                        arena_textf(q->arena, "option \"--" TEXT_F "\" takes no value", TEXT_ARG(name)));
+        if (!parameter_is_flag(p) && p->type != PARAMETER_LIST && arguments_have_any(q, p->member))
+                *repeated = name;
         if (parameter_is_flag(p) || value.data)
                 return option_set(q, p, value, unused);
         return ++*at < count ? option_set(q, p, words[*at], unused)
@@ -61,13 +64,14 @@ bool command_line_read(Request *q, const Text *words, size_t count)
                 return request_fail(q, ERROR_USAGE, "%s", help_unknown(first, q->arena).data);
         (void)arguments_begin(q, c);
         const Parameter *operand = c->parameters, *unused = NULL;
+        Text repeated = TEXT_NONE;
         for (size_t i = sub ? 2 : 1; i < count && !q->error; i++) {
                 while (operand->member && !operand->is_operand)
                         operand++;
                 const bool is_short = words[i].len == 2 && words[i].data[0] == '-' &&
                                       arguments_option(q, text_from_offset(words[i], 1));
                 if (is_short || text_starts(words[i], TEXT("--")))
-                        (void)option_read(q, words, count, &i, &unused);
+                        (void)option_read(q, words, count, &i, &unused, &repeated);
                 else
                         (void)(operand->member ? arguments_set(q, operand++, words[i]) : word_reject(q, words[i]));
         }
@@ -77,6 +81,10 @@ bool command_line_read(Request *q, const Text *words, size_t count)
                 return request_fail(q, ERROR_USAGE, TEXT_F, TEXT_ARG(fault));
         if (unused && !q->error)
                 q->warning = arena_join(q->arena, TEXT("warning: "), fault, TEXT("; it is ignored"));
+        else if (repeated.data && !q->error)
+                q->warning =
+                        arena_textf(q->arena, "warning: --" TEXT_F " is given more than once; the first value is used",
+                                    TEXT_ARG(repeated));
         return q->error == 0;
 }
 

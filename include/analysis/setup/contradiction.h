@@ -18,6 +18,10 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan);
  * are to several; once one is chosen, sets plan->question and narrows the sample to it. */
 const char *contradiction_question_choose(ResponseSample *s, const SampleLeaf *answers, Text given, SourcePlan *plan);
 
+/* A column that has scores only where the first score is missing, as with one column per language; NULL: none. */
+const SampleLeaf *contradiction_twin(const ResponseSample *s, const SourcePlan *plan);
+#define TWIN_WARNING PHRASE("Responses without a score have one in “%column%” and are not counted. If it is the same question, merge the two columns")
+
 typedef struct UnreadAnswers {
         const char *message;
         Text scale; /* a value for --scale that includes them; absent if the scale cannot be written as a list */

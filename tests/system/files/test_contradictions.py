@@ -143,6 +143,11 @@ def test_missing_headings_are_refused_without_quoting_the_first_row(env: Env) ->
         assert all("headings are missing" in message for message in refusals(env, file, 65)), row
 
 
+def test_a_count_of_responses_beside_an_id_is_named(env: Env) -> None:
+    file = export(env, {"ID": range(100), "NPS": NPS, "Number of responses": [1 + i % 7 for i in range(100)]})
+    assert all("numbers of responses" in "".join(result["warnings"]) for result in (ctl("assess", file), initialised(file)[0]))
+
+
 def test_rows_whose_status_is_no_response_are_not_scored(env: Env) -> None:
     for statuses in ["Not responded"] * 6, ["Survey Preview", "Survey Test", "Spam"] * 2:
         file = export(env, {"Status": ["Completed"] * 100 + statuses, "NPS": NPS + [0] * 6})
@@ -155,6 +160,14 @@ def test_the_start_of_a_response_is_its_date_if_there_is_no_other(env: Env) -> N
     columns = {"StartDate": [f"2026-03-{1 + i % 28:02}" for i in range(100)], "NPS": NPS}
     assert ctl("assess", export(env, columns | {"ResponseId": range(100)}))["workload"]["weeks"] == 4
     assert ctl("assess", export(env, columns | {"Employee ID": range(100)}))["workload"]["weeks"] is None
+
+
+def test_a_column_with_the_missing_scores_is_named(env: Env) -> None:
+    file = export(env, {"Recommend": NPS[:70] + [""] * 30, "Empfehlung": [""] * 70 + NPS[70:]})
+    for result in ctl("assess", file, "--score", "Recommend"), initialised(file, "--score", "Recommend")[0]:
+        assert "have one in “Empfehlung”" in "".join(result["warnings"])
+    done = run(CTL, "assess", file, "--score", "Recommend", "--score", "Empfehlung")
+    assert done.returncode == 0 and "--score is given more than once" in done.stderr and "of 70 responses" in done.stdout
 
 
 def test_ordinary_files_raise_no_question(env: Env) -> None:
