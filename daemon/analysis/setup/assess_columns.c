@@ -267,6 +267,37 @@ static const char *date_order_choose(ResponseFile *file, Text given, AssessColum
                 .data;
 }
 
+/* Dates that can be read in only one order show the period. Several others lie far outside it, and all of those fall
+ * into it once day and month are swapped. */
+static bool dates_seem_swapped(const AssessColumns *c)
+{
+        enum {
+                MARGIN_DAYS = 31,
+                OUTLIERS_MIN = 3,
+        };
+        const SampleLeaf *time = source_plan_leaf(&c->plan, FIELD_SUBMITTED);
+        int64_t first = INT64_MAX, last = INT64_MIN;
+        size_t outliers = 0;
+        DateTime t;
+        for (size_t i = 0; time && i < c->sample.count; i++) {
+                if (datetime_order(time->values[i]) == DATE_ORDER_UNKNOWN ||
+                    !datetime_parse_any_zone(time->values[i], c->date_order, &t))
+                        continue;
+                first = MIN_OF(first, datetime_day(&t) - MARGIN_DAYS);
+                last = MAX_OF(last, datetime_day(&t) + MARGIN_DAYS);
+        }
+        for (size_t i = 0; first < last && i < c->sample.count; i++) {
+                if (!datetime_parse_any_zone(time->values[i], c->date_order, &t) || t.civil.day > 12 ||
+                    (datetime_day(&t) >= first && datetime_day(&t) <= last))
+                        continue;
+                const int64_t swapped = civil_days(t.civil.year, t.civil.day, t.civil.month);
+                if (swapped < first || swapped > last)
+                        return false;
+                outliers++;
+        }
+        return outliers >= OUTLIERS_MIN;
+}
+
 bool columns_time(const AssessColumns *c, Text text, WallTime *ret, int64_t *ret_day)
 {
         DateTime t;
@@ -313,5 +344,7 @@ const char *columns_choose(ResponseFile *file, const ColumnOptions *o, AssessCol
         c->unit = !c->unit ? unit_detect(c) : c->unit->path.data ? c->unit : NULL;
         c->value.is_per_case = text_is(o->value_per, "case");
         value_column_complete(&c->sample, &c->plan, o->currency, &c->value);
-        return date_order_choose(file, o->date_order, c);
+        fault = date_order_choose(file, o->date_order, c);
+        c->has_swapped_dates = !fault && dates_seem_swapped(c);
+        return fault;
 }

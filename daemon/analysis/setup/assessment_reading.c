@@ -181,6 +181,10 @@ static void value_warnings_write(const Writer *x)
 static void volume_warnings_write(const Writer *x)
 {
         const Volume *v = &x->volume;
+        if (x->a->columns->has_swapped_dates)
+                json_put_text(x->w,
+                              words(x, PHRASE("Day and month seem to be swapped in some dates, so the trend and the "
+                                              "figures per week may be wrong. Export the dates as YYYY-MM-DD")));
         if (v->stragglers > 0)
                 json_put_text(x->w, say(x,
                                         PHRASE("Weekly figures end on %date%, when the survey seems to have ended. "

@@ -22,6 +22,7 @@ typedef struct AssessColumns {
         const SampleLeaf *unused_score; /* a second one, whose scale is in doubt */
         bool is_subject_unclear;        /* nothing shows that the detected score measures satisfaction */
         bool is_unit_guessed;
+        bool has_swapped_dates; /* some seem to have day and month in the other order */
         bool is_refused; /* no option settles what columns_choose() has returned */
         DateOrder date_order;
 } AssessColumns;

@@ -170,6 +170,13 @@ def test_a_column_with_the_missing_scores_is_named(env: Env) -> None:
     assert done.returncode == 0 and "--score is given more than once" in done.stderr and "of 70 responses" in done.stdout
 
 
+def test_dates_with_day_and_month_swapped_are_noticed(env: Env) -> None:
+    days = [date(2026, 3, 2) + timedelta(days=i) for i in range(100)]
+    for early_form, warnings in ("%d/%m/%Y", 0), ("%m/%d/%Y", 1), ("%Y-%d-%m", 1):
+        result = ctl("assess", export(env, {"Date": [day.strftime("%d/%m/%Y" if day.day > 12 else early_form) for day in days], "NPS": NPS}))
+        assert ["swapped" in warning for warning in result["warnings"]] == [True] * warnings
+
+
 def test_ordinary_files_raise_no_question(env: Env) -> None:
     people, groups = [f"c{i}" for i in range(100)], [("Detractor", "Passive", "Promoter")[(score > 6) + (score > 8)] for score in NPS]
     for columns in ({"Customer ID": people, "NPS": NPS, "Count": [1 + i % 4 for i in range(100)]},
