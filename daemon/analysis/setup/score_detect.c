@@ -78,6 +78,8 @@ static ScoreValues values_count(const ResponseSample *s, const SampleLeaf *leaf)
                         v.negative++;
                 else if (number > 10)
                         v.above_10++;
+                else if (number > 5 && number < 5.5) /* no evidence that the scale has a 6 */
+                        v.points[5]++;
                 else
                         v.points[(size_t)ceil(number)]++;
         }

@@ -177,6 +177,11 @@ def test_dates_with_day_and_month_swapped_are_noticed(env: Env) -> None:
         assert ["swapped" in warning for warning in result["warnings"]] == [True] * warnings
 
 
+def test_a_stray_fraction_does_not_widen_the_scale(env: Env) -> None:
+    result = ctl("assess", export(env, {"Satisfaction": [4.5, 5, 2, 4, 3.5] * 20 + [5.2]}))
+    assert (result["scores"][0]["scale"], result["scored"]) == ("1-5", 100)
+
+
 def test_ordinary_files_raise_no_question(env: Env) -> None:
     people, groups = [f"c{i}" for i in range(100)], [("Detractor", "Passive", "Promoter")[(score > 6) + (score > 8)] for score in NPS]
     for columns in ({"Customer ID": people, "NPS": NPS, "Count": [1 + i % 4 for i in range(100)]},
