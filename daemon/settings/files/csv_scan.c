@@ -182,10 +182,13 @@ bool csv_heading_equal(Text a, Text b)
 bool csv_row_is_total(const CsvScanner *s)
 {
         Number n;
-        Text first = { s->cells[0].data, s->cells[0].len - text_ends(s->cells[0], TEXT(":")) };
+        size_t at = 0;
+        while (at + 1 < s->used && s->cells[at].len == 0)
+                at++;
+        Text first = { s->cells[at].data, s->cells[at].len - text_ends(s->cells[at], TEXT(":")) };
         if (!spelling_is_one_of(first, "total|totals|grand total|sum|count|summe|gesamt"))
                 return false;
-        for (size_t i = 1; i < s->used; i++)
+        for (size_t i = at + 1; i < s->used; i++)
                 if (s->cells[i].len > 0 && !number_parse(s->cells[i], &n))
                         return false;
         return true;

@@ -33,7 +33,7 @@ typedef bool CsvIsHeading(const void *userdata, Text cell);
  * none has any, it is the first row. */
 CsvScanner csv_scan_begin(Arena *arena, Text content, CsvIsHeading *is_heading, const void *userdata);
 bool csv_scan_row(CsvScanner *s);
-bool csv_row_is_total(const CsvScanner *s); /* "Total", followed only by numbers */
+bool csv_row_is_total(const CsvScanner *s); /* "Total" in the first filled cell, then only numbers */
 
 /* Ignores case, spaces and punctuation: "E-Mail" is "email". */
 bool csv_heading_equal(Text a, Text b);

@@ -81,6 +81,12 @@ def test_a_column_that_determines_the_value_is_offered_as_the_account(env: Env) 
         assert ctl("assess", export(env, people | columns))["warnings"] == [], list(columns)
 
 
+def test_a_row_of_totals_is_no_response(env: Env) -> None:
+    result = ctl("assess", export(env, {"Date": ["2026-03-02"] * 100 + [""], "Customer": ["Total", *(f"c{i}" for i in range(99)), "Grand Total"],
+                                        "NPS": [*NPS, 6], "ARR": [50] * 100 + [5000]}))
+    assert (result["responses"], result["revenue_at_risk"], result["warnings"]) == (100, 1000, [])
+
+
 def volume(env: Env, days: list[int]) -> tuple[float, str]:
     result = ctl("assess", export(env, {"Date": [date(2025, 1, 6) + timedelta(days=day) for day in days], "NPS": [3] * len(days)}))
     return result["workload"]["calls_per_week"], "".join(result["warnings"])
