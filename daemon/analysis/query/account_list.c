@@ -70,7 +70,7 @@ static int case_add(const void *scanned, void *userdata)
         account->overdue += row->state == CASE_OPEN && wall_before(row->call_by, scan->query->filter.now);
         if (is_open)
                 owner_add(account, row->owner, scan->arena);
-        if (row->value.is_known)
+        if (row->value.number > 0)
                 value_add(scan, account, row);
         if (scan->query->filter.account != 0) {
                 const size_t at = (size_t)account->cases;

@@ -480,8 +480,8 @@ static Text confirmation_text(const Digesting *g, const Figures *all)
                 return TEXT_NONE;
         const int64_t unasked = (int64_t)all->of[FIGURE_NOT_ASKED].moments.sum;
         Text text = say_with(g,
-                             PHRASE("Recovered, as recorded: %recorded%. Of %n% customers asked, %answered% answered and "
-                                    "%confirmed% say that it is resolved."),
+                             PHRASE("Recovered, as recorded: %recorded%. Of %n% customers asked, including those whose case was "
+                                    "reopened, %answered% answered and %confirmed% say that it is resolved."),
                              { "recorded", figure_text(g, all, FIGURE_RECOVERY) },
                              { "n", count_text(g, all->of[FIGURE_ANSWERED].moments.n) },
                              { "answered", figure_text(g, all, FIGURE_ANSWERED) },
@@ -514,7 +514,7 @@ static void resolution_write(const Digesting *g)
                 return;
         }
         if (all->noes > 0)
-                text = both(g, text, " ", say_with(g, PHRASE("Not resolved, says the customer: %n%."), { "n", count_text(g, all->noes) }));
+                text = both(g, text, " ", say_with(g, PHRASE("“Not resolved” answers: %n%."), { "n", count_text(g, all->noes) }));
         if (all->contacted > 0)
                 text = both(
                         g, text, " ",

@@ -22,7 +22,8 @@ typedef struct Reporting {
         const Config *config;
         FigureQuery query;
         FigureTable table, before;
-        Text added; /* pilot_return_words() */
+        bool is_restricted; /* the figures by account, to the cases that the reader sees in full */
+        Text added;         /* pilot_return_words() */
 } Reporting;
 
 static bool field_is_personal(const Config *config, FieldId field)
@@ -185,8 +186,9 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
                      J_BOOL("has_pilot", p->config->pilot.is_on && !query->under.data), J_BOOL("has_charts", units > 0),
                      J_INTEGER("untold", p->table.all.untold), J_TEXT("added", p->added));
         json_field_integer(w, "rare", rare_values_drop(p, &groups));
-        if (query->is_visible)
+        if (p->is_restricted)
                 json_field_bool(w, "is_restricted", true);
+        json_field_bool(w, "counts_accounts", !p->config->reports.is_value_per_case);
         if (query->by[OF_GROUPS] == BY_ACCOUNT && p->request->is_shown && groups.count > ACCOUNTS_SHOWN_MAX) {
                 json_field_integer(w, "more_accounts", (int64_t)(groups.count - ACCOUNTS_SHOWN_MAX));
                 groups.count = ACCOUNTS_SHOWN_MAX;
@@ -211,6 +213,22 @@ static void answer_write(const Reporting *p, FigureGroups causes, const Figures 
         definitions_write(w, &p->table.all, &p->before.all, &p->request->notation);
 }
 
+/* A reader's totals are the same whatever the grouping. Only what names accounts is restricted to the cases they see. */
+static int table_make(Reporting *p)
+{
+        const ReportRequest *request = p->request;
+        int r = figures_make(request->store, p->config, &p->query, request->arena, &p->table);
+        if (r < 0 || !p->is_restricted || p->query.scope == BY_ACCOUNT)
+                return r;
+        p->query.is_visible = NULL;
+        FigureQuery totals = p->query;
+        totals.by[OF_GROUPS] = BY_SOURCE;
+        const FigureGroups named = p->table.by[OF_GROUPS];
+        r = figures_make(request->store, p->config, &totals, request->arena, &p->table);
+        p->table.by[OF_GROUPS] = named;
+        return r;
+}
+
 int summary_write(const ReportRequest *request, const FigureQuery *selection, Summary *ret)
 {
         const ReportPeriod *period = &request->period;
@@ -230,7 +248,8 @@ int summary_write(const ReportRequest *request, const FigureQuery *selection, Su
                 .viewer = selection->viewer,
                 .by = { selection->by[0], BY_CAUSE, period->until - period->from > 93 ? BY_MONTH : BY_WEEK },
         };
-        int r = figures_make(request->store, p.config, &p.query, request->arena, &p.table);
+        p.is_restricted = selection->is_visible != NULL;
+        int r = table_make(&p);
         if (r >= 0 && period->from > 0) {
                 FigureQuery before = figures_before(p.query, zone_day_begins(zone, period->previous_from),
                                                     zone_day_begins(zone, period->previous_until));

@@ -37,15 +37,15 @@ static const char *argument_quote(Arena *arena, Text text)
 
 /* ---- Headings that are data ---- */
 
-typedef enum Likeness {
+typedef enum HeadingLikeness {
         LIKENESS_UNKNOWN, /* as with text */
         LIKENESS_UNLIKE,
         LIKENESS_ALIKE,
         LIKENESS_CERTAIN, /* no column is named by a time or an address */
-} Likeness;
+} HeadingLikeness;
 
 /* Of a heading and the values below it. */
-static Likeness heading_likeness(const ResponseSample *s, const SampleLeaf *leaf)
+static HeadingLikeness heading_likeness(const ResponseSample *s, const SampleLeaf *leaf)
 {
         Text heading = leaf->name;
         DateTime t;
@@ -205,15 +205,15 @@ const char *contradiction_summary(const ResponseSample *s, SourcePlan *plan)
 
 /* ---- Several questions in one column ---- */
 
-typedef struct Question {
+typedef struct SurveyQuestion {
         Text text;
         FieldId kind;
         size_t scores, fours_and_fives;
         double lowest, highest;
-} Question;
+} SurveyQuestion;
 
 typedef struct QuestionList {
-        Question items[QUESTIONS_MAX];
+        SurveyQuestion items[QUESTIONS_MAX];
         size_t count;
 } QuestionList;
 
@@ -223,8 +223,8 @@ static QuestionList questions_list(const ResponseSample *s, const SampleLeaf *co
         for (size_t row = 0; row < s->count && list.count < QUESTIONS_MAX; row++) {
                 if (!is_first_of_its_value(column, row))
                         continue;
-                Question q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])),
-                               .lowest = INFINITY, .highest = -INFINITY };
+                SurveyQuestion q = { column->values[row], score_kind_in(words_from(s->arena, column->values[row])),
+                                     .lowest = INFINITY, .highest = -INFINITY };
                 for (size_t i = row; i < s->count; i++) {
                         double number;
                         if (!text_equal(column->values[i], q.text) || !score_parse(answers->values[i], 10, &number))
@@ -254,7 +254,7 @@ static bool names_questions(const SampleLeaf *leaf)
 static bool has_two_scales(const QuestionList *list)
 {
         bool has_short = false, has_long = false;
-        for (const Question *q = list->items; q < list->items + list->count; q++) {
+        for (const SurveyQuestion *q = list->items; q < list->items + list->count; q++) {
                 has_short |= q->scores >= GROUP_SCORES_MIN && q->lowest >= 1 && q->highest == 5 &&
                              q->fours_and_fives * 3 >= q->scores * 2;
                 has_long |= q->scores >= GROUP_SCORES_MIN && q->lowest <= 5 && q->highest >= 9;
@@ -297,7 +297,7 @@ static bool divides_responses(const ResponseSample *s, const SampleLeaf *column,
 static bool reads_as_questions(const QuestionList *list, bool is_named, bool has_one_row_each)
 {
         size_t nps = 0, other_kinds = 0, asking = 0, short_scales = 0, long_scales = 0;
-        for (const Question *q = list->items; q < list->items + list->count; q++) {
+        for (const SurveyQuestion *q = list->items; q < list->items + list->count; q++) {
                 nps += q->kind == FIELD_NPS;
                 other_kinds += q->kind != FIELD_NPS && q->kind != FIELD_KNOWN_MAX;
                 asking += memchr(q->text.data, '?', q->text.len) || text_ends(q->text, TEXT("؟"));
@@ -335,8 +335,8 @@ static bool holds_questions(const ResponseSample *s, const SampleLeaf *column, c
 static const char *questions_text(const ResponseSample *s, const QuestionList *list)
 {
         Buffer b = buffer_in(s->arena);
-        const Question *example = list->items;
-        for (const Question *q = list->items; q < list->items + list->count; q++) {
+        const SurveyQuestion *example = list->items;
+        for (const SurveyQuestion *q = list->items; q < list->items + list->count; q++) {
                 example = q->scores > 0 && (q->kind < example->kind || example->scores == 0) ? q : example;
                 buffer_putf(&b, "\n  " TEXT_F, TEXT_ARG(sink_log(s->arena, q->text)));
                 if (q->scores > 0)
@@ -353,7 +353,7 @@ static Text question_meant(const ResponseSample *s, const QuestionList *list, Te
         const Text key = name_key(s->arena, given);
         Text found = TEXT_NONE;
         size_t count = 0;
-        for (const Question *q = list->items; q < list->items + list->count && key.len > 0; q++) {
+        for (const SurveyQuestion *q = list->items; q < list->items + list->count && key.len > 0; q++) {
                 const Text own = name_key(s->arena, q->text);
                 if (text_equal(own, key))
                         return q->text;

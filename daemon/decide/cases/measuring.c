@@ -173,6 +173,9 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
                 m->unit = party_unit(roster, roster_party(roster, owner, tx->now), tx->now);
         if (begins && event->kind == EVENT_FLAGGED && s->response)
                 answer_measure(tx->config, s->response, m);
+        else if (event->kind == EVENT_FLAGGED && s->response && !tx->config->reports.is_value_per_case &&
+                 !wall_before(event->submitted_at, c->submitted_at))
+                m->value = measure_value(s->response, tx->config->reports.value);
         if (begins && (event->mode == MODE_LIVE || event->mode == MODE_TOO_OLD))
                 m->our_delay = working_time(tx, owner, event->submitted_at, tx->now);
         int r = event->kind == EVENT_UNDO ? 0 : deadline_measure(tx, s, owner, event);

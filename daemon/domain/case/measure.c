@@ -47,6 +47,8 @@ Measure measure_step(const Case *c, const CaseEvent *event, const Case *next)
         Measure m = c->measure;
         if (event->changes_policy && c->state == CASE_OPEN && !wall_is_set(c->first_contact_at))
                 m.promised_at = wall_earlier(m.promised_at, next->window_ends_at);
+        if (event->measure.value.number > 0) /* a later response has the account's present value */
+                m.value = event->measure.value;
         if (!m.rep.data && !text_equal(c->owner, next->owner))
                 rep_follow(c, event, &m);
         if (!m.is_told && (event->measure.is_told || event->measure.our_delay.us > 0)) {

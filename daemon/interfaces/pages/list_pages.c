@@ -12,9 +12,6 @@
 enum {
         PAGE_ROWS = 50,
         TERRITORIES_MAX = 500, /* offered as choices; they come from responses, and so may be countless */
-        NAME_CHARACTERS = 80,
-        EXCERPT_CHARACTERS = 120,
-        COMMENT_CHARACTERS = 2000
 };
 
 /* ---- the filter form --------------------------------------------------------------------------------------------- */
@@ -191,46 +188,6 @@ static int filters_write(const Listing *l)
 
 /* ---- rows -------------------------------------------------------------------------------------------------------- */
 
-static bool is_reassignable(const PageView *p, const Case *c)
-{
-        return c->state != CASE_CLOSED && access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE;
-}
-
-void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
-{
-        JsonWriter *w = &p->q->json;
-        const Case *c = &row->c;
-        const TextList tags = is_comment ? list_row_topics(p, row, scratch) : (TextList){ 0 };
-        json_members(w, J_TEXT("customer", grapheme_excerpt(scratch, row->customer, NAME_CHARACTERS)),
-                     J_TEXT("account", grapheme_excerpt(scratch, row->account, NAME_CHARACTERS)),
-                     J_TEXT("comment", grapheme_excerpt(scratch, row->comment,
-                                                        is_comment ? COMMENT_CHARACTERS : EXCERPT_CHARACTERS)),
-                     J_TEXT("status", row->status), J_TEXT("outcome", row->outcome), J_TEXT("unit", row->unit),
-                     J_TEXT("score", wording_score(scratch, p->eyes.language, &row->response)),
-                     J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote));
-        if (!row->is_masked)
-                json_members(
-                        w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
-                        J_BOOL("can_select", is_reassignable(p, c)),
-                        J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
-                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
-                        J_TEXT("owner", page_name(p, c->owner)),
-                        J_TEXT("attempt", wording_attempt(scratch, &p->eyes, p->now, c)),
-                        J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),
-                        J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
-                        J_BOOL("is_late", case_is_overdue(c, p->now)),
-                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
-                                                                                     : TEXT_NONE));
-        if (row->is_full && c->measure.value.is_known)
-                json_field_text(w, "case_value",
-                                quantity_text(QUANTITY_MONEY, c->measure.value.number,
-                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
-        json_field_open(w, "tags", '[');
-        for (size_t i = 0; i < tags.count; i++)
-                json_put_text(w, tags.texts[i]);
-        json_close(w, ']');
-}
-
 /* Opens the page's object. A page number past the end means the last page, since lists shrink while they are worked on. */
 static bool listing_write(Listing *l)
 {
@@ -267,7 +224,7 @@ static bool listing_write(Listing *l)
                 json_open(&q->json, '{');
                 list_row_write(&l->view, &row, l->query.lists_comments, scratch);
                 json_close(&q->json, '}');
-                l->shows_open_case |= is_reassignable(&l->view, &row.c);
+                l->shows_open_case |= page_can_reassign(&l->view, &row.c);
                 l->shows_case |= !row.is_masked;
         }
         json_close(&q->json, ']');

@@ -21,6 +21,7 @@ int improvements_page(const PageView *p) MUST_CHECK;
 
 /* list_pages.c: takes the filters from the query. False: the request has failed. */
 bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
+bool page_can_reassign(const PageView *p, const Case *c);
 void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch);
 
 /* page_values.c */

@@ -8,7 +8,7 @@
 static const struct {
         const char *key, *title;
 } ITEMS[FUNNEL_ITEM_MAX] = {
-        [STAGE_WAITING] = { "funnel-waiting", PHRASE("Waiting for a call") },
+        [STAGE_WAITING] = { "funnel-waiting", PHRASE("Not contacted yet") },
         [STAGE_UNREACHABLE] = { "funnel-unreachable", PHRASE("Unreachable") },
         [STAGE_NOT_CONTACTED] = { "funnel-not-contacted", PHRASE("Closed without a contact") },
         [STAGE_IN_PROGRESS] = { "funnel-in-progress", PHRASE("In progress") },

@@ -121,7 +121,7 @@ int ledger_add(Ledger *ledger, const Fact *f)
         if (!e)
                 return -E2BIG;
         e->erased_at = f->forgotten_at;
-        if (f->value.is_known && f->asked_at.us >= e->valued_at.us) {
+        if (f->value.number > 0 && f->asked_at.us >= e->valued_at.us) {
                 e->value = f->value.number;
                 e->valued_at = f->asked_at;
         }

@@ -37,11 +37,28 @@ int store_accounts_fill(Store *store, int64_t first, int64_t last, Arena *scratc
 STATEMENT(SQL_VALUE_RELEASE_TO_ACCOUNT, KEYED, RELEASE_IF("account = ?2 AND account <> 0"));
 STATEMENT(SQL_VALUE_RELEASE_TO_CUSTOMER, KEYED, RELEASE_IF(THEIRS("?2") " AND account = 0"));
 
+#define EARLIER_OF_ACCOUNT "account = ?2 AND account <> 0 AND " NOT_BY("number") " < ?1 AND " NOT_BY("state") " = 3"
+STATEMENT(SQL_VALUES_SUPERSEDE, KEYED,
+          "UPDATE cases SET value_repeats = 2 WHERE " EARLIER_OF_ACCOUNT
+          " AND EXISTS (SELECT 1 FROM cases WHERE " EARLIER_OF_ACCOUNT " AND outcome = 'recovered')");
+
+/* Without this case, an earlier recovery would decide the account's class, and a loss would count as revenue kept. */
+static bool supersedes_recovery(const Case *c)
+{
+        Outcome outcome = OUTCOME_MAX;
+        return !outcome_parse(c->outcome, &outcome) || outcome == OUTCOME_UNREACHABLE ||
+               (outcome >= OUTCOME_PARTLY && outcome <= OUTCOME_DECLINED) || c->customer_view == CUSTOMER_REJECTS;
+}
+
 int store_value_release(Store *store, const Case *before_erasure)
 {
         const Case *c = before_erasure;
-        if (!c->measure.value.is_known)
-                return 0;
+        const int r = c->account != 0 && supersedes_recovery(c)
+                              ? statement_run(store->db, &SQL_VALUES_SUPERSEDE, NULL,
+                                              VALUES(V_INTEGER(c->number), V_INTEGER(c->account)))
+                              : 0;
+        if (r < 0 || !c->measure.value.is_known)
+                return MIN_OF(r, 0);
         if (c->account != 0)
                 return statement_run(store->db, &SQL_VALUE_RELEASE_TO_ACCOUNT, NULL,
                                      VALUES(V_INTEGER(c->number), V_INTEGER(c->account)));

@@ -34,13 +34,13 @@ static bool is_stored_alike(Text a, Text b)
 
 static int case_change(Store *store, const Case *before, const Case *c)
 {
-        bool is_in_place = before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
-                           before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
-                           text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
-                           before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
-                           before->resolve_by.us == c->resolve_by.us &&
-                           is_stored_alike(before->measure.unit, c->measure.unit) &&
-                           is_stored_alike(before->cause, c->cause);
+        bool is_in_place =
+                before->state == c->state && before->mode == c->mode && before->silence == c->silence &&
+                before->window_ends_at.us == c->window_ends_at.us && text_equal(before->owner, c->owner) &&
+                text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
+                before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
+                before->resolve_by.us == c->resolve_by.us && before->measure.value.number == c->measure.value.number &&
+                is_stored_alike(before->measure.unit, c->measure.unit) && is_stored_alike(before->cause, c->cause);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));
 }

@@ -102,7 +102,7 @@ ResolutionList resolutions_copy(Arena *arena, ResolutionList list)
 
 static const char *const question_texts[QUESTION_MAX] = { "off",      "no-address", "stopped", "bounced",
                                                           "not-sent", "commitment", "pending", "asked" };
-DEFINE_TEXT(Question, question)
+DEFINE_TEXT(QuestionState, question)
 
 /* ---- rebuilding --------------------------------------------------------------------------------------------------- */
 

@@ -18,7 +18,7 @@ typedef enum CaseStage {
         STAGE_CLOSED_AFTER_NO,
         STAGE_OTHER_OUTCOME,
 
-        STAGE_NOT_ASKED, /* plus a Question other than QUESTION_ASKED */
+        STAGE_NOT_ASKED, /* plus a QuestionState other than QUESTION_ASKED */
 
         STAGE_SILENT = STAGE_NOT_ASKED + QUESTION_ASKED,
         STAGE_REJECTED,

@@ -51,8 +51,9 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define LIVE_IN(states) IN_CASE_LIST " AND mode = 0 AND state" EITHER(" IN (" states ")", " = ANY ((SELECT ARRAY[" states "])::bigint[])")
 #define CALL_BY "coalesce(agreed_until, window_ends_at)" /* case_call_by() */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
-/* Of a case: NULL if it was erased while other cases counted the same value. See store/accounts.h. */
-#define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR forgotten_at IS NULL THEN " value " END"
+/* Of a case: NULL if it was erased while other cases counted the same value (1), or an erased case had superseded its
+ * outcome (2). See store/accounts.h. */
+#define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR (value_repeats = 1 AND forgotten_at IS NULL) THEN " value " END"
 #define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
 /* The columns that fact_is_disputed() needs, for a struct with a Fact's members of these names. */
 #define DISPUTE_COLUMNS(Type)                                                                       \
@@ -63,7 +64,7 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define OF_QUESTION(what, number, which)                                                                            \
         "(SELECT " what " FROM delivery AS q WHERE q.case_number = " number " AND q.message = 40 AND q.sequence " which \
         " ORDER BY q.state = 1 DESC, q.number DESC LIMIT 1)"
-/* A Question. In a closed case, tasks are commitments, or the doubt about the outcome that a declined one has left. */
+/* A QuestionState. In a closed case, tasks are commitments, or the doubt about the outcome that a declined one has left. */
 #define QUESTION(number, which, has_tasks)                                                                               \
         "coalesce(" OF_QUESTION("CASE WHEN q.state = 1 THEN 7 WHEN " has_tasks " THEN 5 WHEN q.state = 0 THEN 6 "        \
                                 "WHEN q.obstacle > 0 THEN q.obstacle ELSE 4 END", number, which)                         \

@@ -31,7 +31,7 @@ typedef struct Fact {
         WallTime contacted_at; /* since the last opening */
         CustomerView customer_view;
         ResolutionList resolutions;
-        Question question; /* about the last one, if the case is closed */
+        QuestionState question; /* about the last one, if the case is closed */
         size_t attempt;    /* only in stats/: the one that this copy stands for */
         bool spares_rep;   /* likewise: it stands for a miss that is in no rep's figures */
         Deadline deadline;      /* the first one */

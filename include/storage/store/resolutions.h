@@ -7,7 +7,7 @@
 #include "store/connection.h"
 
 /* What became of the question "Is it resolved?" about one attempt. */
-typedef enum Question {
+typedef enum QuestionState {
         QUESTION_OFF, /* the case gets no such message */
         QUESTION_NO_ADDRESS = OBSTACLE_NO_ADDRESS,
         QUESTION_STOPPED = OBSTACLE_STOPPED,
@@ -17,9 +17,9 @@ typedef enum Question {
         QUESTION_PENDING,
         QUESTION_ASKED,
         QUESTION_MAX,
-} Question;
+} QuestionState;
 
-const char *question_text(Question question);
+const char *question_text(QuestionState question);
 
 ResolutionList resolutions_copy(Arena *arena, ResolutionList list);
 

@@ -102,7 +102,7 @@ def test_pauses_between_waves_are_stated(env: Env) -> None:
     assert volume(env, [-400, *range(70)])[1] == ""
 
 
-def test_less_than_a_week_gives_no_weekly_figure() -> None:
+def test_less_than_a_week_gives_no_weekly_figure(env: Env) -> None:
     file = EXPORTS / "05a-two-days.csv"
     result = ctl("assess", file)
     assert (result["workload"]["calls"], result["workload"]["calls_per_week"], result["pilot"][0]["weeks"]) == (20, None, None)
@@ -119,13 +119,13 @@ def test_a_clearly_different_recent_rate_is_the_weekly_figure(env: Env) -> None:
         assert (workload["calls_per_week"], bool(workload["rate_note"])) == (pytest.approx(calls), has_note)
 
 
-def test_remarks_on_software_fit_no_topic_and_are_counted() -> None:
+def test_remarks_on_software_fit_no_topic_and_are_counted(env: Env) -> None:
     file = EXPORTS / "11-topics.csv"
     assert {topic["topic"] for topic in ctl("assess", file)["topics"]} == {"staff", "support", "ease of use"}
     assert re.search(r"\n +7  in none of the topics\n", run(CTL, "assess", file).stdout)
 
 
-def test_warnings_and_the_finding_come_first_and_the_reading_last() -> None:
+def test_warnings_and_the_finding_come_first_and_the_reading_last(env: Env) -> None:
     for file, start in ("12-falling-score.csv", "40 % are dissatisfied"), ("04a-two-revenues.csv", "Warning"):
         page = run(CTL, "assess", EXPORTS / file, "--html").stdout.partition("<main>")[2]
         for shown in re.sub("<[^>]*>", "", page), run(CTL, "assess", EXPORTS / file).stdout:

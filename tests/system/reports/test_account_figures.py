@@ -31,6 +31,7 @@ def test_a_report_by_account_counts_only_what_its_reader_may_open(env: Env) -> N
     assert list(at_risk(whole).items()) == [("Secret Ltd", 5000), (ACME, 900), (None, 70)] and whole["all"]["at_risk"]["value"] == 5970
     assert company.ctl("report", "--only", f"account={ACME.lower()}")["all"]["at_risk"]["value"] == 900
     assert at_risk(company.ctl("report", "--by", "account", "--for", "joe")) == {ACME: 800, None: 70}
+    assert len({company.ctl("report", "--by", by, "--for", "joe")["all"]["at_risk"]["value"] for by in ("account", "unit")}) == 1
     assert company.ctl("report", "--only", "account=Secret Ltd", "--for", "joe")["all"]["cases"] == 0
     assert [company.ctl("report", "--by", "account", "--for", who)["groups"] for who in ("rita", "otto")] == [[], []]
     page = company.page("joe", "report", "by=account").text

@@ -41,7 +41,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
     assert "No, please contact me again" in again.text and "Yes, it is resolved" not in again.text
     eventually(lambda: shop.ctl("report")["funnel"]["asked"] == 3, "the questions are recorded as sent")
 
-    expected = {"Waiting for a call: 1": [9], "Closed without a contact: 1": [8], "In progress after a no: 1": [3],
+    expected = {"Not contacted yet: 1": [9], "Closed without a contact: 1": [8], "In progress after a no: 1": [3],
                 "Lost or declined: 1": [7], "Closed despite a no: 1": [4], "No usable address: 1": [6], "Did not answer: 1": [5],
                 "Customer said no at least once: 2": [3, 4], "Confirmed from an address that staff had changed: 1": [2]}
     page = shop.page("ines", "report")

@@ -442,5 +442,6 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     others_confirm(shop, [f"guest{i}" for i in range(9)])
     browser("open", shop.page("joe").url)
     text = browser("follow", "Reports")
-    assert re.search(r"Recovered, as recorded\s+100\s%\s+Resolved, says the customer\s+90\s%\s+Customers who answered\s+90\s%", text), text
+    assert re.search(r"Resolved, says the rep\s+10\s+Customer asked\s+10\s+Resolved, says the customer\s+9\s+Did not answer: 1\s+"
+                     r"Customer said no at least once: 1\. Of those who answered, 89\s% said yes the first time", text), text
     assert shop.daemon.stop() == 0

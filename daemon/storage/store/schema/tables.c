@@ -54,7 +54,7 @@ WORDS(tally_kind_text, TallyKind)
 WORDS(silence_state_text, SilenceState)
 WORDS(hold_text, Hold)
 WORDS(outcome_text, Outcome)
-WORDS(question_text, Question)
+WORDS(question_text, QuestionState)
 
 /* The core has sentences for these. */
 static const char *submitted_note_of(int number)

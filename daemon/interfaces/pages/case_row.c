@@ -1,0 +1,51 @@
+/* case_row.c - one case as a row of any page's list. */
+#include "page_parts.h"
+#include "stats/quantity.h"
+#include "text/grapheme.h"
+
+enum {
+        NAME_CHARACTERS = 80,
+        EXCERPT_CHARACTERS = 120,
+        COMMENT_CHARACTERS = 2000
+};
+
+bool page_can_reassign(const PageView *p, const Case *c)
+{
+        return c->state != CASE_CLOSED && access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE;
+}
+
+void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
+{
+        JsonWriter *w = &p->q->json;
+        const Case *c = &row->c;
+        const TextList tags = is_comment ? list_row_topics(p, row, scratch) : (TextList){ 0 };
+        json_members(w, J_TEXT("customer", grapheme_excerpt(scratch, row->customer, NAME_CHARACTERS)),
+                     J_TEXT("account", grapheme_excerpt(scratch, row->account, NAME_CHARACTERS)),
+                     J_TEXT("comment", grapheme_excerpt(scratch, row->comment,
+                                                        is_comment ? COMMENT_CHARACTERS : EXCERPT_CHARACTERS)),
+                     J_TEXT("status", row->status), J_TEXT("outcome", row->outcome), J_TEXT("unit", row->unit),
+                     J_TEXT("score", wording_score(scratch, p->eyes.language, &row->response)),
+                     J_TEXT("answered", page_time(p, row->submitted_at)), J_BOOL("may_quote", row->may_quote),
+                     J_TEXT("responded", page_time(p, row->response.submitted)));
+        if (!row->is_masked)
+                json_members(
+                        w, J_INTEGER("number", c->number), J_TEXT("token", page_listed_token(p, c)),
+                        J_BOOL("can_select", page_can_reassign(p, c)),
+                        J_TEXT("selection", arena_textf(scratch, "%lld.%d", (long long)c->number, (int)c->sequence)),
+                        J_WORD("state", case_state_text(c->state)), J_WORD("severity", severity_text(c->severity)),
+                        J_TEXT("owner", page_name(p, c->owner)),
+                        J_TEXT("attempt", wording_attempt(scratch, &p->eyes, p->now, c)),
+                        J_TEXT("territory", grapheme_excerpt(scratch, c->territory, NAME_CHARACTERS)),
+                        J_TEXT("settled", page_time(p, c->state == CASE_CLOSED ? c->closed_at : c->contacted_at)),
+                        J_BOOL("is_late", case_is_overdue(c, p->now)),
+                        J_TEXT("ends", c->state == CASE_OPEN && c->mode != MODE_UNIT ? page_time(p, case_call_by(c))
+                                                                                     : TEXT_NONE));
+        if (row->is_full && c->measure.value.is_known)
+                json_field_text(w, "case_value",
+                                quantity_text(QUANTITY_MONEY, c->measure.value.number,
+                                              &(Notation){ p->eyes.language, p->config->reports.currency }, scratch));
+        json_field_open(w, "tags", '[');
+        for (size_t i = 0; i < tags.count; i++)
+                json_put_text(w, tags.texts[i]);
+        json_close(w, ']');
+}
