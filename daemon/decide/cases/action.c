@@ -259,6 +259,23 @@ static int not_mine(Txn *tx, Subject *s, Act *act, Party *ret)
         return r;
 }
 
+/* Reps who pass a case back and forth get no new least_notice, or their manager would never hear of it. */
+static int return_check(Txn *tx, const Subject *s, Party to, CaseEvent *event)
+{
+        EventRow *events;
+        AlertState alert;
+        const bool is_among_reps = text_equal(event->by, s->c.owner) || text_equal(event->by, party_id(to));
+        if (!is_among_reps || s->c.state != CASE_OPEN || !to.person || text_equal(party_manager(to), s->c.owner))
+                return 0;
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events);
+        int recent = 0;
+        while (recent < count && !wall_before(events[recent].event.at, s->c.submitted_at))
+                recent++;
+        return count < 0 || !events_name_owner(events, recent, party_id(to))
+                       ? MIN_OF(count, 0)
+                       : case_alert_state(tx, &s->c, &alert, &event->told_at);
+}
+
 static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         Party owner = roster_party(&tx->config->roster, act->to, tx->now);
@@ -272,6 +289,9 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return act_reject(act, "to", PHRASE("they are away; choose somebody else"));
         if (s->c.state == CASE_OPEN && (owner.group ? !group_has(owner.group, s->c.owner) : !act->to.data) &&
             (r = owner_choose_member(tx, &owner, event)) < 0)
+                return r;
+        r = return_check(tx, s, owner, event);
+        if (r < 0)
                 return r;
         s->note = party_name(owner);
         StepList tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_CLAIMED, tx->arena), act->by);
@@ -384,6 +404,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
                 r = win_announce(tx, s, &event);
         if (r >= 0 && !act->reason)
                 r = help_answer(tx, s, &event);
+        if (r >= 0 && !act->reason)
+                outcome_delay_report(tx, s, &event);
         if (r < 0 || act->reason || act->is_done)
                 return r;
         CaseOutcome outcome;

@@ -85,10 +85,14 @@ static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *ev
         const Deadline d = deadline_current(c);
         const bool is_new = wall_is_set(event->window_ends_at) && (event->has_steps || event->changes_policy);
         const bool changes_hands = !text_equal(owner, c->owner);
+        const WallTime held_since = wall_is_set(d.since) ? d.since : d.asked_at;
+        event->is_brief_return = event->kind == EVENT_ASSIGN && wall_is_set(event->told_at) &&
+                                 lacks_time(tx, s, c->owner, held_since, tx->now, true);
         if (is_new && event->mode != MODE_UNIT)
                 event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, event->window_ends_at, false);
         else if (changes_hands && wall_is_set(d.due_at))
-                event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, d.due_at, event->kind == EVENT_ASSIGN);
+                event->measure.lacks_time =
+                        lacks_time(tx, s, owner, event->is_brief_return ? held_since : tx->now, d.due_at, event->kind == EVENT_ASSIGN);
         if (c->state != CASE_OPEN || !wall_is_set(d.due_at) || wall_is_set(d.met_at))
                 return 0;
 

@@ -1,5 +1,6 @@
 /* outcome.c - how a case ended: what closing requires, when the outcome is in question, and how it is amended. */
 #include "case/follow_up.h"
+#include "case/resolution_history.h"
 #include "cases/inputs.h"
 #include "store/events.h"
 #include "text/phrase.h"
@@ -37,7 +38,9 @@ void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         if (!event->overrides_no)
                 return;
-        s->overridden_by = act->by;
+        s->doubt =
+                PHRASE("The customer said that it is not resolved. %who% has closed the case without a new contact.");
+        s->doubted = act->by;
         const StepList above =
                 steps_without(ladder_tell_above(&s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena), act->by);
         for (size_t i = 0; i < above.count; i++)
@@ -46,6 +49,29 @@ void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         if (above.count > 0)
                 act->warning = PHRASE("the customer has said that it is not resolved, and was not contacted again; the "
                                       "manager is notified");
+}
+
+void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
+{
+        const Case *c = &s->c;
+        const bool sets_outcome =
+                event->kind == EVENT_CLOSE || (event->kind == EVENT_AMEND && !case_claims_resolution(c));
+        const bool sets_time =
+                event->kind == EVENT_COMMIT || event->kind == EVENT_REFER || event->kind == EVENT_RESCHEDULE;
+        const bool is_claim =
+                sets_outcome ? outcome_claims_resolution(event->outcome) : sets_time && case_claims_resolution(c);
+        if (!is_claim || !s->policy->has_resolution || c->mode != MODE_LIVE || c->customer_view == CUSTOMER_CONFIRMS ||
+            s->doubt)
+                return;
+        const Resolution *attempt = resolution_last(c->resolutions);
+        const FollowUp *last = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
+        const WallTime due_at = sets_time ? event->due_at : last ? last->due_at : WALL_NONE;
+        const WallTime began_at = attempt && !wall_is_set(attempt->ended_at) ? attempt->began_at : tx->now;
+        if (!wall_before(ladder_delay_from(&s->scene, s->policy->resolve_at_most, began_at), due_at))
+                return;
+        s->doubt = PHRASE("The case is closed as resolved, but a commitment to the customer is not due until %when%.");
+        s->when = due_at;
+        event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
 }
 
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)

@@ -1,4 +1,5 @@
 /* plans.c - what was planned, agreed or promised becomes an event of the case; so does "not mine". */
+#include "case/resolution_history.h"
 #include "cases/inputs.h"
 #include "store/events.h"
 #include "text/fold.h"
@@ -58,6 +59,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                                   TEXT_ARG(delay_text(tx->arena, s->policy->appointment_within)));
         }
         if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE) {
+                const Resolution *attempt = resolution_last(s->c.resolutions);
                 LadderScene then = s->scene;
                 then.now = act->due;
                 event->paused_until = ladder_pause_end(&then);
@@ -66,6 +68,12 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         event->tells = steps_without(ladder_tell_above(&s->scene, MESSAGE_HELP_NEEDED, tx->arena), act->by);
                         subject_say(s, PHRASE("Appointments without a recorded contact: %what%. The next is %when%."), act->by,
                                     arena_textf(tx->arena, "%d", (int)s->c.appointments + 1));
+                        s->when = act->due;
+                } else if (resolution_is_running(attempt) && wall_before(attempt->due_at, act->due)) {
+                        /* A case that is open again has no reminder of its resolution deadline. */
+                        event_notify_above(tx, s, MESSAGE_HELP_NEEDED, event);
+                        subject_say(s, PHRASE("The case was reopened, and its next appointment, %when%, is after the resolution deadline."),
+                                    act->by, TEXT_NONE);
                         s->when = act->due;
                 }
         }

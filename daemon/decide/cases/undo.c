@@ -237,8 +237,8 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
                 alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
         if (knows)
                 owner_alert_leave_out(&steps);
-        else
-                event->told_at = WALL_NONE;
+        else if (past_event(p, event->undoes)->kind != EVENT_ASSIGN || !text_equal(event->owner, before->owner))
+                event->told_at = WALL_NONE; /* a hand-over that is taken back earns no new least_notice */
         event_steps(event, steps);
         return 0;
 }

@@ -384,12 +384,10 @@ static Text note_of(const Txn *tx, const Subject *subject, const Delivery *row)
                                                      : PHRASE("%who% has acted on your request for help."),
                     subject->answered_by, subject->answer);
         const bool is_for_asker = subject->answered_by.data && row->why == subject->asker_role;
-        const bool is_override = row->message == MESSAGE_OUTCOME_QUESTIONED && subject->overridden_by.data;
-        if (is_override)
-                subject_say(&answer,
-                            PHRASE("The customer said that it is not resolved. %who% has closed the case without a new contact."),
-                            subject->overridden_by, TEXT_NONE);
-        const Subject *s = (row->message == MESSAGE_NOTE && is_for_asker) || is_override ? &answer : subject;
+        const bool is_doubt = row->message == MESSAGE_OUTCOME_QUESTIONED && subject->doubt;
+        if (is_doubt)
+                subject_say(&answer, subject->doubt, subject->doubted, TEXT_NONE);
+        const Subject *s = (row->message == MESSAGE_NOTE && is_for_asker) || is_doubt ? &answer : subject;
         const Text recipient = row->recipient;
         const Person *reader = roster_person(&tx->config->roster, recipient, tx->now),
                      *sayer = roster_person(&tx->config->roster, s->sayer, tx->now);

@@ -579,7 +579,7 @@ static void verb_give(CaseWork *w)
         if (!goes_on)
                 return;
         questions_drop(w);
-        w->next.told_at = WALL_NONE;
+        w->next.told_at = w->event->told_at; /* only of a case that comes back */
         w->drops_queued = true;
         ladder_climb(w, w->event->steps);
 }

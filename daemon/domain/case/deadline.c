@@ -52,7 +52,9 @@ static Deadline deadline_new(const CaseEvent *event, const Case *next)
                            .rep = next->owner,
                            .unit = event->measure.unit,
                            .epoch = next->epoch,
-                           .lacks_time = event->measure.lacks_time };
+                           .lacks_time = event->measure.lacks_time,
+                           .is_self_set = event->engine >= 4 && event->kind == EVENT_REOPEN &&
+                                          text_equal(event->by, next->owner) };
 }
 
 /* Whoever reopens a case that was closed without a contact resumes its deadline: the customer has waited all along. So does
@@ -77,8 +79,10 @@ static void deadline_hand_over(Deadline *d, const CaseEvent *event, const Case *
         }
         d->rep = next->owner;
         d->unit = event->measure.unit;
-        d->epoch = next->epoch;
         d->lacks_time = event->measure.lacks_time;
+        if (event->is_brief_return) /* their time adds up */
+                return;
+        d->epoch = next->epoch;
         if (event->kind == EVENT_ASSIGN || event->kind == EVENT_REOPEN) /* who claims it was alerted with the group */
                 d->since = event->at;
 }
@@ -184,6 +188,8 @@ DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *n
                 deadline_follow(last, c, event, next);
         if (c->state == CASE_OPEN && (event->kind == EVENT_CONTACT || event->kind == EVENT_APPOINTMENT))
                 deadlines_meet(list, event);
+        if (list.count > 1 && last->is_self_set && deadline_is_met_in_time(last))
+                list.count--;
         if (adds) {
                 list.count += list.count < DEADLINES_MAX;
                 list.items[list.count - 1] = deadline_new(event, next);

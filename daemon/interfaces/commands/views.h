@@ -287,12 +287,12 @@ static const char SIGNALS[] =
 #define CELL(figure) "{?" figure ".text}{" figure ".text:>14}{;}             -{/}"
 static const char REPORT[] =
         "{*data}{?from}{from} to {;}until {/}{until}{?only}, {only:log}{/}: {all.cases:+case}\n"
-        "{all.excused} needed no call, {all.delayed} delayed by us; now {all.waiting} waiting, {all.overdue} overdue\n"
+        "deadlines: {all.excused} needed no call, {all.delayed} delayed by us; cases: now {all.waiting} waiting, {all.overdue} overdue\n"
         "{*all}{?contacted}{~0}contacted and not closed: {contacted}, of which {unresolved} unresolved; contacted in the last 7 days: "
         "{contacted_week}, 7 to 29 days ago: {contacted_month}, earlier: {contacted_older}{/}\n{/}{/}"
         "{?is_restricted}figures by account count only the cases that this reader can read in full, with each account's whole value\n{/}"
         "{?untold}not counted: {untold:+case} of units in which nobody is notified\n{/}\n"
-        "{<46}{/}  cases  95 % interval\n"
+        "{<46}{/}      n  95 % interval\n"
         "{*definitions}{?is_hidden}{;}{title:31}{*figure}{?text}{text:>15}{;}{?is_enough}  not yet known{;} too few to say{/}{/} {n:>6}"
         "{?range}  {range}{/}{/}\n{/}{/}"
         "{?added}{~0}{added}{/}\n{/}" FUNNEL_TEXT

@@ -76,6 +76,7 @@ static void page_answer(const CustomerVisit *x, unsigned status, const char *err
                            wording_time(arena, &(Reader){ zone, v->language }, WALL_NONE, appointment, DAY_NAMED)),
                     J_TEXT("zone", zone->name), J_BOOL("is_reopened", c->customer_view == CUSTOMER_REJECTS),
                     J_BOOL("is_claimed", case_claims_resolution(c)),
+                    J_BOOL("takes_answer", case_takes_customer_view(c)),
                     J_BOOL("takes_wish", c->state == CASE_OPEN && !wall_is_set(appointment)),
                     J_TEXT("closed", arena_textf(arena, "%lld", (long long)c->closed_at.us)),
                     J_WORD("error", error ? phrase(v->language, error) : NULL),

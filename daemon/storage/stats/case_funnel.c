@@ -32,6 +32,7 @@ static const struct {
         [FUNNEL_HANDLED] = { "funnel-handled", PHRASE("Already handled, without a contact") },
         [FUNNEL_SAID_NO] = { "funnel-said-no", PHRASE("Customer said no at least once") },
         [FUNNEL_CORRECTED] = { "funnel-corrected", PHRASE("Confirmed from an address that staff had changed") },
+        [FUNNEL_REDIRECTED] = { "funnel-redirected", PHRASE("Unanswered after staff had changed the address") },
 };
 _Static_assert(FUNNEL_ITEM_MAX <= 32, "a bit for each");
 
@@ -90,8 +91,9 @@ uint32_t funnel_items(const Fact *f, WallTime now)
                 items |= 1U << FUNNEL_HANDLED;
         if (fact_first_no(f, now))
                 items |= 1U << FUNNEL_SAID_NO;
-        if (stage == STAGE_CONFIRMED && resolution_last(f->resolutions)->is_corrected)
-                items |= 1U << FUNNEL_CORRECTED;
+        const Resolution *last = resolution_last(f->resolutions);
+        if ((stage == STAGE_CONFIRMED || stage == STAGE_SILENT) && last && last->is_corrected)
+                items |= 1U << (stage == STAGE_CONFIRMED ? FUNNEL_CORRECTED : FUNNEL_REDIRECTED);
         return items;
 }
 

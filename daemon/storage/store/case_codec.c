@@ -114,7 +114,7 @@ static bool follow_ups_read(Arena *arena, const JsonValue *array, FollowUpList *
         return true;
 }
 
-/* [asked, due, met, waived, since, epoch, lacks_time, rep, unit, former, former_unit, worked]; v_deadline reads it, too. */
+/* [asked, due, met, waived, since, epoch, lacks_time, rep, unit, former, former_unit, worked, is_self_set]; v_deadline reads it, too. */
 static void deadlines_write(DeadlineList list, JsonWriter *w)
 {
         json_open(w, '[');
@@ -130,6 +130,10 @@ static void deadlines_write(DeadlineList list, JsonWriter *w)
                         json_put_text(w, texts[j]);
                 if (d->worked.is_known)
                         json_put_number(w, d->worked.number);
+                else if (d->is_self_set)
+                        json_put_null(w);
+                if (d->is_self_set)
+                        json_put_bool(w, true);
                 json_close(w, ']');
         }
         json_close(w, ']');
@@ -148,6 +152,7 @@ static bool deadline_read(const JsonValue *array, Deadline *d)
         for (size_t i = 0; i < COUNT_OF(texts); i++)
                 *texts[i] = json_text(json_at(array, at++));
         d->worked.is_known = json_number(json_at(array, at), &d->worked.number);
+        d->is_self_set = json_is_true(json_at(array, at + 1));
         d->epoch = (int32_t)epoch;
         d->lacks_time = lacks_time != 0;
         return d->rep.data != NULL;
@@ -323,6 +328,7 @@ static const EventMember MEMBERS[] = {
         { { AS("is_told", CaseEvent, measure.is_told) }, 0 },
         { { AS("worked", CaseEvent, measure.worked) }, IN(CONTACT) },
         { { AS("lacks_time", CaseEvent, measure.lacks_time) }, 0 },
+        { { AS("brief_return", CaseEvent, is_brief_return) }, IN(ASSIGN) },
         { { AS("had_no_time", CaseEvent, had_no_time) }, 0 },
         { { AS("own_work", CaseEvent, worked) }, IN(CONTACT) | IN(APPOINTMENT) },
         { { AS("resolve_by_policy", CaseEvent, resolve_by_policy) }, 0 },

@@ -63,6 +63,8 @@ int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 const char *outcome_warning(const Case *c, Outcome outcome); /* what closing leaves open, as a phrase; NULL: nothing */
 /* Adds the manager to those who hear of a closing that overrides the customer's no. */
 void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event);
+/* Likewise of a claimed resolution with a commitment beyond resolution.at_most, until which the customer is not asked. */
+void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event);
 void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
 
 /* details.c */

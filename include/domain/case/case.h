@@ -210,6 +210,7 @@ typedef struct Deadline {
         bool lacks_time;    /* they cannot prevent a miss */
         Text former, former_unit; /* the last earlier owner who could have; absent: nobody */
         Real worked;        /* the rep's working seconds until met_at; unknown: as in the Measure */
+        bool is_self_set;   /* the owner has reopened the case, so meeting it earns nothing */
 } Deadline;
 
 typedef struct DeadlineList {
@@ -428,6 +429,7 @@ typedef struct CaseEvent {
         WallTime resolve_by_policy; /* of the event that sets the resolution deadline */
 
         Measure measure;
+        bool is_brief_return; /* ASSIGN: back to an earlier owner, before the present one has had least_notice */
         bool had_no_time; /* the owner so far could not have met the deadline: alerted too late, or not at all */
         Real worked;      /* CONTACT, APPOINTMENT: for Deadline.worked */
 

@@ -34,6 +34,7 @@ typedef enum FunnelItem {
         FUNNEL_ASKED,
         FUNNEL_SAID_NO,   /* at least once */
         FUNNEL_CORRECTED, /* confirmed, after staff had changed the address */
+        FUNNEL_REDIRECTED, /* asked there, without an answer */
         FUNNEL_HANDLED,   /* of those who count as contacted: closed as already handled, without a contact */
         FUNNEL_ITEM_MAX,
 } FunnelItem;

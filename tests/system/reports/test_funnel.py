@@ -56,6 +56,18 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
         "5|recovered|ana|asked|0||1", "6|recovered|ana|no-address|0||", "7|lost|ana||0||"]
 
 
+def test_a_commitment_does_not_take_the_customers_no_away(env: Env) -> None:
+    shop = Shop(env).start(complaint("c1", "ana", mail="c1@example.org"))
+    url = link(shop.mail("c1@example.org", "will contact you"))
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("commit", 1, "--by", "ana", "--what", "Check in", "--due", f"{day(300)} 12:00")
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    page = Page(url)
+    assert "We are working on it" in page.text and "Yes, it is resolved" not in page.text
+    page.submit(resolved="no")
+    assert shop.ctl("report")["all"]["noes"] == 1
+
+
 def test_the_delegate_can_close_what_falls_due_during_an_absence(env: Env) -> None:
     shop = Shop(env)
     shop.files["policies.d/one-day.conf"] = {"policy.resolution": {"within": "2 days"}}
