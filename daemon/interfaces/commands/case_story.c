@@ -195,6 +195,7 @@ static int fact_take(const Fact *f, void *userdata)
         if (f->number != tale->c.number)
                 return 0;
         tale->fact = *f;
+        tale->fact.resolutions = resolutions_copy(tale->by->q->arena, f->resolutions);
         tale->fact.owner = tale->fact.rep = tale->fact.unit = TEXT_NONE;
         Text *kept[] = { &tale->fact.department, &tale->fact.territory, &tale->fact.rule, &tale->fact.source,
                          &tale->fact.cause };

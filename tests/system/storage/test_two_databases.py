@@ -46,6 +46,10 @@ def value_of(table: str, column: str, kind: str, row: int) -> Any:
         at = 1795521600123999 + row * 10**9
         return json.dumps([[at, at + 10**11, None, None, None, None, row % 2, AWKWARD, None, "ana", "North", row / 4],
                            [at + 1, at + 2, at + 3, None, None, None, 0, "ben"]])
+    if (table, column) == ("cases", "resolutions"):
+        at = 1795521600123999 + row * 10**9
+        return json.dumps([[2, row % 12, row % 3, row % 2, 1, at, at + 1, at + 2, at + 1, at + 3, at + 4, at + 4, AWKWARD, None, "ana", "North"],
+                           [7, -1, 0, 0, 0, at + 5, 0, 0, 0, 0, 0, 0, "ben", "South", None, None]])
     if (table, column) == ("case_event", "case_number"):
         return 0
     if column.endswith(("_at", "_until")) or column == "at":

@@ -2,6 +2,7 @@
  * The cases are then processed from there downwards, in batches, and the key is removed with the last one. */
 #include <systemd/sd-daemon.h>
 
+#include "db/postgres.h"
 #include "store/accounts.h"
 #include "store/meta.h"
 #include "store/resolutions.h"
@@ -27,6 +28,8 @@ static int batch_run(Store *store, const Backfill *backfill)
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 20);
         Text stored = TEXT_NONE;
         int64_t last = 0;
+        if (store_is_shared(store))
+                pgsql_say(store->db, PGSQL_NO_TIMEOUTS, NULL, NULL);
         int r = store_meta_get(store, backfill->key, scratch, &stored);
         if (r < 0 || !text_integer(stored, &last))
                 return r;
@@ -54,5 +57,7 @@ int store_backfill(Store *store)
                         r = store_end(store, is_left);
                 }
         }
+        if (r >= 0)
+                store->db->error[0] = 0; /* a key that was not found is no error */
         return r;
 }
