@@ -507,7 +507,7 @@ static void resolution_write(const Digesting *g)
                 text = say_with(g, PHRASE("Unresolved: %n%."), { "n", count_text(g, all->unresolved) });
         if (all->resolutions_missed > 0)
                 text = both(g, text, " ",
-                            say_with(g, PHRASE("Missed resolution deadlines: %n%."), { "n", count_text(g, all->resolutions_missed) }));
+                            say_with(g, PHRASE("Resolution deadlines missed in this period's cases: %n%."), { "n", count_text(g, all->resolutions_missed) }));
         if (has_funnel(g)) {
                 note_write(g, (DigestNote){ PHRASE("Resolution deadlines"), text,
                                             cases_url(g, 0, all->unresolved > 0 ? "unresolved" : "resolutions-missed", TEXT_NONE) });

@@ -69,7 +69,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         subject_say(s, PHRASE("Appointments without a recorded contact: %what%. The next is %when%."), act->by,
                                     arena_textf(tx->arena, "%d", (int)s->c.appointments + 1));
                         s->when = act->due;
-                } else if (resolution_is_running(attempt) && wall_before(attempt->due_at, act->due)) {
+                } else if (resolution_is_due_before(attempt, act->due)) {
                         /* A case that is open again has no reminder of its resolution deadline. */
                         event_notify_above(tx, s, MESSAGE_HELP_NEEDED, event);
                         subject_say(s, PHRASE("The case was reopened, and its next appointment, %when%, is after the resolution deadline."),

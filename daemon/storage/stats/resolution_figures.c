@@ -16,7 +16,7 @@ CustomerView resolution_answer(const Resolution *r, WallTime now)
 /* The miss is stored with the case's next event, which may not have happened yet. */
 bool resolution_is_missed(const Resolution *r, WallTime now)
 {
-        return has_happened(r->missed_at, now) || (resolution_is_running(r) && wall_before(r->due_at, now));
+        return has_happened(r->missed_at, now) || resolution_is_due_before(r, now);
 }
 
 const Resolution *fact_first_no(const Fact *f, WallTime now)

@@ -27,3 +27,9 @@ static inline bool resolution_is_running(const Resolution *r)
 {
         return r && !wall_is_set(r->closed_at) && !wall_is_set(r->ended_at);
 }
+
+/* Whether it is running, and has a deadline before that time. */
+static inline bool resolution_is_due_before(const Resolution *r, WallTime t)
+{
+        return resolution_is_running(r) && wall_is_set(r->due_at) && wall_before(r->due_at, t);
+}
