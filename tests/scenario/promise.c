@@ -68,6 +68,7 @@ static const char *case_difference(const Case *a, const Case *b)
         SAME_TIME(opened_at);
         SAME_TIME(window_ends_at);
         SAME_TIME(told_at);
+        SAME_TIME(notice_from);
         SAME_TIME(news_at);
         SAME_TIME(paused_until);
         SAME_TIME(agreed_at);

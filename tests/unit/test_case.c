@@ -270,7 +270,7 @@ static void every_cell_does_what_the_table_says(void **state UNUSED)
                 }
                 CaseEvent e = event_for(&before, kind, now);
                 CaseOutcome out;
-                e.other_case = kind == EVENT_REJECT && from == CASE_OPEN;
+                e.is_joined_no = kind == EVENT_REJECT && from == CASE_OPEN;
                 case_step(&before, &e, arena, &out);
                 assert_string_equal(case_state_text(out.next.state), expected_cells[i].next);
                 assert_int_equal(out.next.sequence, before.sequence + (out.is_recorded ? 1 : 0));

@@ -271,9 +271,10 @@ static int return_check(Txn *tx, const Subject *s, Party to, CaseEvent *event)
         int recent = 0;
         while (recent < count && !wall_before(events[recent].event.at, s->c.submitted_at))
                 recent++;
-        return count < 0 || !events_name_owner(events, recent, party_id(to))
-                       ? MIN_OF(count, 0)
-                       : case_alert_state(tx, &s->c, &alert, &event->told_at);
+        if (count < 0 || !events_name_owner(events, recent, party_id(to)))
+                return MIN_OF(count, 0);
+        event->notice_from = s->c.notice_from;
+        return wall_is_set(event->notice_from) ? 0 : case_alert_state(tx, &s->c, &alert, &event->notice_from);
 }
 
 static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)

@@ -57,8 +57,7 @@ static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
         CaseEvent joined = *event;
         CaseOutcome outcome;
         joined.key = TEXT_NONE;
-        joined.other_case = s->c.number;
-        event->other_case = found.number;
+        joined.is_joined_no = event->is_joined_no = true;
         no_resolve(tx, &other, words, &joined);
         r = case_apply(tx, &other, &joined, &outcome);
         subject_done(&other);

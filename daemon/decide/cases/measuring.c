@@ -86,7 +86,7 @@ static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *ev
         const bool is_new = wall_is_set(event->window_ends_at) && (event->has_steps || event->changes_policy);
         const bool changes_hands = !text_equal(owner, c->owner);
         const WallTime held_since = wall_is_set(d.since) ? d.since : d.asked_at;
-        event->is_brief_return = event->kind == EVENT_ASSIGN && wall_is_set(event->told_at) &&
+        event->is_brief_return = event->kind == EVENT_ASSIGN && wall_is_set(event->notice_from) &&
                                  lacks_time(tx, s, c->owner, held_since, tx->now, true);
         if (is_new && event->mode != MODE_UNIT)
                 event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, event->window_ends_at, false);

@@ -235,10 +235,12 @@ static int ladder_resume(Txn *tx, Subject *s, const Past *p, const Messages *m, 
                                                  : ladder_plan(&s->scene, tx->arena);
         bool knows =
                 alert == ALERT_ACCEPTED && text_equal(event->owner, before->owner) && text_equal(event->owner, had);
+        if (past_event(p, event->undoes)->kind == EVENT_ASSIGN && text_equal(event->owner, before->owner))
+                event->notice_from = wall_is_set(before->notice_from) ? before->notice_from : event->told_at;
         if (knows)
                 owner_alert_leave_out(&steps);
-        else if (past_event(p, event->undoes)->kind != EVENT_ASSIGN || !text_equal(event->owner, before->owner))
-                event->told_at = WALL_NONE; /* a hand-over that is taken back earns no new least_notice */
+        else
+                event->told_at = WALL_NONE;
         event_steps(event, steps);
         return 0;
 }

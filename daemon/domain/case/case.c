@@ -579,7 +579,7 @@ static void verb_give(CaseWork *w)
         if (!goes_on)
                 return;
         questions_drop(w);
-        w->next.told_at = w->event->told_at; /* only of a case that comes back */
+        w->next.told_at = WALL_NONE;
         w->drops_queued = true;
         ladder_climb(w, w->event->steps);
 }
@@ -683,7 +683,7 @@ static void verb_go_on(CaseWork *w)
 /* A customer has one unclosed case: a no about an earlier one is recorded in both, and changes the state of neither. */
 static void verb_object(CaseWork *w)
 {
-        if (w->event->other_case != 0) {
+        if (w->event->is_joined_no) {
                 w->next.state = w->c->state;
                 w->next.customer_view = CUSTOMER_REJECTS;
                 tells_of_event(w);
@@ -820,6 +820,8 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
                 *ret = (CaseOutcome){ .refusal = w.refusal, .next = *c };
                 return;
         }
+        if (w.next.epoch != c->epoch || event->kind == EVENT_UNDO || !text_equal(w.next.owner, c->owner))
+                w.next.notice_from = event->notice_from;
         silence_follow(&w);
         follow_ups_merge(&w);
         resolve_by_update(&w);

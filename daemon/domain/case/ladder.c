@@ -584,7 +584,7 @@ StepList ladder_refit(const LadderScene *scene, const Case *c, AlertState alert,
         if (scene->holds)
                 ; /* nothing is moved by a time that may be wrong */
         else if (alert == ALERT_ACCEPTED)
-                steps_give_notice(scene, &list, told_at);
+                steps_give_notice(scene, &list, wall_is_set(c->notice_from) ? c->notice_from : told_at);
         else if (alert == ALERT_GIVEN_UP && c->level == 0)
                 steps_hurry(scene, &list);
         steps_settle(scene, &list);

@@ -328,6 +328,7 @@ static const EventMember MEMBERS[] = {
         { { AS("is_told", CaseEvent, measure.is_told) }, 0 },
         { { AS("worked", CaseEvent, measure.worked) }, IN(CONTACT) },
         { { AS("lacks_time", CaseEvent, measure.lacks_time) }, 0 },
+        { { AS("notice_from", CaseEvent, notice_from) }, IN(ASSIGN) | IN(UNDO) },
         { { AS("brief_return", CaseEvent, is_brief_return) }, IN(ASSIGN) },
         { { AS("had_no_time", CaseEvent, had_no_time) }, 0 },
         { { AS("own_work", CaseEvent, worked) }, IN(CONTACT) | IN(APPOINTMENT) },
@@ -337,7 +338,7 @@ static const EventMember MEMBERS[] = {
         { { AS("spares_rep", CaseEvent, spares_rep) }, 0 },
         { { AS("corrected_address", CaseEvent, has_corrected_address) }, ~IN(FLAGGED) },
         { { AS("overrides_no", CaseEvent, overrides_no) }, IN(CLOSE) | IN(AMEND) },
-        { { AS("other_case", CaseEvent, other_case) }, IN(REJECT) },
+        { { AS("joined_no", CaseEvent, is_joined_no) }, IN(REJECT) },
         { { AS("undone_at", CaseEvent, undone_at) }, IN(UNDO) },
 };
 

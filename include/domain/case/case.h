@@ -312,6 +312,7 @@ typedef struct Case {
         WallTime opened_at;
         WallTime window_ends_at;
         WallTime told_at; /* when the owner's alert was accepted, as far as the ladder knows */
+        WallTime notice_from; /* least_notice counts from then, as the case has come back to its owner; unset: from told_at */
         WallTime news_at; /* when the owner was last told that more answers have joined */
         WallTime paused_until; /* by an attempt */
         int32_t attempts;
@@ -429,6 +430,7 @@ typedef struct CaseEvent {
         WallTime resolve_by_policy; /* of the event that sets the resolution deadline */
 
         Measure measure;
+        WallTime notice_from; /* ASSIGN, UNDO: see Case */
         bool is_brief_return; /* ASSIGN: back to an earlier owner, before the present one has had least_notice */
         bool had_no_time; /* the owner so far could not have met the deadline: alerted too late, or not at all */
         Real worked;      /* CONTACT, APPOINTMENT: for Deadline.worked */
@@ -438,7 +440,7 @@ typedef struct CaseEvent {
         bool spares_rep;
         bool has_corrected_address; /* for Resolution.is_corrected */
         bool overrides_no;          /* CLOSE, AMEND: the customer has said no, and was not contacted since */
-        int64_t other_case;         /* REJECT: the customer's case that takes it over, or from which it comes */
+        bool is_joined_no;          /* REJECT: another case of the customer takes it over, or it comes from one */
 
         /* UNDO */
         int32_t undoes; /* the sequence of that act */

@@ -53,7 +53,7 @@ extern const Codec outcome_codec; /* reads an Outcome; OUTCOME_MAX: none */
 #define FIRST_RESPONSE "(SELECT fields FROM response WHERE case_number = cases.number ORDER BY number LIMIT 1)"
 /* Of a case: NULL if it was erased while other cases counted the same value (1), or an erased case had superseded its
  * outcome (2). See store/accounts.h. */
-#define UNLESS_REPEATED(value) "CASE WHEN value_repeats = 0 OR (value_repeats = 1 AND forgotten_at IS NULL) THEN " value " END"
+#define UNLESS_REPEATED(value) "CASE WHEN coalesce(value_repeats, 0) = 0 OR (value_repeats = 1 AND forgotten_at IS NULL) THEN " value " END"
 #define CUSTOMER_WITHOUT_ACCOUNT "CASE WHEN account = 0 THEN customer END"
 /* The columns that fact_is_disputed() needs, for a struct with a Fact's members of these names. */
 #define DISPUTE_COLUMNS(Type)                                                                       \

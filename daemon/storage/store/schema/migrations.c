@@ -792,6 +792,7 @@ const char *const schema_migrations[] = {
         /* see case/resolution_history.h; backfill.c fills it */
         "ALTER TABLE cases ADD COLUMN resolutions TEXT;"
         "INSERT INTO meta SELECT 'resolutions_to_rebuild', CAST(number AS TEXT) FROM cases ORDER BY number DESC LIMIT 1;"
+        "ALTER TABLE cases ADD COLUMN notice_from INTEGER;"
         "ALTER TABLE delivery ADD COLUMN obstacle INTEGER NOT NULL DEFAULT 0;"
         "CREATE INDEX delivery_question ON delivery (case_number) WHERE message = 40;"
         "UPDATE delivery SET obstacle = CASE "

@@ -177,6 +177,7 @@ static const Column CASES[] = {
         { OF(Case, is_corrected), SELDOM, .back = "is_corrected" },
         { MEASURED("lacks_time", lacks_time) },
         { CODED(deadlines_codec, "deadlines", Case, measure.deadlines), OURS },
+        { OF(Case, notice_from) },
         { CODED(resolutions_codec, "resolutions", Case, resolutions), OURS },
         { CODED(has_tasks_codec, "has_tasks", Case, follow_ups), OURS },
         { OF(Case, appointments), .back = "appointments" },
