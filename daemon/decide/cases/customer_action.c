@@ -40,7 +40,7 @@ static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
                 event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
         else
                 reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
-        event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
+        event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
 
 /* Like a new response, a no joins the customer's unclosed case from the same source. Returns 1 if there is one. */

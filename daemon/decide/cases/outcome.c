@@ -71,7 +71,7 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event)
                 return;
         s->doubt = PHRASE("The case is closed as resolved, but a commitment to the customer is not due until %when%.");
         s->when = due_at;
-        event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
+        event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
 
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event)

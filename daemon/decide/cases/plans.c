@@ -71,7 +71,7 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         s->when = act->due;
                 } else if (resolution_is_due_before(attempt, act->due)) {
                         /* A case that is open again has no reminder of its resolution deadline. */
-                        event_notify_above(tx, s, MESSAGE_HELP_NEEDED, event);
+                        event_notify_above(event, &s->scene, MESSAGE_HELP_NEEDED, tx->arena);
                         subject_say(s, PHRASE("The case was reopened, and its next appointment, %when%, is after the resolution deadline."),
                                     act->by, TEXT_NONE);
                         s->when = act->due;

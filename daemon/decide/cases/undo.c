@@ -388,16 +388,8 @@ int resolve_reopen(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
         /* A closed case gets a new resolution deadline, so reopening it again and again would keep it from the manager. */
         if (s->c.state == CASE_CLOSED && s->c.resolutions.count > 1 && s->policy->has_resolution && event->mode == MODE_LIVE)
-                event_notify_above(tx, s, MESSAGE_OUTCOME_QUESTIONED, event);
+                event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
         return 0;
-}
-
-void event_notify_above(Txn *tx, const Subject *s, Message message, CaseEvent *event)
-{
-        StepList above = steps_without(ladder_tell_above(&s->scene, message, tx->arena), event->by);
-        for (size_t i = 0; i < event->tells.count; i++)
-                above = steps_without(above, event->tells.items[i].recipient);
-        steps_append(&event->tells, above, tx->arena);
 }
 
 void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)

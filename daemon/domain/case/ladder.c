@@ -734,6 +734,14 @@ StepList steps_without(StepList list, Text id)
         return list;
 }
 
+void event_notify_above(CaseEvent *event, const LadderScene *scene, Message message, Arena *arena)
+{
+        StepList above = steps_without(ladder_tell_above(scene, message, arena), event->by);
+        for (size_t i = 0; i < event->tells.count; i++)
+                above = steps_without(above, event->tells.items[i].recipient);
+        steps_append(&event->tells, above, arena);
+}
+
 void event_steps(CaseEvent *event, StepList steps)
 {
         event->has_steps = true;

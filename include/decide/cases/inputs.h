@@ -33,8 +33,6 @@ int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
 void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event);
-/* Adds the owner's manager, unless they have acted or get another message from this event. */
-void event_notify_above(Txn *tx, const Subject *s, Message message, CaseEvent *event);
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason);
 int act_refuse_stranger(const Txn *tx, Act *act, Text given);

@@ -103,3 +103,6 @@ Diversion ladder_divert(const LadderScene *scene, const Delivery *d, Arena *aren
 void event_steps(CaseEvent *event, StepList steps);
 /* But for this recipient. */
 StepList steps_without(StepList list, Text id);
+
+/* Adds the owner's manager to those whom the event notifies, unless they have acted or get another message from it. */
+void event_notify_above(CaseEvent *event, const LadderScene *scene, Message message, Arena *arena);
