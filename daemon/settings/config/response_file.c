@@ -202,7 +202,8 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                 const bool may_hold = !scan.has_page_key && !is_score_key(p, key);
                 Text items = rest;
                 unsigned found = 0;
-                (void)value_take(&rest, &value);
+                if (!value_take(&rest, &value)) /* the text ends within it */
+                        value = TEXT_NONE;
                 const size_t after =
                         text_ends(value, TEXT("]")) ? rest.len : 0; /* a long array ends in a later piece */
                 if (may_hold && text_scan(&items, "["))
@@ -214,7 +215,7 @@ static unsigned page_enter(const Pass *p, Text *text, unsigned depth)
                         scan = (PageScan){ items, found, is_page_key, scan.is_response };
                 scan.is_response |= is_response_key(p, key) || (!scan.has_page_key && field_guess(FIELD_ID, key) > 0);
         }
-        const bool is_alone = depth > 1 || strspn(rest.data, " \t\r\n}") >= rest.len;
+        const bool is_alone = depth > 1 || rest.len == 0 || strspn(rest.data, " \t\r\n}") >= rest.len;
         if (!scan.depth || ((scan.is_response || !scan.has_page_key) && !holds_large_array(p, &scan, *text, is_alone)))
                 return 0;
         *text = scan.items;
