@@ -1,0 +1,120 @@
+#include "outbox/customer_address.h"
+
+#include "cluster/cluster.h"
+#include "store/id.h"
+#include "text/sink.h"
+
+enum {
+        HASH_DIGITS = 16
+};
+
+bool customer_uses_email(const Config *config)
+{
+        return !config->customers.channel || channel_addresses_by_email(config->customers.channel);
+}
+
+/* A domain without a dot would be a host of the company's own network. */
+Text customer_address(const Config *config, Response *response, Arena *arena)
+{
+        if (!response)
+                return TEXT_NONE;
+        if (!customer_uses_email(config))
+                return phone_dialled(arena, response_text(response, FIELD_PHONE));
+        const Text email = text_trim(response_text(response, FIELD_EMAIL));
+        Text domain = email, mailbox;
+        return sink_mail_address_is_valid(email) && text_split(&domain, '@', &mailbox) &&
+                               memchr(domain.data, '.', domain.len)
+                       ? email
+                       : TEXT_NONE;
+}
+
+/* One spelling for each mailbox: lower case, without a "+tag", and without the dots that Gmail ignores. */
+static Text address_normalise(Text address, Arena *arena)
+{
+        Text domain = arena_lower(arena, address), mailbox;
+        if (!memchr(address.data, '@', address.len) || !text_split(&domain, '@', &mailbox))
+                return text_from_offset(address, strspn(address.data, "+0"));
+        const bool is_gmail = text_is(domain, "gmail.com") || text_is(domain, "googlemail.com");
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < mailbox.len && mailbox.data[i] != '+'; i++)
+                if (!is_gmail || mailbox.data[i] != '.')
+                        buffer_put_char(&b, mailbox.data[i]);
+        return arena_join(arena, buffer_text(&b), TEXT("@"), is_gmail ? TEXT("gmail.com") : domain);
+}
+
+Text customer_hash(const Txn *tx, Text address)
+{
+        const Text mark = id_mark(session_reply_key(tx->session), TEXT(":address"),
+                                  address_normalise(address, tx->arena), tx->arena);
+        return text_from_offset(mark, mark.len - HASH_DIGITS);
+}
+
+Text customer_address_hash(const Txn *tx, const Subject *s)
+{
+        const Text address = customer_address(tx->config, s->response, tx->arena);
+        return address.data ? customer_hash(tx, address) : TEXT_NONE;
+}
+
+/* A rep who entered their own address would get the customer's link. */
+bool customer_address_is_staffs(const Txn *tx, Text address)
+{
+        const Roster *roster = &tx->config->roster;
+        const Text wanted = address_normalise(address, tx->arena);
+        for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
+                const Text theirs = customer_uses_email(tx->config) ? p->email : phone_dialled(tx->arena, p->phone);
+                if (theirs.len > 0 && text_equal(address_normalise(theirs, tx->arena), wanted))
+                        return true;
+        }
+        return false;
+}
+
+int customer_is_unsubscribed(Store *store, Text address_hash, Arena *arena)
+{
+        CustomerLogRow *rows;
+        const int count = store_customer_log_of_address(store, address_hash, arena, &rows);
+        for (int i = 0; i < count; i++)
+                if (rows[i].delivery == 0)
+                        return 1;
+        return MIN_OF(count, 0);
+}
+
+int customer_log_add(Txn *tx, CustomerLogRow entry)
+{
+        entry.at = tx->now;
+        return store_customer_log_add(tx->store, &entry,
+                                      wall_sub(txn_trusted_now(tx), span_times(SPAN_DAY, CUSTOMER_LIMIT_DAYS)));
+}
+
+static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int64_t case_number)
+{
+        const int r = customer_is_unsubscribed(tx->store, address_hash, tx->arena);
+        return r != 0 ? MIN_OF(r, 0)
+                      : customer_log_add(
+                                tx,
+                                (CustomerLogRow){ .address = address_hash, .kind = why, .case_number = case_number });
+}
+
+int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        const int r = cluster_begin(&tx);
+        return cluster_end(&tx,
+                           r < 0 ? r : address_suppress(&tx, address_hash, CUSTOMER_LOG_UNSUBSCRIBED, case_number));
+}
+
+/* A customer's mistyped address is no fault of the installation, so the row does not count as failed. The log knows where
+ * it went, even if the address was corrected since. */
+int customer_message_bounced(Txn *tx, Delivery *row)
+{
+        CustomerLogRow *entries;
+        const CustomerLogRow *last = NULL;
+        const int count = store_customer_log_of_case(tx->store, row->case_number, tx->arena, &entries);
+        for (int i = 0; i < count; i++)
+                if (entries[i].delivery == row->row && (!last || entries[i].row > last->row))
+                        last = &entries[i];
+        delivery_end(row, DELIVERY_DROPPED, tx->now);
+        row->obstacle = OBSTACLE_BOUNCED;
+        return last && row->fate.kind == FATE_GONE
+                       ? address_suppress(tx, last->address, CUSTOMER_LOG_BOUNCED, row->case_number)
+                       : MIN_OF(count, 0);
+}
