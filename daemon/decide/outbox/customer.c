@@ -1,6 +1,7 @@
 /* customer.c - which message to the customer an event causes, and whether it is still true. */
 #include "outbox/customer.h"
 
+#include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "store/outbox.h"

@@ -42,7 +42,7 @@ static Text address_normalise(Text address, Arena *arena)
         return arena_join(arena, buffer_text(&b), TEXT("@"), is_gmail ? TEXT("gmail.com") : domain);
 }
 
-Text customer_hash(const Txn *tx, Text address)
+Text customer_address_digest(const Txn *tx, Text address)
 {
         const Text mark = id_mark(session_reply_key(tx->session), TEXT(":address"),
                                   address_normalise(address, tx->arena), tx->arena);
@@ -52,7 +52,7 @@ Text customer_hash(const Txn *tx, Text address)
 Text customer_address_hash(const Txn *tx, const Subject *s)
 {
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        return address.data ? customer_hash(tx, address) : TEXT_NONE;
+        return address.data ? customer_address_digest(tx, address) : TEXT_NONE;
 }
 
 /* A rep who entered their own address would get the customer's link. */

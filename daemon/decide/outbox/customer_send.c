@@ -53,7 +53,7 @@ static const Person *reply_recipient(const Txn *tx, Party owner)
 static void message_send(Txn *tx, Subject *s, const Delivery *row, Text address)
 {
         const Config *config = tx->config;
-        const Link link = { .person = arena_join(tx->arena, TEXT(":"), customer_hash(tx, address)),
+        const Link link = { .person = arena_join(tx->arena, TEXT(":"), customer_address_digest(tx, address)),
                             .until = wall_add(row->due_at, span_times(SPAN_DAY, LINK_DAYS_VALID)),
                             .id = s->c.id };
         const Text url = arena_join(s->memory, config->customers.url, TEXT("/customer/"),
@@ -67,6 +67,9 @@ static void message_send(Txn *tx, Subject *s, const Delivery *row, Text address)
                 .unsubscribe_url = arena_join(s->memory, url, TEXT("?unsubscribe")),
                 .replies_to = reply_recipient(tx, s->scene.owner),
         };
+        const FollowUp *f = follow_up_find(s->c.follow_ups, row->occurrence);
+        if (f && row->message == MESSAGE_CUSTOMER_APPOINTMENT)
+                customer->appointment = f->due_at;
         *(customer_uses_email(config) ? &customer->reader.email : &customer->reader.phone) =
                 arena_text(s->memory, address);
         s->customer = customer;
@@ -152,7 +155,7 @@ static int subject_dispatch(Txn *tx, Subject *s, Delivery *row)
         const char *why_not = NULL;
         const Text address = customer_address(tx->config, s->response, tx->arena);
         int r = case_check(tx, s, row, address, &why_not);
-        const Text hash = address.data ? customer_hash(tx, address) : TEXT_NONE;
+        const Text hash = address.data ? customer_address_digest(tx, address) : TEXT_NONE;
         if (r >= 0 && !why_not)
                 r = address_check(tx, row, hash, &why_not);
         if (r < 0 || why_not)

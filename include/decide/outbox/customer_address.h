@@ -14,7 +14,7 @@ bool customer_uses_email(const Config *config); /* else SMS */
 /* Absent: the response does not have exactly one valid address. */
 Text customer_address(const Config *config, Response *response, Arena *arena);
 bool customer_address_is_staffs(const Txn *tx, Text address);
-Text customer_hash(const Txn *tx, Text address);
+Text customer_address_digest(const Txn *tx, Text address);
 /* Of the address that the subject's customer has now; absent: they have no valid one. */
 Text customer_address_hash(const Txn *tx, const Subject *s);
 int customer_log_add(Txn *tx, CustomerLogRow entry) MUST_CHECK;

@@ -24,6 +24,8 @@ typedef struct AboutCustomer {
         Person reader; /* has the one address that is used, a language, and the owner's time zone */
         Text url, unsubscribe_url;
         const Person *replies_to; /* NULL: nobody has an email address */
+        WallTime appointment;        /* that the message confirms; unset: none */
+        WallTime former_appointment; /* that it moves or cancels; unset: none */
 } AboutCustomer;
 
 struct About {
