@@ -423,6 +423,50 @@ static void every_message_can_be_written_for_everybody(void **state UNUSED)
         }
 }
 
+/* Decoded; NULL: the mail has none. */
+static const char *calendar_of(const DeliverySample *s, WallTime now)
+{
+        const Text message = EMAIL_DRIVER.render(&s->delivery, now, arena);
+        assert_lines(message);
+        const char *part = strstr(message.data, "Content-Type: text/calendar");
+        const char *start = part ? strstr(part, "\r\n\r\n") : NULL;
+        return start ? decode_quoted((Text){ start, (size_t)(strstr(start, "\r\n--=_") - start) }) : NULL;
+}
+
+static void an_appointment_is_published_moved_and_cancelled_as_one_calendar_entry(void **state UNUSED)
+{
+        const WallTime first = wall_add(SAMPLE_NOW, SPAN_DAY), second = wall_add(first, SPAN_DAY);
+        const struct {
+                WallTime appointment, former;
+                const char *lines[4];
+        } rows[] = {
+                { first, WALL_NONE, { "METHOD:PUBLISH", "SEQUENCE:2", "DTSTART:20261121T074358Z", "STATUS:CONFIRMED" } },
+                { second, first, { "METHOD:PUBLISH", "SEQUENCE:3", "DTSTART:20261122T074358Z", "STATUS:CONFIRMED" } },
+                { WALL_NONE, second, { "METHOD:CANCEL", "SEQUENCE:4", "DTSTART:20261122T074358Z", "STATUS:CANCELLED" } },
+        };
+        DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
+        AboutCustomer customer = { .url = TEXT("https://loop.example.com/customer/x"), .unsubscribe_url = TEXT("u") };
+        s->about.customer = &customer;
+        s->delivery.message = MESSAGE_CUSTOMER_APPOINTMENT;
+        s->channel.from_name = TEXT("Süd, Nord;\r\nATTENDEE:x");
+        assert_null(calendar_of(s, SAMPLE_NOW));
+
+        const char *uid = NULL;
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                customer.appointment = rows[i].appointment;
+                customer.former_appointment = rows[i].former;
+                s->delivery.sequence = (int32_t)i + 2;
+                const char *entry = calendar_of(s, SAMPLE_NOW);
+                for (size_t j = 0; j < COUNT_OF(rows[i].lines); j++)
+                        assert_non_null(strstr(entry, rows[i].lines[j]));
+                assert_non_null(strstr(entry, "Süd\\, Nord\\;"));
+                assert_false(strstr(entry, "\nATTENDEE") || strstr(entry, "http") || strstr(entry, "Maria"));
+                assert_string_equal(entry, calendar_of(s, wall_add(SAMPLE_NOW, SPAN_HOUR)));
+                uid = uid ?: strstr(entry, "UID:");
+                assert_memory_equal(uid, strstr(entry, "UID:"), strcspn(uid, "\r"));
+        }
+}
+
 static void what_cannot_be_sent_says_why(void **state UNUSED)
 {
         DeliverySample *s = delivery_sample(arena, &EMAIL_DRIVER);
@@ -456,6 +500,7 @@ int main(void)
                 TEST(hostile_names_of_people_and_senders_cannot_add_headers_or_recipients),
                 TEST(hostile_words_to_an_operator_cannot_change_the_subject_into_headers),
                 TEST(every_message_can_be_written_for_everybody),
+                TEST(an_appointment_is_published_moved_and_cancelled_as_one_calendar_entry),
                 TEST(what_cannot_be_sent_says_why),
         };
         return cmocka_run_group_tests_name("email", tests, NULL, NULL);

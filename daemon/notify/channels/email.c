@@ -8,6 +8,7 @@
 #include "base/base64.h"
 #include "config/loader.h"
 #include "deliver/about.h"
+#include "deliver/calendar_entry.h"
 #include "deliver/transport.h"
 #include "message/body.h"
 #include "reply/reply.h"
@@ -359,6 +360,18 @@ static void put_part(Buffer *b, const char *boundary, const char *type, Text tex
         put_quoted(b, text);
 }
 
+/* As an attachment: among the alternatives, Outlook would show it in place of the text. */
+static void put_calendar(Buffer *b, const char *id, CalendarEntry entry)
+{
+        buffer_putf(b,
+                    CRLF "--=_m%s" CRLF "Content-Type: text/calendar; charset=utf-8; method=%s" CRLF
+                    "Content-Disposition: attachment; filename=appointment.ics" CRLF
+                    "Content-Transfer-Encoding: quoted-printable" CRLF CRLF,
+                    id, entry.method);
+        put_quoted(b, entry.text);
+        buffer_putf(b, CRLF "--=_m%s--" CRLF, id);
+}
+
 static Text email_message(const Delivery *d, WallTime now, Arena *arena)
 {
         must(email_refusal(d) == NULL);
@@ -367,11 +380,16 @@ static Text email_message(const Delivery *d, WallTime now, Arena *arena)
         Wording wording = delivery_wording(d, now, arena);
         Text small_print = delivery_small_print(d, arena);
         Buffer b = buffer_in(arena);
+        const CalendarEntry entry = calendar_entry_make(d, arena);
         put_headers(&b, d, &wording, now);
+        if (entry.method)
+                buffer_putf(&b, "Content-Type: multipart/mixed;" CRLF " boundary=\"=_m%s\"" CRLF CRLF "--=_m%s" CRLF, id, id);
         buffer_putf(&b, "Content-Type: multipart/alternative;" CRLF " boundary=\"=_%s\"" CRLF CRLF, id);
         put_part(&b, id, "text/plain", part_text(d, &wording, small_print, arena));
         put_part(&b, id, "text/html", part_html(d, &wording, small_print, arena));
         buffer_putf(&b, "--=_%s--" CRLF, id);
+        if (entry.method)
+                put_calendar(&b, id, entry);
         return buffer_text(&b);
 }
 

@@ -1,4 +1,4 @@
-/* ics.h - the events of a calendar, each time that one takes place; the only header that speaks for libical.
+/* ics.h - the events of a calendar, each time that one takes place, as libical reads them.
  * Owns:    nothing; events live in the arena.
  * Errors:  words for whoever keeps the calendar. One that was cut off or exceeds a limit is refused as a whole. An
  *          event that cannot be read is skipped with a warning, which callers must show.

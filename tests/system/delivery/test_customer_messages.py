@@ -12,6 +12,7 @@ from email.utils import parseaddr
 from pathlib import Path
 from urllib.parse import urlsplit
 
+import icalendar
 import pytest
 from harness.company import Company, complaint, day
 from harness.core import Env, eventually
@@ -66,6 +67,16 @@ def link(mail: EmailMessage) -> str:
     return re.search(r"http\S+", text(mail))[0]
 
 
+def calendar_entry(mail: EmailMessage) -> tuple[str, str, str, str, int]:
+    """Method, start, summary, UID and sequence, as another parser than libical reads them."""
+    part, = mail.iter_attachments()
+    calendar = icalendar.Calendar.from_ical(part.get_content())
+    event, = calendar.walk("VEVENT")
+    assert not event.errors and not mail.defects and part.get_param("method") == calendar["METHOD"]
+    assert set(event) == {"UID", "SEQUENCE", "DTSTAMP", "DTSTART", "DTEND", "SUMMARY", "ORGANIZER", "STATUS"}
+    return calendar["METHOD"], f"{event.decoded('DTSTART'):%F %H:%M %Z}", event["SUMMARY"], event["UID"], event["SEQUENCE"]
+
+
 def one_click(mail: EmailMessage) -> int:
     """As a mail provider does it."""
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
@@ -97,7 +108,7 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.mail(marta, "tried to reach you")
     shop.ctl("appointment", 1, "--by", "ana", "--at", f"{day(3)} 09:00")
     shop.kill()
-    shop.mail(marta, "09:00 (UTC)")
+    assert calendar_entry(shop.mail(marta, "09:00 (UTC)"))[:3] == ("PUBLISH", f"{day(3)} 09:00 UTC", "Appointment with Northlight")
     assert "Your appointment" in Page(url).text
     assert Page(url, [("resolved", "yes")]).status == 409
 
