@@ -47,7 +47,9 @@ static void event_write(const PageView *p, const CaseEvent *e, bool has_words, T
                 J_TEXT("recorded", page_time(p, wall_since(e->at, done_at).us < SPAN_MINUTE.us ? WALL_NONE : e->at)),
                 J_WORD("kind", event_kind_text(e->kind)), J_TEXT("who", who),
                 J_BOOL("is_you", text_equal(e->by, p->reader->id)),
-                J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)));
+                J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
+                J_BOOL("is_customers", case_event_is_customers(e) ||
+                                               (e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data)));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
