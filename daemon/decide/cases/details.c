@@ -1,10 +1,11 @@
 /* details.c - a person corrects the customer's name, phone number or email address. */
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "outbox/customer_address.h"
 #include "text/grapheme.h"
 #include "text/outside.h"
-#include "text/sink.h"
 #include "txn/contact_details.h"
+#include "values/contact_address.h"
 
 enum {
         NAME_CHARACTERS_MAX = 100,
@@ -37,11 +38,6 @@ static Text phone_parse(Text typed, Arena *arena)
         return is_whole && digits >= PHONE_DIGITS_MIN && digits <= PHONE_DIGITS_MAX ? phone : TEXT_NONE;
 }
 
-static Text email_parse(Text typed, Arena *arena UNUSED)
-{
-        return sink_mail_address_is_valid(typed) ? typed : TEXT_NONE;
-}
-
 static Text name_parse(Text typed, Arena *arena)
 {
         const Text name = grapheme_clean(arena, typed, typed.len);
@@ -55,7 +51,7 @@ static const struct {
 } PARSERS[DETAIL_MAX] = {
         [DETAIL_NAME] = { name_parse, PHRASE("enter a name of at most 100 characters") },
         [DETAIL_PHONE] = { phone_parse, PHRASE("enter one phone number, such as +44 20 7946 0958") },
-        [DETAIL_EMAIL] = { email_parse, PHRASE("enter one email address, such as name@example.com") },
+        [DETAIL_EMAIL] = { email_normalise, PHRASE("enter one email address, such as name@example.com") },
 };
 
 int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
@@ -81,6 +77,10 @@ int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 is_changed |= !text_equal(value, current);
                 event->resets_attempts |= d != DETAIL_NAME && !detail_equal(d, value, current, tx->arena);
         }
+        const Text phone = event->correction.value[DETAIL_PHONE];
+        if (phone.data && !customer_uses_email(tx->config) &&
+            !phone_normalise(phone, tx->config->customers.calling_code, tx->arena).data)
+                act->warning = PHRASE("no SMS can be sent to this number; enter it with + and the country code");
         act->is_done = act->is_repeated = is_given && !is_changed;
         return is_given ? 0 : act_refuse(tx->batch, act, "a correction needs a phone number, email address or name");
 }

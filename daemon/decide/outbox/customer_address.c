@@ -2,7 +2,7 @@
 
 #include "cluster/cluster.h"
 #include "store/id.h"
-#include "text/sink.h"
+#include "values/contact_address.h"
 
 enum {
         HASH_DIGITS = 16
@@ -14,18 +14,19 @@ bool customer_uses_email(const Config *config)
 }
 
 /* A domain without a dot would be a host of the company's own network. */
+static Text address_read(const Config *config, Text email, Text phone, Arena *arena)
+{
+        if (!customer_uses_email(config))
+                return phone_normalise(phone, config->customers.calling_code, arena);
+        const Text address = email_normalise(email, arena);
+        return address.data && strchr(strchr(address.data, '@'), '.') ? address : TEXT_NONE;
+}
+
 Text customer_address(const Config *config, Response *response, Arena *arena)
 {
-        if (!response)
-                return TEXT_NONE;
-        if (!customer_uses_email(config))
-                return phone_dialled(arena, response_text(response, FIELD_PHONE));
-        const Text email = text_trim(response_text(response, FIELD_EMAIL));
-        Text domain = email, mailbox;
-        return sink_mail_address_is_valid(email) && text_split(&domain, '@', &mailbox) &&
-                               memchr(domain.data, '.', domain.len)
-                       ? email
-                       : TEXT_NONE;
+        return response ? address_read(config, response_text(response, FIELD_EMAIL),
+                                       response_text(response, FIELD_PHONE), arena)
+                        : TEXT_NONE;
 }
 
 /* One spelling for each mailbox: lower case, without a "+tag", and without the dots that Gmail ignores. */
@@ -42,11 +43,50 @@ static Text address_normalise(Text address, Arena *arena)
         return arena_join(arena, buffer_text(&b), TEXT("@"), is_gmail ? TEXT("gmail.com") : domain);
 }
 
-Text customer_address_digest(const Txn *tx, Text address)
+static Text spelling_digest(const Txn *tx, Text address)
 {
         const Text mark = id_mark(session_reply_key(tx->session), TEXT(":address"),
                                   address_normalise(address, tx->arena), tx->arena);
         return text_from_offset(mark, mark.len - HASH_DIGITS);
+}
+
+/* Release 0.4.0 hashed a phone number as it was written, and a hash cannot be converted. */
+static size_t earlier_spellings(const Txn *tx, Text address, Text ret[static PHONE_SPELLINGS_MAX])
+{
+        return address.data && !customer_uses_email(tx->config)
+                       ? phone_spellings(address, tx->config->customers.calling_code, tx->arena, ret)
+                       : 0;
+}
+
+/* A number whose unsubscription is stored under an earlier hash keeps that hash. If the store cannot be read, the caller
+ * gets the same error when it looks the hash up. */
+Text customer_address_digest(const Txn *tx, Text address)
+{
+        Text spellings[PHONE_SPELLINGS_MAX];
+        for (size_t i = earlier_spellings(tx, address, spellings); i > 0; i--) {
+                CustomerLogRow *rows;
+                const Text hash = spelling_digest(tx, spellings[i - 1]);
+                int count = store_customer_log_of_address(tx->store, hash, tx->arena, &rows);
+                while (count > 0 && rows[count - 1].delivery != 0)
+                        count--;
+                if (count != 0)
+                        return hash;
+        }
+        return spelling_digest(tx, address);
+}
+
+bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
+{
+        Text spellings[PHONE_SPELLINGS_MAX + 2];
+        const Text address = customer_address(tx->config, s->response, tx->arena);
+        size_t count = earlier_spellings(tx, address, spellings);
+        spellings[count++] = address;
+        if (s->response && !customer_uses_email(tx->config))
+                spellings[count++] = phone_dialled(tx->arena, response_text(s->response, FIELD_PHONE));
+        for (size_t i = 0; i < count; i++)
+                if (spellings[i].data && text_equal(spelling_digest(tx, spellings[i]), hash))
+                        return true;
+        return false;
 }
 
 Text customer_address_hash(const Txn *tx, const Subject *s)
@@ -61,7 +101,7 @@ bool customer_address_is_staffs(const Txn *tx, Text address)
         const Roster *roster = &tx->config->roster;
         const Text wanted = address_normalise(address, tx->arena);
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
-                const Text theirs = customer_uses_email(tx->config) ? p->email : phone_dialled(tx->arena, p->phone);
+                const Text theirs = address_read(tx->config, p->email, p->phone, tx->arena);
                 if (theirs.len > 0 && text_equal(address_normalise(theirs, tx->arena), wanted))
                         return true;
         }

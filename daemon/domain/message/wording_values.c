@@ -3,7 +3,7 @@
 #include "text/grapheme.h"
 #include "text/localize.h"
 #include "text/outside.h"
-#include "text/sink.h"
+#include "values/contact_address.h"
 
 /* From the facts of a case to short texts. Three kinds of readers: who is asked to act sees everything they need, who
  * is only informed sees no words of the customer, and a room sees neither the customer nor how anybody is doing. */
@@ -339,10 +339,9 @@ static Text flagged_for_text(const Values *v)
 /* How the customer can be reached and what they wrote: for who is asked to act, and nobody else. */
 static void contact_put(Values *v)
 {
-        Text email = text_trim(field_text(v, FIELD_EMAIL));
-        bool is_address = email.len <= EMAIL_CHARACTERS && sink_mail_address_is_valid(email);
+        Text email = email_normalise(field_text(v, FIELD_EMAIL), v->arena);
         v->texts[WORDING_PHONE] = outside_phone(v->arena, field_text(v, FIELD_PHONE));
-        v->texts[WORDING_EMAIL] = is_address ? arena_text(v->arena, email) : TEXT_NONE;
+        v->texts[WORDING_EMAIL] = email.len <= EMAIL_CHARACTERS ? email : TEXT_NONE;
         v->texts[WORDING_COMMENT] = outside_words(v->arena, field_text(v, FIELD_COMMENT), COMMENT_CHARACTERS);
         v->texts[WORDING_FLAGGED_FOR] = flagged_for_text(v);
         v->texts[WORDING_REACH] = v->texts[WORDING_PHONE].data ? v->texts[WORDING_PHONE]

@@ -166,7 +166,7 @@ static void load_run(Request *q, Session *session, WallTime now)
                 r = subject_load(&tx, x->v->link.case_number, true, &s);
         if (r >= 0) {
                 x->c = case_copy(q->arena, &s.c);
-                x->is_valid = !case_is_forgotten(&s.c) && text_equal(customer_address_hash(&tx, &s), x->address_hash);
+                x->is_valid = !case_is_forgotten(&s.c) && customer_address_has_hash(&tx, &s, x->address_hash);
                 x->v->language = customer_language(tx.config, s.response);
                 subject_done(&s);
         }

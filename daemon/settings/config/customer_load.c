@@ -1,5 +1,6 @@
 /* customer_load.c - the section customer_messages. */
 #include "config/loader.h"
+#include "values/contact_address.h"
 
 enum {
         RATE_SHARE = 4 /* customers get a quarter of a channel's rate limit, since the provider counts both together */
@@ -59,6 +60,8 @@ static void channel_read(Loader *l, const Setting *name, CustomerPlan *plan)
         if (!has_address)
                 setting_warning(l, name, "no source has the field %s, so customers get no messages",
                                 field_known(field)->name);
+        else if (field == FIELD_PHONE && !plan->calling_code.data)
+                setting_warning(l, name, "without customer_messages.calling_code, national phone numbers get no SMS");
 }
 
 static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
@@ -94,6 +97,11 @@ void load_customer_messages(Loader *l)
         plan->ask_after = setting_delay(group, "ask_after");
         plan->per_address = setting_integer(group, "per_address");
         plan->per_hour = setting_integer(group, "per_hour");
+        plan->calling_code = setting_text(group, "calling_code");
+        if (plan->calling_code.data && !calling_code_is_valid(plan->calling_code))
+                setting_error(l, setting_get(group, "calling_code"),
+                              "customer_messages.calling_code %s is not a country's calling code, such as \"+44\"",
+                              quoted(l, plan->calling_code));
         kinds_read(l, group, plan);
         urls_read(l, group, plan);
         channel_read(l, channel, plan);

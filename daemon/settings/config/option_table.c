@@ -148,6 +148,8 @@ const Option OPTIONS[] = {
           .sentence = "limit per address in seven days" },
         { "customer_messages.per_hour", OPTION_INTEGER, .min = 1, .max = 100000, .fallback = "100",
           .sentence = "hourly limit; further messages wait, and operators are notified" },
+        { "customer_messages.calling_code", OPTION_TEXT, .also = "country|country_code",
+          .sentence = "such as \"+44\"; completes national phone numbers, which otherwise get no SMS" },
         { "customer_messages.language", OPTION_TEXT, .fallback = "\"en\"",
           .sentence = "used if a response's language is missing or untranslated" },
         { "customer_messages.url", OPTION_TEXT, .sentence = "base URL of the customer's page; defaults to web.url" },

@@ -15,6 +15,8 @@ bool customer_uses_email(const Config *config); /* else SMS */
 Text customer_address(const Config *config, Response *response, Arena *arena);
 bool customer_address_is_staffs(const Txn *tx, Text address);
 Text customer_address_digest(const Txn *tx, Text address);
+/* Whether a link with this hash was sent to the address that the subject's customer has now. */
+bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash);
 /* Of the address that the subject's customer has now; absent: they have no valid one. */
 Text customer_address_hash(const Txn *tx, const Subject *s);
 int customer_log_add(Txn *tx, CustomerLogRow entry) MUST_CHECK;

@@ -182,6 +182,7 @@ typedef struct CustomerPlan {
         int64_t per_address, per_hour;
         Text url; /* of the pages, as customers reach them */
         Text privacy_url;
+        Text calling_code; /* "+44"; absent: national numbers get no SMS */
         const Language *language; /* where the response names none that is translated */
 } CustomerPlan;
 

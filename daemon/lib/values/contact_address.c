@@ -1,0 +1,204 @@
+#include "values/contact_address.h"
+
+#include <idn2.h>
+
+#include "base/buffer.h"
+#include "text/grapheme.h"
+#include "text/outside.h"
+#include "text/sink.h"
+
+enum {
+        TYPED_BYTES_MAX = 1024,
+        DIGITS_MIN = 8, /* of a phone number with its calling code */
+        DIGITS_MAX = 15,
+        NATIONAL_DIGITS_MIN = 7,
+        UNMISTAKABLE_DIGITS = 9, /* behind a calling code without its "+" */
+};
+
+/* ---- email ------------------------------------------------------------------------------------------------------ */
+
+/* What is in angle brackets, unless the name before them holds another address. */
+static Text address_without_name(Text text)
+{
+        Text address = text, name;
+        if (!text_ends(text, TEXT(">")) || !text_split(&address, '<', &name) || address.len < 2)
+                return text;
+        address = text_trim((Text){ address.data, address.len - 1 });
+        return memchr(name.data, '@', name.len) && !memmem(name.data, name.len, address.data, address.len) ? text
+                                                                                                           : address;
+}
+
+static Text domain_to_ascii(Text domain, Arena *arena)
+{
+        char *ascii = NULL;
+        if (text_is_word(domain, ".-"))
+                return domain;
+        const int r = idn2_to_ascii_8z(arena_text(arena, domain).data, &ascii, IDN2_NFC_INPUT | IDN2_NONTRANSITIONAL);
+        const Text result = r == IDN2_OK ? arena_text(arena, text_from(ascii)) : TEXT_NONE;
+        idn2_free(ascii);
+        return result;
+}
+
+Text email_normalise(Text typed, Arena *arena)
+{
+        if (sink_mail_address_is_valid(typed))
+                return arena_text(arena, typed);
+        Text domain = address_without_name(grapheme_clean(arena, typed, TYPED_BYTES_MAX)), mailbox;
+        if (!text_split(&domain, '@', &mailbox) || domain.len == 0)
+                return TEXT_NONE;
+        const Text address = arena_join(arena, mailbox, TEXT("@"), domain_to_ascii(domain, arena));
+        return sink_mail_address_is_valid(address) ? address : TEXT_NONE;
+}
+
+/* ---- phone ------------------------------------------------------------------------------------------------------ */
+
+typedef struct NumberingPlan {
+        const char *codes;             /* calling codes, separated by spaces */
+        const char *trunk;             /* precedes a national number, and is not dialled from abroad */
+        size_t digits_min, digits_max; /* of a national number without it; 0: they vary too much to recognise one */
+        const char *exit;              /* precedes an international number; NULL: only "00" */
+} NumberingPlan;
+
+static const NumberingPlan PLANS[] = {
+        { "1", "1", 10, 10, "011" },
+        { "7", "8", 10, 10, "810" },
+        { "61", "0", 9, 9, "0011" },
+        { "81", "0", 9, 10, "010" },
+        { "36", "06", 8, 9 },
+        { "27 31 33 40 41 212 380", "0", 9, 9 },
+        { "32 51 353 966 971 972", "0", 8, 9 },
+        { "20 44", "0", 9, 10 },
+        { "63 90 91 92 234", "0", 10, 10 },
+        { "55 86", "0", 10, 11 },
+        /* No trunk prefix. Where numbers start with a zero, as in Italy, it is dialled from abroad too. */
+        { "45 47 65 216 241 356 357 371 502 503 506 852 853 965 968 973 974", "", 8, 8 },
+        { "354 372 507", "", 7, 8 },
+        { "34 48 56 242 351 420", "", 9, 9 },
+        { "352", "", 8, 9 },
+        { "30 52 57 225 229", "", 10, 10 },
+        { "39 378", "", 9, 10 },
+};
+
+static const NumberingPlan *plan_of(Text code)
+{
+        static const NumberingPlan USUAL = { .trunk = "0" };
+        for (size_t i = 0; i < COUNT_OF(PLANS); i++)
+                for (Text rest = text_from(PLANS[i].codes), known; text_split(&rest, ' ', &known);)
+                        if (text_equal(known, code))
+                                return &PLANS[i];
+        return &USUAL;
+}
+
+/* No calling code is the start of another. */
+static Text code_of(Text digits)
+{
+        static const char SHORT[] = "1 7 20 27 30 31 32 33 34 36 39 40 41 43 44 45 46 47 48 49 51 52 53 54 55 56 57 58 "
+                                    "60 61 62 63 64 65 66 81 82 84 86 90 91 92 93 94 95 98";
+        for (Text rest = text_from(SHORT), code; text_split(&rest, ' ', &code);)
+                if (text_starts(digits, code))
+                        return code;
+        return text_cut(digits, 3);
+}
+
+/* False if the digits do not start with it. */
+static bool prefix_remove(Text *digits, const char *prefix)
+{
+        if (!prefix || !prefix[0] || !text_starts(*digits, text_from(prefix)))
+                return false;
+        *digits = text_from_offset(*digits, strlen(prefix));
+        return true;
+}
+
+static bool plan_fits(const NumberingPlan *plan, Text national)
+{
+        return national.len >= plan->digits_min && national.len <= plan->digits_max;
+}
+
+static Text number_make(Text code, Text national, Arena *arena)
+{
+        const size_t digits = code.len + national.len;
+        if (digits < DIGITS_MIN || digits > DIGITS_MAX || code.data[0] == '0' ||
+            (national.data[0] == '0' && plan_of(code)->trunk[0]) ||
+            (text_is(code, "1") && (national.len != 10 || national.data[0] == '1')))
+                return TEXT_NONE;
+        return arena_join(arena, TEXT("+"), code, national);
+}
+
+/* People keep the trunk prefix: "+44 (0)20 ...". */
+static Text international_read(Text digits, Arena *arena)
+{
+        const Text code = code_of(digits);
+        const NumberingPlan *plan = plan_of(code);
+        Text national = text_from_offset(digits, code.len);
+        if (plan->trunk[0] == '0')
+                (void)prefix_remove(&national, plan->trunk);
+        return number_make(code, national, arena);
+}
+
+/* A spreadsheet drops a leading zero or "+". Where the length does not tell which, or whether the number is foreign, there
+ * is no result: a guess would reach a stranger. */
+static Text national_read(Text digits, Text code, Arena *arena)
+{
+        const NumberingPlan *plan = plan_of(code);
+        Text national = digits;
+        const bool has_trunk = prefix_remove(&national, plan->trunk);
+        if (has_trunk && (plan->digits_max > 0 ? plan_fits(plan, national) : national.len >= NATIONAL_DIGITS_MIN))
+                return number_make(code, national, arena);
+        if (plan_fits(plan, digits))
+                return number_make(code, digits, arena);
+        if (!text_starts(digits, code))
+                return TEXT_NONE;
+        national = text_from_offset(digits, code.len);
+        return (plan->digits_max > 0 ? plan_fits(plan, national) : national.len >= UNMISTAKABLE_DIGITS)
+                       ? international_read(digits, arena)
+                       : TEXT_NONE;
+}
+
+Text phone_normalise(Text typed, Text calling_code, Arena *arena)
+{
+        const Text written = outside_phone(arena, typed);
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < written.len && !char_is_letter(written.data[i]); i++) /* up to an extension */
+                if (char_is_digit(written.data[i]) || (written.data[i] == '+' && b.len == 0))
+                        buffer_put_char(&b, written.data[i]);
+        if (b.len < NATIONAL_DIGITS_MIN)
+                return TEXT_NONE;
+
+        Text digits = buffer_text(&b);
+        (void)prefix_remove(&calling_code, "+");
+        if (prefix_remove(&digits, "+")) {
+                (void)prefix_remove(&digits, "00");
+                return international_read(digits, arena);
+        }
+        if (prefix_remove(&digits, plan_of(calling_code)->exit) || prefix_remove(&digits, "00"))
+                return international_read(digits, arena);
+        return calling_code.len > 0 ? national_read(digits, calling_code, arena) : TEXT_NONE;
+}
+
+bool calling_code_is_valid(Text text)
+{
+        if (!prefix_remove(&text, "+") || text.len == 0 || text.len > 3 || text.data[0] == '0')
+                return false;
+        char padded[] = "000";
+        memcpy(padded, text.data, text.len);
+        return strspn(padded, "0123456789") == 3 && text_equal(code_of(text_from(padded)), text);
+}
+
+size_t phone_spellings(Text number, Text calling_code, Arena *arena, Text ret[static PHONE_SPELLINGS_MAX])
+{
+        (void)prefix_remove(&number, "+");
+        (void)prefix_remove(&calling_code, "+");
+        const Text code = code_of(number), national = text_from_offset(number, code.len);
+        const NumberingPlan *plan = plan_of(code), *home = plan_of(calling_code);
+        size_t count = 0;
+        if (plan->trunk[0] == '0')
+                ret[count++] = arena_join(arena, TEXT("+"), code, text_from(plan->trunk), national);
+        if (home->exit)
+                ret[count++] = arena_join(arena, text_from(home->exit), number);
+        if (!text_equal(code, calling_code))
+                return count;
+        ret[count++] = national;
+        if (plan->trunk[0])
+                ret[count++] = arena_join(arena, text_from(plan->trunk), national);
+        return count;
+}

@@ -1,0 +1,100 @@
+/* Email addresses and phone numbers as people type them. */
+#include "survey.h"
+
+#include "values/contact_address.h"
+
+static void expect_equal(const char *typed, Text got, const char *wanted)
+{
+        if (wanted ? !text_is(got, wanted) : got.data != NULL)
+                fail_msg("\"%s\" gave \"" TEXT_F "\"", typed, TEXT_ARG(got));
+}
+
+static void one_email_address_is_found_and_made_ascii(void **state UNUSED)
+{
+        static const char *const rows[][2] = {
+                { "Anna.B+x@Shop.example", "Anna.B+x@Shop.example" },
+                { "\u200e anna@shop.example\u00a0\u200b\n", "anna@shop.example" },
+                { "info@bäckerei.example", "info@xn--bckerei-5wa.example" },
+                { "anna@MU\u0308LLER.example", "anna@xn--mller-kva.example" },
+                { "a@straße.example", "a@xn--strae-oqa.example" },
+                { "Anna Berg <anna.b@shop.example>", "anna.b@shop.example" },
+                { "\"Müller, Anna\" < anna@müller.example >", "anna@xn--mller-kva.example" },
+                { "a@shop.example <a@shop.example>", "a@shop.example" },
+                { "a@shop.example, Bo <b@shop.example>" },
+                { "A <a@shop.example>, B <b@shop.example>" },
+                { "a@shop.example\r\nBcc: b@shop.example" },
+                { "a@shop.example＠b.example" },
+                { "jürgen@shop.example" },
+                { "anna berg@shop.example" },
+                { "anna@" },
+                { "<>" },
+                { "" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++)
+                expect_equal(rows[i][0], email_normalise(text_from(rows[i][0]), arena), rows[i][1]);
+        assert_null(email_normalise(TEXT_NONE, arena).data);
+}
+
+static void phone_numbers_become_e164_or_nothing(void **state UNUSED)
+{
+        static const char *const rows[][3] = {
+                { NULL, "+44 7700 900123", "+447700900123" },
+                { NULL, "0044 7700 900125", "+447700900125" },
+                { NULL, "+44 (0)7700 900123", "+447700900123" },
+                { NULL, "0044 07700 900123", "+447700900123" },
+                { NULL, "+39 06 1234 5678", "+390612345678" },
+                { NULL, "+٩٧١ ٥٠ ١٢٣ ٤٥٦٧", "+971501234567" },
+                { NULL, "07700 900124" },
+                { NULL, "(415) 555-0126" },
+                { NULL, "447700900123" },
+                { NULL, "+999" },
+                { NULL, "+0 7700 900123" },
+                { NULL, "+44 7700 900123 7700 900124" },
+                { "+44", "07700\u00a0900124", "+447700900124" },
+                { "+44", "7700900124", "+447700900124" },
+                { "+44", "447700900124", "+447700900124" },
+                { "+44", "+1 415 555 0126", "+14155550126" },
+                { "+44", "4915112345678" },
+                { "+44", "999" },
+                { "+44", "0800 1111" },
+                { "+44", "00000000000" },
+                { "+1", "(415) 555-0126 ext. 7", "+14155550126" },
+                { "+1", "1-415-555-0126", "+14155550126" },
+                { "+1", "011 44 7700 900123", "+447700900123" },
+                { "+1", "555-0126" },
+                { "+1", "123 456 7890" },
+                { "+39", "06 1234 5678", "+390612345678" },
+                { "+39", "393 123 4567", "+393931234567" },
+                { "+39", "39 333 123 4567", "+393331234567" },
+                { "+49", "0151/12345678", "+4915112345678" },
+                { "+49", "4915112345678", "+4915112345678" },
+                { "+49", "5550 1234" },
+                { "+49", "116117" },
+                { "+34", "612 34 56 78", "+34612345678" },
+                { "+55", "(51) 99555-0101", "+5551995550101" },
+                { "+7", "8 916 123-45-67", "+79161234567" },
+                { "+7", "812 123-45-67", "+78121234567" },
+                { "+36", "06 20 123 4567", "+36201234567" },
+                { "+61", "0011 44 7700 900123", "+447700900123" },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                const Text code = text_from(rows[i][0]), number = phone_normalise(text_from(rows[i][1]), code, arena);
+                Text others[PHONE_SPELLINGS_MAX];
+                expect_equal(rows[i][1], number, rows[i][2]);
+                assert_true(!code.data || calling_code_is_valid(code));
+                for (size_t n = number.data ? phone_spellings(number, code, arena, others) : 0; n > 0; n--)
+                        assert_true(others[n - 1].len > 0 && !text_equal(others[n - 1], number));
+        }
+        static const char *const no_codes[] = { "44", "+", "+4", "+440", "+1415", "+0", "+4x", "UK" };
+        for (size_t i = 0; i < COUNT_OF(no_codes); i++)
+                assert_false(calling_code_is_valid(text_from(no_codes[i])));
+}
+
+int main(void)
+{
+        const struct CMUnitTest tests[] = {
+                cmocka_unit_test(one_email_address_is_found_and_made_ascii),
+                cmocka_unit_test(phone_numbers_become_e164_or_nothing),
+        };
+        return cmocka_run_group_tests(tests, make_arena, free_arena);
+}
