@@ -29,4 +29,4 @@ def test_an_unsubscription_holds_for_every_spelling_of_a_number(env: Env) -> Non
     shop.produce(*(complaint(phone, "ana", phone=phone) for phone in phones))
     for number in (3, 4, 5):
         shop.dropped(number, "unsubscribed")
-    assert len(shop.receivers.records("http", "/sms")) == 2
+    assert len(list(shop.receivers.records("http", "/sms"))) == 2
