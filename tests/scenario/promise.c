@@ -457,7 +457,8 @@ void promise_message(World *w, const Delivery *d)
 {
         if (d->about->customer) {
                 const Case *c = d->about->c;
-                if (c->mode != MODE_LIVE || c->is_drill || case_is_forgotten(c) || !c->informs_customer)
+                const bool is_written = d->message == MESSAGE_CUSTOMER_MESSAGE && c->mode <= MODE_TOO_OLD && c->mode != MODE_SHADOW;
+                if (c->is_drill || case_is_forgotten(c) || !(is_written || (c->mode == MODE_LIVE && c->informs_customer)))
                         fail(w, "manners: the customer of case %lld gets a message", (long long)c->number);
                 return;
         }
@@ -498,6 +499,8 @@ void promise_message(World *w, const Delivery *d)
                      TEXT_ARG(d->recipient), message_text(d->message));
         bool any_time = d->rung >= 0 && d->rung < (int32_t)d->about->policy->rung_count &&
                         d->about->policy->ladder[d->rung].any_time;
+        any_time |= (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) &&
+                    d->about->policy->ladder[0].any_time; /* the customer has spoken */
         any_time |= d->list > 0; /* see promise_list() */
         if (d->about->reader && !any_time &&
             !hours_is_open(&d->about->reader->hours, d->about->reader->zone, w->stage.now))

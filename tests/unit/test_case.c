@@ -41,6 +41,12 @@ static const ExpectedCell expected_cells[] = {
         { "new", "prefer", "there is no such case", "new" },
         { "new", "confirm", "there is no such case", "new" },
         { "new", "reject", "there is no such case", "new" },
+        { "new", "message", "there is no such case", "new" },
+        { "new", "undelivered", "there is no such case", "new" },
+        { "new", "dismiss", "there is no such case", "new" },
+        { "new", "cancel", "there is no such case", "new" },
+        { "new", "unsubscribe", "there is no such case", "new" },
+        { "new", "unblock", "there is no such case", "new" },
         { "open", "flagged", "add the response", "open" },
         { "open", "due", "run the next escalation step", "open" },
         { "open", "attempt", "pause escalation", "open" },
@@ -66,6 +72,12 @@ static const ExpectedCell expected_cells[] = {
         { "open", "prefer", "add to the history", "open" },
         { "open", "confirm", "the case is not closed", "open" },
         { "open", "reject", "take over a no from the customer's earlier case", "open" },
+        { "open", "message", "pause escalation", "open" },
+        { "open", "undelivered", "add to the history", "open" },
+        { "open", "dismiss", "add to the history", "open" },
+        { "open", "cancel", "resume escalation", "open" },
+        { "open", "unsubscribe", "add to the history", "open" },
+        { "open", "unblock", "add to the history", "open" },
         { "contacted", "flagged", "reopen, unless the response predates the contact", "open" },
         { "contacted", "due", "send due reminders", "contacted" },
         { "contacted", "attempt", "add to the history", "contacted" },
@@ -91,10 +103,16 @@ static const ExpectedCell expected_cells[] = {
         { "contacted", "prefer", "the customer has been reached already", "contacted" },
         { "contacted", "confirm", "the case is not closed", "contacted" },
         { "contacted", "reject", "restart escalation", "open" },
+        { "contacted", "message", "add to the history", "contacted" },
+        { "contacted", "undelivered", "add to the history", "contacted" },
+        { "contacted", "dismiss", "add to the history", "contacted" },
+        { "contacted", "cancel", "add to the history", "contacted" },
+        { "contacted", "unsubscribe", "add to the history", "contacted" },
+        { "contacted", "unblock", "add to the history", "contacted" },
         { "closed", "flagged", "reopen, unless the response predates the contact", "open" },
         { "closed", "due", "send due reminders", "closed" },
-        { "closed", "attempt", "the case is closed", "closed" },
-        { "closed", "contact", "the case is closed", "closed" },
+        { "closed", "attempt", "add to the history, if the customer awaits an answer", "closed" },
+        { "closed", "contact", "add to the history, if the customer awaits an answer", "closed" },
         { "closed", "claim", "the case is closed", "closed" },
         { "closed", "assign", "the case is closed", "closed" },
         { "closed", "close", "the case is closed already", "closed" },
@@ -116,6 +134,12 @@ static const ExpectedCell expected_cells[] = {
         { "closed", "prefer", "the case is closed", "closed" },
         { "closed", "confirm", "count the recovery as confirmed", "closed" },
         { "closed", "reject", "reopen, or join the customer's other unclosed case", "open" },
+        { "closed", "message", "add to the history", "closed" },
+        { "closed", "undelivered", "add to the history", "closed" },
+        { "closed", "dismiss", "add to the history", "closed" },
+        { "closed", "cancel", "the case is closed", "closed" },
+        { "closed", "unsubscribe", "add to the history", "closed" },
+        { "closed", "unblock", "add to the history", "closed" },
 };
 
 static void the_table_is_the_one_that_was_agreed(void **state UNUSED)
@@ -268,6 +292,9 @@ static void every_cell_does_what_the_table_says(void **state UNUSED)
                         before.owner = TEXT("desk");
                         before.owner_is_group = true;
                 }
+                FollowUp reply = { 1, FOLLOW_UP_REPLY, before.owner, .due_at = now };
+                if (from == CASE_CLOSED)
+                        before.follow_ups = (FollowUpList){ &reply, 1 };
                 CaseEvent e = event_for(&before, kind, now);
                 CaseOutcome out;
                 e.is_joined_no = kind == EVENT_REJECT && from == CASE_OPEN;

@@ -470,7 +470,8 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
         WORDS_ARE(severity_text, Severity, SEVERITY_MAX, "low", "normal", "high", "critical");
         WORDS_ARE(event_kind_text, EventKind, EVENT_KIND_MAX, "flagged", "due", "attempt", "contact", "claim", "assign",
                   "close", "undo", "reopen", "plan", "appointment", "commit", "refer", "kept", "escalate", "note",
-                  "changed", "forget", "correct", "reschedule", "decline", "amend", "prefer", "confirm", "reject");
+                  "changed", "forget", "correct", "reschedule", "decline", "amend", "prefer", "confirm", "reject",
+                  "message", "undelivered", "dismiss", "cancel", "unsubscribe", "unblock");
         WORDS_ARE(delivery_state_text, DeliveryState, DELIVERY_STATE_MAX, "pending", "accepted", "failed", "dropped");
         WORDS_ARE(dead_letter_state_text, DeadLetterState, DEAD_LETTER_STATE_MAX, "kept", "pending", "published",
                   "replayed", "left");
@@ -482,7 +483,8 @@ static void stored_numbers_keep_their_meaning(void **state UNUSED)
                   "did-you-meet", "how-it-ended", "commitment", "commitment-due", "commitment-settled", "link",
                   "answer", "changed", "signal", "no-second-call", "handed-on", "list", "thanks", "shift", "digest",
                   "win-undone", "appointment", "improvement", "resolution-due", "unresolved", "outcome-questioned", "note", "handed-over",
-                  "customer-received", "customer-tried", "customer-appointment", "customer-resolved");
+                  "customer-received", "customer-tried", "customer-appointment", "customer-resolved", "customer-cancelled",
+                  "customer-update", "customer-message", "unanswered");
         WORDS_ARE(improvement_state_text, ImprovementState, IMPROVEMENT_STATE_MAX, "open", "done", "dropped");
         WORDS_ARE(digest_kind_text, DigestKind, DIGEST_KIND_MAX, "week", "month", "first");
         WORDS_ARE(rating_text, Rating, RATING_MAX, "none", "useful", "not-useful", "opened");

@@ -61,8 +61,8 @@ int work_unread_note(Store *store, const Case *c, Arena *arena, const CaseEvent 
 
 static bool is_task(const Case *c, const FollowUp *f)
 {
-        return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || work_is_pending_call(c, f) ||
-               (f->kind == FOLLOW_UP_OUTCOME && c->state == CASE_CLOSED);
+        return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY ||
+               work_is_pending_call(c, f) || (f->kind == FOLLOW_UP_OUTCOME && c->state == CASE_CLOSED);
 }
 
 static int tasks_load(QueueBuild *b)
@@ -154,9 +154,12 @@ static WorkItem outcome_item(const Case *c, WallTime now)
 
 static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
 {
-        for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (work_is_pending_call(c, &c->follow_ups.items[i]))
-                        return planned_call_add(b, c, &c->follow_ups.items[i], queue);
+        const FollowUp *next = NULL;
+        for (const FollowUp *f = c->follow_ups.items; c->follow_ups.count > 0 && f < c->follow_ups.items + c->follow_ups.count; f++)
+                if (work_is_pending_call(c, f) && (!next || wall_before(f->due_at, next->due_at)))
+                        next = f;
+        if (next)
+                return planned_call_add(b, c, next, queue);
         const WallTime start = wall_later(retry_at(c), c->silence != 0 ? c->silenced_until : WALL_NONE);
         const bool is_later = wall_before(b->staff.now, start);
         const WorkItem call = { .kind = c->mode == MODE_UNIT ? WORK_REVIEW : WORK_CALL,
@@ -190,14 +193,16 @@ static int request_add(const QueueBuild *b, const Task *t, WorkQueue *queue)
 {
         EventRow *row = NULL;
         const FollowUp *f = t->follow_up;
+        const bool is_reply = f->kind == FOLLOW_UP_REPLY;
         const int count = store_events_after(b->store, t->c->number, f->number - 1, 1, b->scratch, &row);
         if (count > 0)
                 item_add(b, t->c,
-                         (WorkItem){ .kind = WORK_HELP,
+                         (WorkItem){ .kind = is_reply ? WORK_REPLY : WORK_HELP,
                                      .section = WORK_NOW,
                                      .due = f->due_at,
+                                     .is_overdue = is_reply && wall_before(f->due_at, b->staff.now),
                                      .event = f->number,
-                                     .who = row->event.by,
+                                     .who = is_reply ? f->who : row->event.by,
                                      .what = row->event.note },
                          queue);
         return MIN_OF(count, 0);
@@ -210,8 +215,8 @@ static int task_add(const QueueBuild *b, const Task *t, const Person *person, Wo
         const bool is_keeper = party_includes(t->keeper, person) || party_includes(t->stand_in, person);
         if (f->kind == FOLLOW_UP_CALL) /* its owner has it already, as the case, unless that was left out */
                 return (is_owner ? queue->is_partial : is_keeper) ? planned_call_add(b, t->c, f, queue) : 0;
-        if (f->kind == FOLLOW_UP_HELP)
-                return is_keeper ? request_add(b, t, queue) : 0;
+        if (f->kind == FOLLOW_UP_HELP || f->kind == FOLLOW_UP_REPLY)
+                return is_keeper || (is_owner && f->kind == FOLLOW_UP_REPLY) ? request_add(b, t, queue) : 0;
         if (f->kind == FOLLOW_UP_OUTCOME && is_keeper)
                 item_add(b, t->c,
                          (WorkItem){
@@ -315,7 +320,7 @@ int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, W
 }
 
 static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call",    "commitment",
-                                                            "review",      "outcome", "help" };
+                                                            "review",      "outcome", "help", "reply" };
 DEFINE_TEXT(WorkKind, work_kind)
 
 static const char *const work_section_texts[WORK_SECTION_MAX] = { "now", "later", "outcome", "referred" };

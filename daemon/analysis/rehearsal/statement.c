@@ -454,6 +454,12 @@ static bool act_match(StoryLine *line, Act *act)
                       { "customer prefers", EVENT_PREFER },
                       { "customer confirms", EVENT_CONFIRM },
                       { "customer rejects", EVENT_REJECT },
+                      { "customer writes", EVENT_NOTE },
+                      { "* writes", EVENT_MESSAGE },
+                      { "* dismisses", EVENT_DISMISS },
+                      { "* cancels", EVENT_CANCEL },
+                      { "* unsubscribes", EVENT_UNSUBSCRIBE },
+                      { "* unblocks", EVENT_UNBLOCK },
                       { "* claims", EVENT_CLAIM },
                       { "* undoes", EVENT_UNDO },
                       { "* reopens", EVENT_REOPEN },
@@ -488,7 +494,7 @@ static bool act_try(World *w, StoryLine *line)
         if (!act_match(&copy, &act))
                 return false;
         act_read(w, &copy, &act);
-        if (event_kind_is_customers(act.kind))
+        if (event_kind_is_customers(act.kind) || line_matches(&copy, "customer writes"))
                 act_by_customer(&act);
         if (w->stage.is_busy) { /* nobody hears what comes of it */
                 Act *kept = batch_add(stage_batch(&w->stage), INPUT_ACT)->act = arena_new_of(w->arena, Act);
@@ -665,7 +671,7 @@ static bool may_be_extra(const World *w, const Told *t)
 {
         /* A scenario may be older than these kinds, which need no option. */
         const bool is_optional = t->message == MESSAGE_NOTE || t->message == MESSAGE_HANDED_OVER ||
-                                 t->message == MESSAGE_OUTCOME_QUESTIONED;
+                                 t->message == MESSAGE_OUTCOME_QUESTIONED || t->message == MESSAGE_UNANSWERED;
         if (w->venue->is_company)
                 return is_optional || is_for_customer(t->message) || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
         return w->has_crashed && t->message == MESSAGE_OPERATOR;

@@ -78,6 +78,9 @@ static AccessLevel case_level(const Principal *p, const Case *c)
                 return ACCESS_NONE;
         if (p->person.data && case_mode_tells_nobody(c->mode))
                 return ACCESS_NONE;
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        if (reply && principal_owns(p, reply->who)) /* for an owner who is away or has left */
+                return ACCESS_FULL;
         const AccessLevel level = p->person.data && c->is_drill ? ACCESS_NONE : owner_level(p, c->owner);
         return level == ACCESS_NONE && p->linked_case > 0 && c->number == p->linked_case ? ACCESS_PARTIAL : level;
 }

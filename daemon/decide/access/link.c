@@ -80,7 +80,7 @@ static bool steps_ask(StepList steps, Text person, WallTime at)
         for (const Step *s = steps.items; s && s < steps.items + steps.count; s++)
                 if (text_equal(s->recipient, person) && s->due_at.us <= at.us &&
                     (s->message == MESSAGE_HELP_NEEDED || s->message == MESSAGE_WINDOW_MISSED ||
-                     s->message == MESSAGE_WAITING_LIST))
+                     s->message == MESSAGE_WAITING_LIST || s->message == MESSAGE_UNANSWERED))
                         return true;
         return false;
 }
@@ -99,7 +99,7 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
         *ret = INT32_MAX;
         for (int i = count - 1; i >= 0; i--) {
                 const CaseEvent *e = &events[i].event;
-                const bool is_claim = e->kind == EVENT_CLAIM || e->kind == EVENT_ATTEMPT || e->kind == EVENT_CONTACT;
+                const bool is_claim = e->kind == EVENT_CLAIM || event_kind_is_attempt(e->kind) || e->kind == EVENT_CONTACT;
                 if (e->owner.data && (!is_claim || !is_owner)) { /* a claim keeps the case within its group */
                         *ret = is_owner ? events[i].sequence : *ret;
                         is_owner = principal_owns(p, e->owner);

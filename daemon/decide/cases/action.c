@@ -4,6 +4,7 @@
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
+#include "outbox/customer.h"
 #include "outbox/state.h"
 #include "store/cases.h"
 #include "store/discontinuities.h"
@@ -48,6 +49,7 @@ static CaseEvent act_event(const Txn *tx, const Subject *s, const Act *act)
         event.due_at = act->due;
         event.undoes = (int32_t)MIN_OF(act->event, (int64_t)INT32_MAX);
         event.holds = txn_clock_in_doubt(tx);
+        event.keeps_appointment = customer_expects_appointment(tx, &s->c);
         return event;
 }
 
@@ -172,7 +174,7 @@ static WallTime retry_time(const Txn *tx, const Subject *s, const CaseEvent *eve
         return wall_before(at, ladder_pause_end(&s->scene)) ? at : WALL_NONE;
 }
 
-static int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         StepList tells = news(tx, s, act, MESSAGE_CLAIMED);
         steps_append(&tells, s->asked, tx->arena);
@@ -207,10 +209,12 @@ static int resolve_contact(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         StepList tells = news(tx, s, act, MESSAGE_CONTACTED);
         steps_append(&tells, steps_without(s->asked, act->by), tx->arena);
         (void)act_takes(tx, s, act, event);
-        if (s->c.state != CASE_OPEN) {
+        if (s->c.state != CASE_OPEN || event->keeps_appointment)
                 follow_up_call_made(&s->c, tx->arena, event);
+        if (event->keeps_appointment && !follow_up_find(event->follow_ups, follow_up_appointment(s->c.follow_ups, tx->now)->number))
+                act->warning = PHRASE("the customer still expects the appointment; cancel it if it is no longer needed");
+        if (s->c.state != CASE_OPEN)
                 return 0;
-        }
         WallTime again = WALL_NEVER; /* the first answer that this contact cannot have been about */
         WallTime after = wall_later(event->happened_at, wall_add(s->c.submitted_at, (Span){ 1 }));
         int r = wall_is_set(event->happened_at) ? store_response_after(tx->store, s->c.number, after, &again) : 0;
@@ -314,7 +318,13 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        const int r = outcome_check(tx, s, act, event);
+        const char *warning = NULL;
+        int r = outcome_check(tx, s, act, event);
+        if (r >= 0 && act->kind == EVENT_CLOSE)
+                r = closing_warning(tx, &s->c, &warning);
+        act->warning = warning && act->warning ? arena_textf(tx->batch->arena, "%s; %s", act->warning, warning).data
+                       : warning               ? warning
+                                               : act->warning;
         if (r < 0 || act->reason || s->c.mode != MODE_LIVE)
                 return r;
 
@@ -378,6 +388,11 @@ static int (*const resolvers[EVENT_KIND_MAX])(Txn *, Subject *, Act *, CaseEvent
         [EVENT_DECLINE] = resolve_decline,
         [EVENT_AMEND] = resolve_amend,
         [EVENT_NOTE] = resolve_note,
+        [EVENT_MESSAGE] = resolve_message,
+        [EVENT_DISMISS] = resolve_dismiss,
+        [EVENT_CANCEL] = resolve_cancel,
+        [EVENT_UNSUBSCRIBE] = resolve_consent,
+        [EVENT_UNBLOCK] = resolve_consent,
 };
 
 /* The table refuses what comes too late: who was faster? */
@@ -401,6 +416,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
                 r = resolve_customer(tx, s, act, &event);
         else if (r >= 0 && resolvers[event.kind])
                 r = resolvers[event.kind](tx, s, act, &event);
+        if (r >= 0 && !act->reason)
+                r = unanswered_settle(tx, s, &event);
         if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
         if (r >= 0 && !act->reason)
@@ -507,7 +524,7 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
 static bool is_about_a_call(EventKind kind)
 {
         return kind == EVENT_ATTEMPT || kind == EVENT_CONTACT || kind == EVENT_PLAN || kind == EVENT_APPOINTMENT ||
-               kind == EVENT_ESCALATE || kind == EVENT_CORRECT;
+               kind == EVENT_ESCALATE || kind == EVENT_CORRECT || kind >= EVENT_MESSAGE;
 }
 
 /* Submitting a selection twice is harmless, and reminders sent since it was made are no conflict. */
@@ -565,6 +582,10 @@ static int act_perform(Txn *tx, Subject *s, Act *act, int (*decide)(Txn *, Subje
                 return r;
         if (case_is_forgotten(&s->c))
                 return act_refuse(tx->batch, act, PHRASE("the customer's data was erased"));
+        if (act->kind == EVENT_UNDELIVERED) {
+                act->is_done = true;
+                return messages_undelivered_record(tx, s);
+        }
         r = key_look(tx, &event, act);
         if (r < 0 || act->is_done || act->reason)
                 return r;

@@ -12,7 +12,7 @@
 static int origin_find(Txn *tx, const Case *c, const FollowUp *f, const CaseEvent **ret)
 {
         EventRow *row = NULL;
-        const int count = f->kind != FOLLOW_UP_CALL && f->kind != FOLLOW_UP_COMMITMENT
+        const int count = f->kind != FOLLOW_UP_CALL && f->kind != FOLLOW_UP_COMMITMENT && f->kind != FOLLOW_UP_REPLY
                                   ? 0
                                   : store_events_after(tx->store, c->number, f->number - 1, 1, tx->arena, &row);
         *ret = count > 0 && row->event.kind != EVENT_PLAN ? &row->event : NULL;
@@ -39,7 +39,7 @@ int follow_ups_hand_over(Txn *tx, const Subject *s, CaseEvent *event)
                 const int r = follow_up_find(event->follow_ups, f->number) ? 0 : origin_find(tx, c, f, &origin);
                 if (r < 0)
                         return r;
-                if (origin && moves(tx, c, f, origin, event))
+                if (origin && f->kind != FOLLOW_UP_REPLY && moves(tx, c, f, origin, event))
                         follow_up_move(&s->scene, f, heir, tx->arena, event);
                 else if (origin && f->kind == FOLLOW_UP_CALL) /* a hand-over drops the calls that it does not name */
                         follow_up_add(event, *f, tx->arena);
@@ -63,7 +63,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
                                     .owner = staff_stand_in(staff, keeper, TEXT_NONE, tx->arena).party,
                                     .now = tx->now };
         StepList readers = ladder_tell_owner(&scene, follow_up_message(f), tx->arena);
-        if (f->asked > 1) /* it is on the manager's daily list already */
+        if (f->kind == FOLLOW_UP_COMMITMENT && f->asked > 1) /* it is on the manager's daily list already */
                 readers = steps_without(readers, party_manager(keeper));
         for (size_t i = 0; i < readers.count && r >= 0; i++) {
                 Delivery row = {
@@ -86,7 +86,7 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
 
 static bool is_orphan(const Txn *tx, const FollowUp *f)
 {
-        return (f->kind == FOLLOW_UP_COMMITMENT || f->is_appointment) && owner_is_gone(tx, f->who);
+        return (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY || f->is_appointment) && owner_is_gone(tx, f->who);
 }
 
 int follow_ups_heir(Txn *tx, const Case *c, Party *ret)

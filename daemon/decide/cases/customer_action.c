@@ -1,4 +1,4 @@
-/* customer_action.c - what the customer says: when to call, whether it is resolved, or something else by mail. */
+/* customer_action.c - what the customer says: when to call, whether it is resolved, or something else. */
 #include <errno.h>
 
 #include "cases/events.h"
@@ -8,20 +8,20 @@
 #include "text/outside.h"
 
 enum {
-        IN_A_ROW_MAX = 3, /* so that nobody floods a rep through the page */
-        EVENTS_MAX = 64,
+        NOTIFIED_MAX = 3,    /* messages in a row without an answer, so that nobody floods a rep; reminders go on */
+        UNANSWERED_MAX = 50, /* further ones are refused */
         QUOTED_CHARACTERS = 200,
 };
 
-/* Of the customer's events since a member of staff last acted. */
-static int unanswered_count(Txn *tx, const Case *c)
+static const Span WISH_AHEAD_MAX = { 90 * INT64_C(86400) * 1000000 };
+
+/* The occurrence marks a note as the customer's: see delivery_is_any_time(). */
+static StepList owner_notify(Txn *tx, const Subject *s)
 {
-        EventRow *newest;
-        const int count = store_acts(tx->store, c->number, (Page){ .limit = EVENTS_MAX }, tx->arena, &newest);
-        int i = 0;
-        while (i < count && case_event_is_customers(&newest[i].event))
-                i++;
-        return count < 0 ? count : i;
+        const StepList tells = ladder_alert_owner(&s->scene, MESSAGE_NOTE, tx->arena);
+        for (size_t i = 0; i < tells.count; i++)
+                tells.items[i].occurrence = 1;
+        return tells;
 }
 
 static void no_say(Subject *s, Text words)
@@ -36,10 +36,13 @@ static void no_say(Subject *s, Text words)
 static void no_resolve(Txn *tx, Subject *s, Text words, CaseEvent *event)
 {
         no_say(s, words);
-        if (s->c.state == CASE_OPEN)
-                event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
-        else
+        if (s->c.state == CASE_OPEN) { /* whose escalation may be paused, or over */
+                event->wants_answer = true;
+                unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
+                event->tells = owner_notify(tx, s);
+        } else {
                 reopening_resolve(tx, s, wall_is_set(s->c.contacted_at) ? tx->now : s->c.submitted_at, event);
+        }
         event_notify_above(event, &s->scene, MESSAGE_OUTCOME_QUESTIONED, tx->arena);
 }
 
@@ -64,6 +67,54 @@ static int no_join(Txn *tx, const Subject *s, Text words, CaseEvent *event)
         return r < 0 ? r : 1;
 }
 
+static const char *saying_of(const Act *act, Text words)
+{
+        if (act->kind == EVENT_CONFIRM)
+                return words.data ? PHRASE("The customer confirms that it is resolved: %what%")
+                                  : PHRASE("The customer confirms that it is resolved.");
+        if (act->kind == EVENT_NOTE)
+                return PHRASE("The customer writes: %what%");
+        return !wall_is_set(act->due) ? PHRASE("The customer asks: %what%")
+               : words.data           ? PHRASE("The customer asks for a call %when%: %what%")
+                                      : PHRASE("The customer asks for a call %when%.");
+}
+
+/* The first yes is taken also beyond the limit. */
+static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *event)
+{
+        EventRow *newest;
+        const EventRow *first;
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
+        if (count < 0)
+                return count;
+        const int unanswered = unanswered_find(newest, count, 0, &first);
+        const bool is_new_yes =
+                act->kind == EVENT_CONFIRM && s->c.customer_view != CUSTOMER_CONFIRMS && case_claims_resolution(&s->c);
+        event->wants_answer = words.data || act->kind != EVENT_CONFIRM;
+        act->is_done = act->is_repeated =
+                !event->wants_answer && !is_new_yes &&
+                (s->c.customer_view == CUSTOMER_CONFIRMS || newest[0].event.kind == EVENT_CONFIRM);
+        if (unanswered >= UNANSWERED_MAX && event->wants_answer && !is_new_yes)
+                return act_reject(act, "comment", "the customer has written too often without an answer");
+
+        subject_say(s, saying_of(act, words), TEXT_NONE, words);
+        s->when = act->due;
+        if (event->wants_answer)
+                unanswered_begin(tx, s, s->c.sequence + 1, tx->now, event);
+        if (event->wants_answer && unanswered == UNANSWERED_MAX - 1)
+                subject_say(s,
+                            PHRASE("The customer has written %what% messages. Further ones are refused until somebody "
+                                   "answers."),
+                            TEXT_NONE, arena_textf(tx->arena, "%d", (int)UNANSWERED_MAX));
+        else if (unanswered >= NOTIFIED_MAX && !is_new_yes)
+                return 0;
+        if (event->wants_answer)
+                event->tells = owner_notify(tx, s);
+        else if (!owner_is_gone(tx, s->c.owner))
+                event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
+        return 0;
+}
+
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         const Text note = text_trim(act->note);
@@ -77,18 +128,8 @@ int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                         no_resolve(tx, s, words, event);
                 return MIN_OF(is_joined, 0);
         }
-
-        const int count = unanswered_count(tx, &s->c);
-        if (count < 0 || count >= IN_A_ROW_MAX)
-                return count < 0 ? count : act_reject(act, "comment", "the customer has written too often");
-        act->is_done = act->is_repeated =
-                act->kind == EVENT_CONFIRM && s->c.customer_view == CUSTOMER_CONFIRMS && note.len == 0;
-        const char *saying = act->kind == EVENT_PREFER ? PHRASE("The customer asks: %what%")
-                             : act->kind == EVENT_NOTE ? PHRASE("The customer writes: %what%")
-                             : words.data              ? PHRASE("The customer confirms that it is resolved: %what%")
-                                                       : PHRASE("The customer confirms that it is resolved.");
-        subject_say(s, saying, TEXT_NONE, words);
-        if (!owner_is_gone(tx, s->c.owner))
-                event->tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
-        return 0;
+        if (wall_is_set(act->due) &&
+            (!wall_before(tx->now, act->due) || wall_before(wall_add(tx->now, WISH_AHEAD_MAX), act->due)))
+                return act_reject(act, "due", PHRASE("choose a time in the next three months"));
+        return words_resolve(tx, s, act, words, event);
 }

@@ -146,6 +146,8 @@ int case_erase_rows(Txn *tx, Erasing *e, Text source)
                 return events;
         e->is_done = responses < ROWS_AT_ONCE && events < ROWS_AT_ONCE;
         int r = e->is_done ? store_deliveries_erase(tx->store, e->case_number) : 0;
+        if (r >= 0 && e->is_done) /* an automatic message follows its event by days, so it goes with the case's last text */
+                r = store_customer_log_erase_texts(tx->store, e->case_number, e->oldest_left);
         return r < 0 ? r : responses + events;
 }
 

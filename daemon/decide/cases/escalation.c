@@ -2,6 +2,7 @@
 #include <errno.h>
 
 #include "cases/events.h"
+#include "cases/inputs.h"
 #include "cases/owners.h"
 #include "store/cases.h"
 #include "store/outbox.h"
@@ -112,7 +113,9 @@ int case_on_timer(Txn *tx, int64_t case_number)
         int r = subject_load(tx, case_number, false, &s);
         if (r < 0)
                 return r == -ENOENT ? 0 : r;
-        if (!txn_clock_in_doubt(tx))
+        if (tx->effects.has_undelivered)
+                r = messages_undelivered_record(tx, &s);
+        if (r >= 0 && !txn_clock_in_doubt(tx))
                 r = case_hand_over(tx, &s, &is_done);
         if (r >= 0 && !is_done)
                 r = policy_reassign(tx, &s, &is_done);

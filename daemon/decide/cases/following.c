@@ -68,7 +68,7 @@ int cohort_on_response(Txn *tx, const Answer *answer)
 
 static bool is_call(const CaseEvent *event)
 {
-        return event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT;
+        return event->kind == EVENT_CONTACT || event_kind_is_attempt(event->kind);
 }
 
 /* times: 1, or -1 for one that is taken back. */

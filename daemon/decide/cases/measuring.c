@@ -36,7 +36,7 @@ static int delay_measure(Txn *tx, const Case *c, CaseEvent *event)
         if (alert == ALERT_ACCEPTED)
                 until = wall_earlier(until, told_at);
         event->measure.is_told =
-                alert == ALERT_ACCEPTED || event->kind == EVENT_CONTACT || event->kind == EVENT_ATTEMPT;
+                alert == ALERT_ACCEPTED || event->kind == EVENT_CONTACT || event_kind_is_attempt(event->kind);
         event->measure.our_delay = working_time(tx, c->owner, c->measure.asked_at, until);
         return 0;
 }

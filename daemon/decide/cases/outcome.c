@@ -2,6 +2,7 @@
 #include "case/follow_up.h"
 #include "case/resolution_history.h"
 #include "cases/inputs.h"
+#include "outbox/customer.h"
 #include "store/events.h"
 #include "text/phrase.h"
 #include "txn/contact_details.h"
@@ -18,6 +19,18 @@ const char *outcome_warning(const Case *c, Outcome outcome)
                 return outcome == OUTCOME_PARTLY ? NULL : PHRASE("a commitment is still open, and has to be kept");
         return outcome == OUTCOME_PARTLY ? PHRASE("something is still open, but no commitment says what, or by when")
                                          : NULL;
+}
+
+int closing_warning(const Txn *tx, const Case *c, const char **ret)
+{
+        CustomerHistory h = { 0 };
+        const int r = c->informs_customer && c->state == CASE_OPEN ? customer_history_load(tx, c->number, &h) : 0;
+        *ret = customer_expects_appointment(tx, c)            ? PHRASE("closing cancels the appointment that the customer expects")
+               : follow_up_appointment(c->follow_ups, tx->now) ? PHRASE("closing cancels the appointment; please tell the customer")
+               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) ? PHRASE("the customer's message still awaits an answer")
+               : customer_contact_is_promised(&h, c)          ? PHRASE("the customer was promised a personal contact, and nobody has tried")
+                                                              : NULL;
+        return r;
 }
 
 /* 1: the customer has said no, and no contact that stands was recorded after it. */

@@ -81,6 +81,25 @@ int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         return 0;
 }
 
+/* The escalation, which waited for the appointment, goes on after one pause. */
+int resolve_cancel(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        const FollowUp *f = follow_up_appointment(s->c.follow_ups, tx->now);
+        if (!f)
+                return s->c.state == CASE_CLOSED ? 0 : act_refuse(tx->batch, act, PHRASE("there is no upcoming appointment"));
+        event->due_at = s->when = f->due_at;
+        follow_up_end(f, tx->arena, event);
+        if (s->c.state == CASE_OPEN && s->c.mode == MODE_LIVE) {
+                Case waiting = s->c;
+                waiting.paused_until = event->paused_until = wall_earlier(s->c.paused_until, ladder_pause_end(&s->scene));
+                waiting.steps = ladder_retarget(&s->scene, &waiting, false, tx->arena);
+                event_steps(event, ladder_pause(&s->scene, &waiting, event->paused_until, tx->arena));
+        }
+        event->tells = steps_without(ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena), act->by);
+        subject_say(s, PHRASE("%who% has cancelled the appointment of %when%."), act->by, TEXT_NONE);
+        return 0;
+}
+
 /* ---- promises ---------------------------------------------------------------------------------------------------- */
 
 static int promise(Txn *tx, Subject *s, Act *act, Party keeper, CaseEvent *event)
@@ -88,8 +107,8 @@ static int promise(Txn *tx, Subject *s, Act *act, Party keeper, CaseEvent *event
         bool is_new_to_them = !text_equal(party_id(keeper), act->by);
         if (text_trim(act->note).len == 0)
                 return act_refuse(tx->batch, act, "it takes the words: what was promised");
-        if (s->c.follow_ups.count >= FOLLOW_UPS_MAX)
-                return act_refuse(tx->batch, act, "%d promises of this case are open already", (int)FOLLOW_UPS_MAX);
+        if (s->c.follow_ups.count >= COMMITMENTS_MAX)
+                return act_refuse(tx->batch, act, "%d promises of this case are open already", (int)COMMITMENTS_MAX);
         event->keeper = party_id(keeper);
         if (due_is_ahead(tx, act, event) && is_told_of(s))
                 follow_up_commitment(&s->scene, &s->c, keeper, is_new_to_them, tx->arena, event);

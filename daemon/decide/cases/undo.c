@@ -32,8 +32,8 @@ static const CaseEvent *past_event(const Past *p, int32_t sequence)
 
 static bool is_of_a_person(const CaseEvent *e)
 {
-        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && !case_event_is_customers(e) &&
-               !text_is(e->by, "roster") && !text_is(e->by, "policy");
+        return e->kind != EVENT_FLAGGED && e->kind != EVENT_CHANGED && e->kind != EVENT_DUE && e->kind != EVENT_UNDELIVERED &&
+               !case_event_is_customers(e) && !text_is(e->by, "roster") && !text_is(e->by, "policy");
 }
 
 /* The undo that has taken it back; 0: it stands. */
@@ -82,6 +82,10 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
         const CaseEvent *e = past_event(p, (int32_t)number);
         if (e->kind == EVENT_UNDO || undone_by(p, (int32_t)number) > 0)
                 return refuse_undone(tx, p, act, (int32_t)number);
+        if (event_kind_is_final(e->kind))
+                return act_refuse(tx->batch, act, "%s",
+                                  e->kind == EVENT_MESSAGE ? PHRASE("a message to the customer cannot be undone")
+                                                           : "this cannot be undone; unsubscribe and unblock reverse each other");
         WallTime until = wall_add(e->at, span_times(SPAN_MINUTE, UNDO_MINUTES));
         if (!is_administrator && (!text_equal(e->by, act->by) || tx->now.us >= until.us)) {
                 act->problem = PHRASE("you can undo only your own actions, and only for ten minutes");
@@ -401,6 +405,6 @@ void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event)
         if (event->mode != MODE_LIVE)
                 return;
         owner_alert_leave_out(&event->steps);
-        event->tells = ladder_tell_owner(&s->scene, MESSAGE_REOPENED, tx->arena);
+        event->tells = (event->kind == EVENT_REJECT ? ladder_alert_owner : ladder_tell_owner)(&s->scene, MESSAGE_REOPENED, tx->arena);
         event->alert = event->tells.count > 0 ? ALERT_PENDING : ALERT_NONE;
 }

@@ -1,6 +1,7 @@
 /* customer.c - which message to the customer an event causes, and whether it is still true. */
 #include "outbox/customer.h"
 
+#include "case/deadline.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -8,7 +9,7 @@
 
 enum {
         RESPONSE_HOURS_MAX = 48,
-        ROWS_MAX = 256, /* the newest messages of a case that are looked at */
+        RUNGS_PER_EVENT = 64, /* see message_add() */
 };
 
 bool customer_may_be_informed(const Txn *tx, const Answer *answer)
@@ -18,88 +19,230 @@ bool customer_may_be_informed(const Txn *tx, const Answer *answer)
                wall_since(tx->now, answer->response->submitted).us < RESPONSE_HOURS_MAX * SPAN_HOUR.us;
 }
 
-static bool awaits_confirmation(const Case *c)
+static bool is_informed(const Txn *tx, const Case *c, Message message)
+{
+        const CustomerPlan *plan = &tx->config->customers;
+        return plan->channel && plan->sends[message] && c->informs_customer && c->mode == MODE_LIVE &&
+               !case_is_forgotten(c);
+}
+
+bool customer_expects_appointment(const Txn *tx, const Case *c)
+{
+        return is_informed(tx, c, MESSAGE_CUSTOMER_APPOINTMENT) && follow_up_appointment(c->follow_ups, tx->now);
+}
+
+const Silence *customer_silence(const Txn *tx, const Case *c)
+{
+        const SilenceList all = session_silences(tx->session);
+        Case open = *c;
+        open.state = CASE_OPEN;
+        for (size_t i = 0; i < all.count; i++)
+                if (all.items[i].customer.data &&
+                    silence_find((SilenceList){ &all.items[i], 1 }, &tx->config->roster, &open, tx->now))
+                        return &all.items[i];
+        return NULL;
+}
+
+static bool is_settled(const Case *c)
 {
         return c->state == CASE_CLOSED && case_claims_resolution(c) && c->customer_view == CUSTOMER_SILENT &&
                !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) && !case_outcome_is_questioned(c);
 }
 
-/* MESSAGE_MAX: none. */
-static Message message_of_event(const Case *before, const CaseEvent *event, const Case *next)
+/* Nobody is asked whether all is well while their own message awaits an answer. */
+static bool awaits_confirmation(const Case *c)
 {
-        if (event->kind == EVENT_FLAGGED && event->informs_customer)
-                return MESSAGE_CUSTOMER_RECEIVED;
-        if (event->kind == EVENT_ATTEMPT && next->state == CASE_OPEN && !text_is(event->channel, "email"))
-                return MESSAGE_CUSTOMER_TRIED;
-        if (event->kind == EVENT_APPOINTMENT)
-                return MESSAGE_CUSTOMER_APPOINTMENT;
-        return awaits_confirmation(next) && !awaits_confirmation(before) ? MESSAGE_CUSTOMER_RESOLVED : MESSAGE_MAX;
-}
-
-static int earlier_questions_drop(Txn *tx, int64_t case_number)
-{
-        Delivery *rows;
-        const DeliveryFilter filter = { .case_number = case_number, .limit = ROWS_MAX };
-        const int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
-        int r = MIN_OF(count, 0);
-        for (Delivery *row = rows; row < rows + count && r >= 0; row++)
-                if (row->message == MESSAGE_CUSTOMER_RESOLVED && row->state == DELIVERY_PENDING &&
-                    !outbox_is_in_flight(tx, row->row))
-                        r = outbox_drop(tx, row, TEXT("not sent: the case has changed"));
-        return r;
+        return is_settled(c) && !follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
 }
 
 /* It grows when the case is reopened, but not when it is handed over. */
 static int32_t round_of(const Case *c)
 {
-        return (int32_t)MAX_OF(c->measure.deadlines.count, (size_t)1);
-}
-
-int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
-{
-        const CustomerPlan *plan = &tx->config->customers;
-        if (!plan->channel || !next->informs_customer || next->mode != MODE_LIVE || case_is_forgotten(next))
-                return 0;
-        const Message message = message_of_event(&s->c, event, next);
-        if (message == MESSAGE_MAX || !plan->sends[message])
-                return 0;
-
-        const bool is_question = message == MESSAGE_CUSTOMER_RESOLVED;
-        WallTime due_at = is_question ? ladder_delay_from(&s->scene, plan->ask_after, tx->now) : tx->now;
-        if (!channel_addresses_by_email(plan->channel) && message != MESSAGE_CUSTOMER_RECEIVED) /* no SMS at night */
-                due_at = hours_next_open(party_hours(s->scene.owner), party_zone(s->scene.owner), due_at);
-        Delivery row = {
-                .case_number = next->number,
-                .epoch = round_of(next),
-                .rung = RUNG_OF_CUSTOMERS - (int32_t)message,
-                .occurrence = is_question || message == MESSAGE_CUSTOMER_APPOINTMENT ? next->sequence : 0,
-                .sequence = next->sequence,
-                .recipient = TEXT("customer"),
-                .channel = plan->channel->name,
-                .why = RECIPIENT_CUSTOMER,
-                .message = message,
-                .due_at = due_at,
-                .next_at = due_at,
-        };
-        const int r = is_question ? earlier_questions_drop(tx, next->number) : 0;
-        channels_expect(tx->channels, row.channel, due_at);
-        return r < 0 ? r : MIN_OF(store_delivery_add(tx->store, &row), 0);
+        return (int32_t)deadline_count(c);
 }
 
 bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
 {
-        if (case_is_forgotten(c) || row->epoch != round_of(c))
+        const FollowUp *appointment = follow_up_appointment(c->follow_ups, tx->now);
+        if (case_is_forgotten(c) || row->message == MESSAGE_CUSTOMER_MESSAGE)
+                return case_is_forgotten(c);
+        if (row->message == MESSAGE_CUSTOMER_APPOINTMENT)
+                return !appointment || appointment->number != row->occurrence;
+        if (row->message == MESSAGE_CUSTOMER_CANCELLED)
+                return appointment != NULL;
+        if (row->epoch != round_of(c))
                 return true;
         if (row->message == MESSAGE_CUSTOMER_RESOLVED)
                 return !awaits_confirmation(c);
-        if (row->message == MESSAGE_CUSTOMER_APPOINTMENT) {
-                const FollowUp *appointment = follow_up_find(c->follow_ups, row->occurrence);
-                return !appointment || !wall_before(tx->now, appointment->due_at);
-        }
+        if (row->message == MESSAGE_CUSTOMER_UPDATE)
+                return c->state == CASE_CLOSED && !follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT);
         const bool has_tried = c->attempts > 0;
         return c->state != CASE_OPEN || c->appointments > 0 ||
                (row->message == MESSAGE_CUSTOMER_TRIED
                         ? !has_tried
                         : has_tried && tx->config->customers.sends[MESSAGE_CUSTOMER_TRIED] &&
                                   !text_is(c->last_attempt_channel, "email"));
+}
+
+/* ---- adding one ------------------------------------------------------------------------------------------------- */
+
+/* An SMS waits for the owner's working hours, unless it answers the response or the appointment comes first. */
+static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message)
+{
+        const CustomerPlan *plan = &tx->config->customers;
+        const WallTime asked_at = ladder_delay_from(&s->scene, plan->ask_after, tx->now);
+        const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? asked_at : tx->now;
+        if (customer_uses_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
+                return at;
+        const WallTime open_at = hours_next_open(party_hours(s->scene.owner), party_zone(s->scene.owner), at);
+        const FollowUp *former = follow_up_appointment(s->c.follow_ups, tx->now);
+        const FollowUp *coming = follow_up_appointment(next->follow_ups, tx->now);
+        const bool is_urgent =
+                (former && !wall_before(open_at, former->due_at)) || (coming && !wall_before(open_at, coming->due_at));
+        return is_urgent && message != MESSAGE_CUSTOMER_RESOLVED ? at : open_at;
+}
+
+/* The outbox's key allows `received` and `tried` once per opening, and a confirmation once per appointment, which is its
+ * occurrence. is_repeat gives a row a key of its own. */
+static int message_add(Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
+{
+        _Static_assert((int)MESSAGE_MAX <= (int)RUNGS_PER_EVENT, "a rung for each message");
+        const FollowUp *appointment = follow_up_appointment(next->follow_ups, tx->now);
+        Delivery row = {
+                .case_number = next->number,
+                .epoch = round_of(next),
+                .rung = RUNG_OF_CUSTOMERS - (int32_t)message - (is_repeat ? RUNGS_PER_EVENT * next->sequence : 0),
+                .occurrence = message == MESSAGE_CUSTOMER_APPOINTMENT ? appointment->number
+                              : message > MESSAGE_CUSTOMER_TRIED      ? next->sequence
+                                                                      : 0,
+                .sequence = next->sequence,
+                .recipient = TEXT("customer"),
+                .channel = tx->config->customers.channel->name,
+                .why = RECIPIENT_CUSTOMER,
+                .message = message,
+                .due_at = due_time(tx, s, next, message),
+        };
+        row.next_at = row.due_at;
+        channels_expect(tx->channels, row.channel, row.due_at);
+        return MIN_OF(store_delivery_add(tx->store, &row), 0);
+}
+
+/* A question replaces those that wait. One that only a waiting message has held back is not asked twice. */
+static int question_add(Txn *tx, const Subject *s, const Case *next)
+{
+        CustomerHistory h;
+        int r = customer_history_load(tx, next->number, &h);
+        for (int i = 0; r >= 0 && i < h.row_count; i++) {
+                Delivery *row = &h.rows[i];
+                if (row->message != MESSAGE_CUSTOMER_RESOLVED)
+                        continue;
+                const bool waits = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
+                const bool is_sent = row->state == DELIVERY_ACCEPTED || (row->state == DELIVERY_PENDING && !waits);
+                if (is_sent && is_settled(&s->c) && !wall_before(row->due_at, next->closed_at))
+                        return 0;
+                if (waits)
+                        r = outbox_drop(tx, row, TEXT(CUSTOMER_UNSENT CUSTOMER_OBSOLETE));
+        }
+        return r < 0 ? r : message_add(tx, s, next, MESSAGE_CUSTOMER_RESOLVED, false);
+}
+
+/* ---- a new address ---------------------------------------------------------------------------------------------- */
+
+/* What a customer who has heard nothing so far has to know now. MESSAGE_MAX: nothing. */
+static Message message_of_state(const Txn *tx, const Case *c)
+{
+        static const Message BEST_FIRST[] = { MESSAGE_CUSTOMER_APPOINTMENT, MESSAGE_CUSTOMER_RESOLVED,
+                                              MESSAGE_CUSTOMER_RECEIVED, MESSAGE_CUSTOMER_UPDATE };
+        const FollowUp *appointment = follow_up_appointment(c->follow_ups, tx->now);
+        for (size_t i = 0; i < COUNT_OF(BEST_FIRST); i++) {
+                const Delivery row = { .message = BEST_FIRST[i],
+                                       .epoch = round_of(c),
+                                       .occurrence = appointment ? appointment->number : 0 };
+                if (is_informed(tx, c, row.message) && !customer_message_is_obsolete(tx, c, &row))
+                        return row.message;
+        }
+        return MESSAGE_MAX;
+}
+
+/* A row that waits goes to the address that the case has when it leaves. */
+static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c, Message message, Text hash)
+{
+        const bool is_any = message == MESSAGE_CUSTOMER_RECEIVED || message == MESSAGE_CUSTOMER_UPDATE;
+        for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++) {
+                if (!is_for_customer(row->message) || !(is_any || row->message == message))
+                        continue;
+                const CustomerLogRow *entry = customer_history_entry(h, row);
+                const bool is_elsewhere =
+                        entry && !text_equal(entry->address, hash) && outbox_is_in_flight(tx, row->row);
+                const bool is_current = !customer_message_is_obsolete(tx, c, row);
+                if (row->state == DELIVERY_PENDING ? is_current && !is_elsewhere
+                                                   : customer_has_received(h, row, hash) && (is_any || is_current))
+                        return true;
+        }
+        return false;
+}
+
+/* The link in earlier messages ends with the address that they went to. */
+static int new_address_inform(Txn *tx, const Subject *s, const Case *next)
+{
+        Subject now;
+        CustomerHistory h;
+        AddressState state;
+        const Message message = message_of_state(tx, next);
+        int r = message == MESSAGE_MAX ? 0 : subject_load(tx, next->number, true, &now);
+        if (r < 0 || message == MESSAGE_MAX)
+                return r;
+        const Text hash = customer_address_hash(tx, &now);
+        r = customer_address_state(tx, &now, &state);
+        subject_done(&now);
+        if (r >= 0)
+                r = customer_history_load(tx, next->number, &h);
+        if (r < 0 || state > ADDRESS_AT_LIMIT || address_has_message(tx, &h, next, message, hash))
+                return r;
+        return message_add(tx, s, next, message, true);
+}
+
+/* ---- after each event ------------------------------------------------------------------------------------------- */
+
+static int appointment_follow(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+{
+        const FollowUp *former = follow_up_appointment(s->c.follow_ups, tx->now);
+        const FollowUp *coming = follow_up_appointment(next->follow_ups, tx->now);
+        if (coming && (!former || former->number != coming->number))
+                return message_add(tx, s, next, MESSAGE_CUSTOMER_APPOINTMENT, coming->number != next->sequence);
+        const bool has_taken_place = event->kind == EVENT_CONTACT;
+        return former && !coming && !has_taken_place ? message_add(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, false) : 0;
+}
+
+static bool may_change_address(const Case *before, const CaseEvent *event)
+{
+        return event->kind == EVENT_CORRECT || event->kind == EVENT_UNBLOCK || event->kind == EVENT_CHANGED ||
+               (event->kind == EVENT_UNDO && before->is_corrected) ||
+               (event->kind == EVENT_FLAGGED && before->state != CASE_NEW);
+}
+
+/* MESSAGE_MAX: none. */
+static Message message_of_event(const Txn *tx, const CaseEvent *event, const Case *next)
+{
+        if (event->kind == EVENT_MESSAGE)
+                return MESSAGE_CUSTOMER_MESSAGE;
+        const bool has_tried =
+                event->kind == EVENT_ATTEMPT && next->state == CASE_OPEN && !text_is(event->channel, "email");
+        const Message message = has_tried ? MESSAGE_CUSTOMER_TRIED : MESSAGE_CUSTOMER_RECEIVED;
+        return (has_tried || event->informs_customer) && is_informed(tx, next, message) ? message : MESSAGE_MAX;
+}
+
+int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next)
+{
+        const bool is_consent = event->kind == EVENT_UNSUBSCRIBE || event->kind == EVENT_UNBLOCK;
+        const Message message = message_of_event(tx, event, next);
+        int r = is_consent ? customer_consent_record(tx, s, event->kind) : 0;
+        if (r >= 0 && message != MESSAGE_MAX)
+                r = message_add(tx, s, next, message, false);
+        if (r >= 0 && is_informed(tx, next, MESSAGE_CUSTOMER_APPOINTMENT))
+                r = appointment_follow(tx, s, event, next);
+        if (r >= 0 && is_informed(tx, next, MESSAGE_CUSTOMER_RESOLVED) && awaits_confirmation(next) &&
+            !awaits_confirmation(&s->c))
+                r = question_add(tx, s, next);
+        return r >= 0 && may_change_address(&s->c, event) ? new_address_inform(tx, s, next) : r;
 }

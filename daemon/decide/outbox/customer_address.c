@@ -2,10 +2,12 @@
 
 #include "cluster/cluster.h"
 #include "store/id.h"
+#include "text/phrase.h"
 #include "values/contact_address.h"
 
 enum {
-        HASH_DIGITS = 16
+        HASH_DIGITS = 16,
+        KNOWN_DAYS = 90, /* see customer_case_of_address() */
 };
 
 bool customer_uses_email(const Config *config)
@@ -108,30 +110,95 @@ bool customer_address_is_staffs(const Txn *tx, Text address)
         return false;
 }
 
-int customer_is_unsubscribed(Store *store, Text address_hash, Arena *arena)
+int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret)
 {
+        static const AddressState STATES[CUSTOMER_LOG_KIND_MAX] = { [CUSTOMER_LOG_BOUNCED] = ADDRESS_BOUNCED,
+                                                                    [CUSTOMER_LOG_STOPPED] = ADDRESS_STOPPED,
+                                                                    [CUSTOMER_LOG_UNSUBSCRIBED] =
+                                                                            ADDRESS_UNSUBSCRIBED };
         CustomerLogRow *rows;
-        const int count = store_customer_log_of_address(store, address_hash, arena, &rows);
-        for (int i = 0; i < count; i++)
-                if (rows[i].delivery == 0)
-                        return 1;
+        int64_t messages = 0;
+        const int count = store_customer_log_of_address(tx->store, address_hash, tx->arena, &rows);
+        *ret = ADDRESS_WORKING;
+        for (int i = 0; i < count; i++) {
+                *ret = MAX_OF(*ret, STATES[rows[i].kind]);
+                messages += wall_since(tx->now, rows[i].at).us < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
+        }
+        if (*ret == ADDRESS_WORKING && tx->config->customers.channel && messages >= tx->config->customers.per_address)
+                *ret = ADDRESS_AT_LIMIT;
         return MIN_OF(count, 0);
 }
 
-int customer_log_add(Txn *tx, CustomerLogRow entry)
+int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
 {
-        entry.at = tx->now;
-        return store_customer_log_add(tx->store, &entry,
-                                      wall_sub(txn_trusted_now(tx), span_times(SPAN_DAY, CUSTOMER_LIMIT_DAYS)));
+        const Text address = customer_address(tx->config, s->response, tx->arena);
+        if (address.data && !(s->c.is_corrected && customer_address_is_staffs(tx, address)))
+                return customer_hash_state(tx, customer_address_digest(tx, address), ret);
+        *ret = address.data ? ADDRESS_OF_STAFF : ADDRESS_INVALID;
+        return 0;
+}
+
+int customer_case_of_address(const Txn *tx, Text address, int64_t *ret)
+{
+        CustomerLogRow *rows;
+        const int count =
+                store_customer_log_of_address(tx->store, customer_address_digest(tx, address), tx->arena, &rows);
+        WallTime latest = wall_sub(tx->now, span_times(SPAN_DAY, KNOWN_DAYS));
+        *ret = 0;
+        for (int i = 0; i < count; i++)
+                if (rows[i].delivery > 0 && !wall_before(rows[i].at, latest)) {
+                        latest = rows[i].at;
+                        *ret = rows[i].case_number;
+                }
+        return MIN_OF(count, 0);
+}
+
+static const char *const address_state_texts[ADDRESS_STATE_MAX] = { "working",      "at-limit", "bounced", "stopped",
+                                                                    "unsubscribed", "of-staff", "invalid" };
+DEFINE_TEXT(AddressState, address_state)
+
+const char *address_state_problem(AddressState state)
+{
+        static const char *const PROBLEMS[ADDRESS_STATE_MAX] = {
+                [ADDRESS_AT_LIMIT] = PHRASE("the limit of messages to this address is reached"),
+                [ADDRESS_BOUNCED] = PHRASE("the address does not exist"),
+                [ADDRESS_STOPPED] = PHRASE("messages to this address were stopped"),
+                [ADDRESS_UNSUBSCRIBED] = PHRASE("the customer has unsubscribed"),
+                [ADDRESS_OF_STAFF] = PHRASE("the address is in people.csv"),
+                [ADDRESS_INVALID] = PHRASE("there is no valid address"),
+        };
+        return PROBLEMS[state];
 }
 
 static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int64_t case_number)
 {
-        const int r = customer_is_unsubscribed(tx->store, address_hash, tx->arena);
-        return r != 0 ? MIN_OF(r, 0)
-                      : customer_log_add(
-                                tx,
-                                (CustomerLogRow){ .address = address_hash, .kind = why, .case_number = case_number });
+        const CustomerLogRow entry = {
+                .address = address_hash, .kind = why, .at = tx->now, .case_number = case_number
+        };
+        const int r = store_customer_log_remove(tx->store, address_hash, why);
+        return r < 0 ? r : store_customer_log_add(tx->store, &entry);
+}
+
+static int address_unblock(Txn *tx, Text address_hash)
+{
+        const int r = store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_BOUNCED);
+        return r < 0 ? r : store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_STOPPED);
+}
+
+int customer_consent_record(Txn *tx, const Subject *s, EventKind kind)
+{
+        const Text hash = customer_address_hash(tx, s);
+        return kind == EVENT_UNBLOCK ? address_unblock(tx, hash)
+                                     : address_suppress(tx, hash, CUSTOMER_LOG_STOPPED, s->c.number);
+}
+
+int customer_resume(Session *session, Text address_hash, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = store_customer_log_remove(tx.store, address_hash, CUSTOMER_LOG_UNSUBSCRIBED);
+        return cluster_end(&tx, r < 0 ? r : address_unblock(&tx, address_hash));
 }
 
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now)
@@ -154,6 +221,7 @@ int customer_message_bounced(Txn *tx, Delivery *row)
                         last = &entries[i];
         delivery_end(row, DELIVERY_DROPPED, tx->now);
         row->obstacle = OBSTACLE_BOUNCED;
+        txn_undelivered(tx, row);
         return last && row->fate.kind == FATE_GONE
                        ? address_suppress(tx, last->address, CUSTOMER_LOG_BOUNCED, row->case_number)
                        : MIN_OF(count, 0);

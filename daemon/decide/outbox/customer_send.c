@@ -1,18 +1,34 @@
 /* customer_send.c - a message to the customer that is due is checked against the case, the address and the limits. */
 #include <errno.h>
 
+#include "deliver/about.h"
 #include "outbox/customer.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
 #include "store/discontinuities.h"
 #include "store/outbox.h"
+#include "text/phrase.h"
 #include "text/sink.h"
 
 enum {
         ACKNOWLEDGEMENTS_A_DAY = 2, /* to one address; anybody who fills in a survey can cause one */
         LINK_DAYS_VALID = 30,
+        DAY_BEGINS = 8, /* hours, for an SMS that is late */
+        DAY_ENDS = 21,
 };
+
+/* A row that is due, with all that is looked up for it. */
+typedef struct Outgoing {
+        Txn *tx;
+        Subject *s;
+        Delivery *row;
+        CustomerHistory history;
+        Text address, hash;
+        AddressState state;
+        WallTime appointment_told;
+        bool is_logged; /* an earlier try has counted towards this address's limits */
+} Outgoing;
 
 const Language *customer_language(const Config *config, Response *response)
 {
@@ -20,44 +36,65 @@ const Language *customer_language(const Config *config, Response *response)
         return tag.len > 0 && language_is_known(tag) ? language_find(tag) : config->customers.language;
 }
 
-Text customer_links_remove(Text text, Arena *arena)
-{
-        const Text path = TEXT("/customer/");
-        Buffer b = buffer_in(arena);
-        for (const char *at; text.len > 0 && (at = memmem(text.data, text.len, path.data, path.len));) {
-                size_t end = (size_t)(at - text.data) + path.len;
-                buffer_put(&b, (Text){ text.data, end });
-                while (end < text.len && text_is_word((Text){ text.data + end, 1 }, "-_"))
-                        end++;
-                text = text_from_offset(text, end);
-        }
-        buffer_put(&b, text);
-        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
-}
+/* ---- its words -------------------------------------------------------------------------------------------------- */
 
-/* The owner; for a group, or an owner without an address, a member or the manager. */
-static const Person *reply_recipient(const Txn *tx, Party owner)
+static const Person *member_at_work(const Staff *staff, Party party)
 {
-        const Roster *roster = &tx->config->roster;
-        const size_t count = owner.group ? owner.group->member_count : 0;
-        for (size_t i = 0; i < count + 2; i++) {
-                const Person *p = i == 0       ? owner.person
-                                  : i <= count ? roster_person(roster, owner.group->members[i - 1], tx->now)
-                                               : roster_person(roster, party_manager(owner), tx->now);
-                if (p && sink_mail_address_is_valid(p->email))
+        for (size_t i = 0; i < (party.group ? party.group->member_count : 1); i++) {
+                const Person *p =
+                        party.group ? roster_person(staff->roster, party.group->members[i], staff->now) : party.person;
+                if (p && sink_mail_address_is_valid(p->email) && staff_is_free(staff, (Party){ .person = p }))
                         return p;
         }
         return NULL;
 }
 
-static void message_send(Txn *tx, Subject *s, const Delivery *row, Text address)
+/* Without an inbox, a reply goes to the first of these who is at work and has an address. */
+static const Person *reply_recipient(Txn *tx, Party owner)
 {
+        const Staff staff = txn_staff(tx);
+        const Party parties[] = {
+                owner, staff_is_away(&staff, owner) ? staff_stand_in(&staff, owner, TEXT_NONE, tx->arena).party : owner,
+                roster_party(staff.roster, party_manager(owner), tx->now), staff.catch_all
+        };
+        const Person *found = NULL;
+        for (size_t i = 0; i < COUNT_OF(parties) && !found; i++)
+                found = member_at_work(&staff, parties[i]);
+        return found;
+}
+
+static Text staff_name(const Outgoing *o, const FollowUp *appointment, const CaseEvent *written)
+{
+        const Txn *tx = o->tx;
+        const Case *c = &o->s->c;
+        const Person *writer = written ? roster_person_last(&tx->config->roster, written->by, tx->now) : NULL;
+        if (written)
+                return writer ? writer->name : TEXT_NONE;
+        if (appointment)
+                return customer_name_to_act(tx, &o->history, appointment->who, appointment->due_at);
+        if (o->row->message == MESSAGE_CUSTOMER_TRIED)
+                return customer_name_of_action(tx, &o->history, EVENT_ATTEMPT);
+        if (o->row->message == MESSAGE_CUSTOMER_RESOLVED)
+                return wall_is_set(c->contacted_at) ? customer_name_of_action(tx, &o->history, EVENT_CONTACT)
+                                                    : TEXT_NONE;
+        return customer_name_to_act(tx, &o->history, c->owner, tx->now);
+}
+
+static const AboutCustomer *customer_describe(const Outgoing *o)
+{
+        Txn *tx = o->tx;
+        const Subject *s = o->s;
         const Config *config = tx->config;
-        const Link link = { .person = arena_join(tx->arena, TEXT(":"), customer_address_digest(tx, address)),
-                            .until = wall_add(row->due_at, span_times(SPAN_DAY, LINK_DAYS_VALID)),
+        const Message message = o->row->message;
+        const Link link = { .person = arena_join(tx->arena, TEXT(":"), o->hash),
+                            .until = wall_add(o->row->due_at, span_times(SPAN_DAY, LINK_DAYS_VALID)),
                             .id = s->c.id };
         const Text url = arena_join(s->memory, config->customers.url, TEXT("/customer/"),
                                     link_token(config->web.key.value, &link, tx->arena));
+        const FollowUp *appointment =
+                message == MESSAGE_CUSTOMER_APPOINTMENT ? follow_up_find(s->c.follow_ups, o->row->occurrence) : NULL;
+        const CaseEvent *written =
+                message == MESSAGE_CUSTOMER_MESSAGE ? customer_history_event(&o->history, o->row->occurrence) : NULL;
         AboutCustomer *customer = arena_new_of(s->memory, AboutCustomer);
         *customer = (AboutCustomer){
                 .reader = { .id = TEXT(CUSTOMER_SIGNER),
@@ -65,63 +102,159 @@ static void message_send(Txn *tx, Subject *s, const Delivery *row, Text address)
                             .language = text_from(language_tag(customer_language(config, s->response))) },
                 .url = url,
                 .unsubscribe_url = arena_join(s->memory, url, TEXT("?unsubscribe")),
-                .replies_to = reply_recipient(tx, s->scene.owner),
+                .replies_to = config->inbox.address.data ? NULL : reply_recipient(tx, s->scene.owner),
+                .staff_name = staff_name(o, appointment, written),
+                .text = written ? arena_text(s->memory, written->note) : TEXT_NONE,
+                .appointment = appointment ? appointment->due_at : WALL_NONE,
+                .former_appointment =
+                        appointment || message == MESSAGE_CUSTOMER_CANCELLED ? o->appointment_told : WALL_NONE,
         };
-        const FollowUp *f = follow_up_find(s->c.follow_ups, row->occurrence);
-        if (f && row->message == MESSAGE_CUSTOMER_APPOINTMENT)
-                customer->appointment = f->due_at;
         *(customer_uses_email(config) ? &customer->reader.email : &customer->reader.phone) =
-                arena_text(s->memory, address);
-        s->customer = customer;
-        outbox_send(tx, s, &s->c, row);
+                arena_text(s->memory, o->address);
+        return customer;
 }
 
-/* *ret: why the address does not get it; NULL: it does. Returns 1 if an earlier try was counted. */
-static int address_check(Txn *tx, Delivery *row, Text address_hash, const char **ret)
+/* The history shows the text as it was sent. What staff wrote is in its event. */
+static int message_log(const Outgoing *o)
 {
-        CustomerLogRow *entries;
-        int64_t messages = 0, acknowledgements = 0;
-        bool is_counted = false;
-        const int count = store_customer_log_of_address(tx->store, address_hash, tx->arena, &entries);
-        for (const CustomerLogRow *e = entries; e < entries + count; e++) {
-                const Span age = wall_since(tx->now, e->at);
-                if (e->delivery == 0) {
-                        row->obstacle = e->kind == CUSTOMER_LOG_BOUNCED ? OBSTACLE_BOUNCED : OBSTACLE_STOPPED;
-                        *ret = e->kind == CUSTOMER_LOG_BOUNCED ? "the address does not exist"
-                                                               : "the customer has unsubscribed";
-                }
-                is_counted |= e->delivery == row->row;
-                messages += age.us < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
-                acknowledgements += e->kind == CUSTOMER_LOG_ACKNOWLEDGEMENT && age.us < SPAN_DAY.us;
-        }
-        const bool is_over = messages >= tx->config->customers.per_address ||
-                             (row->message == MESSAGE_CUSTOMER_RECEIVED && acknowledgements >= ACKNOWLEDGEMENTS_A_DAY);
-        if (!*ret && !is_counted && is_over)
-                *ret = "the limit of messages to this address is reached";
-        return count < 0 ? count : is_counted;
+        Txn *tx = o->tx;
+        const Wording wording = delivery_wording(outbox_prepare(tx, o->s, &o->s->c, o->row), tx->now, tx->arena);
+        const CustomerLogRow entry = {
+                .address = o->hash,
+                .kind = o->row->message == MESSAGE_CUSTOMER_RECEIVED ? CUSTOMER_LOG_ACKNOWLEDGEMENT
+                                                                     : CUSTOMER_LOG_MESSAGE,
+                .at = tx->now,
+                .case_number = o->row->case_number,
+                .delivery = o->row->row,
+                .text = o->s->customer->text.data ? TEXT_NONE
+                                                  : arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
+        };
+        return store_customer_log_add(tx->store, &entry);
 }
 
-/* A restored database cannot know what was sent after its backup. */
-static int case_check(Txn *tx, const Subject *s, Delivery *row, Text address, const char **ret)
+/* ---- whether it goes now ---------------------------------------------------------------------------------------- */
+
+static bool is_about_appointment(Message message)
+{
+        return message == MESSAGE_CUSTOMER_APPOINTMENT || message == MESSAGE_CUSTOMER_CANCELLED;
+}
+
+/* It corrects what the customer was told, so no limit applies. */
+static bool is_correction(const Outgoing *o)
+{
+        return is_about_appointment(o->row->message) && wall_is_set(o->appointment_told);
+}
+
+/* Whether it still says something that is true and new. */
+static bool is_needed(const Outgoing *o)
+{
+        const FollowUp *appointment = follow_up_appointment(o->s->c.follow_ups, o->tx->now);
+        if (customer_message_is_obsolete(o->tx, &o->s->c, o->row))
+                return false;
+        return !is_about_appointment(o->row->message) ||
+               o->appointment_told.us != (appointment ? appointment->due_at : WALL_NONE).us;
+}
+
+/* It waits a minute for the owner's alert, to be able to name them, and for the result of an earlier message about the
+ * appointment, to know what the customer believes. */
+static WallTime others_awaited_until(const Outgoing *o)
+{
+        const Delivery *row = o->row;
+        for (const Delivery *other = o->history.rows; other < o->history.rows + o->history.row_count; other++) {
+                if (other->state != DELIVERY_PENDING || other->row == row->row)
+                        continue;
+                if (is_about_appointment(row->message) && is_about_appointment(other->message) &&
+                    outbox_is_in_flight(o->tx, other->row))
+                        return wall_add(o->tx->now, SPAN_SECOND);
+                if (row->message == MESSAGE_CUSTOMER_RECEIVED && is_owner_alert(other->message, other->why) &&
+                    !o->s->c.owner_is_group && other->list == 0 && other->attempts == 0 &&
+                    !wall_before(o->tx->now, other->due_at))
+                        return wall_add(row->due_at, SPAN_MINUTE);
+        }
+        return WALL_NONE;
+}
+
+/* An SMS that is over an hour late, or acknowledges a response that old, does not wake the customer. */
+static WallTime night_end(const Outgoing *o)
+{
+        const Txn *tx = o->tx;
+        const Zone *zone = party_zone(o->s->scene.owner);
+        const Civil now = zone_local(zone, tx->now);
+        const WallTime since = o->row->message == MESSAGE_CUSTOMER_RECEIVED ? o->s->c.submitted_at : o->row->due_at;
+        if (customer_uses_email(tx->config) || wall_since(tx->now, since).us <= SPAN_HOUR.us ||
+            (now.hour >= DAY_BEGINS && now.hour < DAY_ENDS))
+                return WALL_NONE;
+        Civil morning = civil_from_days(zone_day(zone, tx->now) + (now.hour >= DAY_ENDS));
+        morning.hour = DAY_BEGINS;
+        return zone_instant(zone, &morning);
+}
+
+/* Not later than now: it goes. A silence may be ended early, and a conversation must not use up the question's place. */
+static WallTime waits_until(const Outgoing *o)
+{
+        const Txn *tx = o->tx;
+        const Silence *silence = customer_silence(tx, &o->s->c);
+        const WallTime hour = wall_add(tx->now, SPAN_HOUR);
+        if (silence) {
+                o->row->detail = TEXT("waits: the customer is silenced");
+                return wall_earlier(silence->until, hour);
+        }
+        const bool is_held =
+                o->row->message == MESSAGE_CUSTOMER_RESOLVED && o->state == ADDRESS_AT_LIMIT && !o->is_logged;
+        for (int i = 0; is_held && i < o->history.event_count; i++)
+                if (o->history.events[i].event.kind == EVENT_MESSAGE) {
+                        o->row->detail = TEXT("waits: the limit of messages to this address is reached");
+                        return hour;
+                }
+        return wall_later(others_awaited_until(o), night_end(o));
+}
+
+/* *ret: why the address does not get it; NULL: it does. */
+static int address_check(const Outgoing *o, const char **ret)
+{
+        static const Obstacle OBSTACLES[ADDRESS_STATE_MAX] = {
+                [ADDRESS_BOUNCED] = OBSTACLE_BOUNCED,      [ADDRESS_STOPPED] = OBSTACLE_STOPPED,
+                [ADDRESS_UNSUBSCRIBED] = OBSTACLE_STOPPED, [ADDRESS_OF_STAFF] = OBSTACLE_NO_ADDRESS,
+                [ADDRESS_INVALID] = OBSTACLE_NO_ADDRESS,
+        };
+        const Txn *tx = o->tx;
+        o->row->obstacle = OBSTACLES[o->state];
+        if (o->state <= ADDRESS_AT_LIMIT && (o->is_logged || is_correction(o)))
+                return 0;
+        *ret = o->state != ADDRESS_INVALID       ? address_state_problem(o->state)
+               : customer_uses_email(tx->config) ? PHRASE("there is no valid email address")
+                                                 : PHRASE("there is no valid phone number");
+        if (*ret || o->row->message != MESSAGE_CUSTOMER_RECEIVED)
+                return 0;
+
+        CustomerLogRow *entries;
+        int acknowledgements = 0;
+        const int count = store_customer_log_of_address(tx->store, o->hash, tx->arena, &entries);
+        for (int i = 0; i < count; i++)
+                acknowledgements += entries[i].kind == CUSTOMER_LOG_ACKNOWLEDGEMENT &&
+                                    wall_since(tx->now, entries[i].at).us < SPAN_DAY.us;
+        *ret = acknowledgements >= ACKNOWLEDGEMENTS_A_DAY ? address_state_problem(ADDRESS_AT_LIMIT) : NULL;
+        return MIN_OF(count, 0);
+}
+
+/* A restored database cannot know what was sent after its backup. What staff have written or changed since is new, unless it
+ * was read from Kafka again. */
+static int restore_check(const Outgoing *o, const char **ret)
 {
         Discontinuity restore;
-        const int r = store_last_restore(tx->store, WALL_NEVER, &restore);
-        if (customer_message_is_obsolete(tx, &s->c, row))
-                *ret = "the case has changed";
-        else if (r >= 0 && wall_before(s->c.submitted_at, restore.at))
-                *ret = "it may have been sent before the database was restored";
-        else if (!address.data || (s->c.is_corrected && customer_address_is_staffs(tx, address))) {
-                row->obstacle = OBSTACLE_NO_ADDRESS;
-                *ret = address.data                      ? "the address is in people.csv"
-                       : customer_uses_email(tx->config) ? "there is no valid email address"
-                                                         : "there is no valid phone number";
-        }
-        return r;
+        const CaseEvent *cause = customer_history_event(&o->history, o->row->sequence);
+        const int r = store_last_restore(o->tx->store, WALL_NEVER, &restore);
+        if (r < 0 || !wall_before(o->s->c.submitted_at, restore.at))
+                return r;
+        const bool is_new = cause && wall_before(restore.at, cause->at) && !text_is(cause->door, "kafka");
+        if (!is_new || !(o->row->message == MESSAGE_CUSTOMER_MESSAGE || is_about_appointment(o->row->message)))
+                *ret = PHRASE("it may have been sent before the database was restored");
+        return 0;
 }
 
 static int message_drop(Txn *tx, Delivery *row, const char *why)
 {
-        return outbox_drop(tx, row, arena_join(tx->arena, TEXT("not sent: "), text_from(why)));
+        return outbox_drop(tx, row, arena_join(tx->arena, TEXT(CUSTOMER_UNSENT), text_from(why)));
 }
 
 /* 1: the hourly limit is reached, and it waits. Operators are notified once a day. */
@@ -150,48 +283,77 @@ static int hourly_limit_apply(Txn *tx, Delivery *row)
         return r < 0 ? r : 1;
 }
 
-static int subject_dispatch(Txn *tx, Subject *s, Delivery *row)
+static int outgoing_load(Outgoing *o)
 {
-        const char *why_not = NULL;
-        const Text address = customer_address(tx->config, s->response, tx->arena);
-        int r = case_check(tx, s, row, address, &why_not);
-        const Text hash = address.data ? customer_address_digest(tx, address) : TEXT_NONE;
-        if (r >= 0 && !why_not)
-                r = address_check(tx, row, hash, &why_not);
-        if (r < 0 || why_not)
-                return r < 0 ? r : message_drop(tx, row, why_not);
-
-        if (r == 0) {
-                const bool is_first = row->message == MESSAGE_CUSTOMER_RECEIVED;
-                r = hourly_limit_apply(tx, row);
-                if (r != 0)
-                        return MIN_OF(r, 0);
-                r = customer_log_add(
-                        tx, (CustomerLogRow){ .address = hash,
-                                              .kind = is_first ? CUSTOMER_LOG_ACKNOWLEDGEMENT : CUSTOMER_LOG_MESSAGE,
-                                              .case_number = row->case_number,
-                                              .delivery = row->row });
-        }
+        int r = customer_history_load(o->tx, o->row->case_number, &o->history);
         if (r >= 0)
-                message_send(tx, s, row, address);
-        return MIN_OF(r, 0);
+                r = customer_address_state(o->tx, o->s, &o->state);
+        if (r < 0)
+                return r;
+        const CustomerLogRow *entry = customer_history_entry(&o->history, o->row);
+        o->address = customer_address(o->tx->config, o->s->response, o->tx->arena);
+        o->hash = customer_address_hash(o->tx, o->s);
+        o->is_logged = entry && text_equal(entry->address, o->hash);
+        o->appointment_told = customer_appointment_told(o->tx, &o->history, o->hash);
+        return 0;
+}
+
+static int outgoing_dispatch(Outgoing *o)
+{
+        Txn *tx = o->tx;
+        const char *why_not = NULL;
+        const bool is_obsolete = customer_message_is_obsolete(tx, &o->s->c, o->row);
+        const WallTime until = is_obsolete || o->state > ADDRESS_AT_LIMIT ? WALL_NONE : waits_until(o);
+        if (wall_before(tx->now, until))
+                return outbox_postpone(tx, o->row, until);
+        if (!is_needed(o))
+                return message_drop(tx, o->row, CUSTOMER_OBSOLETE);
+        int r = restore_check(o, &why_not);
+        if (r >= 0 && !why_not)
+                r = address_check(o, &why_not);
+        if (r < 0 || why_not)
+                return r < 0 ? r : message_drop(tx, o->row, why_not);
+        r = o->is_logged || is_correction(o) ? 0 : hourly_limit_apply(tx, o->row);
+        if (r != 0)
+                return MIN_OF(r, 0);
+
+        o->s->customer = customer_describe(o);
+        r = o->is_logged ? 0 : message_log(o);
+        if (r >= 0)
+                outbox_send(tx, o->s, &o->s->c, o->row);
+        return r;
+}
+
+int customer_acknowledgement_release(Txn *tx, int64_t case_number)
+{
+        Delivery *rows;
+        const int count =
+                store_deliveries(tx->store, &(DeliveryFilter){ .case_number = case_number }, tx->arena, &rows);
+        for (Delivery *row = rows; count > 0 && row < rows + count; row++)
+                if (row->message == MESSAGE_CUSTOMER_RECEIVED && row->state == DELIVERY_PENDING && row->attempts == 0 &&
+                    wall_before(tx->now, row->next_at))
+                        return outbox_postpone(tx, row, tx->now);
+        return MIN_OF(count, 0);
 }
 
 int customer_message_dispatch(Txn *tx, Delivery *row)
 {
         const CustomerPlan *plan = &tx->config->customers;
-        const Span patience = span_times(SPAN_DAY, row->message == MESSAGE_CUSTOMER_RESOLVED ? CUSTOMER_LIMIT_DAYS : 1);
+        const bool is_lasting = row->message == MESSAGE_CUSTOMER_RESOLVED || is_about_appointment(row->message);
+        const Span patience = span_times(SPAN_DAY, is_lasting ? CUSTOMER_LIMIT_DAYS : 1);
         if (!plan->channel || !text_equal(row->channel, plan->channel->name) || !plan->sends[row->message])
                 return message_drop(tx, row, "customer_messages no longer has this message or channel");
         if (outbox_awaits_restore_check(tx->writer->outbox) || txn_clock_in_doubt(tx))
                 return outbox_postpone(tx, row, wall_add(tx->now, txn_clock_in_doubt(tx) ? SPAN_MINUTE : SPAN_SECOND));
         if (wall_since(tx->now, row->due_at).us > patience.us)
-                return message_drop(tx, row, "it has waited too long");
+                return message_drop(tx, row, PHRASE("it has waited too long"));
 
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
         Subject s = { .memory = memory };
-        const int r = subject_of_message(tx, row, memory, &s);
+        Outgoing outgoing = { tx, &s, row };
+        int r = subject_of_message(tx, row, memory, &s);
         if (r < 0)
                 return r == -ENOENT ? message_drop(tx, row, "the case no longer exists") : r;
-        return subject_dispatch(tx, &s, row);
+        r = outgoing_load(&outgoing);
+        return r < 0 ? r : outgoing_dispatch(&outgoing);
 }

@@ -478,7 +478,7 @@ int outbox_enqueue(Txn *tx, Subject *s, const Case *c, const Delivery *told)
 static bool follow_up_is_obsolete(const Txn *tx, const Case *c, const Delivery *row)
 {
         const FollowUp *f = follow_up_find(c->follow_ups, row->occurrence);
-        if (!f || f->kind == FOLLOW_UP_OUTCOME)
+        if (!f || f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_REPLY)
                 return !f;
         if (row->message == MESSAGE_RESOLUTION_DUE && f->asked > 0)
                 return true;
@@ -581,6 +581,8 @@ static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
         int r = store_delivery_save(tx->store, row);
         if (r >= 0 && row->message == MESSAGE_CUSTOMER_RESOLVED)
                 r = store_customer_asked(tx->store, row->case_number, tx->now);
+        if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)
+                r = customer_acknowledgement_release(tx, row->case_number);
         if (r >= 0)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
@@ -623,6 +625,7 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
         if (row->changes.data)
                 return result_withdrawn(tx, row);
         delivery_end(row, DELIVERY_FAILED, tx->now);
+        txn_undelivered(tx, row);
         int r = row->fell_over || has_ended ? 0 : fall_over(tx, row);
         if (r >= 0)
                 r = store_delivery_save(tx->store, row);
@@ -853,6 +856,7 @@ int outbox_channel_removed(Txn *tx, Delivery *row)
         if (row->changes.data)
                 return result_withdrawn(tx, row);
         delivery_end(row, DELIVERY_FAILED, tx->now);
+        txn_undelivered(tx, row);
         int r = row->fell_over ? 0 : fall_over(tx, row);
         if (r >= 0)
                 r = store_delivery_save(tx->store, row);

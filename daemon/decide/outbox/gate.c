@@ -177,7 +177,7 @@ int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row)
 int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Case *now)
 {
         Delivery *rows;
-        bool is_at_it = event->kind == EVENT_ATTEMPT || event->kind == EVENT_PLAN || event->kind == EVENT_APPOINTMENT;
+        bool is_at_it = event_kind_is_attempt(event->kind) || event->kind == EVENT_PLAN || event->kind == EVENT_APPOINTMENT;
         bool has_moved = s->c.state != CASE_NEW && s->c.severity != now->severity;
         if (has_moved && now->severity == SEVERITY_CRITICAL && now->cover.why != COVER_NONE)
                 txn_wake_case(tx, now->number); /* its alert may wait for a morning */

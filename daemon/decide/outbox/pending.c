@@ -9,6 +9,7 @@ int outbox_drop(Txn *tx, Delivery *row, Text why)
 {
         row->detail = why;
         delivery_end(row, DELIVERY_DROPPED, tx->now);
+        txn_undelivered(tx, row);
         return store_delivery_save(tx->store, row);
 }
 

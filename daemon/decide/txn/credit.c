@@ -137,7 +137,7 @@ static Credit credit_make(const Txn *tx, const Case *c, const Deeds *deeds, Aren
                         continue;
                 if (e->kind == EVENT_KEPT)
                         helper_add(&t, keeper_of(deeds, e));
-                else if (e->kind == EVENT_ATTEMPT || e->kind == EVENT_APPOINTMENT)
+                else if (event_kind_is_attempt(e->kind) || e->kind == EVENT_APPOINTMENT)
                         helper_add(&t, e->by);
         }
         return (Credit){ thanked_text(&t.callers, arena), thanked_text(&t.helpers, arena),

@@ -18,6 +18,14 @@ Txn txn_new(Session *session, Arena *arena, WallTime now)
 }
 
 /* Outside a batch, the recheck job finds the case. */
+void txn_undelivered(Txn *tx, const Delivery *row)
+{
+        if (row->message != MESSAGE_CUSTOMER_MESSAGE)
+                return;
+        tx->effects.has_undelivered = true;
+        txn_wake_case(tx, row->case_number);
+}
+
 void txn_wake_case(Txn *tx, int64_t case_number)
 {
         TxnEffects *e = &tx->effects;

@@ -241,13 +241,21 @@ static void ladder_climb(CaseWork *w, StepList steps)
         w->next.level += __builtin_popcount(escalated);
 }
 
-/* Whether they met and how it ended is not asked any more; what was promised is, and until the close a request for help. */
+static bool outlasts_event(const CaseWork *w, const FollowUp *f)
+{
+        if (f->is_appointment)
+                return w->event->keeps_appointment && w->next.state != CASE_CLOSED && wall_before(w->event->at, f->due_at);
+        return f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY ||
+               (f->kind == FOLLOW_UP_HELP && w->next.state != CASE_CLOSED);
+}
+
+/* Whether they met and how it ended is not asked any more. */
 static void questions_drop(CaseWork *w)
 {
         FollowUpList kept = { arena_array(w->arena, FollowUp, w->next.follow_ups.count), 0 };
         for (size_t i = 0; i < w->next.follow_ups.count; i++) {
                 const FollowUp *f = &w->next.follow_ups.items[i];
-                if (f->kind == FOLLOW_UP_COMMITMENT || (f->kind == FOLLOW_UP_HELP && w->next.state != CASE_CLOSED))
+                if (outlasts_event(w, f))
                         kept.items[kept.count++] = *f;
         }
         w->next.follow_ups = kept;
@@ -483,6 +491,16 @@ static void verb_wait(CaseWork *w)
         steps_replace(w);
 }
 
+/* The appointment is cancelled. */
+static void verb_resume(CaseWork *w)
+{
+        const WallTime until = w->event->paused_until;
+        w->next.paused_until = until;
+        w->next.agreed_until = wall_before(w->c->window_ends_at, until) ? until : WALL_NONE;
+        tells_of_event(w);
+        steps_replace(w);
+}
+
 static void verb_help(CaseWork *w)
 {
         w->next.level++;
@@ -538,6 +556,12 @@ static void verb_note(CaseWork *w)
                 attempt_note(w);
         if (w->event->engine >= 3 || (w->event->kind != EVENT_ATTEMPT && w->event->kind != EVENT_CONTACT))
                 tells_of_event(w);
+}
+
+static void verb_answer(CaseWork *w)
+{
+        if (!follow_up_last(w->c->follow_ups, FOLLOW_UP_REPLY))
+                w->refusal = PHRASE("the case is closed");
 }
 
 /* Attempts at the old number or address do not count towards "unreachable", and the new one may be tried at once. */
@@ -749,6 +773,26 @@ static void follow_up_put(FollowUpList *list, const FollowUp *f)
         }
 }
 
+/* A waiting message ends with an answer, and moves with the case. Neither is stored as a change of the follow-up, so that
+ * an undo, which replays the other events, finds what they would have done. */
+static FollowUpList reply_follow(const CaseWork *w, FollowUpList list)
+{
+        if (!follow_up_last(list, FOLLOW_UP_REPLY))
+                return list;
+        FollowUpList kept = { arena_array(w->arena, FollowUp, list.count), 0 };
+        bool is_over = w->event->answers;
+        for (size_t i = 0; i < list.count; i++) {
+                FollowUp f = list.items[i];
+                if (f.kind == FOLLOW_UP_REPLY && is_over)
+                        continue;
+                is_over |= f.kind == FOLLOW_UP_REPLY;
+                if (f.kind == FOLLOW_UP_REPLY && !text_equal(w->c->owner, w->next.owner))
+                        f.who = w->next.owner;
+                kept.items[kept.count++] = f;
+        }
+        return kept;
+}
+
 /* And when the case is looked at again, for these or for the ladder. */
 static void follow_ups_merge(CaseWork *w)
 {
@@ -763,6 +807,7 @@ static void follow_ups_merge(CaseWork *w)
                 if (changes.items[i].kind != FOLLOW_UP_RESOLUTION || n->state == CASE_CONTACTED ||
                     !wall_is_set(changes.items[i].due_at))
                         follow_up_put(&n->follow_ups, &changes.items[i]);
+        n->follow_ups = reply_follow(w, n->follow_ups);
         n->ladder_at = n->follow_ups.count > 0 ? n->due_at : WALL_NONE;
         for (size_t i = 0; i < n->follow_ups.count; i++) {
                 WallTime next = n->follow_ups.items[i].next_at;
@@ -886,7 +931,9 @@ static const char *const event_kind_texts[EVENT_KIND_MAX] = {
         [EVENT_NOTE] = "note",       [EVENT_CHANGED] = "changed", [EVENT_FORGET] = "forget",
         [EVENT_CORRECT] = "correct", [EVENT_DECLINE] = "decline", [EVENT_RESCHEDULE] = "reschedule",
         [EVENT_AMEND] = "amend",     [EVENT_PREFER] = "prefer",   [EVENT_CONFIRM] = "confirm",
-        [EVENT_REJECT] = "reject",
+        [EVENT_REJECT] = "reject",   [EVENT_MESSAGE] = "message", [EVENT_UNDELIVERED] = "undelivered",
+        [EVENT_DISMISS] = "dismiss", [EVENT_CANCEL] = "cancel",   [EVENT_UNSUBSCRIBE] = "unsubscribe",
+        [EVENT_UNBLOCK] = "unblock",
 };
 DEFINE_TEXT(EventKind, event_kind)
 
@@ -916,4 +963,21 @@ const FollowUp *follow_up_find(FollowUpList list, int32_t number)
         for (size_t i = 0; i < list.count && !found; i++)
                 found = list.items[i].number == number ? list.items + i : NULL;
         return found;
+}
+
+const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind)
+{
+        const FollowUp *last = NULL;
+        for (size_t i = 0; i < list.count; i++)
+                if (list.items[i].kind == kind && (!last || last->due_at.us <= list.items[i].due_at.us))
+                        last = &list.items[i];
+        return last;
+}
+
+const FollowUp *follow_up_appointment(FollowUpList list, WallTime after)
+{
+        for (size_t i = 0; i < list.count; i++)
+                if (list.items[i].is_appointment && wall_before(after, list.items[i].due_at))
+                        return &list.items[i];
+        return NULL;
 }

@@ -31,6 +31,8 @@
         X(CONFIRM, verb_confirm, "count the recovery as confirmed")                                            \
         X(OBJECT,  verb_object,  "reopen, or join the customer's other unclosed case")                         \
         X(ADOPT,   verb_object,  "take over a no from the customer's earlier case")                            \
+        X(RESUME,  verb_resume,  "resume escalation")                                                          \
+        X(ANSWER,  verb_answer,  "add to the history, if the customer awaits an answer")                       \
         X(FORGET,  verb_forget,  "erase the customer, permanently")                                            \
         X(REFUSE,  NULL,         "refuse")
 
@@ -60,6 +62,12 @@
         X(NEW,       PREFER,      REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       CONFIRM,     REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       REJECT,      REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       MESSAGE,     REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       UNDELIVERED, REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       DISMISS,     REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       CANCEL,      REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       UNSUBSCRIBE, REFUSE, NEW,       "there is no such case")                       \
+        X(NEW,       UNBLOCK,     REFUSE, NEW,       "there is no such case")                       \
         X(NEW,       NOTE,        REFUSE, NEW,       "there is no such case")                       \
         X(OPEN,      FLAGGED,     JOIN,   OPEN,      NULL)                                          \
         X(OPEN,      CHANGED,     FOLLOW, OPEN,      NULL)                                          \
@@ -85,6 +93,12 @@
         X(OPEN,      PREFER,      NOTE,   OPEN,      NULL)                                          \
         X(OPEN,      CONFIRM,     REFUSE, OPEN,      PHRASE("the case is not closed"))              \
         X(OPEN,      REJECT,      ADOPT,  OPEN,      NULL)                                          \
+        X(OPEN,      MESSAGE,     PAUSE,  OPEN,      NULL)                                          \
+        X(OPEN,      UNDELIVERED, NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      DISMISS,     NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      CANCEL,      RESUME, OPEN,      NULL)                                          \
+        X(OPEN,      UNSUBSCRIBE, NOTE,   OPEN,      NULL)                                          \
+        X(OPEN,      UNBLOCK,     NOTE,   OPEN,      NULL)                                          \
         X(OPEN,      NOTE,        NOTE,   OPEN,      NULL)                                          \
         X(CONTACTED, FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
         X(CONTACTED, CHANGED,     FOLLOW, CONTACTED, NULL)                                          \
@@ -110,12 +124,18 @@
         X(CONTACTED, PREFER,      REFUSE, CONTACTED, PHRASE("the customer has been reached already"))\
         X(CONTACTED, CONFIRM,     REFUSE, CONTACTED, PHRASE("the case is not closed"))              \
         X(CONTACTED, REJECT,      GO_ON,  OPEN,      NULL)                                          \
+        X(CONTACTED, MESSAGE,     NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, UNDELIVERED, NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, DISMISS,     NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, CANCEL,      NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, UNSUBSCRIBE, NOTE,   CONTACTED, NULL)                                          \
+        X(CONTACTED, UNBLOCK,     NOTE,   CONTACTED, NULL)                                          \
         X(CONTACTED, NOTE,        NOTE,   CONTACTED, NULL)                                          \
         X(CLOSED,    FLAGGED,     AGAIN,  OPEN,      NULL)                                          \
         X(CLOSED,    CHANGED,     FOLLOW, CLOSED,    NULL)                                          \
         X(CLOSED,    DUE,         ASK,    CLOSED,    NULL)                                          \
-        X(CLOSED,    ATTEMPT,     REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
-        X(CLOSED,    CONTACT,     REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
+        X(CLOSED,    ATTEMPT,     ANSWER, CLOSED,    NULL)                                          \
+        X(CLOSED,    CONTACT,     ANSWER, CLOSED,    NULL)                                          \
         X(CLOSED,    CLAIM,       REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    ASSIGN,      REFUSE, CLOSED,    PHRASE("the case is closed"))                          \
         X(CLOSED,    CLOSE,       REFUSE, CLOSED,    "the case is closed already")                  \
@@ -135,4 +155,10 @@
         X(CLOSED,    PREFER,      REFUSE, CLOSED,    PHRASE("the case is closed"))                  \
         X(CLOSED,    CONFIRM,     CONFIRM, CLOSED,    NULL)                                         \
         X(CLOSED,    REJECT,      OBJECT, OPEN,      NULL)                                          \
+        X(CLOSED,    MESSAGE,     NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    UNDELIVERED, NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    DISMISS,     NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    CANCEL,      REFUSE, CLOSED,    PHRASE("the case is closed"))                  \
+        X(CLOSED,    UNSUBSCRIBE, NOTE,   CLOSED,    NULL)                                          \
+        X(CLOSED,    UNBLOCK,     NOTE,   CLOSED,    NULL)                                          \
         X(CLOSED,    NOTE,        NOTE,   CLOSED,    NULL)

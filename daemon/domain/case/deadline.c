@@ -126,7 +126,7 @@ static void deadlines_meet(DeadlineList list, const CaseEvent *event)
         }
 }
 
-static size_t deadline_count(const Case *c)
+size_t deadline_count(const Case *c)
 {
         return MAX_OF(c->measure.deadlines.count, (size_t)1);
 }

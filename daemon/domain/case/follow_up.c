@@ -2,6 +2,7 @@
 
 #include "case/quiet.h"
 #include "case/resolution.h"
+#include "case/unanswered.h"
 
 enum {
         DAYS_UNTIL_OUTCOME = 2 /* working days after the contact */
@@ -43,15 +44,17 @@ void follow_up_call(const LadderScene *scene, const Case *c, Text who, WallTime 
         f.is_appointment = event->kind == EVENT_APPOINTMENT;
         f.next_at = in_their_hours(keeper_of(scene, &f), wall_add(at, CALL_TAKES));
         for (size_t i = 0; i < c->follow_ups.count; i++) /* it takes the place of the one before */
-                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL)
+                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL &&
+                    (f.is_appointment || !event->keeps_appointment || !c->follow_ups.items[i].is_appointment))
                         follow_up_end(&c->follow_ups.items[i], arena, event);
         follow_up_add(event, f, arena);
 }
 
 void follow_up_call_made(const Case *c, Arena *arena, CaseEvent *event)
 {
+        const WallTime until = event->keeps_appointment ? wall_add(event->at, SPAN_HOUR) : event->at; /* a little early */
         for (size_t i = 0; i < c->follow_ups.count; i++)
-                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && c->follow_ups.items[i].due_at.us <= event->at.us)
+                if (c->follow_ups.items[i].kind == FOLLOW_UP_CALL && c->follow_ups.items[i].due_at.us <= until.us)
                         follow_up_end(&c->follow_ups.items[i], arena, event);
 }
 
@@ -132,7 +135,7 @@ void follow_up_move(const LadderScene *scene, const FollowUp *f, Party keeper, A
         moved.who = party_id(keeper);
         if (f->kind == FOLLOW_UP_CALL)
                 moved.next_at = in_their_hours(keeper, wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
-        else if (wall_before(scene->now, f->due_at))
+        else if (f->kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f->due_at))
                 moved.next_at = commitment_next(scene, keeper, f->due_at);
         StepList tells = ladder_tell_owner(&theirs, follow_up_message(f), arena);
         for (size_t i = 0; i < event->steps.count && event->kind == EVENT_ASSIGN; i++) /* the hand-over lists it */
@@ -189,9 +192,14 @@ static void commitment_ask(const LadderScene *scene, const Case *c, Party keeper
 static void follow_up_ask(const LadderScene *scene, const Case *c, FollowUp f, Arena *arena, CaseEvent *event)
 {
         LadderScene theirs = *scene;
+        const Staff staff = ladder_staff(scene);
+        if (f.kind == FOLLOW_UP_REPLY && staff_is_free(&staff, roster_party(scene->roster, c->owner, scene->now)))
+                f.who = c->owner; /* who is back */
         theirs.owner = keeper_of(scene, &f);
         if (f.kind == FOLLOW_UP_COMMITMENT) {
                 commitment_ask(scene, c, theirs.owner, &f, arena, event);
+        } else if (f.kind == FOLLOW_UP_REPLY) {
+                tell(event, c, unanswered_ask(&theirs, c, &f, arena), &f, arena);
         } else if (f.kind == FOLLOW_UP_RESOLUTION) {
                 resolution_ask(scene, &f, arena, event);
         } else {
@@ -214,15 +222,6 @@ void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseE
 }
 
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
-
-const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind)
-{
-        const FollowUp *last = NULL;
-        for (size_t i = 0; i < list.count; i++)
-                if (list.items[i].kind == kind && (!last || last->due_at.us <= list.items[i].due_at.us))
-                        last = &list.items[i];
-        return last;
-}
 
 void follow_ups_restore(FollowUpList from, FollowUpList to, Arena *arena, CaseEvent *event)
 {

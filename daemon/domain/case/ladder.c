@@ -618,6 +618,13 @@ StepList ladder_tell_owner(const LadderScene *scene, Message message, Arena *are
         return p.list;
 }
 
+StepList ladder_alert_owner(const LadderScene *scene, Message message, Arena *arena)
+{
+        Plan p = { .scene = scene, .arena = arena, .any_time = policy_alerts_any_time(scene->policy) };
+        (void)plan_party(&p, scene->owner, (Step){ .why = RECIPIENT_OWNER, .message = message, .due_at = scene->now }, true);
+        return p.list;
+}
+
 StepList ladder_tell_news(const LadderScene *scene, const Case *c, Severity severity, Arena *arena)
 {
         Plan p = { .scene = scene, .arena = arena };
@@ -684,6 +691,7 @@ static const Diversion DIVERSIONS[MESSAGE_MAX] = {
         [MESSAGE_UNRESOLVED] = DIVERT_FORWARD,
         [MESSAGE_OUTCOME_QUESTIONED] = DIVERT_FORWARD,
         [MESSAGE_NOTE] = DIVERT_FORWARD,
+        [MESSAGE_UNANSWERED] = DIVERT_FORWARD,
         [MESSAGE_HANDED_OVER] = DIVERT_FORWARD,
 };
 

@@ -14,6 +14,8 @@ DEFINE_TEXT(ListKind, list_kind)
 
 bool delivery_is_any_time(const Delivery *d, const Policy *policy)
 {
+        if (d->message == MESSAGE_REOPENED || (d->message == MESSAGE_NOTE && d->occurrence > 0)) /* see ladder_alert_owner() */
+                return policy && d->why == RECIPIENT_OWNER && policy_alerts_any_time(policy);
         return policy && d->rung >= 0 && (size_t)d->rung < policy->rung_count && policy->ladder[d->rung].any_time;
 }
 
@@ -49,6 +51,7 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_HOW_IT_ENDED:
         case MESSAGE_RESOLUTION_DUE:
         case MESSAGE_UNRESOLVED:
+        case MESSAGE_UNANSWERED:
                 return LIST_OF_UPDATES;
         case MESSAGE_HELP_NEEDED:
                 return d->rung >= 0 ? LIST_OF_UPDATES : LIST_KIND_MAX;
@@ -80,6 +83,9 @@ ListKind list_kind(const Delivery *d, const Policy *policy)
         case MESSAGE_CUSTOMER_TRIED:
         case MESSAGE_CUSTOMER_APPOINTMENT:
         case MESSAGE_CUSTOMER_RESOLVED:
+        case MESSAGE_CUSTOMER_CANCELLED:
+        case MESSAGE_CUSTOMER_UPDATE:
+        case MESSAGE_CUSTOMER_MESSAGE:
         case MESSAGE_MAX:
         default:
                 return LIST_KIND_MAX;

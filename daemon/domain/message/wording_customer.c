@@ -7,7 +7,7 @@
 enum {
         NAME_CHARACTERS = 60,
         TITLE_CHARACTERS = 120,
-        RENDERED_BYTES_MAX = 8 * 1024,
+        RENDERED_BYTES_MAX = 16 * 1024,
 };
 
 /* With date and time zone, because the customer may read it days later, and elsewhere. */
@@ -31,8 +31,10 @@ void wording_customer_values(const Facts *facts, Arena *arena, Text *ret_values)
         ret_values[WORDING_OUR_NAME] = facts->reader_name;
         if (facts->c->state == CASE_OPEN && wall_before(facts->now, facts->c->window_ends_at))
                 ret_values[WORDING_ENDS] = time_text(facts, facts->c->window_ends_at, arena);
-        if (facts->follow_up)
-                ret_values[WORDING_DUE] = time_text(facts, facts->follow_up->due_at, arena);
+        ret_values[WORDING_DUE] = time_text(facts, facts->appointment, arena);
+        ret_values[WORDING_FORMER] = time_text(facts, facts->former_appointment, arena);
+        ret_values[WORDING_REACHED] = time_text(facts, facts->c->contacted_at, arena);
+        ret_values[WORDING_NOTE] = facts->note;
         if (facts->is_mail)
                 ret_values[WORDING_BY_MAIL] = TEXT("yes");
 }
@@ -43,6 +45,7 @@ bool wording_customer_has(size_t name)
                 [WORDING_NUMBER] = true, [WORDING_CUSTOMER] = true,    [WORDING_CUSTOMER_FIRST] = true,
                 [WORDING_OWNER] = true,  [WORDING_OWNER_FIRST] = true, [WORDING_OUR_NAME] = true,
                 [WORDING_ENDS] = true,   [WORDING_DUE] = true,         [WORDING_BY_MAIL] = true,
+                [WORDING_FORMER] = true, [WORDING_REACHED] = true,     [WORDING_NOTE] = true,
         };
         return name < WORDING_MAX && HAS[name];
 }
@@ -59,7 +62,9 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
         Text values[WORDING_MAX + FIELDS_MAX] = { 0 };
         wording_customer_values(facts, arena, values);
         Wording wording = template ? render(template, values, arena) : (Wording){ 0 };
-        if (wording.title.len == 0 || wording.body.len == 0) {
+        const bool omits_text =
+                facts->note.data && template && mustache_use(template, WORDING_NOTE) != MUSTACHE_INSERTED;
+        if (wording.title.len == 0 || wording.body.len == 0 || omits_text) {
                 Mustache *fallback = NULL;
                 TextFault fault;
                 must(mustache_compile(arena, wording_default(facts->message, false, facts->language), WORDING_NAMES,
@@ -67,9 +72,10 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
                 wording = render(fallback, values, arena);
         }
 
-        const char *label = facts->message == MESSAGE_CUSTOMER_RESOLVED      ? PHRASE("Answer yes or no")
-                            : facts->message == MESSAGE_CUSTOMER_APPOINTMENT ? PHRASE("See the progress")
-                                                                             : PHRASE("Tell us when to call");
+        const char *label = facts->message == MESSAGE_CUSTOMER_RESOLVED  ? PHRASE("Answer yes or no")
+                            : facts->message <= MESSAGE_CUSTOMER_TRIED   ? PHRASE("Tell us when to call")
+                            : facts->message == MESSAGE_CUSTOMER_MESSAGE ? PHRASE("Write to us")
+                                                                         : PHRASE("See the progress");
         wording.link = facts->link;
         wording.label = text_from(phrase(facts->language, label));
         return wording;

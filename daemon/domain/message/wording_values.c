@@ -73,7 +73,8 @@ static bool is_asked_to_act(const Facts *facts)
         bool is_question = facts->message == MESSAGE_HELP_NEEDED || facts->message == MESSAGE_WINDOW_MISSED ||
                            facts->message == MESSAGE_TOO_OLD || facts->message == MESSAGE_COMMITMENT ||
                            facts->message == MESSAGE_COMMITMENT_DUE || facts->message == MESSAGE_APPOINTMENT ||
-                           facts->message == MESSAGE_UNRESOLVED || facts->message == MESSAGE_OUTCOME_QUESTIONED;
+                           facts->message == MESSAGE_UNRESOLVED || facts->message == MESSAGE_OUTCOME_QUESTIONED ||
+                           facts->message == MESSAGE_UNANSWERED;
         return is_question && facts->why != RECIPIENT_INFORM;
 }
 
@@ -400,6 +401,7 @@ static Text attempt_text(const Values *v)
         Text result = say(v, text_is(c->last_attempt_result, "no-answer")   ? PHRASE("no answer")
                              : text_is(c->last_attempt_result, "bounced")   ? bounced
                              : text_is(c->last_attempt_result, "voicemail") ? PHRASE("voicemail")
+                             : text_is(c->last_attempt_result, "written")   ? PHRASE("message sent")
                                                                             : PHRASE("not contacted"));
         if (c->attempts == 1)
                 return say_with(v, PHRASE("%first% %more%"), { "first", result }, { "more", when });

@@ -222,9 +222,22 @@ static const char *const message_texts[MESSAGE_MAX] = {
         [MESSAGE_CUSTOMER_TRIED] = "customer-tried",
         [MESSAGE_CUSTOMER_APPOINTMENT] = "customer-appointment",
         [MESSAGE_CUSTOMER_RESOLVED] = "customer-resolved",
+        [MESSAGE_CUSTOMER_CANCELLED] = "customer-cancelled",
+        [MESSAGE_CUSTOMER_UPDATE] = "customer-update",
+        [MESSAGE_CUSTOMER_MESSAGE] = "customer-message",
+        [MESSAGE_UNANSWERED] = "unanswered",
 };
 DEFINE_TEXT(Message, message)
 DEFINE_PARSE(Message, message)
+
+bool policy_alerts_any_time(const Policy *policy)
+{
+        for (const Rung *rung = policy->ladder; rung < policy->ladder + policy->rung_count; rung++)
+                for (size_t i = 0; i < rung->tell_count; i++)
+                        if (is_owner_alert(rung->message, rung->tell[i].kind))
+                                return rung->any_time;
+        return false;
+}
 
 bool policy_counts_as_reached(const Policy *policy, Text result)
 {

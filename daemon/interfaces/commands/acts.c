@@ -26,7 +26,7 @@ static void done_write(JsonWriter *w, const Act *act)
         if (act->kind == EVENT_CORRECT)
                 json_field_bool(w, "reopened", act->has_reopened);
         json_members(w, J_TIME("next_at", is_open ? act->next_at : WALL_NONE),
-                     J_BOOL("can_undo", !act->is_repeated && !is_open && act->kind != EVENT_UNDO));
+                     J_BOOL("can_undo", !act->is_repeated && !is_open && act->kind != EVENT_UNDO && !event_kind_is_final(act->kind)));
         if (act->stands == 0)
                 return;
         json_key(w, "stands_by"); /* another act, which settles the case as well */
@@ -113,7 +113,7 @@ static bool act_fill(Request *q, const ActionArgs *a, Act *act)
                 .key = a->key,
                 .expected = q->sequence,
                 .told_at = q->told_at,
-                .note = a->what.data ? a->what : a->note,
+                .note = a->text.data ? a->text : a->what.data ? a->what : a->note,
                 .to = a->to,
                 .event = a->event,
                 .details = { [DETAIL_NAME] = a->name, [DETAIL_PHONE] = a->phone, [DETAIL_EMAIL] = a->email },

@@ -6,6 +6,7 @@
 #include "deliver/cloud_event.h"
 #include "diagnosis.h"
 #include "outbox/commands.h"
+#include "query/conversation.h"
 #include "query/query.h"
 #include "stats/shifts.h"
 #include "store/cases.h"
@@ -91,6 +92,38 @@ static bool linked_write(Request *q, Session *session, const Case *c, WallTime n
         return store_answered(q, session, count);
 }
 
+static void conversation_entry_write(JsonWriter *w, const ConversationEntry *e)
+{
+        json_open(w, '{');
+        json_members(w, J_WORD("kind", conversation_kind_text(e->kind)), J_TIME("at", e->at), J_TEXT("text", e->text));
+        if (e->event)
+                json_members(w, J_INTEGER("event", e->sequence), J_WORD("action", event_kind_text(e->event->kind)),
+                             J_TEXT("by", e->event->by), J_TIME("wanted_at", e->event->due_at), J_BOOL("awaits_answer", e->awaits_answer));
+        if (e->row)
+                json_members(w, J_INTEGER("delivery", e->row->row), J_WORD("message", message_text(e->row->message)),
+                             J_WORD("state", delivery_state_text(e->row->state)), J_TEXT("problem", e->problem));
+        json_close(w, '}');
+}
+
+static int conversation_write(Request *q, Session *session, int64_t number, WallTime now)
+{
+        Txn tx = txn_new(session, q->arena, now);
+        Subject s;
+        Conversation all;
+        int r = subject_load(&tx, number, true, &s);
+        if (r < 0)
+                return r;
+        r = conversation_load(&tx, &s, &all);
+        if (r >= 0 && tx.config->customers.channel)
+                json_members(&q->json, J_WORD("address_state", address_state_text(all.address_state)));
+        json_field_open(&q->json, "conversation", '[');
+        for (size_t i = 0; r >= 0 && i < all.count; i++)
+                conversation_entry_write(&q->json, &all.entries[i]);
+        json_close(&q->json, ']');
+        subject_done(&s);
+        return r;
+}
+
 void command_case(Request *q, const CaseArgs *a, Session *session, WallTime now)
 {
         CaseOutlook outlook;
@@ -114,6 +147,8 @@ void command_case(Request *q, const CaseArgs *a, Session *session, WallTime now)
                 return;
         events_write(q, "events", events, count);
         page_write(&q->json, page, (size_t)count, c.sequence);
+        if (!store_answered(q, session, conversation_write(q, session, c.number, now)))
+                return;
         json_key(&q->json, "deliveries");
         count = deliveries_write(q, session, &(DeliveryFilter){ .case_number = c.number, .limit = page.limit });
         json_close(&q->json, '}');

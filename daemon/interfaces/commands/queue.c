@@ -17,7 +17,7 @@ static int item_write(const PageView *p, const WorkItem *item)
         if (r >= 0)
                 r = page_response_load(p, &c, 0, scratch, &response);
         const CaseEvent *note = NULL;
-        if (r >= 0 && item->kind != WORK_HELP && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL)
+        if (r >= 0 && item->kind < WORK_HELP && access_decide(&p->principal, OPERATION_READ_CASES, &c) == ACCESS_FULL)
                 r = work_unread_note(session_store(p->session), &c, scratch, &note);
         if (r < 0)
                 return r;

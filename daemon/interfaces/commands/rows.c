@@ -11,6 +11,7 @@ static const char *const follow_up_texts[FOLLOW_UP_KIND_MAX] = {
         [FOLLOW_UP_COMMITMENT] = "commitment",
         [FOLLOW_UP_RESOLUTION] = "resolution",
         [FOLLOW_UP_HELP] = "help",
+        [FOLLOW_UP_REPLY] = "reply",
 };
 
 /* What is asked about it beside the ladder. */

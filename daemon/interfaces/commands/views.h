@@ -41,7 +41,7 @@
         "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
         "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}{/}" \
         "{?kind=prefer}says when to call{/}{?kind=confirm}it is resolved{/}{?kind=reject}it is not resolved{/}" \
-        "{?kind=plan,appointment}for {detail.due:time}{/}" \
+        "{?kind=plan,appointment,cancel}for {detail.due:time}{/}{?kind=undelivered}the message of event {detail.keeps}{/}" \
         "{?kind=commit,refer}{detail.keeper}, by {detail.due:time}{/}" \
         "{?kind=kept}event {detail.keeps} is done{/}{?kind=decline}event {detail.keeps} is declined{/}" \
         "{?kind=reschedule}event {detail.keeps} is now due {detail.due:time}{/}" CORRECTIONS \
@@ -124,10 +124,16 @@ static const char CASE[] =
         "{?customer_confirmed=yes}  confirmed    the customer says that it is resolved\n{/}"
         "{?customer_confirmed=no}  confirmed    no: the customer says that it is not resolved\n{/}"
         "{*follow_ups}{?kind=help}  help         {who} was asked (event {event})\n{/}{?kind=commitment}  promised     {~}{what:log}: {who}, by {due_at:time} (event {event}){/}\n{/}"
+        "{?kind=reply}  to answer    the customer has written (event {event}): {who}, by {due_at:time}\n{/}"
         "{?kind=did-you-meet}  planned      {who}, {due_at:time}\n{/}{/}"
         TIME_LINE("next step   ", "due_at")
         "{?customer_name}  name         {customer_name:name=60}\n{/}{/}"
-        "{*data}" LINKED_LINES "{/}"
+        "{*data}{?address_state}  address      {address_state}\n{/}" LINKED_LINES "{/}"
+        "{?data.conversation}conversation\n{*data.conversation}  {at:time} "
+        "{?kind=received}from the customer{?action=confirm}: yes{/}{?action=reject}: no{/}{?wanted_at}: call {wanted_at:time}{/}"
+        "{?awaits_answer}, UNANSWERED{/}{/}{?kind=unsubscribed}the customer has unsubscribed{/}"
+        "{?state}{?by}from {by}{;}{message}{/}: {state}{?problem}, {problem:log}{/}{/}\n"
+        "{?text}      {~}{text:log}{/}\n{/}{/}{/}"
         "events\n"
         "{*data.events}" EVENT_LINE "{/}"
         "{*data}" PAGE "{/}"

@@ -68,6 +68,14 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
         for (size_t i = 0; !ret->person && count > 0 && i < roster->person_count; i++)
                 *ret = person_try(roster_person(roster, roster->persons[i].id, now), tags,
                                   MIN_OF(count, (size_t)SEARCHED_MAX), key);
+        if (!ret->person && !likely && !mail->is_report && mail->from.data) {
+                const Txn tx = txn_new(session, arena, now);
+                const int r = customer_case_of_address(&tx, mail->from, &ret->case_number);
+                if (r < 0)
+                        return r;
+                ret->is_customer = ret->case_number > 0;
+                ret->person = ret->is_customer ? &CUSTOMER : NULL;
+        }
         ret->is_outdated = has_tag && !ret->person;
         return 0;
 }

@@ -1,5 +1,5 @@
 /* addressee.h - finds the person and the case that an incoming mail's signed reply address was issued for, whoever the
- * sender claims to be.
+ * sender claims to be. Without one, mail from an address that messages to a customer went to belongs to that customer.
  * Errors:  those of the store. */
 #pragma once
 

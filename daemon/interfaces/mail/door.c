@@ -11,6 +11,7 @@
 #include "mail/message.h"
 #include "outbox/commands.h"
 #include "outbox/customer.h"
+#include "outbox/customer_link.h"
 #include "store/cases.h"
 #include "store/id.h"
 
@@ -167,18 +168,38 @@ static void on_customer_note(void *userdata, Act *act)
         mail_end(userdata, !act->is_put_off);
 }
 
-/* Their mail program has ignored Reply-To, or no owner has an email address. */
+/* Whatever it says, it is a message and never a yes or a no. Marks show what is left out: the mail itself stays in the mailbox. */
 static void customer_note_record(Letter *d)
 {
-        const Text words = d->mail.text.len > 0 ? d->mail.text : d->mail.subject;
+        const Text own = d->mail.text.len > 0 ? d->mail.text : d->mail.subject;
+        const Text words = customer_links_remove(own, d->arena), kept = text_cut(words, REQUEST_TEXT_BYTES_MAX - 16);
         d->q.act = (Act){ .kind = EVENT_NOTE,
                           .case_number = d->addressee.case_number,
+                          .channel = TEXT("email"),
                           .key = d->reply.key,
-                          .note = customer_links_remove(text_cut(words, REQUEST_TEXT_BYTES_MAX), d->arena),
+                          .note = arena_join(d->arena, kept, kept.len < words.len || !words.data ? TEXT(" [\u2026]") : TEXT(""),
+                                             d->mail.has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("")),
                           .done = on_customer_note,
                           .userdata = d };
         act_by_customer(&d->q.act);
         committer_act(d->door->backend->committer, &d->q.act);
+}
+
+static void on_undelivered(void *userdata, Act *act UNUSED)
+{
+        mail_end(userdata, true); /* read again, the bounce would be taken for that of another mail */
+}
+
+/* If staff wrote the mail that has come back, the case has to know. */
+static void on_customer_bounce(Request *q)
+{
+        Letter *d = q->userdata;
+        if (q->error != 0) {
+                mail_end(d, false);
+                return;
+        }
+        q->act = (Act){ EVENT_UNDELIVERED, d->addressee.case_number, .done = on_undelivered, .userdata = d };
+        committer_act(d->door->backend->committer, &q->act);
 }
 
 /* Without a signature, "#12" in the subject is enough to tell the case's owner that their mail was not recorded. */
@@ -223,6 +244,9 @@ static void on_addressee(Request *q)
         } else if (!to->person) {
                 ignored_log(d, "it has no valid reply address");
                 mail_end(d, true);
+        } else if (d->mail.is_report && to->is_customer) {
+                request_init(q, d->door->backend, d->arena, on_customer_bounce, d);
+                request_update(q, bounce_run);
         } else if (d->mail.is_report) {
                 letter_work(d, bounce_run);
         } else if (to->is_customer) {

@@ -128,6 +128,8 @@ static Text part_read(PartReader *reader, const MailHeaders *headers, Text body,
                  (text_is_empty(type) || text_is(type, "text/plain") || text_is(type, "text/html") ||
                   text_starts(type, TEXT("multipart/"))))
                 return words_read(headers, type, body, arena);
+        else
+                reader->body->has_attachment = true;
         return TEXT_NONE;
 }
 

@@ -16,6 +16,7 @@ typedef struct MailBody {
         Text report;   /* message/delivery-status */
         Text receipt;  /* message/disposition-notification */
         Text returned; /* the mail that came back, or its headers */
+        bool has_attachment;
 } MailBody;
 
 void body_read(const MailHeaders *headers, Text body, Arena *arena, MailBody *ret);

@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "outbox/customer.h"
+#include "outbox/customer_link.h"
 #include "query/links.h"
 #include "templates.h"
 #include "visit.h"
@@ -158,8 +159,9 @@ static void load_run(Request *q, Session *session, WallTime now)
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Txn tx = txn_new(session, scratch, now);
         Subject s;
-        int r = customer_is_unsubscribed(tx.store, x->address_hash, scratch);
-        x->is_unsubscribed = r > 0;
+        AddressState state;
+        int r = customer_hash_state(&tx, x->address_hash, &state);
+        x->is_unsubscribed = state >= ADDRESS_STOPPED;
         if (r >= 0)
                 r = link_resolve_case(tx.store, &x->v->link, scratch);
         if (r >= 0)

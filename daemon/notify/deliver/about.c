@@ -74,12 +74,15 @@ static const char *const FIXED_TYPES[MESSAGE_MAX] = {
         [MESSAGE_CUSTOMER_TRIED] = "customer.tried",
         [MESSAGE_CUSTOMER_APPOINTMENT] = "customer.appointment",
         [MESSAGE_CUSTOMER_RESOLVED] = "customer.resolved",
+        [MESSAGE_CUSTOMER_CANCELLED] = "customer.cancelled",
+        [MESSAGE_CUSTOMER_UPDATE] = "customer.update",
+        [MESSAGE_CUSTOMER_MESSAGE] = "customer.message",
 };
 
 const char *delivery_type(const Delivery *d)
 {
         const Message m = d->message;
-        if (m == MESSAGE_COMMITMENT_DUE || m == MESSAGE_UNRESOLVED || m == MESSAGE_OUTCOME_QUESTIONED)
+        if (m == MESSAGE_COMMITMENT_DUE || m == MESSAGE_UNRESOLVED || m == MESSAGE_OUTCOME_QUESTIONED || m == MESSAGE_UNANSWERED)
                 return delivery_is_to_keeper(d) ? "case.reminded" : "case.escalated";
         if (m == MESSAGE_CHANGED || m == MESSAGE_NO_SECOND_CALL)
                 return d->about->c && d->about->c->state == CASE_CLOSED ? "case.closed" : "case.updated";
@@ -342,7 +345,6 @@ static void lines_put(const Delivery *d, Facts *facts, Arena *arena)
 static Facts customer_facts(const Delivery *d, WallTime now)
 {
         const About *about = d->about;
-        const bool is_appointment = d->message == MESSAGE_CUSTOMER_APPOINTMENT;
         return (Facts){
                 .now = now,
                 .message = d->message,
@@ -351,8 +353,10 @@ static Facts customer_facts(const Delivery *d, WallTime now)
                 .reader_name = about->config->brand.name,
                 .reader_zone = about->reader->zone,
                 .language = delivery_language(d),
-                .owner_name = about->c->owner_is_group ? TEXT_NONE : about->owner_name,
-                .follow_up = is_appointment ? follow_up_find(about->c->follow_ups, d->occurrence) : NULL,
+                .owner_name = about->customer->staff_name,
+                .note = about->customer->text,
+                .appointment = about->customer->appointment,
+                .former_appointment = about->customer->former_appointment,
                 .link = about->customer->url,
                 .is_mail = about->channel->driver->is_mail,
         };

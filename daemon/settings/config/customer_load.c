@@ -13,15 +13,18 @@ static void kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
         for (size_t i = 0; i < count; i++) {
                 const Text name = arena_join(l->scratch, TEXT("customer-"), names[i]);
                 Message m = MESSAGE_CUSTOMER_RECEIVED;
-                while (is_for_customer(m) && !text_is(name, message_text(m)))
+                while (m <= MESSAGE_CUSTOMER_RESOLVED && !text_is(name, message_text(m)))
                         m++;
-                if (is_for_customer(m))
+                if (m <= MESSAGE_CUSTOMER_RESOLVED)
                         plan->sends[m] = true;
                 else
                         setting_error(l, setting_get(group, "send"),
                                       "customer_messages.send: %s is not received, tried, appointment or resolved",
                                       quoted(l, names[i]));
         }
+        plan->sends[MESSAGE_CUSTOMER_CANCELLED] = plan->sends[MESSAGE_CUSTOMER_APPOINTMENT];
+        plan->sends[MESSAGE_CUSTOMER_UPDATE] = plan->sends[MESSAGE_CUSTOMER_RECEIVED];
+        plan->sends[MESSAGE_CUSTOMER_MESSAGE] = true;
 }
 
 static const Channel *channel_copy(Loader *l, const Channel *original)

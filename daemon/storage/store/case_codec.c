@@ -257,8 +257,9 @@ typedef struct EventMember {
 } EventMember;
 
 #define IN(kind) (1U << EVENT_##kind)
-#define ACTED (IN(ATTEMPT) | IN(CONTACT))
-#define AHEAD (IN(PLAN) | IN(APPOINTMENT) | IN(COMMIT) | IN(REFER) | IN(RESCHEDULE))
+_Static_assert(EVENT_KIND_MAX <= 32, "a bit for each kind");
+#define ACTED (IN(ATTEMPT) | IN(CONTACT) | IN(MESSAGE))
+#define AHEAD (IN(PLAN) | IN(APPOINTMENT) | IN(COMMIT) | IN(REFER) | IN(RESCHEDULE) | IN(CANCEL) | IN(PREFER))
 #define CORRECTED (IN(CORRECT) | IN(FLAGGED))
 /* A text that is not said to be OURS is erased with the customer. */
 static const EventMember MEMBERS[] = {
@@ -293,19 +294,22 @@ static const EventMember MEMBERS[] = {
         { { AS("policy", CaseEvent, policy_name), OURS }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("version", CaseEvent, policy_version) }, IN(FLAGGED) | IN(CHANGED) },
         { { AS("changes_policy", CaseEvent, changes_policy) }, IN(FLAGGED) | IN(CHANGED) },
-        { { AS("channel", CaseEvent, channel), OURS }, ACTED },
+        { { AS("channel", CaseEvent, channel), OURS }, ACTED | IN(NOTE) },
         { { AS("result", CaseEvent, result), OURS }, ACTED },
-        { { AS("paused_until", CaseEvent, paused_until) }, ACTED | IN(APPOINTMENT) },
+        { { AS("paused_until", CaseEvent, paused_until) }, ACTED | IN(APPOINTMENT) | IN(CANCEL) },
         { { AS("minutes", CaseEvent, minutes) }, ACTED },
         { { AS("apart_until", CaseEvent, apart_until) }, ACTED },
-        { { AS("retry", CaseEvent, retry_at) }, IN(ATTEMPT) },
+        { { AS("retry", CaseEvent, retry_at) }, IN(ATTEMPT) | IN(MESSAGE) },
         { { AS("cause", CaseEvent, cause) }, IN(CLOSE) | IN(AMEND) | IN(FORGET) },
         { { AS("reference", CaseEvent, reference) }, IN(CLOSE) },
         { { AS("credit", CaseEvent, credit), OURS }, IN(CLOSE) },
         { { AS("attempts_needed", CaseEvent, attempts_needed) }, IN(CLOSE) | IN(AMEND) },
         { { AS("due", CaseEvent, due_at) }, AHEAD },
         { { AS("keeper", CaseEvent, keeper), OURS }, IN(COMMIT) | IN(REFER) },
-        { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) | IN(RESCHEDULE) | IN(DECLINE) },
+        { { AS("keeps", CaseEvent, keeps) }, IN(KEPT) | IN(RESCHEDULE) | IN(DECLINE) | IN(UNDELIVERED) },
+        { { AS("wants_answer", CaseEvent, wants_answer) }, IN(NOTE) | IN(PREFER) | IN(CONFIRM) | IN(REJECT) },
+        { { AS("answers", CaseEvent, answers) }, IN(CONTACT) | IN(APPOINTMENT) | IN(MESSAGE) | IN(DISMISS) },
+        { { AS("keeps_appointment", CaseEvent, keeps_appointment) }, 0 },
         { { AS("name", CaseEvent, correction.value[DETAIL_NAME]) }, CORRECTED },
         { { AS("phone", CaseEvent, correction.value[DETAIL_PHONE]) }, CORRECTED },
         { { AS("email", CaseEvent, correction.value[DETAIL_EMAIL]) }, CORRECTED },

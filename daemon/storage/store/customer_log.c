@@ -3,14 +3,17 @@
 #include "store/internal.h"
 
 STATEMENT(SQL_ADD, KEYED, "INSERT INTO customer_log ({customer_log}) VALUES ({customer_log?})");
-STATEMENT(SQL_TRIM, KEYED,
-          "DELETE FROM customer_log WHERE number" AMONG(
-                  "SELECT number FROM customer_log WHERE delivery > 0 AND at < ? LIMIT 64"));
 
-int store_customer_log_add(Store *store, const CustomerLogRow *row, WallTime kept_from)
+int store_customer_log_add(Store *store, const CustomerLogRow *row)
 {
-        const int r = statement_run(store->db, &SQL_TRIM, NULL, VALUES(V_TIME(kept_from)));
-        return r < 0 ? r : statement_run(store->db, &SQL_ADD, row, NULL);
+        return statement_run(store->db, &SQL_ADD, row, NULL);
+}
+
+STATEMENT(SQL_REMOVE, KEYED, "DELETE FROM customer_log WHERE address = ? AND kind = ?");
+
+int store_customer_log_remove(Store *store, Text address, CustomerLogKind kind)
+{
+        return statement_run(store->db, &SQL_REMOVE, NULL, VALUES(V_TEXT(address), V_INTEGER(kind)));
 }
 
 STATEMENT(SQL_OF_ADDRESS, KEYED, "SELECT {customer_log} FROM customer_log WHERE address = ?");
@@ -52,6 +55,13 @@ int store_customer_log_erase(Store *store, int64_t case_number)
 {
         const int r = statement_run(store->db, &SQL_ERASE_MESSAGES, NULL, VALUES(V_INTEGER(case_number)));
         return r < 0 ? r : statement_run(store->db, &SQL_ERASE, NULL, VALUES(V_INTEGER(case_number)));
+}
+
+STATEMENT(SQL_ERASE_TEXTS, KEYED, "UPDATE customer_log SET text = NULL WHERE case_number = ? AND +at < ?");
+
+int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime before)
+{
+        return statement_run(store->db, &SQL_ERASE_TEXTS, NULL, VALUES(V_INTEGER(case_number), V_TIME(before)));
 }
 
 STATEMENT(SQL_ASKED, KEYED, "UPDATE cases SET customer_asked_at = ? WHERE number = ? AND customer_asked_at IS NULL");

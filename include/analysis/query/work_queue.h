@@ -2,6 +2,7 @@
  *
  * A case is in the queue of its owner, or of each member of the owning group. A commitment, plan or appointment is in the
  * queue of whoever has to keep it, also of their stand-in while they are away, and of the case's owner if they have left.
+ * A message from the customer is in the queue of the owner and of whoever stands in, in any state of the case.
  * A request for help is in the queue of whoever was asked, and of their stand-in.
 * Drills, shadow and control cases are in no queue; a case that was too old to alert only once somebody works on it.
  * Owns:    nothing; results are in the arena. Access is the caller's to check.
@@ -18,6 +19,7 @@ typedef enum WorkKind {
         WORK_REVIEW, /* of a unit whose responses have shifted */
         WORK_RESULT, /* the outcome is to be recorded, or confirmed after a declined commitment */
         WORK_HELP, /* somebody has asked this person for help */
+        WORK_REPLY, /* the customer has written */
         WORK_KIND_MAX,
 } WorkKind;
 

@@ -1,6 +1,7 @@
 /* inputs.h - answers, and what people have done, become events. */
 #pragma once
 
+#include "outbox/customer_address.h"
 #include "store/dead_letters.h"
 #include "store/responses.h"
 #include "txn/subject.h"
@@ -33,13 +34,28 @@ int case_close(Txn *tx, Subject *s, CaseEvent *event, Message why) MUST_CHECK;
 void act_clear(Act *act);
 /* "ana" has the id ..." where somebody with this name or address is meant. */
 void reopening_resolve(Txn *tx, Subject *s, WallTime asked_at, CaseEvent *event);
+int resolve_attempt(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_customer(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 int act_refuse_unknown(const Txn *tx, Act *act, Text given, const char *reason);
 int act_refuse_stranger(const Txn *tx, Act *act, Text given);
 /* Who hears that a case is over although nobody has closed it: whoever was asked to call. */
 int case_notify_end(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK;
 
+/* conversation.c */
+/* How many messages of the customer await an answer, if the answer `undelivered` (0: none) does not count. */
+int unanswered_find(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first);
+/* Makes the customer's event `number` open work, unless the case has such work already. */
+void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);
+int unanswered_settle(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK; /* sets CaseEvent.answers */
+const char *message_refusal(const Txn *tx, const Case *c, AddressState state); /* a phrase; NULL: staff can write */
+int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+int resolve_consent(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+/* For each message by staff that has not arrived: notifies them, and what it has answered is open work again. */
+int messages_undelivered_record(Txn *tx, Subject *s) MUST_CHECK;
+
 /* plans.c */
+int resolve_cancel(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_plan(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_appointment(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_commit(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
@@ -59,6 +75,8 @@ int help_answer(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK; /* ends the r
 int outcome_check(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK; /* of a close or an amendment */
 int resolve_amend(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 const char *outcome_warning(const Case *c, Outcome outcome); /* what closing leaves open, as a phrase; NULL: nothing */
+/* What closing means for the customer, likewise; c is the case before. */
+int closing_warning(const Txn *tx, const Case *c, const char **ret) MUST_CHECK;
 /* Adds the manager to those who hear of a closing that overrides the customer's no. */
 void outcome_override_report(Txn *tx, Subject *s, Act *act, CaseEvent *event);
 /* Likewise of a claimed resolution with a commitment beyond resolution.at_most, until which the customer is not asked. */

@@ -7,20 +7,25 @@
 #pragma once
 
 #include "deliver/link.h"
-#include "outbox/customer_address.h"
+#include "outbox/customer_history.h"
 
 /* Whether the case of this response gets messages. */
 bool customer_may_be_informed(const Txn *tx, const Answer *answer);
 
+/* The case has an appointment that is confirmed to the customer: see CaseEvent.keeps_appointment. */
+bool customer_expects_appointment(const Txn *tx, const Case *c);
+/* A silence for this customer, which holds their messages whatever the case's state. NULL: there is none. */
+const Silence *customer_silence(const Txn *tx, const Case *c);
+
 /* s->c is the case before the event. */
 int customer_messages_decide(Txn *tx, const Subject *s, const CaseEvent *event, const Case *next) MUST_CHECK;
 bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *row);
+/* The owner has the alert, so an acknowledgement that waits for that can name them. */
+int customer_acknowledgement_release(Txn *tx, int64_t case_number) MUST_CHECK;
 /* Sends, postpones or drops a row that is due. */
 int customer_message_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 
 const Language *customer_language(const Config *config, Response *response);
-/* Staff must not see the link, also where the customer quotes it. */
-Text customer_links_remove(Text text, Arena *arena);
 
 /* A customer's link names the hash of the address that it was sent to, behind a colon, which no person's id has.
  * Absent: it is a link for staff. */
@@ -29,4 +34,6 @@ static inline Text link_address_hash(const Link *link)
         return text_starts(link->person, TEXT(":")) ? text_from_offset(link->person, 1) : TEXT_NONE;
 }
 
+#define CUSTOMER_UNSENT "not sent: " /* begins the detail of a dropped row; a phrase follows */
+#define CUSTOMER_OBSOLETE "the case has changed"
 #define CUSTOMER_SIGNER ":customer" /* in place of a person's id, in the address for bounces */

@@ -19,11 +19,35 @@ Text customer_address_digest(const Txn *tx, Text address);
 bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash);
 /* Of the address that the subject's customer has now; absent: they have no valid one. */
 Text customer_address_hash(const Txn *tx, const Subject *s);
-int customer_log_add(Txn *tx, CustomerLogRow entry) MUST_CHECK;
 
-/* 1: the address gets no messages. */
-int customer_is_unsubscribed(Store *store, Text address_hash, Arena *arena) MUST_CHECK;
-/* In a transaction of its own. case_number 0: unknown. */
+/* In the order of precedence. */
+typedef enum AddressState {
+        ADDRESS_WORKING,
+        ADDRESS_AT_LIMIT, /* per_address */
+        ADDRESS_BOUNCED,
+        ADDRESS_STOPPED,      /* by staff */
+        ADDRESS_UNSUBSCRIBED, /* by the customer */
+        ADDRESS_OF_STAFF,     /* corrected to one in people.csv */
+        ADDRESS_INVALID,      /* or there is none */
+        ADDRESS_STATE_MAX,
+} AddressState;
+
+const char *address_state_text(AddressState state);    /* "working", "at-limit", ... */
+const char *address_state_problem(AddressState state); /* why it gets no message, as a phrase; NULL: it is working */
+
+/* Of the address that the subject's customer has now. */
+int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret) MUST_CHECK;
+/* Of the address that a link was sent to. */
+int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret) MUST_CHECK;
+
+/* The case of the last message to this email address within 90 days; 0: none. */
+int customer_case_of_address(const Txn *tx, Text address, int64_t *ret) MUST_CHECK;
+
+/* Carries out an EVENT_UNSUBSCRIBE or EVENT_UNBLOCK. */
+int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;
+/* By the customer, each in a transaction of its own. case_number 0: unknown. To resume also ends a stop by staff, and a
+ * bounce, which the customer's link has disproved. */
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
+int customer_resume(Session *session, Text address_hash, WallTime now) MUST_CHECK;
 /* Ends a mail that was refused or has come back. If its address does not exist, that gets no more. The caller saves the row. */
 int customer_message_bounced(Txn *tx, Delivery *row) MUST_CHECK;

@@ -10,6 +10,7 @@ typedef struct TxnEffects {
         int64_t *woken; /* cases to evaluate before the commit */
         size_t woken_count, woken_capacity, woken_done;
         bool has_dead_letters; /* they may exceed their size limit */
+        bool has_undelivered;  /* a message that staff wrote to the customer of a woken case has ended unsent */
         bool has_backlog;      /* more steps are due than this transaction takes */
 } TxnEffects;
 
@@ -29,6 +30,9 @@ typedef struct Txn {
 /* Does not begin a database transaction: see cluster_begin() and session_begin_read(). */
 Txn txn_new(Session *session, Arena *arena, WallTime now);
 void txn_wake_case(Txn *tx, int64_t case_number);
+/* The row has ended without arriving. If staff wrote it, its case is told before the commit; without a batch, the caller
+ * has to record an EVENT_UNDELIVERED. */
+void txn_undelivered(Txn *tx, const Delivery *row);
 
 bool txn_clock_in_doubt(const Txn *tx);
 WallTime txn_trusted_now(const Txn *tx); /* while in doubt, no later than if the clock had not been set */

@@ -83,9 +83,15 @@ typedef enum EventKind {
         EVENT_RESCHEDULE, /* a commitment gets another due time */
         EVENT_DECLINE, /* a commitment will not be kept */
         EVENT_AMEND, /* the outcome or cause of a closed case is corrected */
-        EVENT_PREFER, /* from here on by the customer: when they would like to be called */
+        EVENT_PREFER, /* these three by the customer: when they would like to be called */
         EVENT_CONFIRM, /* it is resolved */
         EVENT_REJECT, /* it is not */
+        EVENT_MESSAGE, /* staff write to the customer */
+        EVENT_UNDELIVERED, /* that message has not arrived */
+        EVENT_DISMISS, /* what the customer wrote needs no answer */
+        EVENT_CANCEL, /* an appointment */
+        EVENT_UNSUBSCRIBE, /* staff stop the messages to the customer's address */
+        EVENT_UNBLOCK, /* they allow them again, also after a bounce */
         EVENT_KIND_MAX,
 } EventKind;
 
@@ -94,6 +100,18 @@ const char *event_kind_text(EventKind kind);
 static inline bool event_kind_is_customers(EventKind kind)
 {
         return kind >= EVENT_PREFER && kind <= EVENT_REJECT;
+}
+
+/* A message to a customer who has not been reached is an attempt, too. */
+static inline bool event_kind_is_attempt(EventKind kind)
+{
+        return kind == EVENT_ATTEMPT || kind == EVENT_MESSAGE;
+}
+
+/* These have had their effect outside the case. */
+static inline bool event_kind_is_final(EventKind kind)
+{
+        return kind == EVENT_MESSAGE || kind == EVENT_UNSUBSCRIBE || kind == EVENT_UNBLOCK;
 }
 
 /* Of an update (MESSAGE_JOINED), which waits among the steps, too, and belongs to no rung. */
@@ -126,6 +144,7 @@ typedef enum FollowUpKind {
         FOLLOW_UP_COMMITMENT, /* promised to the customer: asked until it was kept */
         FOLLOW_UP_RESOLUTION, /* the deadline for closing a contacted case; its number is FOLLOW_UP_OF_CASE */
         FOLLOW_UP_HELP, /* a request for help: in the queue of whoever was asked until it is answered */
+        FOLLOW_UP_REPLY, /* the customer has written, and awaits an answer: see unanswered.h. A case has at most one */
         FOLLOW_UP_KIND_MAX,
 } FollowUpKind;
 
@@ -137,12 +156,13 @@ typedef struct FollowUp {
         Text what; /* COMMITMENT: in the words of who promised it */
         WallTime due_at; /* when it was to be; in an event, unset: there is nothing more to ask */
         WallTime next_at; /* when they are asked next; unset: they were */
-        int32_t asked; /* how often, since it was due */
+        int32_t asked; /* how often, since it was due; REPLY: the escalation steps that have run */
         bool is_appointment; /* CALL: agreed with the customer. Events up to engine 2 do not say */
 } FollowUp;
 
 enum {
-        FOLLOW_UPS_MAX = 32,
+        COMMITMENTS_MAX = 32, /* with the other follow-ups, for which there is always room */
+        FOLLOW_UPS_MAX = 40,
         FOLLOW_UP_OF_CASE = 0, /* the number of one that comes from no single event */
 };
 
@@ -153,6 +173,7 @@ typedef struct FollowUpList {
 
 const FollowUp *follow_up_find(FollowUpList list, int32_t number); /* NULL: there is none */
 const FollowUp *follow_up_last(FollowUpList list, FollowUpKind kind); /* the one that is due last; NULL: there is none */
+const FollowUp *follow_up_appointment(FollowUpList list, WallTime after); /* one that is still to come; likewise */
 
 /* Has the owner been told? Of a group: the first member. */
 typedef enum AlertState {
@@ -417,9 +438,13 @@ typedef struct CaseEvent {
         bool has_amount, may_quote;
         int32_t attempts_needed; /* for OUTCOME_UNREACHABLE, from the policy */
 
-        WallTime due_at; /* PLAN, APPOINTMENT, COMMIT, REFER, RESCHEDULE: when it is to be */
+        WallTime due_at; /* PLAN, APPOINTMENT, COMMIT, REFER, RESCHEDULE, CANCEL, PREFER: when it is to be */
         Text keeper;     /* COMMIT, REFER: who has to do it */
-        int32_t keeps; /* KEPT, RESCHEDULE, DECLINE: the sequence of what was promised */
+        int32_t keeps; /* KEPT, RESCHEDULE, DECLINE: the sequence of what was promised; UNDELIVERED: of the message */
+
+        bool wants_answer;      /* the customer has written something that staff have to answer */
+        bool answers;           /* everything that the customer has written so far */
+        bool keeps_appointment; /* the customer has a confirmation, so only a close or a cancellation ends it early */
 
         /* CORRECT; FLAGGED: taken over from the customer's earlier case; ATTEMPT: only the original, which has bounced */
         Correction correction;
@@ -454,7 +479,7 @@ static inline bool case_event_is_nobodys(const CaseEvent *event)
         return text_is(event->by, "survey") || text_is(event->by, "quarantine");
 }
 
-/* Also a note, if their reply has arrived in the inbox. */
+/* Also a note, which is what they write on their page or by mail. */
 static inline bool case_event_is_customers(const CaseEvent *event)
 {
         return event_kind_is_customers(event->kind) || text_is(event->door, "customer");
@@ -516,14 +541,15 @@ static inline bool case_is_won(const Case *c)
 }
 
 /* Staff say that nothing is wrong any more, which the customer can confirm. */
-static inline bool case_claims_resolution(const Case *c)
-{
-        return case_is_won(c) || text_is(c->outcome, outcome_text(OUTCOME_ALREADY_HANDLED));
-}
-
 static inline bool outcome_claims_resolution(Outcome outcome)
 {
         return outcome == OUTCOME_RECOVERED || outcome == OUTCOME_PARTLY || outcome == OUTCOME_ALREADY_HANDLED;
+}
+
+static inline bool case_claims_resolution(const Case *c)
+{
+        Outcome outcome;
+        return c->outcome.data && outcome_parse(c->outcome, &outcome) && outcome_claims_resolution(outcome);
 }
 
 /* The customer has said no, and nobody has contacted them or claimed a resolution since. */

@@ -13,6 +13,7 @@
 
 Deadline deadline_implied(const Case *c);
 Deadline deadline_current(const Case *c); /* the last one */
+size_t deadline_count(const Case *c); /* one for each opening */
 
 /* A part of case_step(): next is what the event has made of c, with its Measure. */
 DeadlineList deadlines_step(const Case *c, const CaseEvent *event, const Case *next, Arena *arena);

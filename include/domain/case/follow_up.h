@@ -24,10 +24,10 @@ void follow_up_add(CaseEvent *event, FollowUp f, Arena *arena); /* as it is */
 /* There is nothing more to ask. */
 void follow_up_end(const FollowUp *f, Arena *arena, CaseEvent *event);
 
-/* Announces an appointment or a commitment to somebody who did not make it. */
+/* Announces an appointment, a commitment or a waiting message to somebody who does not know of it. */
 static inline Message follow_up_message(const FollowUp *f)
 {
-        return f->kind == FOLLOW_UP_CALL ? MESSAGE_APPOINTMENT : MESSAGE_COMMITMENT;
+        return f->kind == FOLLOW_UP_CALL ? MESSAGE_APPOINTMENT : f->kind == FOLLOW_UP_REPLY ? MESSAGE_UNANSWERED : MESSAGE_COMMITMENT;
 }
 
 /* Those that are due: who is asked, and when again. */

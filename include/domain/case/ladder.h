@@ -62,6 +62,9 @@ CaseEvent ladder_due(const LadderScene *scene, const Case *c, AlertState alert, 
 /* The owner, or the members of the owning group, told `message` in their own working hours. */
 StepList ladder_tell_owner(const LadderScene *scene, Message message, Arena *arena);
 
+/* Likewise, but at any time if the policy's alert goes at any time: the customer has spoken, and a deadline runs. */
+StepList ladder_alert_owner(const LadderScene *scene, Message message, Arena *arena);
+
 /* The owner, or the members of the owning group: another unhappy answer has joined. At most once an hour, but at once
  * if it is a more severe one. */
 StepList ladder_tell_news(const LadderScene *scene, const Case *c, Severity severity, Arena *arena);

@@ -46,6 +46,7 @@ typedef struct Facts {
         Text lines;         /* its first entries, each by wording_line() */
         int64_t more;       /* how many others it has */
         const FollowUp *follow_up; /* that the message asks about; NULL: none */
+        WallTime appointment, former_appointment; /* see AboutCustomer */
         Text keeper_name;          /* whose that is */
         Text cover;                /* of wording_cover(): the body begins with it, whatever the template says */
         Text next_steps;           /* of a hand-over: they follow that, likewise */

@@ -53,6 +53,7 @@
         X(CAUSE, "cause", "the root cause given at the close")                                          \
         X(PROMISED, "promised", "what was promised to the customer, as entered")                        \
         X(DUE, "due", "due time of the commitment or planned call")                                     \
+        X(FORMER, "former", "in messages to the customer: the appointment that is moved or cancelled")  \
         X(APPOINTMENT, "appointment", "set if that call is an appointment with the customer")           \
         X(KEEPER, "keeper", "who is late with it; not in messages to them")                             \
         X(HEADLINE, "headline", "title of a signal or digest")                                          \

@@ -93,23 +93,27 @@ typedef enum Message {
         MESSAGE_OUTCOME_QUESTIONED, /* by a declined commitment, whose event is the occurrence, or by the customer */
         MESSAGE_NOTE, /* by a colleague or the customer */
         MESSAGE_HANDED_OVER, /* to the new owner of a contacted case */
-        MESSAGE_CUSTOMER_RECEIVED, /* these four are for the customer: see outbox/customer.h */
+        MESSAGE_CUSTOMER_RECEIVED, /* these seven are for the customer: see outbox/customer.h */
         MESSAGE_CUSTOMER_TRIED,
         MESSAGE_CUSTOMER_APPOINTMENT,
         MESSAGE_CUSTOMER_RESOLVED,
+        MESSAGE_CUSTOMER_CANCELLED, /* the appointment */
+        MESSAGE_CUSTOMER_UPDATE, /* a new link, where no other message applies */
+        MESSAGE_CUSTOMER_MESSAGE, /* written by staff */
+        MESSAGE_UNANSWERED, /* to staff: what the customer wrote awaits an answer */
         MESSAGE_MAX,
 } Message;
 
 static inline bool is_for_customer(Message message)
 {
-        return message >= MESSAGE_CUSTOMER_RECEIVED && message <= MESSAGE_CUSTOMER_RESOLVED;
+        return message >= MESSAGE_CUSTOMER_RECEIVED && message <= MESSAGE_CUSTOMER_MESSAGE;
 }
 
 /* They speak of a follow-up: its number is their occurrence. */
 static inline bool is_of_follow_up(Message message)
 {
         return (message >= MESSAGE_DID_YOU_MEET && message <= MESSAGE_COMMITMENT_SETTLED) || message == MESSAGE_APPOINTMENT ||
-               message == MESSAGE_RESOLUTION_DUE || message == MESSAGE_UNRESOLVED;
+               message == MESSAGE_RESOLUTION_DUE || message == MESSAGE_UNRESOLVED || message == MESSAGE_UNANSWERED;
 }
 
 /* And go on when the customer was reached. */
@@ -178,3 +182,4 @@ typedef struct Policy {
 } Policy;
 
 bool policy_counts_as_reached(const Policy *policy, Text result);
+bool policy_alerts_any_time(const Policy *policy); /* the owner's alert does not wait for working hours */

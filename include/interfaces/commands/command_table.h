@@ -74,6 +74,20 @@
         X(APPOINTMENT, "appointment", WORK, ANY & ~REPLY, EVENT_APPOINTMENT, ARG_PLANNED, \
           "record an appointment with the customer. Escalation pauses until then; afterwards you are asked for the result", \
           .example = "12 --by ana --at \"Mon 10:00\"") \
+        X(CANCEL, "cancel", WORK, ANY & ~REPLY, EVENT_CANCEL, ARG_BY ARG_NOTE, \
+          "cancel the appointment. A customer who was sent a confirmation is notified", .example = "12 --by ana") \
+        X(MESSAGE, "message", WORK, ANY & ~REPLY, EVENT_MESSAGE, \
+          ARG(TEXT, text, "TEXT", REQUIRED, .missing = "is required: the message", .about = "what the customer reads") ARG_BY, \
+          "write to the customer. It answers their messages, and before a contact counts as an attempt", \
+          .example = "12 --by ana --text \"The part comes on Friday.\"") \
+        X(DISMISS, "dismiss", WORK, ANY & ~REPLY, EVENT_DISMISS, ARG_BY ARG_NOTE, \
+          "mark the customer's messages as needing no answer", .example = "12 --by ana") \
+        X(UNSUBSCRIBE, "unsubscribe", WORK, ANY & ~REPLY, EVENT_UNSUBSCRIBE, ARG_BY ARG_NOTE, \
+          "stop all messages to the customer's address. It applies to later cases too", \
+          .example = "12 --by ana --note \"Asked by phone\"") \
+        X(UNBLOCK, "unblock", WORK, ANY & ~REPLY, EVENT_UNBLOCK, ARG_BY ARG_NOTE, \
+          "allow messages to a bounced or stopped address again. Only the customer can end their own unsubscription", \
+          .example = "12 --by ana") \
         X(COMMIT, "commit", WORK, ANY & ~REPLY, EVENT_COMMIT, ARG(TEXT, what, "TEXT", EXPECTED, .about = "what was promised") \
           ARG(TEXT, due, "TIME", REQUIRED, .missing = "is required: the due time", \
               .about = "when it is due, such as \"Fri 15:00\"") ARG_BY, \

@@ -20,6 +20,7 @@ typedef struct MailMessage {
         size_t to_count;
         Text subject, message_id, in_reply_to; /* ids without <>; in_reply_to: the last of References, if it is absent */
         bool is_automatic; /* nobody sat there: out of office, newsletters, our own mails, most reports; never answer it */
+        bool has_attachment; /* or a picture */
         bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
         bool has_failed;         /* the report is final, not a delay warning */

@@ -23,7 +23,9 @@ typedef struct AboutDigest {
 typedef struct AboutCustomer {
         Person reader; /* has the one address that is used, a language, and the owner's time zone */
         Text url, unsubscribe_url;
-        const Person *replies_to; /* NULL: nobody has an email address */
+        const Person *replies_to; /* without an inbox; NULL: nobody at work has an email address */
+        Text staff_name;             /* whom the message may name; absent: it says "we" */
+        Text text;                   /* that staff have written; absent: it is an automatic message */
         WallTime appointment;        /* that the message confirms; unset: none */
         WallTime former_appointment; /* that it moves or cancels; unset: none */
 } AboutCustomer;

@@ -1,4 +1,4 @@
-/* customer_log.h - per customer address: the messages of the last days, and whether it wants none.
+/* customer_log.h - per customer address: the messages that were sent to it, and whether it takes any.
  * Errors and conventions: store/connection.h. */
 #pragma once
 
@@ -8,14 +8,15 @@
 typedef enum CustomerLogKind {
         CUSTOMER_LOG_MESSAGE,
         CUSTOMER_LOG_ACKNOWLEDGEMENT,
-        CUSTOMER_LOG_UNSUBSCRIBED, /* these two are kept for ever */
+        CUSTOMER_LOG_UNSUBSCRIBED, /* by the customer; these three outlast erasure */
         CUSTOMER_LOG_BOUNCED,
+        CUSTOMER_LOG_STOPPED, /* by staff */
         CUSTOMER_LOG_KIND_MAX,
 } CustomerLogKind;
 
 static inline const char *customer_log_kind_text(CustomerLogKind kind)
 {
-        return (const char *const[]){ "message", "acknowledgement", "unsubscribed", "bounced" }[kind];
+        return (const char *const[]){ "message", "acknowledgement", "unsubscribed", "bounced", "stopped" }[kind];
 }
 
 typedef struct CustomerLogRow {
@@ -25,10 +26,11 @@ typedef struct CustomerLogRow {
         WallTime at;
         int64_t case_number; /* 0: erased */
         int64_t delivery;    /* 0: it is no message */
+        Text text;           /* of an automatic message, without its link; absent: erased, or sent by release 0.4.0 */
 } CustomerLogRow;
 
-/* Also deletes some messages from before kept_from. */
-int store_customer_log_add(Store *store, const CustomerLogRow *row, WallTime kept_from) MUST_CHECK;
+int store_customer_log_add(Store *store, const CustomerLogRow *row) MUST_CHECK;
+int store_customer_log_remove(Store *store, Text address, CustomerLogKind kind) MUST_CHECK;
 /* These return the count. */
 int store_customer_log_of_address(Store *store, Text address, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
 int store_customer_log_of_case(Store *store, int64_t case_number, Arena *arena, CustomerLogRow **ret_rows) MUST_CHECK;
@@ -37,6 +39,7 @@ int store_customer_messages_count(Store *store, WallTime since, int64_t *ret) MU
 int store_customer_message_succeeded(Store *store, WallTime since) MUST_CHECK;
 /* An address that wants no messages stays, without the case. */
 int store_customer_log_erase(Store *store, int64_t case_number) MUST_CHECK;
+int store_customer_log_erase_texts(Store *store, int64_t case_number, WallTime before) MUST_CHECK;
 
 /* The question whether the case is resolved has reached the customer, unless it has before. */
 int store_customer_asked(Store *store, int64_t case_number, WallTime at) MUST_CHECK;

@@ -801,6 +801,9 @@ const char *const schema_migrations[] = {
         "WHEN detail = 'not sent: the address does not exist' THEN 3 "
         "WHEN detail NOT LIKE 'not sent: %' AND EXISTS (SELECT 1 FROM customer_log AS l "
         "WHERE l.case_number = delivery.case_number AND l.kind = 3) THEN 3 ELSE 0 END WHERE message = 40 AND state = 3;",
+
+        /* version 30 */
+        "ALTER TABLE customer_log ADD COLUMN text TEXT;",
 };
 /* clang-format on */
 

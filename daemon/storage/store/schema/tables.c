@@ -734,6 +734,7 @@ static const Column CUSTOMER_LOG[] = {
         { OF(CustomerLogRow, at) },
         { OF(CustomerLogRow, case_number) },
         { OF(CustomerLogRow, delivery) },
+        { OF(CustomerLogRow, text), PERSONAL },
 };
 
 static const Column AGEING[] = {

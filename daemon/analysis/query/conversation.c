@@ -1,0 +1,85 @@
+#include "query/conversation.h"
+
+#include <stdlib.h>
+
+#include "cases/inputs.h"
+#include "outbox/customer.h"
+
+static const char *const conversation_kind_texts[CONVERSATION_KIND_MAX] = { "received", "written", "automatic",
+                                                                            "unsubscribed" };
+DEFINE_TEXT(ConversationKind, conversation_kind)
+
+static void received_add(const Case *c, Conversation *all)
+{
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
+        for (int i = 0; i < all->history.event_count; i++) {
+                const EventRow *row = &all->history.events[i];
+                if (case_event_is_customers(&row->event))
+                        all->entries[all->count++] = (ConversationEntry){
+                                CONVERSATION_RECEIVED,
+                                row->event.at,
+                                row->sequence,
+                                &row->event,
+                                .text = row->event.note,
+                                .awaits_answer = reply && row->event.wants_answer && row->sequence >= reply->number
+                        };
+        }
+        for (int i = 0; i < all->history.log_count; i++)
+                if (all->history.log[i].kind == CUSTOMER_LOG_UNSUBSCRIBED)
+                        all->entries[all->count++] =
+                                (ConversationEntry){ CONVERSATION_UNSUBSCRIBED, all->history.log[i].at };
+}
+
+static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversation *all)
+{
+        const CustomerLogRow *entry = customer_history_entry(&all->history, row);
+        const CaseEvent *written = row->message == MESSAGE_CUSTOMER_MESSAGE
+                                           ? customer_history_event(&all->history, row->occurrence)
+                                           : NULL;
+        Text problem = row->state >= DELIVERY_FAILED ? row->detail : TEXT_NONE;
+        const bool is_unsent = text_scan(&problem, CUSTOMER_UNSENT);
+        const bool is_overtaken = row->state == DELIVERY_PENDING
+                                          ? customer_message_is_obsolete(tx, c, row)
+                                          : row->state == DELIVERY_DROPPED && row->obstacle == OBSTACLE_NONE &&
+                                                    (!is_unsent || text_is(problem, CUSTOMER_OBSOLETE));
+        if (written)
+                all->entries[all->count++] =
+                        (ConversationEntry){ CONVERSATION_WRITTEN, written->at, row->occurrence, written, row,
+                                             written->note,        problem };
+        else if (!is_overtaken)
+                all->entries[all->count++] = (ConversationEntry){ CONVERSATION_AUTOMATIC,
+                                                                  entry ? entry->at : row->due_at,
+                                                                  row->sequence,
+                                                                  .row = row,
+                                                                  .text = entry ? entry->text : TEXT_NONE,
+                                                                  .problem = problem };
+}
+
+static int entry_order(const void *a, const void *b)
+{
+        const ConversationEntry *x = a, *y = b;
+        if (x->at.us != y->at.us)
+                return x->at.us < y->at.us ? -1 : 1;
+        return x->sequence != y->sequence ? x->sequence - y->sequence : (int)x->kind - (int)y->kind;
+}
+
+int conversation_load(const Txn *tx, const Subject *s, Conversation *ret)
+{
+        Conversation all = { .address = customer_address(tx->config, s->response, tx->arena) };
+        const CustomerHistory *h = &all.history;
+        int r = customer_history_load(tx, s->c.number, &all.history);
+        if (r >= 0)
+                r = customer_address_state(tx, s, &all.address_state);
+        if (r < 0)
+                return r;
+        all.refusal = message_refusal(tx, &s->c, all.address_state);
+        all.entries = arena_array(tx->arena, ConversationEntry,
+                                  (size_t)h->event_count + (size_t)h->row_count + (size_t)h->log_count);
+        received_add(&s->c, &all);
+        for (int i = 0; i < h->row_count; i++)
+                if (is_for_customer(h->rows[i].message))
+                        sent_add(tx, &s->c, &h->rows[i], &all);
+        qsort(all.entries, all.count, sizeof(*all.entries), entry_order);
+        *ret = all;
+        return 0;
+}

@@ -1,0 +1,178 @@
+/* conversation.c - what the customer writes becomes open work, and what staff do about it: they answer, dismiss it, cancel an
+ * appointment, or change whether the address takes messages. */
+#include "case/follow_up.h"
+#include "case/unanswered.h"
+#include "cases/events.h"
+#include "cases/inputs.h"
+#include "cases/owners.h"
+#include "outbox/customer.h"
+#include "text/phrase.h"
+
+/* ---- what awaits an answer -------------------------------------------------------------------------------------- */
+
+static bool is_reported_undelivered(const EventRow *newest, int index)
+{
+        for (int i = 0; i < index; i++)
+                if (newest[i].event.kind == EVENT_UNDELIVERED && newest[i].event.keeps == newest[index].sequence)
+                        return true;
+        return false;
+}
+
+int unanswered_find(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first)
+{
+        int found = 0;
+        for (int i = 0; i < count; i++) {
+                if (newest[i].event.answers && newest[i].sequence != undelivered && !events_is_undone(newest, i) &&
+                    !is_reported_undelivered(newest, i))
+                        break;
+                if (newest[i].event.wants_answer) {
+                        *ret_first = &newest[i];
+                        found++;
+                }
+        }
+        return found;
+}
+
+/* A closed case is not handed over when its owner leaves. */
+static void owner_replace_leaver(Txn *tx, Subject *s)
+{
+        if (owner_is_gone(tx, s->c.owner))
+                subject_scene(tx, s, owner_successor(tx, s));
+}
+
+void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event)
+{
+        const Staff staff = txn_staff(tx);
+        owner_replace_leaver(tx, s);
+        if (follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY) || case_mode_tells_nobody(s->c.mode))
+                return;
+        FollowUp f = unanswered_new(&s->scene, &s->c, number, written_at);
+        const Party stand_in = staff_is_away(&staff, s->scene.owner)
+                                       ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party
+                                       : (Party){ 0 };
+        if (party_is_somebody(stand_in))
+                f.who = party_id(stand_in);
+        follow_up_add(event, f, tx->arena);
+}
+
+/* A contact that is recorded late has not answered what the customer wrote after it. */
+int unanswered_settle(Txn *tx, const Subject *s, CaseEvent *event)
+{
+        EventRow *newest = NULL;
+        if (event->kind != EVENT_CONTACT && event->kind != EVENT_APPOINTMENT && event->kind != EVENT_MESSAGE &&
+            event->kind != EVENT_DISMISS)
+                return 0;
+        const bool may_precede = wall_is_set(event->happened_at) && follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        const int count = may_precede ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest) : 0;
+        event->answers = s->c.informs_customer || event->kind == EVENT_MESSAGE ||
+                         follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        for (int i = 0; i < count; i++) /* people give the time to the minute */
+                if (newest[i].event.wants_answer &&
+                    wall_before(wall_add(event->happened_at, SPAN_MINUTE), newest[i].event.at))
+                        event->answers = false;
+        return MIN_OF(count, 0);
+}
+
+int resolve_dismiss(Txn *tx UNUSED, Subject *s, Act *act, CaseEvent *event UNUSED)
+{
+        if (!follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY))
+                act->reason = PHRASE("no message from the customer awaits an answer");
+        return 0;
+}
+
+/* ---- writing to the customer ------------------------------------------------------------------------------------ */
+
+const char *message_refusal(const Txn *tx, const Case *c, AddressState state)
+{
+        if (!tx->config->customers.channel)
+                return PHRASE("messages to customers are not set up");
+        if (c->is_drill || (c->mode != MODE_LIVE && c->mode != MODE_TOO_OLD))
+                return PHRASE("the customer of this case gets no messages");
+        return customer_silence(tx, c) ? PHRASE("the customer is silenced") : address_state_problem(state);
+}
+
+static int address_state_load(Txn *tx, Subject *s, AddressState *ret)
+{
+        const int r = subject_answer(tx, s);
+        return r < 0 ? r : customer_address_state(tx, s, ret);
+}
+
+int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        AddressState state;
+        const Text pages =
+                tx->config->web.url.data ? arena_join(tx->arena, tx->config->web.url, TEXT("/c/")) : TEXT_NONE;
+        const int r = address_state_load(tx, s, &state);
+        if (r < 0 || (act->reason = message_refusal(tx, &s->c, state)))
+                return r;
+        if (text_trim(act->note).len == 0)
+                return act_reject(act, "text", PHRASE("write a message"));
+        if (memmem(act->note.data, act->note.len, pages.data, pages.len))
+                return act_reject(act, "text",
+                                  PHRASE("remove the link to the case: the customer could act in your name with it"));
+        event->channel = customer_uses_email(tx->config) ? TEXT("email") : TEXT("sms");
+        event->result = TEXT("written");
+        return s->c.state == CASE_OPEN ? resolve_attempt(tx, s, act, event) : 0;
+}
+
+/* The oldest message that has ended unsent, and of which the case does not know yet. NULL: there is none. */
+static const Delivery *undelivered_find(const CustomerHistory *h)
+{
+        for (int i = h->row_count - 1; i >= 0; i--) {
+                const Delivery *row = &h->rows[i];
+                if (row->message == MESSAGE_CUSTOMER_MESSAGE && row->state >= DELIVERY_FAILED &&
+                    !is_reported_undelivered(h->events, h->event_count - row->occurrence))
+                        return row;
+        }
+        return NULL;
+}
+
+static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, const Delivery *row)
+{
+        CaseEvent event = { EVENT_UNDELIVERED, CASE_ENGINE, tx->now, .by = TEXT("clock"), .keeps = row->occurrence };
+        CaseOutcome outcome;
+        const EventRow *first;
+        const Text writer = customer_history_event(h, row->occurrence)->by;
+        owner_replace_leaver(tx, s);
+        const bool waits = unanswered_find(h->events, h->event_count, row->occurrence, &first) > 0;
+        if (waits)
+                unanswered_begin(tx, s, first->sequence, first->event.at, &event);
+        event.tells = ladder_tell_owner(&s->scene, MESSAGE_NOTE, tx->arena);
+        if (!group_has(s->scene.owner.group, writer))
+                steps_append(&event.tells, ladder_tell(&s->scene, writer, RECIPIENT_PERSON, MESSAGE_NOTE, tx->arena),
+                             tx->arena);
+        subject_say(s, PHRASE("The message that %who% wrote to the customer was not delivered."), writer, TEXT_NONE);
+        return case_apply(tx, s, &event, &outcome);
+}
+
+int messages_undelivered_record(Txn *tx, Subject *s)
+{
+        CustomerHistory h;
+        int r = 0;
+        while (r >= 0 && !case_is_forgotten(&s->c) && (r = customer_history_load(tx, s->c.number, &h)) >= 0) {
+                const Delivery *row = undelivered_find(&h);
+                if (!row)
+                        break;
+                r = undelivered_record(tx, s, &h, row);
+        }
+        return r;
+}
+
+/* ---- the address ------------------------------------------------------------------------------------------------ */
+
+int resolve_consent(Txn *tx, Subject *s, Act *act, CaseEvent *event)
+{
+        AddressState state;
+        const int r = address_state_load(tx, s, &state);
+        if (r < 0)
+                return r;
+        if (state >= ADDRESS_OF_STAFF)
+                act->reason = address_state_problem(state);
+        else if (event->kind == EVENT_UNBLOCK && state == ADDRESS_UNSUBSCRIBED)
+                act->reason =
+                        PHRASE("the customer has unsubscribed, and only they can resume the messages, on their page");
+        else
+                act->is_done = act->is_repeated =
+                        event->kind == EVENT_UNBLOCK ? state < ADDRESS_BOUNCED : state >= ADDRESS_STOPPED;
+        return 0;
+}

@@ -1,0 +1,93 @@
+#include "outbox/customer_history.h"
+
+#include "store/outbox.h"
+
+int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret)
+{
+        EventRow *events = NULL;
+        Delivery *rows = NULL;
+        CustomerLogRow *log = NULL;
+        const DeliveryFilter filter = { .case_number = case_number };
+        const int event_count = store_events(tx->store, case_number, PAGE_ALL, tx->arena, &events);
+        const int row_count = event_count < 0 ? event_count : store_deliveries(tx->store, &filter, tx->arena, &rows);
+        const int log_count =
+                row_count < 0 ? row_count : store_customer_log_of_case(tx->store, case_number, tx->arena, &log);
+        if (log_count >= 0)
+                *ret = (CustomerHistory){ events, rows, log, event_count, row_count, log_count };
+        return MIN_OF(log_count, 0);
+}
+
+const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence)
+{
+        return sequence > 0 && sequence <= h->event_count ? &h->events[h->event_count - sequence].event : NULL;
+}
+
+/* A retry after a correction has gone to another address. */
+const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row)
+{
+        const CustomerLogRow *last = NULL;
+        for (int i = 0; i < h->log_count; i++)
+                if (h->log[i].delivery == row->row && (!last || h->log[i].row > last->row))
+                        last = &h->log[i];
+        return last;
+}
+
+bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash)
+{
+        if (!is_for_customer(row->message) || row->state != DELIVERY_ACCEPTED)
+                return false;
+        const CustomerLogRow *entry = customer_history_entry(h, row);
+        return !entry || text_equal(entry->address, address_hash);
+}
+
+static bool knows_case(const CustomerHistory *h, Text person)
+{
+        for (int i = 0; i < h->event_count; i++)
+                if (text_equal(h->events[i].event.by, person) && !case_event_is_customers(&h->events[i].event))
+                        return true;
+        for (int i = 0; i < h->row_count; i++)
+                if (h->rows[i].state == DELIVERY_ACCEPTED && !is_for_customer(h->rows[i].message) &&
+                    text_equal(h->rows[i].recipient, person))
+                        return true;
+        return false;
+}
+
+Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, WallTime at)
+{
+        const Person *p = roster_person(&tx->config->roster, person, at);
+        return p && knows_case(h, person) && !absence_at(session_absences(tx->session), person, at) ? p->name
+                                                                                                    : TEXT_NONE;
+}
+
+Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind kind)
+{
+        for (int i = 0; i < h->event_count; i++)
+                if (h->events[i].event.kind == kind && !events_is_undone(h->events, i)) {
+                        const Person *p = roster_person_last(&tx->config->roster, h->events[i].event.by, tx->now);
+                        return p ? p->name : TEXT_NONE;
+                }
+        return TEXT_NONE;
+}
+
+WallTime customer_appointment_told(const Txn *tx, const CustomerHistory *h, Text address_hash)
+{
+        for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++) {
+                const bool confirms = row->message == MESSAGE_CUSTOMER_APPOINTMENT;
+                if (!(confirms || row->message == MESSAGE_CUSTOMER_CANCELLED) ||
+                    !customer_has_received(h, row, address_hash))
+                        continue;
+                const CaseEvent *agreed = confirms ? customer_history_event(h, row->occurrence) : NULL;
+                return agreed && wall_before(tx->now, agreed->due_at) ? agreed->due_at : WALL_NONE;
+        }
+        return WALL_NONE;
+}
+
+bool customer_contact_is_promised(const CustomerHistory *h, const Case *c)
+{
+        if (wall_is_set(c->contacted_at) || c->attempts > 0)
+                return false;
+        for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++)
+                if (row->message == MESSAGE_CUSTOMER_RECEIVED && row->state == DELIVERY_ACCEPTED)
+                        return true;
+        return false;
+}
