@@ -48,6 +48,8 @@ static void overview_run(void *userdata, Session *session, WallTime now)
                 o->wait_count = 0;
         if (o->counts.deliveries_failed > 0)
                 o->given_up = query_given_up(session, now, s->overview.given_up);
+        if (session_config(session)->customers.channel)
+                (void)!customer_faults_load(session_store(session), now, o->arena, o->customer_faults);
         o->anonymous_count = store_anonymous(session_store(session), ANONYMOUS_MAX, o->arena, &o->anonymous);
         o->silences = session_silences(session).count;
         o->company = company_find(session_store(session), now, o->arena);

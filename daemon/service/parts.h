@@ -11,6 +11,7 @@
 #include "funnel.h"
 #include "mail/door.h"
 #include "audit/consistency.h"
+#include "outbox/customer_health.h"
 #include "query/query.h"
 #include "runtime/subscriber.h"
 #include "runtime/viewer.h"
@@ -55,6 +56,7 @@ typedef struct Overview {
         Waiting waits[WAITS_MAX]; /* messages, for channels that do not work */
         size_t wait_count;
         GivenUp given_up;
+        CustomerFault customer_faults[CUSTOMER_FAULT_MAX];
         AnonymousRow *anonymous; /* unhappy answers without a customer; most first */
         int anonymous_count;
         size_t silences; /* in force */

@@ -84,6 +84,18 @@ static void outbox_look(const Service *s, Problems *list)
         problems_add(list, NOTICE_DELIVERIES_GIVEN_UP, "a channel, or an address", buffer_text(&b), lost->since);
 }
 
+static void customers_look(const Overview *o, Problems *list)
+{
+        const CustomerFault *sender = &o->customer_faults[CUSTOMER_FAULT_SENDER],
+                            *addresses = &o->customer_faults[CUSTOMER_FAULT_ADDRESSES];
+        if (wall_is_set(sender->since))
+                problems_add(list, NOTICE_SENDER_REFUSED, "the sender's domain, or its account", sender->detail,
+                             sender->since);
+        if (wall_is_set(addresses->since))
+                problems_add(list, NOTICE_CUSTOMERS_UNREACHED, "sources.d, the survey, or the relay", addresses->detail,
+                             addresses->since);
+}
+
 static void source_look(const Service *s, size_t index, Problems *list)
 {
         static const NoticeId misfits[] = { NOTICE_PASSED_OVER,      NOTICE_NOTHING_JUDGED, NOTICE_FIELD_MISSING,
@@ -246,6 +258,7 @@ Problems service_problems(const Service *s, Arena *arena)
         for (size_t i = 0; i < s->config->source_count; i++)
                 source_look(s, i, &list);
         outbox_look(s, &list);
+        customers_look(&s->overview, &list);
         replies_look(s, &list);
         data_look(&s->overview, &list);
         machine_look(s, &list);

@@ -334,6 +334,37 @@ static void an_error_response_is_classified_and_quoted(void **state UNUSED)
         }
 }
 
+static void a_refusal_of_the_recipient_says_who_is_at_fault(void **state UNUSED)
+{
+        static const struct {
+                const char *line;
+                bool is_of_recipient;
+                Blame blame;
+        } rows[] = {
+                { "550 No such user here", true, BLAME_ADDRESS },
+                { "550 5.4.1 Recipient address rejected: Access denied", true, BLAME_ADDRESS },
+                { "450 4.1.2 <a@exmaple.org>: Recipient address rejected: Domain not found", true, BLAME_MAILBOX },
+                { "452 4.2.2 mailbox full", true, BLAME_MAILBOX },
+                { "552 5.2.2 mailbox full", false, BLAME_MAILBOX },
+                { "554 5.7.1 <a@example.org>: Relay access denied", true, BLAME_SENDER },
+                { "550 account disabled", false, BLAME_SENDER },
+                { "554 Message rejected: Email address is not verified", false, BLAME_SENDER },
+                { "550 5.7.26 unauthenticated", false, BLAME_AUTHENTICATION },
+                /* These concern the channel, and are retried. */
+                { "454 4.7.1 <a@example.org>: Relay access denied", true, BLAME_UNKNOWN },
+                { "451 4.3.0 Temporary lookup failure", true, BLAME_UNKNOWN },
+                { "421 4.7.0 Too many messages", true, BLAME_UNKNOWN },
+                { "550 5.4.5 Daily user sending limit exceeded", true, BLAME_UNKNOWN },
+        };
+        for (size_t i = 0; i < COUNT_OF(rows); i++) {
+                const Reply reply = { .status = atoi(rows[i].line), .was_greeted = true, .line = text_from(rows[i].line),
+                                      .is_of_recipient = rows[i].is_of_recipient };
+                const Fate fate = judge(&EMAIL_DRIVER, &reply);
+                if (fate.blame != rows[i].blame || (fate.kind == FATE_GONE) != (fate.blame == BLAME_ADDRESS))
+                        fail_msg("%s: %d, %s", rows[i].line, (int)fate.blame, fate_kind_text(fate.kind));
+        }
+}
+
 static void only_the_senders_full_mailbox_blocks_the_channel(void **state UNUSED)
 {
         Reply reply = { .status = 554, .was_greeted = true, .line = TEXT("554 5.2.2 mailbox full") };
@@ -356,6 +387,7 @@ int main(void)
                 TEST(what_a_mail_server_repeats_of_us_stays_out_of_the_log),
                 TEST(no_secret_of_a_channel_is_shown),
                 TEST(an_error_response_is_classified_and_quoted),
+                TEST(a_refusal_of_the_recipient_says_who_is_at_fault),
                 TEST(only_the_senders_full_mailbox_blocks_the_channel),
                 TEST(a_code_without_a_line_is_still_told),
                 TEST(only_what_is_no_answer_speaks_of_the_host),

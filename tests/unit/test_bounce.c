@@ -10,7 +10,7 @@
         "From: MAILER-DAEMON@example.com\nSubject: " subject "\n\n" text "\n\n  From: loop@example.com\n" \
         "  To: Ana\n   <ana@example.com>\n  Message-Id: <1@example.com>\n\nYour service does not exist, error 5.1.1\n"
 
-static void only_an_unknown_address_is_gone(void **state UNUSED)
+static void a_bounce_says_who_is_at_fault(void **state UNUSED)
 {
         static const char *const rows[][2] = {
                 { DSN("failed", "5.1.1", ""), "gone" },
@@ -21,7 +21,21 @@ static void only_an_unknown_address_is_gone(void **state UNUSED)
                 { DSN("failed", "5.2.1", "receiving mail too quickly"), "failed" },
                 { DSN("failed", "5.0.0", "552 5.2.2 over quota and inactive"), "failed" },
                 { DSN("failed", "5.7.1", "spam"), "failed" },
-                { DSN("failed", "5.1.8", "sender domain does not exist"), "failed" },
+                { DSN("failed", "5.1.8", "sender domain does not exist"), "sender" },
+                { DSN("failed", "5.4.1", "550 5.4.1 Recipient address rejected: Access denied. AS(201806281)"),
+                  "gone" },
+                { DSN("failed", "5.4.1", "no answer from host"), "failed" },
+                { DSN("failed", "5.4.1", "550 5.4.1 Relay Access Denied"), "sender" },
+                { DSN("failed", "5.5.0", "550 5.5.0 Requested action not taken: mailbox unavailable (S2017062302)"),
+                  "gone" },
+                { DSN("failed", "5.0.0", "550 mailbox unavailable; rejected due to policy restrictions"), "failed" },
+                { DSN("failed", "5.4.4", "Host or domain name not found"), "gone" },
+                { DSN("failed", "5.7.26", "550-5.7.26 Your email has been blocked"), "SPF" },
+                { DSN("failed", "5.0.0", "550 5.7.515 Access denied"), "SPF" },
+                { DSN("failed", "5.7.1", "550 rejected per DMARC policy"), "SPF" },
+                { DSN("failed", "5.7.1", "550 <dkim@example.com> is not wanted"), "failed" },
+                { DSN("failed", "5.7.1", "554 Client host [192.0.2.1] blocked using zen.spamhaus.org"), "sender" },
+                { DSN("failed", "5.1.0", "550 5.1.0 Sender address rejected: User unknown"), "sender" },
                 { DSN("failed", "4.4.7", "expired"), "failed" },
                 { DSN("delayed", "4.4.1", "timeout"), "pending" },
                 { DSN("relayed", "2.0.0", ""), "pending" },
@@ -37,10 +51,12 @@ static void only_an_unknown_address_is_gone(void **state UNUSED)
         for (size_t i = 0; i < COUNT_OF(rows); i++) {
                 MailMessage m;
                 mail_read(text_from(rows[i][0]), arena, &m);
-                const char *got = m.is_address_unknown ? "gone"
-                                  : m.has_failed       ? "failed"
-                                  : m.is_report        ? "pending"
-                                                       : "no bounce";
+                const char *got = m.blame == BLAME_ADDRESS          ? "gone"
+                                  : m.blame == BLAME_AUTHENTICATION ? "SPF"
+                                  : m.blame == BLAME_SENDER         ? "sender"
+                                  : m.has_failed                    ? "failed"
+                                  : m.is_report                     ? "pending"
+                                                                    : "no bounce";
                 if (strcmp(got, rows[i][1]) != 0)
                         fail_msg("%s, not %s:\n%s", got, rows[i][1], rows[i][0]);
                 if (m.has_failed)
@@ -85,7 +101,7 @@ static void text_that_resembles_a_banner_is_kept(void **state UNUSED)
 int main(void)
 {
         const struct CMUnitTest tests[] = {
-                cmocka_unit_test(only_an_unknown_address_is_gone),
+                cmocka_unit_test(a_bounce_says_who_is_at_fault),
                 cmocka_unit_test(banners_and_quotes_do_not_hide_the_reply),
                 cmocka_unit_test(text_that_resembles_a_banner_is_kept),
         };

@@ -800,10 +800,10 @@ static void a_mail_that_comes_back_waits_for_none_that_has_not_left(void **state
         engine_run(s->engine, second);
         assert_int_equal(count_of(second, MESSAGE_ANSWER), 1);
         int64_t row = second->result.deliveries->row;
-        assert_int_equal(outbox_bounce(s->session, 1, ben, FATE_GONE, TEXT("5.1.1"), TUESDAY), -EAGAIN);
+        assert_int_equal(outbox_bounce(s->session, &(Bounce){ 1, ben, BLAME_ADDRESS, TEXT("5.1.1") }, TUESDAY), -EAGAIN);
         CLEANUP(batch_freep) Batch *third UNUSED = answer_all(s, second, FATE_ACCEPTED, TUESDAY, 0);
         assert_int_equal(outbox_reply(s->session, 1, ben, REPLIES_BY_MAIL, TEXT("2@example.com"), words, TUESDAY), 0);
-        assert_int_equal(outbox_bounce(s->session, 1, ben, FATE_GONE, TEXT("5.1.1"), TUESDAY), 0);
+        assert_int_equal(outbox_bounce(s->session, &(Bounce){ 1, ben, BLAME_ADDRESS, TEXT("5.1.1") }, TUESDAY), 0);
         assert_int_equal(state_of(s, row), DELIVERY_FAILED);
 }
 

@@ -76,7 +76,7 @@ static void batch_answer_of(Scene *s, Batch *batch, WallTime submitted, const ch
         batch_add(batch, INPUT_ANSWER)->answer = answer;
 }
 
-static void batch_answer(Scene *s, Batch *batch, WallTime submitted)
+static inline void batch_answer(Scene *s, Batch *batch, WallTime submitted)
 {
         batch_answer_of(s, batch, submitted, "BR-S");
 }
@@ -91,7 +91,7 @@ static void result_add(Scene *s, Batch *batch, Delivery *d, Fate fate)
 }
 
 /* Each delivery is answered the same way; the turn that takes the answers. */
-static Batch *answer_all(Scene *s, Batch *from, FateKind fate, WallTime now, size_t room)
+static inline Batch *answer_all(Scene *s, Batch *from, FateKind fate, WallTime now, size_t room)
 {
         Batch *batch = batch_at(s, now, room);
         for (Delivery *d = from->result.deliveries; d; d = d->next)
@@ -101,7 +101,7 @@ static Batch *answer_all(Scene *s, Batch *from, FateKind fate, WallTime now, siz
         return batch;
 }
 
-static size_t count_of(const Batch *batch, Message message)
+static inline size_t count_of(const Batch *batch, Message message)
 {
         size_t count = 0;
         for (const Delivery *d = batch->result.deliveries; d; d = d->next)

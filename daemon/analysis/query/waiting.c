@@ -84,11 +84,11 @@ int query_waiting(Session *session, WallTime now, Arena *arena, Waiting *ret, si
         return r;
 }
 
-/* A gateway that refuses one customer's number, and accepts later messages, works. */
+/* A gateway that refuses one customer's number, and accepts later messages, works. A refused sender is a problem of its own. */
 static bool recipient_exists(const Txn *tx, const Delivery *row)
 {
         if (is_for_customer(row->message))
-                return config_channel(tx->config, row->channel) &&
+                return row->obstacle == OBSTACLE_NONE && config_channel(tx->config, row->channel) &&
                        store_customer_message_succeeded(tx->store, row->first_tried_at) == 0;
         if (text_starts(row->recipient, TEXT("channel:")))
                 return config_channel(tx->config, text_from_offset(row->recipient, sizeof("channel:") - 1)) != NULL;

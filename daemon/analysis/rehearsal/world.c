@@ -108,6 +108,8 @@ static void on_answer(void *userdata, Delivery *d)
         const Behaviour *b = w->cut_off & 1U << w->stage.instance ? &CUT_OFF : behaviour_of(w, d->channel);
         bool is_accepted = b->fate == FATE_ACCEPTED;
         d->fate = (Fate){ .kind = b->fate, .code = is_accepted ? 200 : 500 };
+        if (b->fate == FATE_GONE && d->about->channel->driver->is_mail)
+                d->fate.blame = BLAME_ADDRESS;
         d->fate.is_of_target = b->fate == FATE_TEMPORARY || !d->about->channel->driver->is_mail;
         (void)snprintf(d->fate.detail, sizeof(d->fate.detail), "%s",
                        is_accepted ? "accepted" : "the receiver is out of order");

@@ -209,20 +209,24 @@ int customer_unsubscribe(Session *session, Text address_hash, int64_t case_numbe
                            r < 0 ? r : address_suppress(&tx, address_hash, CUSTOMER_LOG_UNSUBSCRIBED, case_number));
 }
 
-/* A customer's mistyped address is no fault of the installation, so the row does not count as failed. The log knows where
- * it went, even if the address was corrected since. */
+/* The row counts as failed only if our sender is at fault. The log knows where it went, even if the address was corrected
+ * since. */
 int customer_message_bounced(Txn *tx, Delivery *row)
 {
+        const Blame blame = row->fate.blame;
+        const bool is_stopped = blame == BLAME_UNSUBSCRIBED;
         CustomerLogRow *entries;
         const CustomerLogRow *last = NULL;
         const int count = store_customer_log_of_case(tx->store, row->case_number, tx->arena, &entries);
         for (int i = 0; i < count; i++)
                 if (entries[i].delivery == row->row && (!last || entries[i].row > last->row))
                         last = &entries[i];
-        delivery_end(row, DELIVERY_DROPPED, tx->now);
-        row->obstacle = OBSTACLE_BOUNCED;
+        delivery_end(row, blame_is_ours(blame) ? DELIVERY_FAILED : DELIVERY_DROPPED, tx->now);
+        row->obstacle = is_stopped ? OBSTACLE_STOPPED : OBSTACLE_BOUNCED;
         txn_undelivered(tx, row);
         return last && row->fate.kind == FATE_GONE
-                       ? address_suppress(tx, last->address, CUSTOMER_LOG_BOUNCED, row->case_number)
+                       ? address_suppress(tx, last->address,
+                                          is_stopped ? CUSTOMER_LOG_UNSUBSCRIBED : CUSTOMER_LOG_BOUNCED,
+                                          row->case_number)
                        : MIN_OF(count, 0);
 }

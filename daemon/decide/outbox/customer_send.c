@@ -3,6 +3,7 @@
 
 #include "deliver/about.h"
 #include "outbox/customer.h"
+#include "outbox/customer_health.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -311,6 +312,8 @@ static int outgoing_dispatch(Outgoing *o)
         int r = restore_check(o, &why_not);
         if (r >= 0 && !why_not)
                 r = address_check(o, &why_not);
+        if (r >= 0 && o->state == ADDRESS_INVALID)
+                r = customer_health_no_address(tx, o->s);
         if (r < 0 || why_not)
                 return r < 0 ? r : message_drop(tx, o->row, why_not);
         r = o->is_logged || is_correction(o) ? 0 : hourly_limit_apply(tx, o->row);

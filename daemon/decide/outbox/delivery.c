@@ -1,11 +1,13 @@
 /* delivery.c - messages decided, handed out, and what became of them: next try, next channel, next person. */
 #include <errno.h>
+#include <stdio.h>
 
 #include "case/retry.h"
 #include "cluster/cluster.h"
 #include "deliver/link.h"
 #include "outbox/commands.h"
 #include "outbox/customer.h"
+#include "outbox/customer_health.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -583,6 +585,8 @@ static int result_accepted(Txn *tx, Delivery *row, const Delivery *sent)
                 r = store_customer_asked(tx->store, row->case_number, tx->now);
         if (r >= 0 && is_owner_alert(row->message, row->why) && sent->about->c && sent->about->c->informs_customer)
                 r = customer_acknowledgement_release(tx, row->case_number);
+        if (r >= 0 && sent->about->customer)
+                r = customer_health_accepted(tx, row, sent->about->reader->email);
         if (r >= 0)
                 r = outbox_edit_late(tx, sent, row);
         const bool is_late = cluster_is_late(tx->writer->cluster, row->row);
@@ -634,16 +638,8 @@ int outbox_fail(Txn *tx, Delivery *row, bool is_of_target, bool has_ended)
         return r < 0 ? r : fate_pass_on(tx, row);
 }
 
-static int customer_message_refused(Txn *tx, Delivery *row)
-{
-        const int r = customer_message_bounced(tx, row);
-        return r < 0 ? r : store_delivery_save(tx->store, row);
-}
-
 static int result_gone(Txn *tx, Delivery *row, bool has_ended)
 {
-        if (is_for_customer(row->message)) /* HTTP 410 is about the gateway, not about the customer */
-                return is_mail(tx, row->channel) ? customer_message_refused(tx, row) : outbox_fail(tx, row, true, true);
         int r = store_address_lose(tx->store, row->channel, row->recipient, tx->now, trouble_words(tx, row));
         if (r < 0)
                 return r;
@@ -759,14 +755,49 @@ int delivery_has_ended(Txn *tx, const Delivery *row, bool *ret)
         return r == -ENOENT ? 0 : r;
 }
 
+/* The receiver has said who is at fault. Operators hear of it only through customer_health.h. */
+static int customer_message_refused(Txn *tx, Delivery *row, const Channel *channel, bool has_ended)
+{
+        int r = customer_health_refused(tx, row, TEXT_NONE, false);
+        if (r >= 0 && row->fate.kind == FATE_TEMPORARY && !has_ended && time_left(tx, row, channel).us > 0) {
+                row->next_at = wall_add(tx->now, retry_delay(row->attempts, row->fate.retry_after, delivery_chance(row)));
+                channels_expect(tx->channels, row->channel, row->next_at);
+        } else if (r >= 0) {
+                r = customer_message_bounced(tx, row);
+        }
+        return r < 0 ? r : store_delivery_save(tx->store, row);
+}
+
+/* A gateway cannot recognise a repeat, and each one is another SMS. Only the first try is repeated if it may have arrived,
+ * so at most two arrive. */
+static bool must_not_be_repeated(const Delivery *row)
+{
+        const Fate *fate = &row->fate;
+        return is_for_customer(row->message) && fate->kind == FATE_TEMPORARY &&
+               (fate->is_unknown || fate->code == 504) && (row->attempts > 1 || fate->was_repeated);
+}
+
+/* It is dropped, not failed, so that `retry` does not repeat it either. */
+static int repeats_end(Txn *tx, Delivery *row)
+{
+        const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT("; not repeated, so that the customer gets it at most twice")));
+        return r < 0 ? r : failure_report(tx, row, true);
+}
+
 static int result_refused(Txn *tx, Delivery *row, const Channel *channel)
 {
         bool has_ended;
         int r = delivery_has_ended(tx, row, &has_ended);
         if (r < 0)
                 return r;
+        if (is_for_customer(row->message) && row->fate.blame != BLAME_UNKNOWN)
+                return customer_message_refused(tx, row, channel, has_ended);
+        if (must_not_be_repeated(row))
+                return repeats_end(tx, row);
         if (row->fate.kind == FATE_TEMPORARY)
                 return result_temporary(tx, row, channel, has_ended);
+        if (is_for_customer(row->message) && row->fate.kind == FATE_GONE) /* HTTP 410 is about the gateway */
+                return outbox_fail(tx, row, true, true);
         return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended)
                                            : outbox_fail(tx, row, row->fate.is_of_target, has_ended);
 }
@@ -921,44 +952,54 @@ int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute 
         return cluster_end(&tx, r);
 }
 
+static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
+{
+        Case c;
+        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
+        row->fate.kind = bounce->blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
+        row->fate.blame = bounce->blame;
+        row->detail = arena_join(tx->arena, TEXT("the mail came back: "), bounce->status.data ? bounce->status : TEXT("no status code"),
+                                 text_from(blame_advice(bounce->blame)));
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        if (r >= 0 && is_for_customer(row->message)) {
+                (void)snprintf(row->fate.detail, sizeof(row->fate.detail), TEXT_F, TEXT_ARG(row->detail));
+                r = customer_health_refused(tx, row, bounce->address, true);
+                if (r >= 0)
+                        r = customer_message_bounced(tx, row);
+        }
+        if (r >= 0)
+                r = store_delivery_come_back(tx->store, row);
+        if (r < 0 || is_for_customer(row->message))
+                return r;
+        const bool has_ended = outbox_is_obsolete(tx, &c, row);
+        return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
+}
+
 /* The newest mail that has left for them. */
-static int bounce_take(Txn *tx, int64_t case_number, Text person, FateKind kind, Text detail)
+static int bounce_take(Txn *tx, const Bounce *bounce)
 {
         Delivery *rows;
-        const DeliveryFilter filter = { .case_number = case_number, .limit = 64 };
+        const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = 64 };
         int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
                 const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
-                if (!text_equal(reader, person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
+                if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
                         continue;
                 if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
                         return -EAGAIN;
-                if (row->state != DELIVERY_ACCEPTED)
-                        continue;
-                Case c;
-                int r = store_case_load(tx->store, case_number, tx->arena, &c);
-                row->fate.kind = kind;
-                row->detail = detail;
-                delivery_end(row, DELIVERY_FAILED, tx->now);
-                if (r >= 0 && is_for_customer(row->message))
-                        r = customer_message_bounced(tx, row);
-                if (r >= 0)
-                        r = store_delivery_come_back(tx->store, row);
-                if (r < 0 || is_for_customer(row->message))
-                        return r;
-                const bool has_ended = outbox_is_obsolete(tx, &c, row);
-                return kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
+                if (row->state == DELIVERY_ACCEPTED)
+                        return result_bounced(tx, row, bounce);
         }
         return MIN_OF(count, 0);
 }
 
-int outbox_bounce(Session *session, int64_t case_number, Text person, FateKind kind, Text detail, WallTime now)
+int outbox_bounce(Session *session, const Bounce *bounce, WallTime now)
 {
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         if (r >= 0)
-                r = bounce_take(&tx, case_number, person, kind, detail);
+                r = bounce_take(&tx, bounce);
         return cluster_end(&tx, r);
 }

@@ -52,6 +52,7 @@ static int row_requeue(Txn *tx, Delivery *row)
         row->first_tried_at = row->ended_at = WALL_NONE;
         row->list = 0;
         row->fell_over = false;
+        row->obstacle = OBSTACLE_NONE;
         channels_expect(tx->channels, name, tx->now);
         int r = text_equal(name, row->channel) ? store_delivery_save(tx->store, row) : row_move(tx, row, name);
         bool has_entries = row->message == MESSAGE_LIST && row->state == DELIVERY_PENDING;

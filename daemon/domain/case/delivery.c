@@ -26,3 +26,10 @@ static const char *const hold_texts[HOLD_MAX] = {
         [HOLD_LIMIT] = "rate-limit", [HOLD_MORNING] = "morning",
 };
 DEFINE_TEXT(Hold, hold)
+
+const char *blame_advice(Blame blame)
+{
+        return blame == BLAME_AUTHENTICATION ? "; check SPF and DKIM of the sender's domain"
+               : blame == BLAME_SENDER       ? "; the server refuses our sender, not the recipient"
+                                             : "";
+}

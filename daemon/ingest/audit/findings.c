@@ -5,6 +5,7 @@
 #include "checks.h"
 #include "cluster/cluster.h"
 #include "outbox/commands.h"
+#include "outbox/customer_health.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "store/meta.h"
@@ -266,6 +267,8 @@ int audit_dismiss(Session *session, Text source, WallTime now)
         }
         if (r >= 0 && !source.data)
                 dismissed += r = html_dismiss(session, arena);
+        if (r >= 0 && !source.data)
+                dismissed += r = customer_faults_dismiss(store, now, arena);
         r = store_end(store, r);
         return r < 0 ? r : dismissed;
 }

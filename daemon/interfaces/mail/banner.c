@@ -1,7 +1,7 @@
 #include "banner.h"
 
-#include "marker.h"
 #include "text/fold.h"
+#include "text/marker.h"
 
 enum {
         BANNER_LINES_MAX = 24,

@@ -1,7 +1,8 @@
 #include "bounce.h"
 
 #include "decode.h"
-#include "marker.h"
+#include "deliver/mail_blame.h"
+#include "text/marker.h"
 #include "text/sink.h"
 
 enum {
@@ -17,37 +18,6 @@ static const char FAILURE[] =
 static const char DELAY[] = "delay|warning only|will retry|will be retried|will keep trying|will continue|still trying|"
                             "not yet been delivered|not need to resend|verzöger|retras|retard|atras";
 static const char FINAL[] = "permanent|given up|giving up|gave up|for good|expired";
-static const char NO_MAILBOX[] =
-        "no such user|no such mailbox|no such recipient|no such address|user unknown|unknown user|unknown recipient|"
-        "recipient unknown|user not found|recipient not found|address not found|mailbox not found|no mailbox here|"
-        "does not exist|doesn't exist|unrouteable address|invalid recipient|disabled|inactive";
-
-/* The first enhanced status code of a failure, such as 5.1.1, that is not part of an IP address. */
-static Text status_find(Text text)
-{
-        for (size_t begin = 0, end = 0; begin < text.len; begin = ++end) {
-                size_t dots = 0;
-                for (; end < text.len && (char_is_digit(text.data[end]) || text.data[end] == '.'); end++)
-                        dots += text.data[end] == '.';
-                Text code = { text.data + begin, end - begin };
-                if (dots == 2 && code.len <= strlen("5.999.999") && marker_prefix(code, "4.|5.") &&
-                    !text_ends(code, TEXT(".")))
-                        return code;
-        }
-        return TEXT_NONE;
-}
-
-/* In doubt the address stays in use: another bounce costs less than a rep who gets no more mail. */
-static bool is_unknown_address(Text status, Text explanation)
-{
-        static const char *const definite[] = { "5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10" };
-        static const char *const vague[] = { "", "5.0.0", "5.1.0", "5.2.1", "5.3.0", "5.5.0" };
-        if (text_is_one_of(status, vague))
-                status = status_find(explanation);
-        return text_is_one_of(status, definite) ||
-               (text_is_one_of(status, vague) && marker_occurs(explanation, NO_MAILBOX) &&
-                !marker_occurs(explanation, "quota|is full|spam|sender address|sender verify"));
-}
 
 /* "ana@example.com" of "rfc822; <ana@example.com>". */
 static Text recipient_of(const MailHeaders *fields, const char *name, Arena *arena)
@@ -78,8 +48,8 @@ static void notification_read(Text report, Text explanation, Arena *arena, MailM
                 diagnostic.len = MIN_OF(diagnostic.len, (size_t)EXPLANATION_BYTES_MAX);
                 m->has_failed = true;
                 m->failed_recipient = original.data ? original : recipient_of(&fields, "Final-Recipient", arena);
-                m->status = status_find(header_find(&fields, "Status"));
-                m->is_address_unknown = is_unknown_address(m->status, diagnostic.data ? diagnostic : explanation);
+                m->status = mail_status_find(header_find(&fields, "Status"));
+                m->blame = mail_blame(m->status, diagnostic.data ? diagnostic : explanation, true, arena);
         }
 }
 
@@ -113,7 +83,7 @@ static Text returned_value(Text returned, const char *name, Arena *arena)
 
 static void plain_read(const MailHeaders *headers, Text explanation, Text returned, Arena *arena, MailMessage *m)
 {
-        Text listed = first_address(headers, "X-Failed-Recipients", arena), status = status_find(explanation);
+        Text listed = first_address(headers, "X-Failed-Recipients", arena), status = mail_status_find(explanation);
         /* An out-of-office reply has a null sender too, and can quote anything. */
         bool is_from_server = marker_prefix(m->from, DAEMONS) ||
                               (text_is(header_find(headers, "Return-Path"), "<>") &&
@@ -128,7 +98,7 @@ static void plain_read(const MailHeaders *headers, Text explanation, Text return
                 return;
         m->failed_recipient = listed.data ? listed : returned_value(returned, "to:", arena);
         m->status = status;
-        m->is_address_unknown = is_unknown_address(status, explanation);
+        m->blame = mail_blame(status, explanation, true, arena);
 }
 
 void bounce_read(const MailHeaders *headers, const MailBody *body, Arena *arena, MailMessage *m)

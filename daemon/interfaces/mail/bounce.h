@@ -1,5 +1,4 @@
-/* bounce.h - recognises delivery status notifications (RFC 3464) and plain-text bounces, and tells an address that does
- * not exist from a failure of one message (RFC 3463).
+/* bounce.h - recognises delivery status notifications (RFC 3464) and plain-text bounces.
  * Pure.    Results are in the arena. */
 #pragma once
 

@@ -90,12 +90,14 @@ static void bounce_run(Request *q, Session *session, WallTime now)
         const Letter *d = q->userdata;
         const MailMessage *m = &d->mail;
         const Person *person = d->addressee.person;
-        bool is_gone = m->is_address_unknown &&
-                       (!m->failed_recipient.data || d->addressee.is_customer || has_address(person, m->failed_recipient));
-        Text detail =
-                arena_join(q->arena, TEXT("the mail came back: "), m->status.data ? m->status : TEXT("no status code"));
-        if (outbox_bounce(session, d->addressee.case_number, person->id, is_gone ? FATE_GONE : FATE_PERMANENT, detail,
-                          now) < 0)
+        const bool is_forwarded =
+                m->failed_recipient.data && !d->addressee.is_customer && !has_address(person, m->failed_recipient);
+        const Bounce bounce = { .case_number = d->addressee.case_number,
+                                .person = person->id,
+                                .blame = m->blame == BLAME_ADDRESS && is_forwarded ? BLAME_MAILBOX : m->blame,
+                                .status = m->status,
+                                .address = m->failed_recipient };
+        if (outbox_bounce(session, &bounce, now) < 0)
                 (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 

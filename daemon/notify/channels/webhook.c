@@ -3,6 +3,7 @@
 #include "config/loader.h"
 #include "deliver/about.h"
 #include "deliver/cloud_event.h"
+#include "deliver/reply_rule.h"
 #include "deliver/signature.h"
 #include "deliver/transport.h"
 #include "store/id.h"
@@ -404,6 +405,7 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         if (channel->is_bearer && channel->user.data)
                 setting_error(l, token, "token and user are two ways to log in; there can be one");
         headers_read(l, group, channel);
+        channel->replies = reply_rules_read(l, group);
         if (!setting_child(group, "secret") && !setting_child(group, "body"))
                 setting_warning(l, group, "without secret its messages are not signed");
         else if (secret && secret_read(l, group, "secret", &channel->secret) &&
@@ -422,7 +424,7 @@ static void webhook_warn(const Config *config, const Setting *group, const char 
 
 const ChannelDriver WEBHOOK_DRIVER = {
         .type = "webhook",
-        .options = "url|secret|body|content_type|markup|method|headers|token|oauth|user|password",
+        .options = "url|secret|body|content_type|markup|method|headers|replies|token|oauth|user|password",
         .check = webhook_check,
         .warn = webhook_warn,
         .render = webhook_body,

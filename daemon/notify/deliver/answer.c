@@ -6,7 +6,9 @@
 #include "base/base64.h"
 #include "config/outbound.h"
 #include "config/syntax.h"
+#include "deliver/mail_blame.h"
 #include "deliver/refusal.h"
+#include "deliver/reply_rule.h"
 #include "text/sink.h"
 
 /* Without half of a character at the end. */
@@ -295,8 +297,31 @@ static bool is_html_page(Text body)
         return false;
 }
 
+static void rule_apply(const ReplyRule *rule, const Reply *a, const Channel *channel, Arena *arena, Fate *result)
+{
+        static const RefusalScope SCOPES[MEANS_MAX] = { [MEANS_UNSUBSCRIBED] = REFUSAL_RECIPIENT,
+                                                        [MEANS_INVALID] = REFUSAL_RECIPIENT,
+                                                        [MEANS_BLOCKED] = REFUSAL_ACCOUNT };
+        const ReplyMeaning means = rule->means;
+        result->kind = means == MEANS_ACCEPTED ? FATE_ACCEPTED : means == MEANS_RETRY ? FATE_TEMPORARY : FATE_PERMANENT;
+        result->is_ambiguous = means == MEANS_RETRY && result->retry_after.us == 0;
+        result->blame = means == MEANS_UNSUBSCRIBED ? BLAME_UNSUBSCRIBED
+                        : means == MEANS_INVALID    ? BLAME_ADDRESS
+                                                    : BLAME_UNKNOWN;
+        scope_apply(SCOPES[means], result);
+        const Text text = means == MEANS_ACCEPTED ? TEXT_NONE : refusal_of_http(a, channel, arena).text;
+        if (text.len > 0)
+                words_keep(result->said, arena_join(arena, rule->detail, TEXT(": "),
+                                                    outside(channel, arena, request_hide(channel, text, arena))));
+}
+
 static Text http_judge(const Reply *a, const Channel *channel, Arena *arena, Fate *result)
 {
+        const ReplyRule *rule = reply_rule_find(channel->replies, a, arena);
+        if (rule) {
+                rule_apply(rule, a, channel, arena, result);
+                return rule->detail;
+        }
         result->kind = class_of_http(a->status);
         Text reason =
                 channel->driver->read_answer ? channel->driver->read_answer(a, channel, arena, result) : TEXT_NONE;
@@ -333,25 +358,19 @@ static bool is_about_us(const Reply *a)
         return a->status == 530 || a->status == 534 || a->status == 535 || a->status == 538 || !a->was_greeted;
 }
 
-/* RFC 3463: no such mailbox, no such host, no address, moved, a host that takes no mail: it will not come back. */
-static bool mailbox_is_gone(const Reply *a, Text line)
+/* Of a temporary refusal only a recipient's is known to pass, or not to matter to the others. */
+static void mail_blame_apply(const Reply *a, Text code, Arena *arena, Fate *result)
 {
-        static const char *const CODES[] = { "5.1.1 ", "5.1.2 ", "5.1.3 ", "5.1.6 ", "5.1.10 " };
-        if (a->status < 550 || a->status > 553 || line.len < 4)
-                return false;
-        for (size_t i = 0; i < COUNT_OF(CODES); i++)
-                if (text_starts(text_from_offset(line, 4), text_from(CODES[i])))
-                        return true;
-        return false;
-}
-
-static FateKind class_of_mail(const Reply *a, Text line)
-{
-        if (a->status >= 200 && a->status < 300)
-                return FATE_ACCEPTED;
-        if (a->status < 500)
-                return FATE_TEMPORARY;
-        return mailbox_is_gone(a, line) ? FATE_GONE : FATE_PERMANENT;
+        Blame blame = mail_blame(code, a->line, a->is_of_recipient, arena);
+        if (blame == BLAME_ADDRESS && a->status == 554 &&
+            !a->is_of_recipient) /* the transaction has failed as a whole */
+                blame = BLAME_MAILBOX;
+        if (result->kind == FATE_PERMANENT) {
+                result->blame = blame;
+                result->kind = blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
+        } else if (a->is_of_recipient && !blame_is_ours(blame) && !text_starts(code, TEXT("4.3."))) {
+                result->blame = BLAME_MAILBOX;
+        }
 }
 
 /* Who does not know us yet ("greylisting") asks us to come back later without saying when: it is minutes, not seconds.
@@ -418,7 +437,7 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
 {
         Text line = outside(channel, arena, a->line), code;
         result->is_of_target = a->status == 421 || is_about_us(a);
-        result->kind = class_of_mail(a, line);
+        result->kind = a->status / 100 == 2 ? FATE_ACCEPTED : a->status < 500 ? FATE_TEMPORARY : FATE_PERMANENT;
         if (a->status >= 500 && is_about_us(a)) {
                 scope_apply(REFUSAL_ACCOUNT, result);
                 return arena_textf(arena, TEXT_F "; check user, password and tls of channel \"" TEXT_F "\"",
@@ -427,9 +446,12 @@ static Text mail_judge(const Reply *a, const Channel *channel, Arena *arena, Fat
         const char *words = mail_words(line, &code);
         if (result->kind != FATE_ACCEPTED)
                 scope_apply(refusal_of_smtp(a, code, arena), result);
+        if (result->kind != FATE_ACCEPTED && !result->is_of_target)
+                mail_blame_apply(a, code, arena, result);
         words_keep(result->said, line);
-        return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
-                           words[0] ? ": " : "", words);
+        return arena_textf(arena, "SMTP %d%s" TEXT_F "%s%s%s", a->status, code.len > 0 ? " " : "", TEXT_ARG(code),
+                           words[0] ? ": " : "", words,
+                           result->blame == BLAME_AUTHENTICATION ? blame_advice(result->blame) : "");
 }
 
 /* 500 is what one address of it does with our message. */
@@ -448,7 +470,7 @@ static bool credential_fails(const Reply *a)
 
 void answer_judge(const Reply *answer, const Channel *channel, WallTime now, Arena *arena, Fate *ret)
 {
-        *ret = (Fate){ .code = answer->status, .took = answer->took };
+        *ret = (Fate){ .code = answer->status, .took = answer->took, .was_repeated = answer->was_repeated };
         if (answer->retry_after.data)
                 (void)retry_after_parse(answer->retry_after, now, &ret->retry_after);
         ret->is_unknown = answer->was_repeated || (answer->fault != FAULT_NONE && answer->was_sent);

@@ -266,7 +266,7 @@ static void way_learn(Channels *t, Way *lane, Delivery *d, WallTime now, Channel
         works_note(lane, d->fate.health, host_failures, ret);
         if (d->fate.kind == FATE_ACCEPTED)
                 accepted_note(lane, ret);
-        else
+        else if (!is_for_customer(d->message) || d->fate.blame == BLAME_UNKNOWN) /* else: outbox/customer_health.h */
                 lane_note(lane, d, host_was_broken, now, ret);
 }
 

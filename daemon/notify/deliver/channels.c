@@ -95,6 +95,18 @@ Way *host_named(Channels *t, Text name)
         return host ? host : way_new(t, name, true);
 }
 
+static void partners_link(const Channels *t)
+{
+        const Channel *copy = t->config ? t->config->customers.channel : NULL;
+        Way *customers = copy ? *slot_of(t, copy->name) : NULL,
+            *staff = copy ? *slot_of(t, copy->original->name) : NULL;
+        if (!customers || !staff)
+                return;
+        customers->partner = staff;
+        customers->yields = true;
+        staff->partner = customers;
+}
+
 static void lane_aim(Channels *t, Way *lane, const Channel *channel)
 {
         lane->host = host_named(t, channel ? channel->target : TEXT(""));
@@ -104,6 +116,7 @@ static void lane_aim(Channels *t, Way *lane, const Channel *channel)
                        channel ? channel->rate_window : SPAN_ZERO);
         if (!channel)
                 return;
+        partners_link(t);
         lane->limit = (size_t)channel->in_flight;
         lane->host->limit = MAX_OF(lane->host->limit, lane->limit);
 }
@@ -226,6 +239,7 @@ void channels_aim(Channels *table, const Config *config)
         for (size_t i = 0; i < t->way_count; i++) {
                 Way *way = t->ways[i];
                 way->is_in[LINE_SEND] = way->is_in[LINE_FETCH] = false;
+                way->partner = NULL;
                 if (!is_first)
                         way->blocked_until = way->paused_until;
                 if (way->is_host)

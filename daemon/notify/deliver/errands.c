@@ -9,6 +9,8 @@ enum {
 };
 
 static const Span SHORT_PAUSE = { INT64_C(30) * 1000000 };
+/* When a shared rate limit has room again, staff's messages get it so long before the customers'. */
+static const Span HEAD_START = { 1000000 };
 
 /* ---- a heap of all that are due --------------------------------------------------------------------------------- */
 
@@ -76,6 +78,33 @@ static bool has_room_worth_it(const Way *lane)
         return way_room(lane) > 0 && way_room(lane) * 4 >= lane->load;
 }
 
+static bool shares_rate(const Way *lane)
+{
+        return lane->partner && lane->rate.capacity > 0 && lane->partner->rate.capacity > 0;
+}
+
+static WallTime lane_free_at(const Way *lane)
+{
+        const WallTime own = rate_free_at(&lane->rate, lane->load);
+        if (!shares_rate(lane))
+                return own;
+        const Way *staff = lane->yields ? lane->partner : lane;
+        const WallTime both =
+                rate_shared_free_at(&staff->rate, &staff->partner->rate, lane->load + lane->partner->load);
+        return wall_later(own, lane->yields && both.us != WALL_NEVER.us ? wall_add(both, HEAD_START) : both);
+}
+
+static size_t lane_rate_room(const Way *lane, WallTime now)
+{
+        const size_t own = rate_room(&lane->rate, lane->load, now);
+        if (!shares_rate(lane))
+                return own;
+        const Way *staff = lane->yields ? lane->partner : lane;
+        const size_t both = rate_shared_room(&staff->rate, &staff->partner->rate, lane->load + lane->partner->load,
+                                             lane->yields ? wall_sub(now, HEAD_START) : now);
+        return MIN_OF(own, both);
+}
+
 static WallTime lane_due_at(Way *lane)
 {
         Way *host = lane->host;
@@ -88,7 +117,7 @@ static WallTime lane_due_at(Way *lane)
         if (lane->fetch_at.us == WALL_NEVER.us || !has_room_worth_it(lane))
                 return WALL_NEVER;
         if (way_room(host) > 0)
-                return wall_later(lane->fetch_at, rate_free_at(&lane->rate, lane->load));
+                return wall_later(lane->fetch_at, lane_free_at(lane));
         line_put(&host->fetchers, lane);
         return WALL_NEVER;
 }
@@ -98,6 +127,8 @@ void way_schedule(Channels *t, Way *way)
         t->visits++;
         bool is_tried = way->is_host && way->is_broken && way->load == 0 && !way->is_idle;
         heap_set(t, way, !way->is_host ? lane_due_at(way) : is_tried ? way->blocked_until : WALL_NEVER);
+        if (shares_rate(way))
+                heap_set(t, way->partner, lane_due_at(way->partner));
         line_put(&t->changed, way);
 }
 
@@ -148,7 +179,7 @@ static bool lane_pauses(Way *lane, ErrandKind kind, WallTime now)
 
 static size_t fetch_count(const Way *lane, size_t room, WallTime now)
 {
-        room = MIN_OF(room, rate_room(&lane->rate, lane->load, now));
+        room = MIN_OF(room, lane_rate_room(lane, now));
         return MIN_OF(room, MIN_OF(way_room(lane), way_room(lane->host)));
 }
 
@@ -292,8 +323,7 @@ bool channels_has_room(Channels *table, Text channel, WallTime now)
         if (t->is_shared && (lane->host->is_elsewhere || lane->fetch_at.us <= now.us))
                 return false; /* nor does it overtake what another instance has left in the store */
         bool has_queue = lane->wakes || lane->fetch_at.us <= now.us;
-        if ((has_queue && (lane->rate.capacity > 0 || lane->in_order > 0)) ||
-            wall_before(now, rate_free_at(&lane->rate, lane->load)))
+        if ((has_queue && (lane->rate.capacity > 0 || lane->in_order > 0)) || wall_before(now, lane_free_at(lane)))
                 return false;
         return !lane->is_broken && !lane->host->is_broken && lane->blocked_until.us <= now.us && way_room(lane) > 0 &&
                way_room(lane->host) > 0;

@@ -46,6 +46,23 @@ size_t rate_room(const RateWindow *rate, size_t pending, WallTime now)
         return room;
 }
 
+/* The result that has to leave the window is found by merging both from their newest. */
+WallTime rate_shared_free_at(const RateWindow *rate, const RateWindow *other, size_t pending)
+{
+        WallTime at = WALL_NEVER;
+        for (size_t own = rate->capacity, others = other->capacity; pending < rate->capacity; pending++) {
+                const bool is_others = others > 0 && wall_before(sent_at(rate, own - 1), sent_at(other, others - 1));
+                at = wall_add(is_others ? sent_at(other, --others) : sent_at(rate, --own), rate->window);
+        }
+        return at;
+}
+
+size_t rate_shared_room(const RateWindow *rate, const RateWindow *other, size_t pending, WallTime now)
+{
+        const size_t room = rate_room(rate, pending, now), taken = other->capacity - rate_room(other, 0, now);
+        return room - MIN_OF(taken, room);
+}
+
 void rate_shift(RateWindow *rate, Span by)
 {
         for (size_t i = 0; i < rate->capacity; i++)

@@ -19,6 +19,10 @@ void rate_record(RateWindow *rate, WallTime now);
 WallTime rate_free_at(const RateWindow *rate, size_t pending);
 size_t rate_room(const RateWindow *rate, size_t pending, WallTime now);
 
+/* The same if the results in `other` count too. Both must have a limit, and the same window. */
+WallTime rate_shared_free_at(const RateWindow *rate, const RateWindow *other, size_t pending);
+size_t rate_shared_room(const RateWindow *rate, const RateWindow *other, size_t pending, WallTime now);
+
 /* The wall clock was stepped. */
 void rate_shift(RateWindow *rate, Span by);
 /* For other instances: a member of the object that is open in the writer. */

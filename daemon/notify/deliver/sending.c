@@ -34,16 +34,26 @@ Responsiveness lane_responsiveness(const Channels *t, const Way *lane, const Del
 /* Until it works again one at a time shows whether it does. */
 static bool has_place(const Way *way)
 {
+        const Way *staff = way->yields ? way->partner : way;
+        if (way->partner && (way->out + way->partner->out >= staff->limit || (way->yields && staff->first)))
+                return false;
         return way->out < (way->is_broken || way->in_order > 0 ? 1 : way->limit);
 }
 
-void lane_line_up(Channels *t, Way *lane)
+static void lane_offer(Channels *t, Way *lane)
 {
         t->visits++;
         if (lane->first && has_place(lane) && !lane->is_reserving)
                 line_put(&lane->host->senders, lane);
         if (lane->host->senders.first && has_place(lane->host))
                 line_put(&t->senders, lane->host);
+}
+
+void lane_line_up(Channels *t, Way *lane)
+{
+        lane_offer(t, lane);
+        if (lane->partner)
+                lane_offer(t, lane->partner);
 }
 
 /* From now on it is out, also if it is not sent. */
@@ -265,6 +275,8 @@ void channels_settle(Channels *table, Delivery *delivery)
         Way *lane = way_of(t, d->about->channel);
         t->out--;
         t->out_bytes -= d->bytes;
+        if (!d->has_slot && lane->partner) /* it may have waited for this one */
+                lane_offer(t, lane->partner);
         if (!d->has_slot)
                 return;
         must(lane->out > 0 && lane->host->out > 0);

@@ -142,10 +142,20 @@ void channels_hear(Channels *table, const JsonValue *ways)
                 way_hear(t, walk.value);
 }
 
+/* The customers' messages leave from the instance that has the staff's, which can then keep the limits for both. */
 Text channels_host(Channels *table, Text channel)
 {
         CLEANUP(channels_unlock) Channels *t = channels_lock(table);
-        return way_named(t, channel)->host->name;
+        const Channel *copy = t->config ? t->config->customers.channel : NULL;
+        return way_named(t, copy && text_equal(copy->name, channel) ? copy->original->name : channel)->host->name;
+}
+
+static void lease_apply(Channels *t, Text name, bool is_here)
+{
+        Way *host = host_named(t, name);
+        host->is_here |= is_here;
+        host->is_elsewhere |= !is_here;
+        line_put(&t->leased, host);
 }
 
 void channels_lease(Channels *table, const HostLease *leases, size_t count)
@@ -154,11 +164,11 @@ void channels_lease(Channels *table, const HostLease *leases, size_t count)
         t->is_shared = true;
         for (Way *host = t->leased.first; host; host = host->next[LINE_LEASE])
                 host->is_here = host->is_elsewhere = false;
+        const Channel *copy = t->config ? t->config->customers.channel : NULL;
         for (size_t i = 0; i < count; i++) {
-                Way *host = host_named(t, leases[i].host);
-                host->is_here |= leases[i].is_here;
-                host->is_elsewhere |= !leases[i].is_here;
-                line_put(&t->leased, host);
+                lease_apply(t, leases[i].host, leases[i].is_here);
+                if (copy && text_equal(leases[i].host, copy->original->target))
+                        lease_apply(t, copy->target, leases[i].is_here);
         }
         Line all = t->leased;
         t->leased = (Line){ .kind = LINE_LEASE };

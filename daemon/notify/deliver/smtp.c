@@ -285,7 +285,8 @@ static uint64_t settings_hash(const Channel *c, Text token)
 /* An idle session with these settings, or a new one. NULL if the account has no connection to spare. */
 static SmtpSession *session_acquire(SmtpPool *pool, const Channel *channel, Text token)
 {
-        const uint64_t account = text_hash(channel->target) * 31 + text_hash(channel->user);
+        const Channel *limits = channel->original ? channel->original : channel;
+        const uint64_t account = text_hash(limits->target) * 31 + text_hash(channel->user);
         const uint64_t settings = settings_hash(channel, token);
         SmtpSession *idle = NULL, *idle_of_account = NULL;
         int connections = 0;
@@ -299,7 +300,7 @@ static SmtpSession *session_acquire(SmtpPool *pool, const Channel *channel, Text
                 idle = s;
                 idle_of_account = s->account == account ? s : idle_of_account;
         }
-        bool is_account_full = channel->user.data && channel->in_flight > 0 && connections >= channel->in_flight;
+        bool is_account_full = channel->user.data && limits->in_flight > 0 && connections >= limits->in_flight;
         if (is_account_full || pool->session_count == SESSIONS_MAX) {
                 SmtpSession *evicted = is_account_full ? idle_of_account : idle;
                 if (!evicted)

@@ -36,6 +36,8 @@ struct Way {
         bool is_host;
         Way *host;               /* of a channel; never NULL */
         Way *channels, *sibling; /* of a host; the next of them */
+        Way *partner;            /* of a channel and its copy for customers: the other. Its limits hold for both */
+        bool yields;             /* it is that copy */
         Way *next[LINE_KIND_MAX];
         bool is_in[LINE_KIND_MAX];
         Line senders, fetchers; /* of a host */

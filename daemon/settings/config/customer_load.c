@@ -3,7 +3,7 @@
 #include "values/contact_address.h"
 
 enum {
-        RATE_SHARE = 4 /* customers get a quarter of a channel's rate limit, since the provider counts both together */
+        RATE_SHARE = 4 /* customers take at most a quarter of a channel's rate limit, so that alerts find room */
 };
 
 static void kinds_read(Loader *l, const Setting *group, CustomerPlan *plan)
@@ -33,6 +33,7 @@ static const Channel *channel_copy(Loader *l, const Channel *original)
         *copy = *original;
         copy->name = arena_join(l->arena, original->name, TEXT(":customers")); /* no configured name has a colon */
         copy->target = arena_join(l->arena, original->target, TEXT(" (customers)"));
+        copy->original = original;
         copy->in_flight = 1;
         copy->person_count = 0;
         copy->rate_messages = (original->rate_messages + RATE_SHARE - 1) / RATE_SHARE;

@@ -16,6 +16,14 @@ int outbox_enable_channel(Session *session, Text channel, Text recipient) MUST_C
 int outbox_send_link(Session *session, Text person, WallTime now) MUST_CHECK;
 /* Answers a person's reply on the type of channel it came by, once per key. */
 int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute route, Text key, Text words, WallTime now) MUST_CHECK;
-/* Records a bounce: the next channel is used. FATE_GONE also disables the address until a reload; FATE_PERMANENT does not.
+
+typedef struct Bounce {
+        int64_t case_number;
+        Text person; /* whose mail has come back */
+        Blame blame;
+        Text status, address; /* "5.1.1", and the address that failed; either may be absent */
+} Bounce;
+
+/* Records a bounce: the next channel is used. BLAME_ADDRESS also disables a person's address until a reload.
  * -EAGAIN: the result of sending is not stored yet. */
-int outbox_bounce(Session *session, int64_t case_number, Text person, FateKind kind, Text detail, WallTime now) MUST_CHECK;
+int outbox_bounce(Session *session, const Bounce *bounce, WallTime now) MUST_CHECK;

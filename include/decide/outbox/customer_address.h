@@ -49,5 +49,6 @@ int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHEC
  * bounce, which the customer's link has disproved. */
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
 int customer_resume(Session *session, Text address_hash, WallTime now) MUST_CHECK;
-/* Ends a mail that was refused or has come back. If its address does not exist, that gets no more. The caller saves the row. */
+/* Ends a message that was refused or has come back, by its fate's blame. An address that does not exist, or has unsubscribed,
+ * gets no more. The caller saves the row. */
 int customer_message_bounced(Txn *tx, Delivery *row) MUST_CHECK;

@@ -46,6 +46,23 @@ typedef enum FateKind {
 
 const char *fate_kind_text(FateKind kind); /* "accepted", "temporary", "permanent", "gone", "withdrawn" */
 
+/* Who is at fault for a refusal, where the receiver says so. */
+typedef enum Blame {
+        BLAME_UNKNOWN,
+        BLAME_ADDRESS,        /* it does not exist */
+        BLAME_MAILBOX,        /* this recipient does not take this message, or not now; the address may work */
+        BLAME_UNSUBSCRIBED,   /* the recipient has told the provider to stop */
+        BLAME_SENDER,         /* our address, server or account */
+        BLAME_AUTHENTICATION, /* the same, for lack of SPF or DKIM */
+} Blame;
+
+static inline bool blame_is_ours(Blame blame)
+{
+        return blame == BLAME_SENDER || blame == BLAME_AUTHENTICATION;
+}
+
+const char *blame_advice(Blame blame); /* to append to a detail; "" if there is none */
+
 /* What a result says of its channel that was not known before. */
 typedef enum HealthNews {
         HEALTH_SAME,
@@ -67,12 +84,14 @@ typedef struct Fate {
         Span retry_after; /* what the receiver asks for; 0: nothing */
         Span took;
         bool is_unknown; /* it may have arrived without our hearing of it: whatever is sent next is a possible repeat */
+        bool was_repeated; /* this try itself was sent twice: see Reply */
         bool is_of_target; /* the receiver does not work, whatever it is sent; else it is about this message */
         bool is_of_host;   /* and neither do others of its host: no answer, or a gateway's */
         bool is_blocking;  /* temporary, but a credential or quota blocks the whole channel: fall back without waiting */
         bool is_ambiguous; /* the receiver was reached, and may be failing only for this recipient or message */
         bool is_rejection; /* temporary, but possibly final, as HTTP 404: fall back without waiting, and retry soon */
         bool is_page;      /* accepted, but with an HTML page, as from a sign-in proxy */
+        Blame blame;
         HealthNews health;  /* what channels_learn() made of it */
         char detail[FATE_DETAIL_BYTES]; /* one line for people: no secret, no URL query, no customer's text */
         char receipt[RECEIPT_BYTES];    /* what the receiver calls the message, if it can be changed; "": nothing */

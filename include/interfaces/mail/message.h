@@ -8,6 +8,7 @@
 #pragma once
 
 #include "base/arena.h"
+#include "case/delivery.h"
 
 enum {
         MAIL_BYTES_MAX = 1 << 20,
@@ -24,7 +25,7 @@ typedef struct MailMessage {
         bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
         bool has_failed;         /* the report is final, not a delay warning */
-        bool is_address_unknown; /* the failure concerns the address, not only this mail */
+        Blame blame;             /* for the failure */
         Text failed_reply_to;    /* Reply-To of the returned mail, if it is quoted */
         Text failed_recipient, status; /* "ana@example.com", "5.1.1": of the first for whom it is final; absent: for none */
         Text failed_id;                /* Message-ID of the mail that came back, if it is quoted */

@@ -472,6 +472,18 @@
           "notifications were given up", \
           "They failed on all of their recipients' channels within the last day, and are still needed.", \
           "closedloopctl deliveries --failed shows why. Fix the cause, then run closedloopctl retry --failed.") \
+        X(SENDER_REFUSED, ERR, "2decf83814c6430bb84f3fc6b1db08ca", \
+          "mail to customers is refused because of its sender", \
+          "A mail server rejects our sender address, server or account. The customers' addresses stay in use.", \
+          "closedloopctl deliveries --failed lists the messages. Check the sender's SPF, DKIM and DMARC records, its " \
+          "permission to relay, and block lists, then run closedloopctl retry --failed. This ends with a later message " \
+          "that does not bounce, or with closedloopctl audit --dismiss.") \
+        X(CUSTOMERS_UNREACHED, ERR, "2886d64982ef4db88c79d719ad693eda", \
+          "no message reaches a customer", \
+          "The addresses of many customers in a row were invalid or refused, and none was accepted.", \
+          "closedloopctl case NUMBER shows why. Check the source's email or phone field, " \
+          "customer_messages.calling_code, and the relay's DNS. This ends with a later message that does not bounce, " \
+          "or with closedloopctl audit --dismiss.") \
         X(CHANNEL_WORKS, NOTICE, "8fc5b51d4d0748f1931295d6965eac72", \
           "a channel works again", \
           "The receiver accepted a notification after several failures.", \

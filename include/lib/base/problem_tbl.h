@@ -65,6 +65,8 @@
         X(WEBHOOK_PAGE,         "webhook_answers_html",     AT_ONCE,   INSTANCE) \
         X(DELIVERIES_LATE,      "notifications_late",       LATER,     INSTANCE) \
         X(DELIVERIES_GIVEN_UP,  "notifications_given_up",   LATER,     SHARED) \
+        X(SENDER_REFUSED,       "customer_sender_refused",  AT_ONCE,   SHARED) \
+        X(CUSTOMERS_UNREACHED,  "customers_unreachable",    AT_ONCE,   SHARED) \
         X(INBOX_UNREACHABLE,    "inbox_unreachable",        LATER,     INSTANCE) \
         X(INBOX_LOGIN,          "inbox_login_refused",      LATER,     INSTANCE) \
         X(INBOX_REFUSED,        "inbox_folder_refused",     LATER,     INSTANCE) \

@@ -46,6 +46,8 @@ typedef enum MailTls {
         MAIL_TLS_NONE,
 } MailTls;
 
+typedef struct ReplyRule ReplyRule; /* see deliver/reply_rule.h */
+
 typedef struct Channel {
         Text name;
         const ChannelDriver *driver;
@@ -60,6 +62,7 @@ typedef struct Channel {
         bool is_bearer;               /* the token is sent in a header */
         Text method, content_type, headers; /* webhook; headers: lines, each ended by CR LF. Absent: as for chats */
         Body body;
+        const ReplyRule *replies; /* webhook: the first of them; NULL: the status decides */
         bool needs_email, needs_phone; /* of each reader */
         Text to;                      /* telegram: the chat; ntfy: the topic; slack-app: the room, if it is one */
         Text from_name, from_address; /* email */
@@ -85,6 +88,7 @@ typedef struct Channel {
         Span timeout;
         Span patience; /* how long a temporary failure may last before the person's next channel is tried */
         Span give_up;  /* how long it is retried at all */
+        const struct Channel *original; /* of the customers' copy, which shares its limits; else NULL */
 } Channel;
 
 /* Which address of a customer it takes; else the phone number. */

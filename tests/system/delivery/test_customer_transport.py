@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from harness.company import complaint
-from harness.core import Env
+from harness.core import Env, eventually
 from harness.forms import Page
+from harness.mailserver import Dovecot
 
 from delivery.test_customer_messages import Shop
 
@@ -30,3 +32,94 @@ def test_an_unsubscription_holds_for_every_spelling_of_a_number(env: Env) -> Non
     for number in (3, 4, 5):
         shop.dropped(number, "unsubscribed")
     assert len(list(shop.receivers.records("http", "/sms"))) == 2
+
+
+def problems(shop: Shop) -> list[str]:
+    return [trouble["problem"] for trouble in shop.ctl("status")["troubles"]]
+
+
+def customers(first: int, count: int, mail: str) -> list[dict]:
+    return [complaint(f"C{n}", "ana", mail=mail.format(n)) for n in range(first, first + count)]
+
+
+def test_a_bad_address_is_no_alarm_but_thirty_in_a_row_are(env: Env) -> None:
+    shop = Shop(env)
+    shop.files["channels.d/mail.conf"]["channels"][0]["patience"] = "1 second"
+    shop.receivers.smtp("RCPT", {"match": "@exmaple.org", "reply": "450 4.1.2 Domain not found"})
+    shop.start(*customers(1, 1, "c{}@exmaple.org")).dropped(1, "4.1.2")
+    shop.receivers.smtp("RCPT", {"match": "@gone.example", "reply": "550 No such user here"})
+    shop.produce(*customers(2, 14, "c{}@gone.example"), *customers(16, 14, "c{} at example.org"), complaint("Olga", "ana"))
+    shop.dropped(15, "No such user")
+    shop.dropped(30, "no valid")
+    shop.ctl("attempt", 2, "--by", "ana")
+    shop.dropped(2, "the address does not exist")
+    assert not problems(shop) and not shop.mails("otto@example.com")
+
+    shop.produce(*customers(31, 1, "c{}@gone.example"))
+    shop.mail("otto@example.com", "30 of the last 30 customers")
+    shop.kill()
+    eventually(lambda: problems(shop) == ["customers_unreachable"], "a restart does not end the problem")
+    shop.produce(*customers(32, 1, "c{}@example.org"))
+    eventually(lambda: not problems(shop), "an accepted message ends it")
+    assert len(shop.mails("otto@example.com")) == 1
+
+
+def test_bounces_for_our_sender_are_one_problem_and_block_no_address(env: Env) -> None:
+    shop, server = Shop(env), env.cleanup.enter_context(Dovecot(env.folder / "dovecot"))
+    shop.main["inbox"] = server.settings()
+    shop.start(*customers(1, 3, "c{}@example.org")).mail("c3@example.org", "received")
+    for envelope in [envelope for envelope, _ in shop.receivers.mails() if envelope["to"][0].endswith(".org")]:
+        server.deliver((f"Return-Path: <>\nFrom: MAILER-DAEMON@example.com\nTo: {envelope['from']}\nSubject: Undelivered\n"
+                        f"Content-Type: message/delivery-status\n\nFinal-Recipient: rfc822; {envelope['to'][0]}\nAction: failed\n"
+                        "Status: 5.7.26\n").encode(), to=envelope["from"])
+    shop.mail("otto@example.com", "SPF and DKIM")
+    eventually(lambda: len(shop.ctl("deliveries", "--failed")) == 3, "the deliveries count as failed")
+    assert problems(shop) == ["customer_sender_refused"]
+    shop.ctl("retry", "--failed")
+    eventually(lambda: sum(envelope["to"] == ["c3@example.org"] for envelope, _ in shop.receivers.mails()) == 2, "it is sent again")
+    assert problems(shop) == ["customer_sender_refused"] and len(shop.mails("otto@example.com")) == 1
+    assert shop.ctl("audit", "--dismiss")["dismissed"] == 1
+    eventually(lambda: not problems(shop), "it is dismissed")
+
+
+def test_replies_say_what_the_body_of_a_response_means(env: Env) -> None:
+    shop = with_sms(env, {"replies": (
+        {"status": 400, "at": "code", "is": "21610", "means": "unsubscribed"},
+        {"status": 400, "at": "[0].errorCode", "is": "UNABLE_TO_LOCK_ROW", "means": "retry"},
+        {"status": 200, "at": "messages[0].status", "is": "0", "means": "accepted"},
+        {"status": 200, "means": "failed"},
+        {"status": 207, "at": "numErrors", "means": "failed"})})
+    shop.receivers.http("/sms", *({"status": status, "body": json.dumps(body), "times": 1} for status, body in [
+        (400, {"code": 21610}), (400, [{"errorCode": "UNABLE_TO_LOCK_ROW"}]), (200, {"messages": [{"status": "0"}]}),
+        (200, {"messages": [{"status": "9"}]}), (207, {"numErrors": 1})]))
+    shop.start(complaint("Stop", "ana", phone="07700 900001")).dropped(1, "the recipient has unsubscribed")
+    shop.ctl("attempt", 1, "--by", "ana")
+    shop.dropped(1, "the customer has unsubscribed")
+    assert not problems(shop) and "unsubscribed" in json.dumps(shop.ctl("export", "--customer", "Stop")["beside"])
+
+    shop.produce(complaint("Locked", "ana", phone="07700 900002"))
+    shop.dropped(2, "messages[0].status 0: accepted")
+    assert not shop.mails("otto@example.com")
+    shop.produce(complaint("No credit", "ana", phone="07700 900003"), complaint("Partly", "ana", phone="07700 900004"))
+    eventually(lambda: len(shop.ctl("deliveries", "--failed")) == 2, "both have failed")
+    assert len(list(shop.receivers.records("http", "/sms"))) == 5
+
+
+@pytest.mark.parametrize("step", [{"hang": True}, {"drop": "after"}], ids=["slow", "closed"])
+def test_a_message_that_may_have_arrived_is_repeated_once(env: Env, step: dict) -> None:
+    shop = with_sms(env, {"timeout": "1 second"})
+    shop.receivers.http("/sms", step)
+    shop.start(complaint("Slow", "ana", phone="07700 900001")).dropped(1, "it may have arrived; not repeated")
+    shop.mail("otto@example.com", "it may have arrived")
+    assert shop.ctl("retry", "--failed")["queued"] == 0 and len(list(shop.receivers.records("http", "/sms"))) == 2
+
+
+def test_a_providers_limits_hold_for_staff_and_customers_together(env: Env) -> None:
+    shop = Shop(env)
+    shop.files["channels.d/mail.conf"]["channels"][0].update({"in_flight": 2, "rate_limit": {"messages": 8, "per": "2 seconds"}})
+    shop.receivers.smtp("END", {"delay": 0.05})
+    shop.start(*(complaint(f"C{n}", rep, mail=f"c{n}@example.org") for n, rep in enumerate(["ana", "ben", "dan", "eva"] * 4)))
+    mails = shop.receivers.await_records(20, "mail")
+    assert len({mail["connection"] for mail in mails}) <= 2
+    assert all(ninth["at_us"] - first["at_us"] >= 2e6 for first, ninth in zip(mails, mails[8:], strict=False))
+    assert sum(mail["to"][0].endswith(".com") for mail in mails) == 16

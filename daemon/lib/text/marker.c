@@ -1,4 +1,4 @@
-#include "marker.h"
+#include "text/marker.h"
 
 #include <strings.h>
 
