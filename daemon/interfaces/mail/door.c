@@ -200,7 +200,8 @@ static void on_customer_bounce(Request *q)
                 mail_end(d, false);
                 return;
         }
-        q->act = (Act){ EVENT_UNDELIVERED, d->addressee.case_number, .done = on_undelivered, .userdata = d };
+        q->act = (Act){ EVENT_UNDELIVERED, d->addressee.case_number, .door = TEXT("mail"), .done = on_undelivered,
+                        .userdata = d };
         committer_act(d->door->backend->committer, &q->act);
 }
 
