@@ -53,6 +53,7 @@ static int sight_load(Session *session, int64_t case_number, Text reader, bool i
         r = case_forecast(&tx, &s, WALL_NEVER, 8, arena, &sight.outlook);
         if (r >= 0) {
                 sight.role = is_in_full ? RECIPIENT_PERSON : access_role(&s, reader);
+                sight.has_to_answer = access_has_to_answer(&s, reader);
                 values_take(&tx, &s, sight.reader, arena, &sight);
                 *ret = sight;
         }

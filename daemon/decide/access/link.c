@@ -14,13 +14,23 @@ static bool acts_for(const Subject *s, Text person, Text other)
         return party_is_somebody(found) && (text_equal(party_id(found), person) || group_has(found.group, person));
 }
 
+static bool keeps_follow_up(const Subject *s, Text person, const FollowUp *f)
+{
+        return acts_for(s, person, f->who) || group_has(roster_group(s->scene.roster, f->who), person);
+}
+
 static bool has_follow_up(const Subject *s, Text person)
 {
         for (size_t i = 0; i < s->c.follow_ups.count; i++)
-                if (acts_for(s, person, s->c.follow_ups.items[i].who) ||
-                    group_has(roster_group(s->scene.roster, s->c.follow_ups.items[i].who), person))
+                if (keeps_follow_up(s, person, &s->c.follow_ups.items[i]))
                         return true;
         return false;
+}
+
+bool access_has_to_answer(const Subject *s, Text person)
+{
+        const FollowUp *reply = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        return reply && keeps_follow_up(s, person, reply);
 }
 
 RecipientKind access_role(const Subject *s, Text person)
@@ -36,6 +46,7 @@ RecipientKind access_role(const Subject *s, Text person)
                 { owner.person && text_equal(owner.person->delegate, person), RECIPIENT_DELEGATE },
                 { text_equal(party_id(catch_all), person) || group_has(catch_all.group, person), RECIPIENT_CATCH_ALL },
                 { has_follow_up(s, person), RECIPIENT_PERSON },
+                { acts_for(s, person, s->c.owner), RECIPIENT_DELEGATE }, /* also after answering the customer */
         };
         for (size_t i = 0; i < COUNT_OF(roles); i++)
                 if (roles[i].holds)

@@ -14,6 +14,7 @@ typedef struct CaseSight {
         CaseOutlook outlook;
         const Person *reader;     /* the configuration's */
         RecipientKind role;       /* why it concerns them today; RECIPIENT_INFORM: it does not */
+        bool has_to_answer;       /* see access_has_to_answer() */
         Text values[WORDING_MAX]; /* what a message to them would say; of the customer's words only to who has to act */
         Text comment;             /* all of it */
 } CaseSight;

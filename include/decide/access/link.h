@@ -9,6 +9,8 @@
 
 /* Why the case concerns the person today. RECIPIENT_INFORM: it does not, and they are not shown the customer's words. */
 RecipientKind access_role(const Subject *s, Text person);
+/* A message from the customer waits for this person, who may therefore read the whole history, even as a former owner. */
+bool access_has_to_answer(const Subject *s, Text person);
 
 typedef struct CaseLink {
         const Principal *holder;
