@@ -20,9 +20,7 @@ static int row_open(const PageView *p, int64_t number, Arena *scratch)
         arena_reset(scratch);
         const int r = list_row_load(p, &(CaseHit){ .number = number }, scratch, &row);
         json_open(&p->q->json, '{');
-        if (r >= 0)
-                list_row_write(p, &row, false, scratch);
-        return r;
+        return r < 0 ? r : list_row_write(p, &row, false, scratch);
 }
 
 static int row_write(const PageView *p, int64_t number, Arena *scratch)

@@ -14,7 +14,37 @@ bool page_can_reassign(const PageView *p, const Case *c)
         return c->state != CASE_CLOSED && access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE;
 }
 
-void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
+int page_wish_write(const PageView *p, const Case *c, Arena *scratch)
+{
+        EventRow *newest = NULL;
+        const int count = c->state == CASE_OPEN && c->sequence > 1
+                                  ? store_events(session_store(p->session), c->number, PAGE_ALL, scratch, &newest)
+                                  : 0;
+        const EventRow *wish = events_wish(newest, count, false), *timed = events_wish(newest, count, true);
+        if (wish) {
+                json_key(&p->q->json, "wish");
+                json_object(&p->q->json, J_TEXT("wanted", page_time(p, timed ? timed->event.due_at : WALL_NONE)),
+                            J_TEXT("text", grapheme_excerpt(scratch, wish->event.note, EXCERPT_CHARACTERS)));
+        }
+        return MIN_OF(count, 0);
+}
+
+/* A message that awaits an answer, and the next call. */
+static void pending_write(const PageView *p, const Case *c)
+{
+        const FollowUp *reply = follow_up_last(c->follow_ups, FOLLOW_UP_REPLY), *call = NULL;
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *f = &c->follow_ups.items[i];
+                if (work_is_pending_call(c, f) && (!call || wall_before(f->due_at, call->due_at)))
+                        call = f;
+        }
+        json_members(&p->q->json, J_TEXT("answer_by", page_time(p, reply ? reply->due_at : WALL_NONE)),
+                     J_BOOL("is_answer_late", reply && wall_before(reply->due_at, p->now)),
+                     J_TEXT("next_call", page_time(p, call ? call->due_at : WALL_NONE)),
+                     J_BOOL("is_appointment", call && call->is_appointment));
+}
+
+int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch)
 {
         JsonWriter *w = &p->q->json;
         const Case *c = &row->c;
@@ -48,4 +78,8 @@ void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scr
         for (size_t i = 0; i < tags.count; i++)
                 json_put_text(w, tags.texts[i]);
         json_close(w, ']');
+        if (is_comment)
+                return 0;
+        pending_write(p, c);
+        return row->is_full ? page_wish_write(p, c, scratch) : 0;
 }

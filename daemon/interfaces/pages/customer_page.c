@@ -1,141 +1,179 @@
-/* customer_page.c - the page behind the link in a message to the customer: progress, when to call, whether it is resolved,
- * and unsubscribing. Whoever has the link sees dates and the owner's name, and nothing else of the case. */
+/* customer_page.c - the page behind the link in a message to the customer. Its forms take a message, a time for the call and the
+ * answer to "Is it resolved?", and stop or resume the messages. customer_view.c has what it shows. */
 #include <errno.h>
 
 #include "base/clock.h"
+#include "customer_view.h"
 #include "outbox/customer.h"
 #include "outbox/customer_link.h"
 #include "query/links.h"
+#include "rules/timestamp.h"
 #include "templates.h"
 #include "visit.h"
 
 enum {
-        WISH_BYTES_MAX = 800 /* 200 characters in any script */
+        REPEAT_MINUTES = 10 /* within which the same message again is a second click */
 };
 
 typedef struct CustomerVisit {
         Visit *v;
         Text address_hash;
         bool is_expired;
+        unsigned status;   /* of a form that was refused ... */
+        const char *error; /* ... and why, as a phrase */
         /* read from the store */
         bool is_valid; /* the case exists, and its customer still has this address */
-        bool is_unsubscribed;
+        AddressState address_state;
         Case c;
+        WallTime due;    /* the posted time; unset: none, or an invalid one */
+        Text view;       /* JSON */
+        int32_t follows; /* the event in the conversation that the posted message comes after */
 } CustomerVisit;
 
+static void visit_load(CustomerVisit *x);
+
 /* ---- responses -------------------------------------------------------------------------------------------------- */
+
+static bool is_stopped(const CustomerVisit *x)
+{
+        return x->address_state >= ADDRESS_BOUNCED;
+}
 
 static void notice_answer(const CustomerVisit *x, unsigned status, const char *notice)
 {
         Buffer b = buffer_in(x->v->request->arena);
         JsonWriter w = json_writer(&b);
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
-                    J_BOOL("can_unsubscribe", status == 410 && !x->is_unsubscribed));
+                    J_BOOL("has_page", x->is_valid && !x->is_expired),
+                    J_BOOL("can_resume", status == 410 && is_stopped(x)),
+                    J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED));
         visit_answer_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
-static const char *stage_of(const Case *c)
-{
-        if (c->state != CASE_CLOSED)
-                return c->state == CASE_OPEN ? "open" : "working";
-        if (!case_takes_customer_view(c))
-                return "ended";
-        if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
-                return "working";
-        return c->customer_view == CUSTOMER_CONFIRMS ? "confirmed" : "closed";
-}
-
-static Text day_text(const CustomerVisit *x, const Zone *zone, WallTime t)
-{
-        return wall_is_set(t) ? wording_date(x->v->request->arena, x->v->language, zone_local(zone, t)) : TEXT_NONE;
-}
-
-/* error: a phrase, or NULL. */
-static void page_answer(const CustomerVisit *x, unsigned status, const char *error)
+/* What was typed comes back in the form that was posted, or in the one for messages if that form is gone. */
+static void page_answer(const CustomerVisit *x)
 {
         Visit *v = x->v;
-        Arena *arena = v->request->arena;
-        const Case *c = &x->c;
-        const WallTime now = clock_wall();
-        const Party owner = roster_party(&v->config->roster, c->owner, now);
-        const Zone *zone = party_is_somebody(owner) ? party_zone(owner) : v->config->zone;
-        const FollowUp *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        const WallTime appointment =
-                call && call->is_appointment && wall_before(now, call->due_at) ? call->due_at : WALL_NONE;
-        const WallTime received = wall_earlier(c->opened_at, c->submitted_at);
-        const char *stage = stage_of(c);
-        const bool is_completed = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
-
-        Buffer b = buffer_in(arena);
+        const bool is_answer = web_field(v->request, "resolved").data && case_takes_customer_view(&x->c);
+        Buffer b = buffer_in(v->request->arena);
         JsonWriter w = json_writer(&b);
-        json_object(&w, J_WORD("stage", stage), J_TEXT("owner", owner.person ? owner.person->name : TEXT_NONE),
-                    J_TEXT("received", wording_full_date(arena, v->language, zone_day(zone, received))),
-                    J_TEXT("received_day", day_text(x, zone, received)),
-                    J_TEXT("contacted", day_text(x, zone, c->state == CASE_OPEN ? WALL_NONE : c->contacted_at)),
-                    J_TEXT("completed", day_text(x, zone, is_completed ? c->closed_at : WALL_NONE)),
-                    J_TEXT("appointment",
-                           wording_time(arena, &(Reader){ zone, v->language }, WALL_NONE, appointment, DAY_NAMED)),
-                    J_TEXT("zone", zone->name), J_BOOL("is_reopened", c->customer_view == CUSTOMER_REJECTS),
-                    J_BOOL("is_claimed", case_claims_resolution(c)),
-                    J_BOOL("takes_answer", case_takes_customer_view(c)),
-                    J_BOOL("takes_wish", c->state == CASE_OPEN && !wall_is_set(appointment)),
-                    J_TEXT("closed", arena_textf(arena, "%lld", (long long)c->closed_at.us)),
-                    J_WORD("error", error ? phrase(v->language, error) : NULL),
-                    J_TEXT("comment", web_field(v->request, "comment")),
-                    J_BOOL("is_saved", !error && visit_parameter(v, "saved").data),
-                    J_BOOL("can_unsubscribe", !x->is_unsubscribed),
+        json_object(&w, J_RAW("view", x->view), J_WORD("error", x->error ? phrase(v->language, x->error) : NULL),
+                    J_WORD("posted", !x->error   ? NULL
+                                     : is_answer ? "answer"
+                                                 : "message"),
+                    J_TEXT("comment", web_field(v->request, "comment")), J_TEXT("when", web_field(v->request, "when")),
+                    J_BOOL("is_saved", !x->error && visit_parameter(v, "saved").data),
+                    J_BOOL("can_resume", is_stopped(x)),
+                    J_BOOL("can_unsubscribe", x->address_state != ADDRESS_UNSUBSCRIBED),
                     J_TEXT("privacy_url", v->config->customers.privacy_url));
-        visit_answer_public(v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
+        visit_answer_public(v, x->error ? x->status : 200, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
 
 /* ---- forms ------------------------------------------------------------------------------------------------------ */
 
 #define CHANGED PHRASE("Your request has moved on since this page was opened. Nothing was sent.")
 
+static void form_refuse(CustomerVisit *x, unsigned status, const char *error)
+{
+        x->status = status;
+        x->error = error;
+        visit_load(x);
+}
+
 static void on_recorded(void *userdata, Act *act)
 {
         CustomerVisit *x = userdata;
-        if (act->after.number > 0)
-                x->c = case_copy(x->v->request->arena, &act->after);
-        const bool was_rejected = act->kind == EVENT_REJECT && x->c.state == CASE_OPEN && act->note.len == 0;
+        const bool was_rejected = act->kind == EVENT_REJECT && act->after.state == CASE_OPEN && act->note.len == 0;
         if (act->is_done || was_rejected)
                 visit_redirect(x->v, TEXT("?saved"));
         else if (act->is_put_off)
-                page_answer(x, 503, PHRASE("Please try again in a minute."));
+                form_refuse(x, 503, PHRASE("Please try again in a minute."));
+        else if (act->invalid && strcmp(act->invalid, "due") == 0)
+                form_refuse(x, 422, PHRASE("Please choose a time in the next three months."));
         else if (act->invalid)
-                page_answer(x, 429, PHRASE("We have your earlier messages, and will contact you."));
+                form_refuse(x, 429,
+                            PHRASE("This message was not sent. We have your earlier messages, and will contact you."));
         else
-                page_answer(x, 409, CHANGED);
+                form_refuse(x, 409, CHANGED);
+}
+
+static Text comment_read(const Visit *v)
+{
+        return customer_links_remove(form_lines(v, "comment"), v->request->arena);
+}
+
+/* key: a second click is the same action. */
+static void form_record(CustomerVisit *x, EventKind kind, WallTime due, Text key)
+{
+        Visit *v = x->v;
+        v->q.act = (Act){ .kind = kind,
+                          .case_number = x->c.number,
+                          .case_id = x->c.id,
+                          .key = key,
+                          .note = comment_read(v),
+                          .due = due,
+                          .done = on_recorded,
+                          .userdata = x };
+        act_by_customer(&v->q.act);
+        committer_act(v->backend->committer, &v->q.act);
+}
+
+static void answer_post(CustomerVisit *x, Text resolved)
+{
+        int64_t closed_us = 0;
+        const bool names_closing = text_integer(web_field(x->v->request, "closed"), &closed_us);
+        const Text key = arena_textf(x->v->request->arena, "customer %lld %lld " TEXT_F, (long long)x->c.number,
+                                     (long long)closed_us, TEXT_ARG(resolved));
+        if (!text_is(resolved, "yes") && !text_is(resolved, "no"))
+                form_refuse(x, 422, PHRASE("Please answer yes or no."));
+        else if (names_closing && x->c.state == CASE_CLOSED && closed_us != x->c.closed_at.us)
+                form_refuse(x, 409, CHANGED);
+        else
+                form_record(x, text_is(resolved, "yes") ? EVENT_CONFIRM : EVENT_REJECT, WALL_NONE,
+                            names_closing ? key : TEXT_NONE);
+}
+
+static void message_post(CustomerVisit *x)
+{
+        const Text comment = comment_read(x->v);
+        const WallTime due = x->due;
+        const bool has_time = text_trim(web_field(x->v->request, "when")).len > 0;
+        const EventKind kind = customer_view_takes_wish(&x->c, clock_wall()) ? EVENT_PREFER : EVENT_NOTE;
+        const Text key =
+                arena_textf(x->v->request->arena, "customer %lld %s %d %lld %08x", (long long)x->c.number,
+                            event_kind_text(kind), (int)x->follows, (long long)due.us, (uint32_t)text_hash(comment));
+        if (has_time && kind != EVENT_PREFER)
+                form_refuse(x, 409, CHANGED);
+        else if (has_time && !wall_is_set(due))
+                form_refuse(x, 422, PHRASE("Please choose a time in the next three months."));
+        else if (!has_time && comment.len == 0)
+                form_refuse(x, 422,
+                            kind == EVENT_PREFER ? PHRASE("Please tell us when to call.")
+                                                 : PHRASE("Please write your message."));
+        else
+                form_record(x, kind, due, key);
 }
 
 static void form_post(CustomerVisit *x)
 {
-        Visit *v = x->v;
-        const Text resolved = web_field(v->request, "resolved"), comment = text_trim(web_field(v->request, "comment"));
-        const EventKind kind = !resolved.data ? EVENT_PREFER : text_is(resolved, "yes") ? EVENT_CONFIRM : EVENT_REJECT;
-        int64_t closed_us = 0;
-        const bool names_closing = resolved.data && text_integer(web_field(v->request, "closed"), &closed_us);
-        if (kind == EVENT_REJECT ? !text_is(resolved, "no") : kind == EVENT_PREFER && x->c.state == CASE_CLOSED) {
-                page_answer(x, 422, PHRASE("Please answer yes or no."));
-        } else if (kind == EVENT_PREFER && comment.len == 0) {
-                page_answer(x, 422, PHRASE("Please tell us when to call."));
-        } else if (comment.len > (kind == EVENT_PREFER ? WISH_BYTES_MAX : REQUEST_TEXT_BYTES_MAX)) {
-                page_answer(x, 422, PHRASE("Please shorten your text."));
-        } else if (names_closing && x->c.state == CASE_CLOSED && closed_us != x->c.closed_at.us) {
-                page_answer(x, 409, CHANGED);
-        } else {
-                v->q.act = (Act){ .kind = kind,
-                                  .case_number = x->c.number,
-                                  .case_id = x->c.id,
-                                  .note = customer_links_remove(comment, v->request->arena),
-                                  .done = on_recorded,
-                                  .userdata = x };
-                if (names_closing) /* a second click is the same action */
-                        v->q.act.key = arena_textf(v->request->arena, "customer %lld %lld " TEXT_F,
-                                                   (long long)x->c.number, (long long)closed_us, TEXT_ARG(resolved));
-                act_by_customer(&v->q.act);
-                committer_act(v->backend->committer, &v->q.act);
-        }
+        const Text resolved = web_field(x->v->request, "resolved");
+        if (comment_read(x->v).len > REQUEST_TEXT_BYTES_MAX)
+                form_refuse(x, 422, PHRASE("Please shorten your text."));
+        else if (resolved.data)
+                answer_post(x, resolved);
+        else
+                message_post(x);
+}
+
+static void resume_run(Request *q, Session *session, WallTime now)
+{
+        const CustomerVisit *x = q->userdata;
+        (void)store_answered(q, session, customer_resume(session, x->address_hash, now));
+}
+
+static void on_resumed(Request *q)
+{
+        notice_answer(q->userdata, q->error ? 503 : 200, q->error ? "busy" : "resumed");
 }
 
 static void unsubscribe_run(Request *q, Session *session, WallTime now)
@@ -153,15 +191,46 @@ static void on_unsubscribed(Request *q)
 
 /* ---- the request ------------------------------------------------------------------------------------------------ */
 
+/* The posted message itself is skipped if it has just been stored, so that a second click finds what the first did. */
+static int32_t predecessor_find(const CustomerVisit *x, const Conversation *all, WallTime now)
+{
+        const Text comment = comment_read(x->v);
+        for (size_t i = all->count; i-- > 0;) {
+                const ConversationEntry *e = &all->entries[i];
+                const bool is_same = e->kind == CONVERSATION_RECEIVED && text_equal(e->text, comment) &&
+                                     e->event->due_at.us == x->due.us &&
+                                     wall_since(now, e->at).us < REPEAT_MINUTES * SPAN_MINUTE.us;
+                if (e->event && !is_same)
+                        return e->sequence;
+        }
+        return 0;
+}
+
+static int view_load(CustomerVisit *x, const Txn *tx, const Subject *s)
+{
+        const Text when = text_trim(web_field(x->v->request, "when"));
+        Conversation all;
+        Buffer b = buffer_in(x->v->request->arena);
+        JsonWriter w = json_writer(&b);
+        const int r = conversation_load(tx, s, &all);
+        if (r < 0)
+                return r;
+        customer_view_write(tx, s, &all, x->v->language, &w);
+        x->view = buffer_text(&b);
+        if (when.len > 0 && !timestamp_said(when, customer_view_zone(s, tx->config), tx->now, true, &x->due))
+                x->due = WALL_NONE;
+        x->follows = predecessor_find(x, &all, tx->now);
+        return 0;
+}
+
 static void load_run(Request *q, Session *session, WallTime now)
 {
         CustomerVisit *x = q->userdata;
         CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
         Txn tx = txn_new(session, scratch, now);
         Subject s;
-        AddressState state;
-        int r = customer_hash_state(&tx, x->address_hash, &state);
-        x->is_unsubscribed = state >= ADDRESS_STOPPED;
+        int r = customer_hash_state(&tx, x->address_hash, &x->address_state);
+        x->is_valid = false;
         if (r >= 0)
                 r = link_resolve_case(tx.store, &x->v->link, scratch);
         if (r >= 0)
@@ -170,33 +239,41 @@ static void load_run(Request *q, Session *session, WallTime now)
                 x->c = case_copy(q->arena, &s.c);
                 x->is_valid = !case_is_forgotten(&s.c) && customer_address_has_hash(&tx, &s, x->address_hash);
                 x->v->language = customer_language(tx.config, s.response);
+                r = x->is_valid ? view_load(x, &tx, &s) : 0;
                 subject_done(&s);
         }
         (void)store_answered(q, session, r == -ESTALE || r == -ENOENT ? 0 : r);
 }
 
-/* Any link that was ever valid can unsubscribe. */
+/* Any link that was ever valid can unsubscribe and resume: after unsubscribing, no newer link comes. */
 static void on_loaded(Request *q)
 {
         CustomerVisit *x = q->userdata;
         Visit *v = x->v;
+        const bool is_post = v->request->is_post;
         const bool unsubscribes =
                 (visit_parameter(v, "unsubscribe").data || web_field(v->request, "List-Unsubscribe").data) &&
                 !web_field(v->request, "resolved").data;
         if (q->error) {
                 notice_answer(x, 503, "busy");
-        } else if (unsubscribes && v->request->is_post) {
-                request_init(q, v->backend, v->request->arena, on_unsubscribed, x);
-                request_update(q, unsubscribe_run);
+        } else if (is_post && (unsubscribes || visit_parameter(v, "resume").data)) {
+                request_init(q, v->backend, v->request->arena, unsubscribes ? on_unsubscribed : on_resumed, x);
+                request_update(q, unsubscribes ? unsubscribe_run : resume_run);
         } else if (unsubscribes) {
-                notice_answer(x, 200, x->is_unsubscribed ? "unsubscribed" : "unsubscribe");
+                notice_answer(x, 200, x->address_state == ADDRESS_UNSUBSCRIBED ? "unsubscribed" : "unsubscribe");
         } else if (x->is_expired || !x->is_valid) {
                 notice_answer(x, 410, "invalid");
-        } else if (v->request->is_post) {
+        } else if (is_post && !x->error) {
                 form_post(x);
         } else {
-                page_answer(x, 200, NULL);
+                page_answer(x);
         }
+}
+
+static void visit_load(CustomerVisit *x)
+{
+        request_init(&x->v->q, x->v->backend, x->v->request->arena, on_loaded, x);
+        request_query(&x->v->q, load_run);
 }
 
 void customer_page_serve(Visit *v)
@@ -209,6 +286,5 @@ void customer_page_serve(Visit *v)
                 notice_answer(x, 404, "invalid");
                 return;
         }
-        request_init(&v->q, v->backend, arena, on_loaded, x);
-        request_query(&v->q, load_run);
+        visit_load(x);
 }

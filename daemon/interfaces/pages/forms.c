@@ -38,6 +38,15 @@ Text form_field(Visit *v, const char *field, const char *missing)
         return value.len > 0 ? value : TEXT_NONE;
 }
 
+Text form_lines(const Visit *v, const char *field)
+{
+        Buffer b = buffer_in(v->request->arena);
+        Text rest = text_trim(web_field(v->request, field));
+        for (Text part; text_split(&rest, '\r', &part);)
+                buffer_put(&b, part);
+        return b.len > 0 ? buffer_text(&b) : TEXT_NONE;
+}
+
 /* A commitment is due at the end of the working day, or at midnight if that is less than an hour away. */
 static const char *day_end(const Visit *v, Text due)
 {
@@ -146,6 +155,13 @@ static const FormChoice CHOICES[] = {
         { "email-bounced", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "email", "bounced" },
         { "visit-missed", "tried", COMMAND_ATTEMPT, "attempt-note", NULL, "at", "visit", "no-answer" },
         { "appointment", "plan", COMMAND_APPOINTMENT, .time = "appointment-at" },
+        { "move", "move", COMMAND_APPOINTMENT, .time = "moved-at" },
+        { "cancel", "move", COMMAND_CANCEL },
+        { "message", "write", COMMAND_MESSAGE, "text", PHRASE("Write your message") },
+        { "dismiss", "", COMMAND_DISMISS },
+        { "unsubscribe", "consent", COMMAND_UNSUBSCRIBE },
+        { "unblock", "consent", COMMAND_UNBLOCK },
+        { "correct-address", "address", COMMAND_CORRECT },
         { "later", "later", COMMAND_PLAN, .time = "when" },
         { "note", "note", COMMAND_NOTE, "note", PHRASE("Write your note") },
         { "answer", "answer", COMMAND_NOTE, "answer-note", PHRASE("Write your answer") },
@@ -235,6 +251,8 @@ static void choice_fill(Visit *v, const FormChoice *choice)
                 correction_fill(v, a);
         else if (id == COMMAND_AMEND)
                 amendment_fill(v, a);
+        else if (id == COMMAND_MESSAGE)
+                a->text = form_lines(v, choice->note);
 }
 
 /* What follows a contact. Hidden fields are posted too, so a commitment counts only if nothing else was chosen. */
@@ -336,6 +354,33 @@ static void on_act(Request *q)
         (refused ? visit_show : act_next)(v);
 }
 
+static bool is_same_but_spaces(Text a, Text b)
+{
+        for (;; a = text_from_offset(a, 1), b = text_from_offset(b, 1)) {
+                a = text_trim(a);
+                b = text_trim(b);
+                if (a.len == 0 || b.len == 0 || a.data[0] != b.data[0])
+                        return a.len == 0 && b.len == 0;
+        }
+}
+
+/* An answer or a dismissal settles everything that the customer has written, so its author must have been shown all of it. */
+static void conversation_check(Visit *v, const JsonValue *page)
+{
+        const Text result = web_field(v->request, "result");
+        int64_t read = 0, last = 0;
+        if (!choices_have("message|dismiss|unsubscribe|unblock", result))
+                return;
+        (void)json_integer(json_get(json_get(page, TEXT("waiting")), TEXT("last")), &last);
+        if (!json_is_true(json_get(page, TEXT("can_converse"))))
+                v->refused = text_from(PHRASE("you cannot read the conversation of this case"));
+        else if (text_integer(web_field(v->request, "read"), &read) && read < last)
+                v->refused = text_from(PHRASE("the customer has written again; please read that first"));
+        else if (text_is(result, "message") &&
+                 is_same_but_spaces(form_lines(v, "text"), json_text(json_get(page, TEXT("draft")))))
+                visit_error(v, "text", PHRASE("Write your message between the greeting and your name"));
+}
+
 /* What only the case can tell to be missing. */
 static void closing_check(Visit *v, const JsonValue *page)
 {
@@ -369,6 +414,8 @@ static void on_looked(Request *q)
                 v->refused = text_from(PHRASE("only the owner and their managers can correct the outcome"));
         else if (is_theirs && hands_over && !new_owner_field(v) && !json_is_true(json_get(page, TEXT("can_reroute"))))
                 visit_error(v, "to", PHRASE("Choose a colleague"));
+        else if (is_theirs)
+                conversation_check(v, page);
         closing_check(v, page);
         if (is_theirs && v->errors.len == 0 && !v->refused.data)
                 act_next(v);

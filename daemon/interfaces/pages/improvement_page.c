@@ -145,7 +145,7 @@ static bool matches_write(const PageView *p, const Improvement *m, const char *k
                 r = list_row_load(p, &found.hits[i], q->arena, &row);
                 json_open(&q->json, '{');
                 if (r >= 0)
-                        list_row_write(p, &row, lists_comments, q->arena);
+                        r = list_row_write(p, &row, lists_comments, q->arena);
                 json_close(&q->json, '}');
         }
         json_close(&q->json, ']');

@@ -222,7 +222,9 @@ static bool listing_write(Listing *l)
                 if (!store_answered(q, l->view.session, r))
                         return false;
                 json_open(&q->json, '{');
-                list_row_write(&l->view, &row, l->query.lists_comments, scratch);
+                if (!store_answered(q, l->view.session,
+                                    list_row_write(&l->view, &row, l->query.lists_comments, scratch)))
+                        return false;
                 json_close(&q->json, '}');
                 l->shows_open_case |= page_can_reassign(&l->view, &row.c);
                 l->shows_case |= !row.is_masked;

@@ -177,7 +177,7 @@ static int response_write(const CasePage *page)
         const int r = page_response_load(p, c, 0, p->q->arena, &response);
         if (r < 0 || c->mode == MODE_UNIT || case_is_forgotten(c))
                 return r;
-        page_contact_write(p, page->s, &response, page->newest, page->count);
+        page_contact_write(page, &response);
         if (case_page_is_cut(page))
                 return 0;
         page_facts_write(p, page->s);
@@ -195,11 +195,15 @@ static int body_write(CasePage *page)
         const CaseSight *s = page->s;
         const Case *c = page->c;
         JsonWriter *w = &p->q->json;
+        int r = page_conversation_load(page);
+        if (r < 0)
+                return r;
         customer_write(w, s);
         json_members(w, J_TEXT("ended", how_it_ended(p, c)), J_BOOL("is_group", c->owner_is_group),
                      J_BOOL("is_owner", text_equal(c->owner, p->reader->id)), J_WORD("reason", reason_of(p, s)),
                      J_BOOL("is_history_cut", case_page_is_cut(page)), J_BOOL("is_summary", !page->has_words),
                      J_BOOL("is_forgotten", case_is_forgotten(c)),
+                     J_BOOL("takes_calls", c->state != CASE_CLOSED || (follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) && !case_page_is_cut(page))),
                      J_BOOL("asks_minutes", p->config->pilot.hourly_rate > 0));
         page_status_write(page);
         page_forms_write(page);
@@ -208,7 +212,7 @@ static int body_write(CasePage *page)
         if (s->role == RECIPIENT_OWNER)
                 cover_write(p, c->cover);
         json_key(w, "clock");
-        int r = clock_write(p->q, p->session, c->number, p->eyes.language, SHOWN_MAX, p->now);
+        r = clock_write(p->q, p->session, c->number, p->eyes.language, SHOWN_MAX, p->now);
         if (r >= 0)
                 r = page_history_write(page);
         if (r >= 0)
@@ -247,7 +251,7 @@ static int case_page_write(const PageView *p, bool with_next)
         if (reads_all)
                 r = query_case_widen(p->session, p->now, q->arena, &s);
         int32_t history_end = INT32_MAX;
-        if (r >= 0 && has_it)
+        if (r >= 0 && has_it && !s.has_to_answer)
                 r = access_history_end(store, &(CaseLink){ &p->principal, &s.outlook.c, s.role }, q->arena,
                                        &history_end);
         if (history_end != INT32_MAX) /* the customer may have written it since */

@@ -10,19 +10,28 @@ static const char *detail_name(ContactDetail detail)
         return field_known(detail_field(detail))->name;
 }
 
-void page_contact_write(const PageView *p, const CaseSight *s, Response *response, const EventRow *newest, int count)
+void page_contact_write(const CasePage *page, Response *response)
 {
+        const PageView *p = page->p;
         Arena *arena = p->q->arena;
-        const Text phone = s->values[WORDING_PHONE], email = s->values[WORDING_EMAIL];
-        const bool is_phone_dead = phone.len > 0 && detail_is_dead(newest, count, DETAIL_PHONE,
+        const Text phone = page->s->values[WORDING_PHONE], email = page->s->values[WORDING_EMAIL];
+        const AddressState state = page->conversation.address_state;
+        const bool by_email = customer_uses_email(p->config);
+        const bool is_phone_dead = phone.len > 0 && detail_is_dead(page->newest, page->count, DETAIL_PHONE,
                                                                    response_text(response, FIELD_PHONE), arena);
-        const bool is_email_dead = email.len > 0 && detail_is_dead(newest, count, DETAIL_EMAIL,
-                                                                   response_text(response, FIELD_EMAIL), arena);
+        const bool is_email_reported =
+                detail_is_dead(page->newest, page->count, DETAIL_EMAIL, response_text(response, FIELD_EMAIL), arena);
+        const bool is_email_refused =
+                page->has_messages && by_email && (state == ADDRESS_BOUNCED || state == ADDRESS_INVALID);
+        const bool is_email_dead = email.len > 0 && (is_email_reported || is_email_refused);
         json_members(&p->q->json, J_TEXT("tel", phone_dialled(arena, phone)),
-                     J_TEXT("mailto", sink_mailto(arena, email)), J_BOOL("is_phone_dead", is_phone_dead),
-                     J_BOOL("is_email_dead", is_email_dead),
+                     J_TEXT("mailto", sink_mailto(arena, email)), J_TEXT("mail_subject", page_mail_subject(page)),
+                     J_BOOL("is_phone_dead", is_phone_dead), J_BOOL("is_email_dead", is_email_dead),
+                     J_BOOL("can_report_email", email.len > 0 && !is_email_reported),
                      J_BOOL("offers_email", email.len > 0 && !is_email_dead && (phone.len == 0 || is_phone_dead)),
-                     J_BOOL("is_dead_end", contact_is_dead_end(newest, count, response, arena)));
+                     J_BOOL("is_dead_end", contact_is_dead_end(page->newest, page->count, response, arena)));
+        if (page->has_messages && page->has_words && !case_page_is_cut(page))
+                page_address_write(page, response, by_email ? is_email_reported : is_phone_dead);
 }
 
 void page_correctable_write(const PageView *p, Response *response)

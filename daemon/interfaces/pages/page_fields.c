@@ -22,6 +22,8 @@ static const InputField FIELDS[] = {
         { "due", PHRASE("By when?"), "date" },
         { "when", PHRASE("When?"), "datetime-local" },
         { "appointment-at", PHRASE("When?"), "datetime-local" },
+        { "moved-at", PHRASE("New date and time"), "datetime-local" },
+        { "text", PHRASE("Your message"), "textarea", NOTE_CHARACTERS },
         { "next-at", PHRASE("When?"), "datetime-local" },
         { "help-note", PHRASE("Why?"), "textarea", NOTE_CHARACTERS },
         { "answer-note", PHRASE("Your answer"), "textarea", NOTE_CHARACTERS },
@@ -96,8 +98,9 @@ void page_form_write(const CasePage *page, Text name)
 
 void page_forms_write(const CasePage *page)
 {
-        static const char *const FORMS[] = { "answer", "claim", "reached", "tried",  "later", "plan",
-                                             "help",   "note",  "close",   "reopen", "amend" };
+        static const char *const FORMS[] = { "answer", "claim", "reached", "tried",   "later",
+                                             "plan",   "help",  "note",    "close",   "reopen",
+                                             "amend",  "move",  "write",   "address", "consent" };
         JsonWriter *w = &page->p->q->json;
         page_fields_write(page->p, 0);
         json_field_open(w, "forms", '{');

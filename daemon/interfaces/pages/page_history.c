@@ -33,8 +33,8 @@ bool page_event_is_by_person(const PageView *p, const CaseEvent *e)
         return text_is(e->by, "administrator") || roster_person_last(&p->config->roster, e->by, p->now);
 }
 
-/* Notes may quote the customer, so they count as words. commitment: the one that the event settles. */
-static void event_write(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
+/* Notes may quote the customer, so they count as words. commitment: the one that the event settles. Leaves the object open. */
+static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Text commitment)
 {
         JsonWriter *w = &p->q->json;
         const WallTime done_at = case_event_done_at(e);
@@ -61,7 +61,12 @@ static void event_write(const PageView *p, const CaseEvent *e, bool has_words, T
                                     e->cause.data ? cause_label(p->config, e->cause, p->eyes.language) : TEXT_NONE));
                 page_correction_write(p, &e->correction);
         }
-        json_close(w, '}');
+}
+
+static void event_write(const PageView *p, const CaseEvent *e, bool has_words)
+{
+        event_open(p, e, has_words, TEXT_NONE);
+        json_close(&p->q->json, '}');
 }
 
 void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
@@ -70,7 +75,7 @@ void page_event_write(const CasePage *page, const char *key, const CaseEvent *e)
                 return;
         if (key)
                 json_key(&page->p->q->json, key);
-        event_write(page->p, e, page->has_words, TEXT_NONE);
+        event_write(page->p, e, page->has_words);
 }
 
 /* The index of the reader's last action while they can undo it; else negative. */
@@ -101,16 +106,16 @@ void page_saved_write(const CasePage *page)
         const EventRow *last = &page->newest[i];
         const CaseEvent *earlier = page_event(page, last->sequence - 1);
         const bool is_pair = is_same_save(earlier, &last->event);
-        if (last->event.kind != EVENT_UNDO)
+        if (last->event.kind != EVENT_UNDO && !event_kind_is_final(last->event.kind))
                 json_members(w, J_INTEGER("undo", last->sequence),
                              J_INTEGER("undo_earlier", is_pair ? last->sequence - 1 : 0));
         if (p->link.sequence >= last->sequence) /* the link is newer than the action: the reader has come back */
                 return;
         json_key(w, "saved");
-        event_write(p, &last->event, false, TEXT_NONE);
+        event_write(p, &last->event, false);
         if (is_pair) {
                 json_key(w, "saved_earlier");
-                event_write(p, earlier, false, TEXT_NONE);
+                event_write(p, earlier, false);
         }
         if (last->event.kind == EVENT_CLOSE && !page->c->is_drill)
                 json_members(w, J_WORD("warning", outcome_warning(page->c, last->event.outcome)));
@@ -121,7 +126,8 @@ static void told_write(const PageView *p, const CaseEvent *e, const CaseOutcome 
 {
         for (size_t i = 0; i < outcome->tell_count && (e->kind == EVENT_DUE || e->kind == EVENT_FLAGGED); i++) {
                 const Delivery *s = &outcome->tells[i];
-                if ((s->rung >= 0 || s->message == MESSAGE_JOINED || s->message == MESSAGE_UNRESOLVED) &&
+                if ((s->rung >= 0 || s->message == MESSAGE_JOINED || s->message == MESSAGE_UNRESOLVED ||
+                     s->message == MESSAGE_UNANSWERED) &&
                     !text_starts(s->recipient, TEXT("channel:")))
                         json_object(&p->q->json, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", "told"),
                                     J_TEXT("who", page_name(p, s->recipient)),
@@ -147,33 +153,73 @@ static int comment_load(const CasePage *page, CaseEvent *e)
         return r == -ENOENT ? 0 : r;
 }
 
-int page_history_write(const CasePage *page)
+/* ---- the timeline ------------------------------------------------------------------------------------------------ */
+
+/* Entries of the conversation that have no event: automatic messages, and an unsubscription. */
+static void aside_write(const CasePage *page, const ConversationEntry *e)
+{
+        const PageView *p = page->p;
+        JsonWriter *w = &p->q->json;
+        if (e->event || (case_page_is_cut(page) && (e->sequence == 0 || e->sequence >= page->history_end)))
+                return;
+        json_open(w, '{');
+        json_members(w, J_TEXT("at", page_time(p, e->at)), J_WORD("kind", conversation_kind_text(e->kind)),
+                     J_TEXT("note", page->has_words ? e->text : TEXT_NONE));
+        if (e->row) {
+                json_members(w, J_WORD("message", message_text(e->row->message)));
+                page_delivery_write(page, e);
+        }
+        json_close(w, '}');
+}
+
+static int entry_write(const CasePage *page, const EventRow *row)
 {
         const PageView *p = page->p;
         const int32_t end = page->history_end;
+        const ConversationEntry *said = page_conversation_entry(page, row->sequence);
+        const bool is_own = text_equal(row->event.by, p->reader->id);
+        CaseEvent quoted = row->event;
+        const int r = comment_load(page, &quoted);
+        if (r < 0 || quoted.kind == EVENT_DUE)
+                return r;
+        event_open(p, &quoted, page->has_words && (is_own || row->sequence < end),
+                   quoted.keeps < end && quoted.kind != EVENT_UNDELIVERED ? page_event(page, quoted.keeps)->note
+                                                                          : TEXT_NONE);
+        json_field_bool(&p->q->json, "awaits_answer", said && said->awaits_answer);
+        if (said && said->row)
+                page_delivery_write(page, said);
+        json_close(&p->q->json, '}');
+        return 0;
+}
+
+int page_history_write(const CasePage *page)
+{
+        const PageView *p = page->p;
+        const Conversation *all = &page->conversation;
         const bool shows_all = web_parameter(p->q->arena, p->query, "all").data != NULL;
         const int shown = shows_all ? HISTORY_EVENTS_MAX : HISTORY_EVENTS;
-        json_members(&p->q->json, J_BOOL("is_shortened", page->count > shown), J_BOOL("shows_all", shows_all));
+        json_members(&p->q->json, J_BOOL("is_shortened", page->count > shown), J_BOOL("shows_all", shows_all),
+                     J_BOOL("has_conversation", page->has_messages || all->count > 0));
         Case replayed = { .number = page->c->number };
+        size_t next = 0;
         json_field_open(&p->q->json, "story", '[');
         for (int i = page->count - 1; i >= 0; i--) {
-                const CaseEvent *e = &page->newest[i].event;
-                const int32_t sequence = page->newest[i].sequence;
-                const bool is_own = text_equal(e->by, p->reader->id);
+                const EventRow *row = &page->newest[i];
                 CaseOutcome outcome;
-                case_step(&replayed, e, p->q->arena, &outcome);
+                case_step(&replayed, &row->event, p->q->arena, &outcome);
                 replayed = outcome.next;
-                if (i >= shown || (sequence > end && !is_own))
+                for (; next < all->count && wall_before(all->entries[next].at, row->event.at); next++)
+                        if (i + 1 < shown)
+                                aside_write(page, &all->entries[next]);
+                if (i >= shown || (row->sequence > page->history_end && !text_equal(row->event.by, p->reader->id)))
                         continue;
-                CaseEvent quoted = *e;
-                const int r = comment_load(page, &quoted);
+                const int r = entry_write(page, row);
                 if (r < 0)
                         return r;
-                if (e->kind != EVENT_DUE)
-                        event_write(p, &quoted, page->has_words && (is_own || sequence < end),
-                                    e->keeps < end ? page_event(page, e->keeps)->note : TEXT_NONE);
-                told_write(p, e, &outcome);
+                told_write(p, &row->event, &outcome);
         }
+        for (; next < all->count; next++)
+                aside_write(page, &all->entries[next]);
         json_close(&p->q->json, ']');
         return 0;
 }

@@ -4,7 +4,9 @@
 #pragma once
 
 #include "commands/lists.h"
+#include "query/conversation.h"
 #include "query/query.h"
+#include "query/work_queue.h"
 #include "store/events.h"
 
 /* The pages' data. Each writes one JSON object; an error is answered as "not found" or "busy", unless the request has failed. */
@@ -22,7 +24,9 @@ int improvements_page(const PageView *p) MUST_CHECK;
 /* list_pages.c: takes the filters from the query. False: the request has failed. */
 bool listing_begin_page(const PageView *p, bool lists_comments, Listing *ret);
 bool page_can_reassign(const PageView *p, const Case *c);
-void list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch);
+int list_row_write(const PageView *p, ListRow *row, bool is_comment, Arena *scratch) MUST_CHECK;
+/* case_row.c: when the customer of an open case would like to be called, for part-row-wish.html. */
+int page_wish_write(const PageView *p, const Case *c, Arena *scratch) MUST_CHECK;
 
 /* page_values.c */
 Text page_time(const PageView *p, WallTime t);
@@ -39,6 +43,11 @@ typedef struct CasePage {
         int32_t history_end; /* a former owner reads nothing that others wrote from this event on; else INT32_MAX */
         bool has_words;      /* the reader may see comments and notes */
         Text focus;          /* the form that is open at first; absent: none */
+        /* from page_conversation_load() */
+        Conversation conversation;
+        const Language *customer_language;
+        bool has_messages;         /* customer_messages applies to the case */
+        bool confirms_appointment; /* the customer is notified when it moves or ends */
 } CasePage;
 
 static inline bool case_page_is_cut(const CasePage *page)
@@ -57,12 +66,24 @@ int page_history_write(const CasePage *page) MUST_CHECK;
 /* page_status.c: where the case stands and what waits for the reader. It chooses the focus. */
 void page_status_write(CasePage *page);
 
+/* page_conversation.c */
+int page_conversation_load(CasePage *page) MUST_CHECK;
+const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence); /* of this event; NULL: none */
+/* The customer's last wish since they were reached, or the last that has a time. NULL: none. */
+const EventRow *events_wish(const EventRow *newest, int count, bool with_time);
+void page_conversation_write(const CasePage *page);
+void page_delivery_write(const CasePage *page, const ConversationEntry *entry); /* of a message to the customer */
+/* is_reported_dead: a rep has recorded that the address does not work. */
+void page_address_write(const CasePage *page, Response *response, bool is_reported_dead);
+Text page_mail_subject(const CasePage *page); /* for a mailto: link */
+
 /* page_actions.c */
 int page_actions_write(const PageView *p, const CaseSight *s, bool is_former_owner) MUST_CHECK;
 /* Whom the reader may pick as an owner or stand-in. Returns how many of them are present. */
 int page_colleagues_write(const PageView *p, Text except, bool with_groups) MUST_CHECK;
 
 /* page_work.c */
+Text page_work_excerpt(const WorkItem *item, Arena *arena);         /* its `what`; a customer's message is shortened */
 void page_facts_write(const PageView *p, const CaseSight *s);       /* severity, account value and attempts */
 int page_next_write(const PageView *p, int64_t current) MUST_CHECK; /* the reader's next due item in another case */
 
@@ -73,7 +94,7 @@ int page_account_write(const PageView *p, const Case *c) MUST_CHECK; /* its link
 int page_improvements_write(const PageView *p) MUST_CHECK; /* the reader's own open ones */
 
 /* page_contact.c */
-void page_contact_write(const PageView *p, const CaseSight *s, Response *response, const EventRow *newest, int count);
+void page_contact_write(const CasePage *page, Response *response);
 void page_correctable_write(const PageView *p, Response *response);
 void page_correction_write(const PageView *p, const Correction *correction);
 

@@ -61,35 +61,42 @@ static void messages_write(const CasePage *page)
         const Case *c = page->c;
         const EventRow *got = events_last_owner(page->newest, page->count);
         const CaseEvent *unread = page_event(page, c->unread_note);
-        if (c->state == CASE_OPEN)
-                page_event_write(page, "wish", page_last_event(page, EVENT_PREFER));
         if (c->customer_view != CUSTOMER_SILENT)
                 page_event_write(
                         page, "verdict",
                         page_last_event(page, c->customer_view == CUSTOMER_REJECTS ? EVENT_REJECT : EVENT_CONFIRM));
         if (got && got->event.kind == EVENT_ASSIGN && page_event_is_by_person(page->p, &got->event))
                 page_event_write(page, "hand_over", &got->event);
-        if (unread->kind == EVENT_NOTE && page->s->role == RECIPIENT_OWNER)
+        if (unread->kind == EVENT_NOTE && !case_event_is_customers(unread) && page->s->role == RECIPIENT_OWNER)
                 page_event_write(page, "unread", unread);
 }
 
+/* A call may be planned beside an appointment that the customer expects. */
 static void planned_write(const CasePage *page)
 {
         const PageView *p = page->p;
         const Case *c = page->c;
-        const FollowUp *f = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
-        if (!f || !work_is_pending_call(c, f)) {
-                json_field_text(&p->q->json, "retry",
-                                page_time(p, wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE));
-                return;
+        const FollowUp *appointment = follow_up_appointment(c->follow_ups, p->now);
+        JsonWriter *w = &p->q->json;
+        bool is_planned = false, is_agreed = false;
+        json_field_open(w, "planned", '[');
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *f = &c->follow_ups.items[i];
+                if (!work_is_pending_call(c, f))
+                        continue;
+                const bool is_plan = page_event(page, f->number)->kind == EVENT_PLAN;
+                json_object(w, J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
+                            J_BOOL("is_plan", is_plan),
+                            J_BOOL("misses_deadline", is_plan && c->state == CASE_OPEN && !case_is_overdue(c, p->now) &&
+                                                              wall_before(case_call_by(c), f->due_at)));
+                is_planned = true;
+                is_agreed |= !is_plan && c->appointments > 0;
         }
-        const bool is_plan = page_event(page, f->number)->kind == EVENT_PLAN;
-        json_field_bool(&p->q->json, "is_agreed", !is_plan && c->appointments > 0);
-        json_key(&p->q->json, "planned");
-        json_object(&p->q->json, J_TEXT("due", page_time(p, f->due_at)), J_TEXT("who", page_name(p, f->who)),
-                    J_BOOL("is_plan", is_plan),
-                    J_BOOL("misses_deadline", is_plan && c->state == CASE_OPEN && !case_is_overdue(c, p->now) &&
-                                                      wall_before(case_call_by(c), f->due_at)));
+        json_close(w, ']');
+        json_members(w, J_BOOL("is_agreed", is_agreed),
+                     J_TEXT("upcoming", page_time(p, appointment ? appointment->due_at : WALL_NONE)),
+                     J_TEXT("retry",
+                            page_time(p, !is_planned && wall_before(p->now, c->retry_at) ? c->retry_at : WALL_NONE)));
 }
 
 /* Is this commitment what the reader is likely to have come for? */
@@ -191,14 +198,16 @@ void page_status_write(CasePage *page)
         if (is_shown) {
                 help_write(page);
                 messages_write(page);
+                page_conversation_write(page);
                 planned_write(page);
         }
         if (is_shown && c->state == CASE_CLOSED)
                 closing_write(page);
         commitments_write(page);
 
-        const bool waits =
-                follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) || follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
+        const bool waits = follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT) ||
+                           follow_up_last(c->follow_ups, FOLLOW_UP_CALL) ||
+                           follow_up_last(c->follow_ups, FOLLOW_UP_REPLY);
         focus_offer(page, c->state != CASE_OPEN && has_postscript(page), TEXT("reopen"));
         focus_offer(page, !waits && (c->state == CASE_CONTACTED || c->mode == MODE_UNIT), TEXT("close"));
 }

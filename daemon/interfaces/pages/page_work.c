@@ -32,11 +32,17 @@ void page_facts_write(const PageView *p, const CaseSight *s)
                     J_TEXT("channel", c->last_attempt_channel));
 }
 
+Text page_work_excerpt(const WorkItem *item, Arena *arena)
+{
+        return item->kind == WORK_REPLY ? grapheme_excerpt(arena, item->what, EXCERPT_CHARACTERS) : item->what;
+}
+
+/* A customer's message is an item of its own, and a wish has its own line. */
 static int note_write(const PageView *p, const Case *c, Arena *scratch)
 {
         const CaseEvent *note;
         const int r = work_unread_note(session_store(p->session), c, scratch, &note);
-        if (r < 0 || !note)
+        if (r < 0 || !note || note->kind == EVENT_PREFER || (note->kind == EVENT_NOTE && case_event_is_customers(note)))
                 return r;
         json_key(&p->q->json, "note");
         json_object(&p->q->json, J_TEXT("by", event_kind_is_customers(note->kind) ? TEXT_NONE : page_name(p, note->by)),
@@ -60,12 +66,12 @@ static int item_write(const PageView *p, const WorkItem *item)
                      J_TEXT("account", s.values[WORDING_ACCOUNT]), J_TEXT("score", s.values[WORDING_SCORE]));
         json_members(w, J_WORD("kind", work_kind_text(item->kind)), J_TEXT("due", page_time(p, item->due)),
                      J_BOOL("is_late", item->is_overdue), J_BOOL("is_planned", item->event > 0),
-                     J_TEXT("what", item->what),
+                     J_TEXT("what", page_work_excerpt(item, scratch)),
                      J_TEXT("who", text_equal(item->who, p->reader->id) ? TEXT_NONE : page_name(p, item->who)));
         json_members(w, J_TEXT("deadline", page_time(p, c->state == CASE_OPEN ? case_call_by(c) : WALL_NONE)),
                      J_TEXT("resolve_by", page_time(p, c->state == CASE_CONTACTED ? c->resolve_by : WALL_NONE)),
                      J_BOOL("misses_deadline", c->state == CASE_OPEN && wall_before(case_call_by(c), item->due)));
-        if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP) {
+        if (s.role == RECIPIENT_OWNER || item->kind == WORK_HELP || item->kind == WORK_REPLY) {
                 json_field_text(w, "comment", grapheme_excerpt(scratch, s.comment, EXCERPT_CHARACTERS));
                 page_facts_write(p, &s);
         }
@@ -73,6 +79,8 @@ static int item_write(const PageView *p, const WorkItem *item)
                 r = note_write(p, c, scratch);
         else
                 json_field_text(w, "owner", page_name(p, c->owner));
+        if (r >= 0 && (s.role == RECIPIENT_OWNER || item->kind == WORK_REPLY))
+                r = page_wish_write(p, c, scratch);
         json_close(w, '}');
         return r;
 }

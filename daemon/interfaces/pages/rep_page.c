@@ -89,9 +89,9 @@ static int note_write(const PageView *p, const EventRow *note)
         json_open(&p->q->json, '{');
         json_members(&p->q->json, J_TEXT("at", page_time(p, note->event.at)),
                      J_TEXT("note", grapheme_excerpt(arena, note->event.note, NOTE_CHARACTERS)));
-        list_row_write(p, &row, false, arena);
+        const int written = list_row_write(p, &row, false, arena);
         json_close(&p->q->json, '}');
-        return 1;
+        return written < 0 ? written : 1;
 }
 
 static int history_write(const PageView *p, const FigureQuery *query)
@@ -182,6 +182,7 @@ static int open_work_write(const PageView *p, Text id)
                 return r;
         tasks_keep(&tasks.commitments, id);
         tasks_keep(&tasks.requests, id);
+        tasks_keep(&tasks.replies, id);
         team_load_write(&p->q->json, count > 0 ? load : &(OwnerLoad){ 0 });
         return team_tasks_write(p, &tasks);
 }

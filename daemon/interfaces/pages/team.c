@@ -43,6 +43,7 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
 {
         CLEANUP(arena_freep) Arena *scratch = arena_new(1 << 14);
         JsonWriter *w = &p->q->json;
+        const bool has_words = item->kind == WORK_HELP || item->kind == WORK_REPLY;
         PageView view = *p;
         Case c;
         ListRow row;
@@ -54,13 +55,14 @@ int team_item_write(const PageView *p, const WorkItem *item, Text person)
                 view.principal.linked_case = c.number;
         r = list_row_load(&view, &(CaseHit){ .number = c.number, .c = &c }, scratch, &row);
         json_open(w, '{');
-        json_members(w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
-                     J_TEXT("due", page_time(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
-                     J_BOOL("is_deadline", item->due.us == case_call_by(&c).us || item->due.us == c.window_ends_at.us),
-                     J_TEXT("who", page_name(p, person)),
-                     J_TEXT("what", r >= 0 && (item->kind != WORK_HELP || row.is_full) ? item->what : TEXT_NONE));
+        json_members(
+                w, J_INTEGER("case", c.number), J_WORD("kind", work_kind_text(item->kind)),
+                J_TEXT("due", page_time(p, item->due)), J_BOOL("is_overdue", item->is_overdue),
+                J_BOOL("is_deadline", item->due.us == case_call_by(&c).us || item->due.us == c.window_ends_at.us),
+                J_TEXT("who", page_name(p, person)),
+                J_TEXT("what", r >= 0 && (!has_words || row.is_full) ? page_work_excerpt(item, scratch) : TEXT_NONE));
         if (r >= 0)
-                list_row_write(p, &row, false, scratch);
+                r = list_row_write(p, &row, false, scratch);
         json_close(w, '}');
         return r == -ENOENT ? 0 : r;
 }

@@ -24,10 +24,11 @@ int rep_page(const PageView *p) MUST_CHECK;        /* likewise; by default the r
 typedef struct TeamTasks {
         WorkQueue commitments; /* overdue ones, the oldest first */
         WorkQueue requests;    /* for help, critical cases first; `who` is the case's owner */
+        WorkQueue replies;     /* customers' messages that await an answer, the earliest deadline first */
 } TeamTasks;
 
 /* Unless is_of_company: those that the reader or their team keep, or that are in their cases. */
 int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret) MUST_CHECK;
-int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK; /* ?commitments and ?requests show more */
+int team_tasks_write(const PageView *p, const TeamTasks *tasks) MUST_CHECK; /* a list's name in the query shows more of it */
 void team_load_write(JsonWriter *w, const OwnerLoad *load);
 int team_workload_write(const PageView *p, const CaseFilter *open) MUST_CHECK;

@@ -60,6 +60,7 @@ const char *const *visit_download_headers(const Visit *v, const char *name); /* 
 void visit_error(Visit *v, const char *field, const char *phrase);
 Text form_field(Visit *v, const char *field,
                 const char *missing); /* missing: the error if it is empty; NULL: optional */
+Text form_lines(const Visit *v, const char *field); /* trimmed, and without the carriage returns of a browser */
 void case_form_post(Visit *v);
 void thanks_form_post(Visit *v);
 void rating_form_post(Visit *v);

@@ -22,7 +22,7 @@ static const char *const FOLD_NAMES[FOLD_MAX] = { "first", "more", "idle" };
 typedef struct OwnerRow {
         OwnerLoad load; /* first, and it begins with the id, so text_order() compares rows */
         Text name;
-        int64_t commitments, requests;
+        int64_t commitments, requests, replies;
 } OwnerRow;
 
 typedef struct OwnerRows {
@@ -61,17 +61,22 @@ static void task_offer(const PageView *p, const Case *c, FollowUp *f, bool is_of
                 item_add(p, &tasks->requests,
                          (WorkItem){ c->number, WORK_HELP, .due = f->due_at, .event = f->number, .who = c->owner,
                                      .severity = c->severity });
+        if (f->kind == FOLLOW_UP_REPLY &&
+            (is_of_company || access_decide(&p->principal, OPERATION_ACT, c) != ACCESS_NONE))
+                item_add(p, &tasks->replies,
+                         (WorkItem){ c->number, WORK_REPLY, .due = f->due_at,
+                                     .is_overdue = wall_before(f->due_at, p->now), .event = f->number, .who = f->who });
 }
 
 /* Who has asked, and for what, is only in the event. */
 static int task_write(const PageView *p, WorkItem item)
 {
         EventRow *asked = NULL;
-        const int count = item.kind == WORK_HELP ? store_events_after(session_store(p->session), item.case_number,
-                                                                      item.event - 1, 1, p->q->arena, &asked)
-                                                 : 0;
+        const int count = item.event > 0 ? store_events_after(session_store(p->session), item.case_number,
+                                                              item.event - 1, 1, p->q->arena, &asked)
+                                         : 0;
         if (count > 0) {
-                item.who = asked->event.by;
+                item.who = item.kind == WORK_HELP ? asked->event.by : item.who;
                 item.what = asked->event.note;
         }
         return count < 0 ? count : team_item_write(p, &item, item.who);
@@ -85,10 +90,10 @@ int team_tasks_find(const PageView *p, bool is_of_company, TeamTasks *ret)
         for (int i = 0; i < count; i++)
                 for (size_t j = 0; j < cases[i].follow_ups.count; j++)
                         task_offer(p, &cases[i], &cases[i].follow_ups.items[j], is_of_company, ret);
-        if (ret->commitments.count > 1)
-                qsort(ret->commitments.items, ret->commitments.count, sizeof(WorkItem), item_order);
-        if (ret->requests.count > 1)
-                qsort(ret->requests.items, ret->requests.count, sizeof(WorkItem), item_order);
+        WorkQueue *const lists[] = { &ret->commitments, &ret->requests, &ret->replies };
+        for (size_t i = 0; i < COUNT_OF(lists); i++)
+                if (lists[i]->count > 1)
+                        qsort(lists[i]->items, lists[i]->count, sizeof(WorkItem), item_order);
         return MIN_OF(count, 0);
 }
 
@@ -115,7 +120,9 @@ static int list_write(const PageView *p, const char *key, const WorkQueue *tasks
 
 int team_tasks_write(const PageView *p, const TeamTasks *tasks)
 {
-        const int r = list_write(p, "requests", &tasks->requests);
+        int r = list_write(p, "requests", &tasks->requests);
+        if (r >= 0)
+                r = list_write(p, "replies", &tasks->replies);
         return r < 0 ? r : list_write(p, "commitments", &tasks->commitments);
 }
 
@@ -147,6 +154,11 @@ static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t loa
                 if (owner)
                         owner->requests++;
         }
+        for (size_t i = 0; i < tasks->replies.count; i++) {
+                OwnerRow *keeper = row_find(rows, tasks->replies.items[i].who);
+                if (keeper)
+                        keeper->replies++;
+        }
         for (size_t i = 0; i < rows.count; i++)
                 rows.items[i].name = page_name(p, rows.items[i].load.owner);
         return rows;
@@ -154,7 +166,7 @@ static OwnerRows rows_make(const PageView *p, const OwnerLoad *loads, size_t loa
 
 static int64_t need_of(const OwnerRow *row)
 {
-        return row->requests + row->load.overdue + row->load.unresolved + row->commitments;
+        return row->requests + row->replies + row->load.overdue + row->load.unresolved + row->commitments;
 }
 
 static int row_order_by_name(const void *a, const void *b)
@@ -195,7 +207,8 @@ static void row_write(const PageView *p, const OwnerRow *row, Fold fold, bool ha
         team_member_write(p, id);
         team_load_write(w, &row->load);
         json_members(w, J_INTEGER("overdue_commitments", row->commitments), J_INTEGER("help_requests", row->requests),
-                     J_WORD("fold", FOLD_NAMES[fold]), J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
+                     J_INTEGER("messages_waiting", row->replies), J_WORD("fold", FOLD_NAMES[fold]),
+                     J_BOOL("has_page", has_page), J_BOOL("is_person", is_person),
                      J_BOOL("is_away", absence_at(session_absences(p->session), id, p->now) != NULL));
         if (queue && is_person)
                 queue_counts_write(w, queue, id);

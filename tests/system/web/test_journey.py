@@ -424,7 +424,8 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
 
     assert "Joe Marsh added a note. Refund approved" in browser("open", link(shop.mail(ana, "Refund approved")))
     browser.save(choice="It is done")
-    assert "The customer has not confirmed this yet." in browser.save(choice="Recovered: they")
+    browser.save(choice="Recovered: they")
+    eventually(lambda: "The customer has not confirmed this yet." in Page(link(alert)).text, "the question is sent")
 
     browser("open", link(shop.mail(marta, "Is everything all right now?")))
     browser("fill", "Anything to add?", "No money has arrived")
@@ -436,7 +437,7 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
 
     browser("open", link(shop.mail(marta, "Is everything all right now?", 2)))
     browser("press", "Yes, it is resolved")
-    assert "The customer confirms that it is resolved." in browser("open", link(alert)).partition("History")[0]
+    assert "The customer confirms that it is resolved." in browser("open", link(alert)).partition("Conversation and history")[0]
     assert "/customer/" not in Page(link(alert)).body
 
     others_confirm(shop, [f"guest{i}" for i in range(9)])

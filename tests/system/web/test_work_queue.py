@@ -16,6 +16,7 @@ from web.test_page import token
 
 DATABASES = pytest.mark.parametrize("database", ["sqlite", "postgresql"])
 OLD_PHONE, NEW_PHONE = "+44 20 5550 0199", "+44 20 7946 0321"
+SUBJECT = "?subject=About%20your%20feedback"
 
 
 def queue(company: Company, who: str) -> list[tuple[str, str, int]]:
@@ -123,7 +124,7 @@ def test_a_correction_reaches_notifications_search_export_and_erasure(env: Env, 
     assert api["ana"].ask("cases/1/acts", {"act": "correct", "email": "zoe@example.org"}).status == 200
     page = stale.submit(result="correct", name="Zoë Müller")
     old, new = ("Mraia Slva", OLD_PHONE, "typo@example.org"), ("Zoë Müller", NEW_PHONE, "zoe@example.org")
-    assert targets(page) == ["tel:+442079460321", "mailto:zoe@example.org"]
+    assert targets(page) == ["tel:+442079460321", "mailto:zoe@example.org" + SUBJECT]
     assert all(f"{now} (originally {was})" in page.text for was, now in zip(old, new, strict=True)), page.text
     summary = company.page("otto", "cases").follow("Zoë Müller").body
     assert not any(value in summary for value in old + new[1:])
@@ -146,7 +147,7 @@ def test_a_correction_reaches_notifications_search_export_and_erasure(env: Env, 
 def test_email_is_offered_while_the_number_is_dead(env: Env) -> None:
     company = Company(env).start(complaint("Maria", "ana", phone=OLD_PHONE, mail="o'neil@example.org"))
     page = company.page("ana").follow("Maria").submit(result="bounced").submit(result="email-sent")
-    assert targets(page) == ["mailto:o%27neil@example.org"] and "Email sent." in company.page("ana").text
+    assert targets(page) == ["mailto:o%27neil@example.org" + SUBJECT] and "Email sent." in company.page("ana").text
     page = page.submit(result="email-bounced")
     assert targets(page) == [] and "unreachable" in [control.value for control in page.controls("result")]
     page = page.submit(result="correct", phone=NEW_PHONE)
@@ -154,7 +155,7 @@ def test_email_is_offered_while_the_number_is_dead(env: Env) -> None:
     assert "doesn't work" not in company.page("ana").text
     assert "unreachable" not in [control.value for control in page.controls("result")]
     page = page.submit(result="undo").submit(result="correct", email="maria@example.org")
-    assert targets(page) == ["mailto:maria@example.org"]
+    assert targets(page) == ["mailto:maria@example.org" + SUBJECT]
     assert "Maria was contacted" in page.submit(result="spoke", channel="email", spoke_note="All good").text
     assert [event["detail"]["channel"] for event in company.ctl("case", 1)["events"] if event["kind"] == "contact"] == ["email"]
 

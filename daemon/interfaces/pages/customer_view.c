@@ -1,0 +1,153 @@
+/* customer_view.c - what the customer's page says about a case: its progress, the promised dates and the conversation.
+ * Whoever has the link reads this, so it has no notes, causes, amounts, scores or contact details. */
+#include "customer_view.h"
+
+typedef struct Writing {
+        const Txn *tx;
+        const Subject *s;
+        const Conversation *all;
+        Reader reader;
+        JsonWriter *w;
+} Writing;
+
+const Zone *customer_view_zone(const Subject *s, const Config *config)
+{
+        return party_is_somebody(s->scene.owner) ? party_zone(s->scene.owner) : config->zone;
+}
+
+bool customer_view_takes_wish(const Case *c, WallTime now)
+{
+        return c->state == CASE_OPEN && !follow_up_appointment(c->follow_ups, now);
+}
+
+static const char *stage_of(const Case *c)
+{
+        if (c->state != CASE_CLOSED)
+                return c->state == CASE_OPEN ? "open" : "working";
+        if (!case_takes_customer_view(c))
+                return c->customer_view == CUSTOMER_REJECTS ? "joined" : "ended";
+        if (follow_up_last(c->follow_ups, FOLLOW_UP_COMMITMENT))
+                return "working";
+        return c->customer_view == CUSTOMER_CONFIRMS ? "confirmed" : case_claims_resolution(c) ? "closed" : "ended";
+}
+
+static Text day_text(const Writing *x, WallTime t)
+{
+        return wall_is_set(t) ? wording_date(x->tx->arena, x->reader.language, zone_local(x->reader.zone, t))
+                              : TEXT_NONE;
+}
+
+static Text full_day_text(const Writing *x, WallTime t)
+{
+        return wording_full_date(x->tx->arena, x->reader.language, zone_day(x->reader.zone, t));
+}
+
+static Text time_text(const Writing *x, WallTime t)
+{
+        return wording_time(x->tx->arena, &x->reader, WALL_NONE, t, DAY_NAMED);
+}
+
+/* Absent: they have left, or it is no person. */
+static Text name_of(const Writing *x, Text id)
+{
+        const Person *person = roster_person(&x->tx->config->roster, id, x->tx->now);
+        return person ? person->name : TEXT_NONE;
+}
+
+static Text caller_name(const Writing *x)
+{
+        const CustomerHistory *h = &x->all->history;
+        for (int i = 0; i < h->event_count; i++)
+                if (h->events[i].event.kind == EVENT_CONTACT && !events_is_undone(h->events, i))
+                        return name_of(x, h->events[i].event.by);
+        return TEXT_NONE;
+}
+
+static void progress_write(const Writing *x)
+{
+        const Case *c = &x->s->c;
+        const char *stage = stage_of(c);
+        const WallTime received = wall_earlier(c->opened_at, c->submitted_at);
+        const WallTime contacted = c->state == CASE_OPEN ? WALL_NONE : c->contacted_at;
+        const bool is_over = c->state == CASE_CLOSED && strcmp(stage, "working") != 0;
+        const bool is_completed = is_over && wall_is_set(contacted) && case_claims_resolution(c);
+        json_members(x->w, J_WORD("stage", stage), J_BOOL("is_over", is_over),
+                     J_TEXT("owner", customer_name_to_act(x->tx, &x->all->history, c->owner, x->tx->now)),
+                     J_TEXT("caller", caller_name(x)), J_TEXT("received", full_day_text(x, received)),
+                     J_TEXT("received_day", day_text(x, received)), J_TEXT("contacted", day_text(x, contacted)),
+                     J_TEXT("completed", day_text(x, is_completed ? c->closed_at : WALL_NONE)));
+        json_members(x->w, J_BOOL("is_reopened", c->customer_view == CUSTOMER_REJECTS),
+                     J_BOOL("takes_answer", case_takes_customer_view(c)),
+                     J_BOOL("takes_wish", customer_view_takes_wish(c, x->tx->now)),
+                     J_TEXT("closed", arena_textf(x->tx->arena, "%lld", (long long)c->closed_at.us)));
+}
+
+/* The earliest promise on a later day than `after`; unset: none. A task that was referred to a colleague is internal. */
+static WallTime promise_after(const Writing *x, WallTime after)
+{
+        const FollowUpList list = x->s->c.follow_ups;
+        WallTime next = WALL_NONE;
+        for (size_t i = 0; i < list.count; i++) {
+                const FollowUp *f = &list.items[i];
+                const CaseEvent *made = customer_history_event(&x->all->history, f->number);
+                if (f->kind == FOLLOW_UP_COMMITMENT && made && made->kind == EVENT_COMMIT &&
+                    (!wall_is_set(after) || zone_day(x->reader.zone, f->due_at) > zone_day(x->reader.zone, after)))
+                        next = wall_is_set(next) ? wall_earlier(next, f->due_at) : f->due_at;
+        }
+        return next;
+}
+
+static void dates_write(const Writing *x)
+{
+        const FollowUp *appointment = follow_up_appointment(x->s->c.follow_ups, x->tx->now);
+        json_members(x->w, J_TEXT("zone", x->reader.zone->name),
+                     J_TEXT("appointment", time_text(x, appointment ? appointment->due_at : WALL_NONE)));
+        json_field_open(x->w, "promised", '[');
+        for (WallTime t = promise_after(x, WALL_NONE); wall_is_set(t); t = promise_after(x, t))
+                json_put_text(x->w, full_day_text(x, t));
+        json_close(x->w, ']');
+}
+
+/* A mistyped address belongs to a stranger. So a reader sees only what was sent to their address, and what came back while
+ * that was the address last written to. */
+static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
+{
+        const CustomerHistory *h = &x->all->history;
+        const CustomerLogRow *sent = e->row ? customer_history_entry(h, e->row) : NULL;
+        for (const CustomerLogRow *row = h->log; !e->row && row < h->log + h->log_count; row++)
+                if (row->delivery != 0 && !wall_before(e->at, row->at) && (!sent || row->row > sent->row))
+                        sent = row;
+        return !sent || customer_address_has_hash(x->tx, x->s, sent->address);
+}
+
+/* The case page calls a message that has failed "not delivered", and its writer relies on that. */
+static bool is_shown(const Writing *x, const ConversationEntry *e)
+{
+        const bool is_written = e->kind == CONVERSATION_WRITTEN && e->row->state < DELIVERY_FAILED;
+        return (is_written || e->kind == CONVERSATION_RECEIVED) && is_of_this_address(x, e);
+}
+
+static void conversation_write(const Writing *x)
+{
+        json_field_open(x->w, "conversation", '[');
+        for (size_t i = 0; i < x->all->count; i++) {
+                const ConversationEntry *e = &x->all->entries[i];
+                if (is_shown(x, e))
+                        json_object(x->w, J_WORD("kind", event_kind_text(e->event->kind)),
+                                    J_TEXT("at", time_text(x, e->at)), J_TEXT("text", e->text),
+                                    J_TEXT("who", e->row ? name_of(x, e->event->by) : TEXT_NONE),
+                                    J_TEXT("wanted", time_text(x, e->event->due_at)));
+        }
+        json_close(x->w, ']');
+}
+
+void customer_view_write(const Txn *tx, const Subject *s, const Conversation *all, const Language *language,
+                         JsonWriter *w)
+{
+        const Writing x = { tx, s, all, { customer_view_zone(s, tx->config), language }, w };
+        json_open(w, '{');
+        progress_write(&x);
+        dates_write(&x);
+        conversation_write(&x);
+        json_close(w, '}');
+}

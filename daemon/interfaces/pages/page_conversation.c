@@ -1,0 +1,187 @@
+/* page_conversation.c - the conversation on the case page: what awaits an answer, what was sent, the address, and the draft of
+ * a message. */
+#include "outbox/customer.h"
+#include "page_parts.h"
+#include "text/grapheme.h"
+#include "text/sink.h"
+
+enum {
+        WAITING_SHOWN = 3, /* the latest; the timeline has them all */
+        NAME_CHARACTERS = 60
+};
+
+int page_conversation_load(CasePage *page)
+{
+        const PageView *p = page->p;
+        Txn tx = txn_new(p->session, p->q->arena, p->now);
+        Subject s;
+        if (page->c->mode == MODE_UNIT || case_is_forgotten(page->c))
+                return 0;
+        int r = subject_load(&tx, page->c->number, true, &s);
+        if (r < 0)
+                return r;
+        r = conversation_load(&tx, &s, &page->conversation);
+        page->conversation.address = arena_text(tx.arena, page->conversation.address);
+        page->customer_language = customer_language(p->config, s.response);
+        page->has_messages = p->config->customers.channel && !page->c->is_drill;
+        page->confirms_appointment =
+                customer_expects_appointment(&tx, page->c) && page->conversation.address_state <= ADDRESS_AT_LIMIT;
+        subject_done(&s);
+        return r;
+}
+
+const ConversationEntry *page_conversation_entry(const CasePage *page, int32_t sequence)
+{
+        for (size_t i = 0; i < page->conversation.count; i++)
+                if (page->conversation.entries[i].event && page->conversation.entries[i].sequence == sequence)
+                        return &page->conversation.entries[i];
+        return NULL;
+}
+
+void page_delivery_write(const CasePage *page, const ConversationEntry *entry)
+{
+        const char *state = entry->row->state == DELIVERY_ACCEPTED  ? "sent"
+                            : entry->row->state != DELIVERY_PENDING ? "unsent"
+                            : wall_before(page->p->now, entry->at)  ? "scheduled"
+                                                                    : "pending";
+        json_members(&page->p->q->json, J_WORD("delivery", state),
+                     J_TEXT("problem", page->has_words ? entry->problem : TEXT_NONE));
+}
+
+/* ---- what the customer waits for --------------------------------------------------------------------------------- */
+
+const EventRow *events_wish(const EventRow *newest, int count, bool with_time)
+{
+        for (int i = 0; i < count; i++) {
+                const EventKind kind = newest[i].event.kind;
+                if (kind == EVENT_PREFER && (!with_time || wall_is_set(newest[i].event.due_at)))
+                        return &newest[i];
+                if ((kind == EVENT_CONTACT || kind == EVENT_CLOSE) && !events_is_undone(newest, i))
+                        break;
+        }
+        return NULL;
+}
+
+/* In the form of a datetime-local field; absent: there is no time to accept any more. */
+static Text wanted_time(const CasePage *page, const EventRow *wish)
+{
+        const PageView *p = page->p;
+        const FollowUp *agreed = follow_up_appointment(page->c->follow_ups, p->now);
+        if (!wall_before(p->now, wish->event.due_at) || (agreed && agreed->number > wish->sequence))
+                return TEXT_NONE;
+        const Civil t = zone_local(p->reader->zone, wish->event.due_at);
+        return arena_textf(p->q->arena, "%04d-%02d-%02dT%02d:%02d", t.year, t.month, t.day, t.hour, t.minute);
+}
+
+/* A yes or a no has a notice of its own. */
+static bool is_quoted_as_waiting(const ConversationEntry *e)
+{
+        return e->awaits_answer && (e->event->kind == EVENT_NOTE || e->event->kind == EVENT_PREFER);
+}
+
+/* Returns the first event that it quotes; 0: none. */
+static int32_t waiting_write(const CasePage *page, const FollowUp *reply)
+{
+        const PageView *p = page->p;
+        const Conversation *all = &page->conversation;
+        JsonWriter *w = &p->q->json;
+        int32_t first = 0, last = 0;
+        int left = 0;
+        for (size_t i = 0; i < all->count; i++) {
+                left += is_quoted_as_waiting(&all->entries[i]);
+                last = all->entries[i].awaits_answer ? all->entries[i].sequence : last;
+        }
+        json_field_open(w, "waiting", '{');
+        json_members(w, J_TEXT("answer_by", page_time(p, reply->due_at)),
+                     J_BOOL("is_overdue", wall_before(reply->due_at, p->now)), J_INTEGER("last", last),
+                     J_INTEGER("omitted", MAX_OF(left - WAITING_SHOWN, 0)));
+        json_field_open(w, "items", '[');
+        for (size_t i = 0; i < all->count; i++)
+                if (is_quoted_as_waiting(&all->entries[i]) && left-- <= WAITING_SHOWN) {
+                        page_event_write(page, NULL, all->entries[i].event);
+                        first = first ?: all->entries[i].sequence;
+                }
+        json_close(w, ']');
+        json_close(w, '}');
+        return first;
+}
+
+static void requests_write(const CasePage *page)
+{
+        const FollowUp *reply = follow_up_last(page->c->follow_ups, FOLLOW_UP_REPLY);
+        const EventRow *wish = page->c->state == CASE_OPEN ? events_wish(page->newest, page->count, false) : NULL;
+        const EventRow *timed = wish ? events_wish(page->newest, page->count, true) : NULL;
+        const int32_t first_quoted = reply ? waiting_write(page, reply) : 0;
+        if (wish && (first_quoted == 0 || wish->sequence < first_quoted))
+                page_event_write(page, "wish", &wish->event);
+        if (timed)
+                json_members(&page->p->q->json, J_TEXT("wanted_at", wanted_time(page, timed)),
+                             J_TEXT("wanted", page_time(page->p, timed->event.due_at)));
+}
+
+/* "Is it resolved?", as it was last sent for this closing. */
+static void question_write(const CasePage *page)
+{
+        const PageView *p = page->p;
+        const ConversationEntry *last = NULL;
+        for (size_t i = 0; i < page->conversation.count; i++) {
+                const ConversationEntry *e = &page->conversation.entries[i];
+                if (e->row && e->row->message == MESSAGE_CUSTOMER_RESOLVED &&
+                    !wall_before(e->row->due_at, page->c->closed_at))
+                        last = e;
+        }
+        json_field_open(&p->q->json, "question", '{');
+        if (last) {
+                json_field_text(&p->q->json, "at", page_time(p, last->at));
+                page_delivery_write(page, last);
+        } else {
+                json_members(&p->q->json, J_WORD("delivery", "none"));
+        }
+        json_close(&p->q->json, '}');
+}
+
+void page_conversation_write(const CasePage *page)
+{
+        const Conversation *all = &page->conversation;
+        requests_write(page);
+        if (page->c->state == CASE_CLOSED)
+                question_write(page);
+        json_members(&page->p->q->json, J_BOOL("can_converse", page->has_words),
+                     J_BOOL("confirms_appointment", page->confirms_appointment),
+                     J_BOOL("is_contact_promised", customer_contact_is_promised(&all->history, page->c)));
+}
+
+/* ---- writing ----------------------------------------------------------------------------------------------------- */
+
+static Text draft_of(const CasePage *page, Response *response)
+{
+        Arena *arena = page->p->q->arena;
+        const Language *language = page->customer_language;
+        const Text name = grapheme_excerpt(arena, response_text(response, FIELD_NAME), NAME_CHARACTERS);
+        const Text greeting = name.data ? phrase_with(arena, language, PHRASE("Hello %name%,"), { "name", name })
+                                        : text_from(phrase(language, PHRASE("Hello,")));
+        return arena_textf(arena, TEXT_F "\n\n\n\n%s\n" TEXT_F, TEXT_ARG(greeting),
+                           phrase(language, PHRASE("Kind regards,")), TEXT_ARG(page->p->reader->name));
+}
+
+Text page_mail_subject(const CasePage *page)
+{
+        return sink_url(page->p->q->arena, text_from(phrase(page->customer_language, PHRASE("About your feedback"))));
+}
+
+void page_address_write(const CasePage *page, Response *response, bool is_reported_dead)
+{
+        const PageView *p = page->p;
+        const Conversation *all = &page->conversation;
+        const bool is_email = customer_uses_email(p->config);
+        const bool is_dead = is_reported_dead && all->address_state <= ADDRESS_AT_LIMIT;
+        const char *refusal = is_dead ? address_state_problem(ADDRESS_BOUNCED) : all->refusal;
+        const Text given = response_text(response, is_email ? FIELD_EMAIL : FIELD_PHONE);
+        JsonWriter *w = &p->q->json;
+        json_members(w, J_BOOL("can_write", !refusal), J_BOOL("writes_email", is_email && !refusal),
+                     J_TEXT("draft", draft_of(page, response)));
+        json_key(w, "messages");
+        json_object(w, J_BOOL("by_email", is_email), J_TEXT("address", grapheme_clean(p->q->arena, given, given.len)),
+                    J_WORD("address_state", is_dead ? "reported" : address_state_text(all->address_state)),
+                    J_WORD("refusal", refusal), J_WORD("draft_language", language_tag(page->customer_language)));
+}

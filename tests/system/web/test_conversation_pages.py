@@ -1,0 +1,187 @@
+"""The conversation on the case page, in the lists and on the customer's page."""
+
+from __future__ import annotations
+
+import re
+
+from delivery.test_customer_messages import Shop, link, text
+from harness.company import Company, complaint, day
+from harness.core import Env, eventually
+from harness.forms import Page
+
+MARTA = "marta@example.org"
+
+
+def started(env: Env, *others: dict, **settings: object) -> tuple[Shop, str]:
+    """Marta has case 1. Returns the link to her page."""
+    shop = Shop(env, **{"per_address": 20} | settings)
+    shop.start(complaint("Marta", "ana", mail=MARTA, phone="+44 20 5550 0199"), *others)
+    return shop, link(shop.mail(MARTA, "received your feedback"))
+
+
+def case_page(shop: Company, who: str = "ana", customer: str = "Marta") -> Page:
+    return shop.page(who, "cases").follow(customer)
+
+
+def top(page: Page) -> str:
+    return page.text.partition("Conversation and history")[0]
+
+
+def offered(page: Page) -> set[str]:
+    return {control.value for control in page.controls("result")}
+
+
+def kinds(shop: Shop, number: int = 1) -> list[str]:
+    return [event["kind"] for event in shop.ctl("case", number)["events"] if event["kind"] not in ("flagged", "due")]
+
+
+def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
+    shop, url = started(env)
+    shop.ctl("contact", 1, "--by", "ana", "--note", "A secret note")
+    for _ in range(2):
+        Page(url).submit(comment="Where is <b>my</b> refund?")
+    assert kinds(shop) == ["contact", "note"]
+    for listed in (shop.page("ana"), shop.page("joe", "board"), shop.page("joe", "queue", "person=ana")):
+        assert "Answer by" in listed.text and "The customer writes: Where is <b>my</b> refund?" in listed.text
+    assert "Message waiting" in shop.page("joe", "cases").text and "refund" not in shop.page("otto", "board").text
+    summary = case_page(shop, "otto")
+    assert "refund" not in summary.text and MARTA not in summary.text and not {"message", "dismiss"} & offered(summary)
+    assert Page(summary.url, [("result", "dismiss")]).status == 409
+
+    page = case_page(shop)
+    assert re.search("Answer the customer by .* The customer writes: Where is <b>my</b> refund?", top(page))
+    assert re.search("Automatic message We have received your feedback.* Sent", page.text) and "mailto:" not in page.body
+    draft = page.controls("text")[0].value
+    assert draft.split() == "Hello Marta, Kind regards, Ana Lima".split()
+    assert page.submit(result="message", text=draft.replace("\n", "\r\n ")).status == 422
+    refused = page.submit(result="message", text=f"See {page.url}")
+    assert refused.status == 422 and refused.controls("text")[0].value == f"See {page.url}"
+
+    Page(url).submit(comment="And the valve?")
+    assert page.submit(result="dismiss").status == 409
+    page = page.submit(result="message", text="On Friday.\r\nAna")
+    assert page.status == 409 and "And the valve?" in top(page)
+    sent, again = (page.submit(result="message") for _ in range(2))
+    assert "Saved. You wrote to the customer." in sent.text and again.status == 200 and "undo" not in offered(sent)
+    assert "Answer the customer" not in sent.text and kinds(shop).count("message") == 1
+    assert "On Friday.\nAna" in text(shop.mail(MARTA, "On Friday.")).replace("\r", "")
+    assert re.search("You Where is .* And the valve.* Ana Lima On Friday", Page(url).text) and "secret" not in Page(url).text
+
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    for entered in ({"result": "dismiss"}, {"result": "spoke"}):
+        Page(url, [("comment", f"Thanks, {entered}")])
+        page = case_page(shop)
+        assert {"voicemail", "spoke"} <= offered(page) and "later" not in offered(page) and not page.controls("next")
+        page = page.submit(**entered)
+        assert "Saved." in page.text and "Answer the customer" not in page.text and "spoke" not in offered(page)
+
+
+def test_a_picked_time_becomes_an_appointment_that_can_be_moved_and_cancelled(env: Env) -> None:
+    shop, url = started(env)
+    assert "promised a personal contact" in case_page(shop).text
+    for when in (f"{day(-1)}T10:00", "soon"):
+        refused = Page(url).submit(comment="Use my mobile", when=when)
+        assert refused.status == 422 and refused.controls("comment")[0].value == "Use my mobile"
+    before = Page(url).submit(when=f"{day(2)}T10:00").submit(comment="Use my mobile")
+    shop.ctl("plan", 1, "--by", "ana", "--at", f"{day(2)} 11:00")
+    for listed in (shop.page("ana"), shop.page("joe", "cases"), shop.page("joe", "board")):
+        assert re.search(r"asks for a call: [\w ]+ 10:00. Use my mobile", listed.text) and re.search(r"Call planned [\w ]+ 11:00", listed.text)
+
+    page = case_page(shop)
+    assert "awaits an answer, also after you close" in page.text
+    page = next(form for form in page.forms if any("Confirm the appointment" in c.text for c in form.controls)).submit([("result", "appointment")])
+    assert "Answer the customer" not in page.text and "Confirm the appointment" not in page.text
+    assert re.search(r"Closing cancels the appointment of [\w ]+ 10:00. The customer is notified.", page.text)
+    shop.mail(MARTA, "10:00 (UTC)")
+    late = before.submit(comment="Or later", when=f"{day(2)}T12:00")
+    assert late.status == 409 and late.controls("comment")[0].value == "Or later" and not late.controls("when")
+    assert "New date and time – this time has passed" in page.submit(result="move", moved_at=f"{day(-1)}T10:00").text
+    page = page.submit(result="move", moved_at=f"{day(3)}T09:30")
+    assert re.search("Your appointment[^(]+09:30", Page(url).text)
+    assert "Saved. Appointment cancelled" in page.submit(result="cancel").text and "Your appointment" not in Page(url).text
+
+
+def test_the_address_shows_its_state_and_a_dead_one_is_not_offered(env: Env) -> None:
+    shop = Shop(env, per_address=2)
+    shop.receivers.smtp("RCPT", {"match": "nobody@", "reply": "550 5.1.1 no such user"})
+    shop.start(complaint("Marta", "ana", mail=MARTA), complaint("Nobody", "ana", mail="nobody@example.org"), complaint("Typo", "ana", mail="typo@example"))
+    url = link(shop.mail(MARTA, "received your feedback"))
+    eventually(lambda: "Does not work" in case_page(shop, customer="Nobody").text, "the bounce is shown")
+    for number, customer, state in ((2, "Nobody", "Does not work"), (3, "Typo", "Invalid address")):
+        shop.ctl("contact", number, "--by", "ana")
+        shop.ctl("close", number, "--by", "ana", "--outcome", "recovered")
+        eventually(lambda customer=customer: "could not be asked" in case_page(shop, customer=customer).text, "the question is dropped")
+        page = case_page(shop, customer=customer)
+        assert state in page.text and "Not delivered: " in page.text and "not confirmed" not in page.text
+        assert "mailto:" not in page.body and "message" not in offered(page)
+    shop.receivers.clear()
+    assert "Does not work" not in case_page(shop, customer="Nobody").submit(result="unblock").text
+    assert page.submit(result="correct-address", email="typo").status == 422
+    page.submit(result="correct-address", email="typo@example.org")
+    eventually(lambda: "has not confirmed this yet" in case_page(shop, customer="Typo").text, "the new address is asked")
+
+    open_form = case_page(shop)
+    page = open_form.submit(result="unsubscribe")
+    assert "Stopped by staff" in page.text and not {"message", "undo"} & offered(page) and "cannot answer in writing" in Page(url).text
+    refused = open_form.submit(result="message", text="Typed meanwhile")
+    assert refused.status == 409 and refused.controls("text")[0].value == "Typed meanwhile"
+    stopped = Page(url).follow("Stop these messages").forms[0].submit([])
+    page = case_page(shop)
+    assert "The customer unsubscribed." in page.text and "unblock" not in offered(page)
+    assert "cannot answer in writing" not in stopped.forms[0].submit([]).follow("See the progress").text
+    case_page(shop).submit(result="message", text="Welcome back")
+    shop.mail(MARTA, "Welcome back")
+    page = case_page(shop)
+    assert "Limit reached" in page.text and f"mailto:{MARTA}?subject=About%20your%20feedback" in page.body
+
+
+def test_the_customers_page_claims_only_what_happened(env: Env) -> None:
+    shop, url = started(env, complaint("Tom", "ben", mail="tom@example.org"))
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "not-a-complaint")
+    page = Page(url)
+    assert "This matter is closed" in page.text and not re.search("followed up|Dealt with|Ana", page.text)
+    page.submit(resolved="no")
+    shop.ctl("contact", 1, "--by", "joe")
+    shop.ctl("commit", 1, "--by", "ana", "--what", "Refund 120", "--due", f"{day(40)} 12:00")
+    shop.ctl("refer", 1, "--by", "ana", "--to", "ben", "--what", "Ask the depot", "--due", f"{day(3)} 12:00")
+    page = Page(url)
+    assert "Ana Lima is taking care" in page.text and not re.search("Refund|depot|Dealt with", page.text)
+    assert re.search(rf"is due by{int(day(40)[8:])} \w+ \d{{4}} Your conversation", page.text), page.text
+    shop.ctl("away", "ana", "--until", day(3), "--delegate", "cleo")
+    assert "We are taking care" in Page(url).text
+
+    wrong = link(shop.mail("tom@example.org", "received your feedback"))
+    shop.ctl("message", 2, "--by", "ben", "--text", "Dear Tom")
+    shop.mail("tom@example.org", "Dear Tom")
+    for number in range(50):
+        assert Page(wrong, [("comment", f"I am not Tom, {number}")]).status == 200
+    refused = Page(wrong).submit(comment="One more")
+    assert refused.status == 429 and "was not sent" in refused.text and refused.controls("comment")[0].value == "One more"
+    shop.ctl("correct", 2, "--by", "ben", "--email", "thomas@example.org")
+    shop.ctl("contact", 2, "--by", "joe")
+    shop.ctl("close", 2, "--by", "ben", "--outcome", "recovered")
+    page = Page(link(shop.mail("thomas@example.org", "all right")))
+    assert "Joe Marsh has followed up" in page.text and "Dealt with" in page.text and "Tom" not in page.text
+
+
+def test_a_delegate_answers_in_a_closed_case_and_a_former_owner_reads_nothing_new(env: Env) -> None:
+    shop, url = started(env)
+    shop.ctl("assign", 1, "--by", "joe", "--to", "dan")
+    shop.ctl("commit", 1, "--by", "ana", "--what", "A new card", "--due", f"{day(3)} 12:00")
+    Page(url).submit(comment="A secret wish")
+    shop.ctl("message", 1, "--by", "dan", "--text", "A secret answer")
+    former = shop.page("ana").follow("Marta")
+    assert "secret" not in former.text + shop.page("ana").text and not {"message", "unsubscribe"} & offered(former)
+    assert Page(former.url, [("result", "message"), ("text", "Hello")]).status == 409
+
+    shop.ctl("contact", 1, "--by", "dan")
+    shop.ctl("close", 1, "--by", "dan", "--outcome", "lost")
+    Page(url).submit(comment="A question for ana, before the absence")
+    for delegate in ("ana", "eva"):
+        shop.ctl("away", "dan", "--until", day(3), "--delegate", delegate)
+        Page(url).submit(comment=f"A question for {delegate}")
+        eventually(lambda delegate=delegate: shop.daemon.is_settled() and "A question" in shop.page(delegate).text, "it is in the queue")
+        page = shop.page(delegate).follow("Marta")
+        assert f"A question for {delegate}" in top(page)
+        page = page.submit(result="message", text=f"An answer from {delegate}")
+        assert "Saved." in page.text and f"An answer from {delegate}" in page.text
