@@ -46,7 +46,7 @@ install: all ## install programs, units, manual and a sample configuration (DEST
 	@# Pages of an earlier version would otherwise stay.
 	@rm -f $(DOCS)/docs/*.md $(DOCS)/docs/*.png $(DOCS)/docs/*.svg
 	install -D -m 0644 -t $(DOCS) README.md
-	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets)) $(SAMPLE),,$(DOCS))
+	@$(call install_tree,$(filter-out docs/man,$(wildcard docs/* conf/compose/compose.yaml conf/examples conf/kubernetes conf/presets conf/recipes)) $(SAMPLE),,$(DOCS))
 	install -d -m 0750 $(CONF)
 	install -d -m 0700 $(CONF)/credentials
 	@[ -d $(CONF)/holidays ] || { install -D -m 0644 -t $(CONF)/holidays conf/holidays/* && chmod 0755 $(CONF)/holidays/make; }

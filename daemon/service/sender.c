@@ -7,8 +7,10 @@
 #include "base/notice.h"
 #include "commands/digest.h"
 #include "deliver/link.h"
+#include "deliver/sample.h"
 #include "outbox/commands.h"
 #include "store/id.h"
+#include "values/contact_address.h"
 
 enum {
         LANE_SECONDS_MAX = 5, /* that a delivery waits for its place at the receiver */
@@ -126,14 +128,15 @@ typedef struct TestSend {
         Delivery delivery; /* as the notifier knows it; in its memory */
         TestDone done;
         void *userdata;
-        Text sent;
+        Buffer sent;
+        About plain; /* without a sample */
 } TestSend;
 
 static void test_end(void *userdata)
 {
         TestSend *t = userdata;
         const Fate *fate = &t->delivery.fate;
-        t->done(t->userdata, fate->kind == FATE_ACCEPTED, t->sent,
+        t->done(t->userdata, fate->kind == FATE_ACCEPTED, buffer_text(&t->sent),
                 text_from(fate->said[0] && !fate->is_page ? fate->said : fate->detail));
         (void)delivery_free(&t->delivery);
 }
@@ -144,36 +147,73 @@ static void enable_run(void *userdata, Session *session, WallTime now UNUSED)
         (void)!outbox_enable_channel(session, t->delivery.channel, t->delivery.recipient);
 }
 
+static void test_sent(const Sender *s, TestSend *t);
+
+static void test_send(const Sender *s, TestSend *t)
+{
+        Delivery *d = &t->delivery;
+        if (t->sent.len > 0)
+                buffer_put_literal(&t->sent, "\n\n");
+        buffer_put(&t->sent, notifier_preview(d, d->due_at, d->memory));
+        if (!notifier_send(s->notifier, d, clock_wall()))
+                test_sent(s, t);
+}
+
+/* The first message from this one on that customers get. False: there is none. */
+static bool sample_send(const Sender *s, TestSend *t, Message from)
+{
+        while (is_for_customer(from) && !t->plain.config->customers.sends[from])
+                from++;
+        if (!is_for_customer(from))
+                return false;
+        About *about = arena_new_of(t->delivery.memory, About);
+        *about = t->plain;
+        t->delivery.about = about;
+        sample_fill(&t->delivery, about, from);
+        test_send(s, t);
+        return true;
+}
+
 static void test_sent(const Sender *s, TestSend *t)
 {
         if (t->delivery.fate.kind != FATE_ACCEPTED) {
                 test_end(t);
                 return;
         }
+        if (t->delivery.about->customer && sample_send(s, t, t->delivery.message + 1))
+                return;
         /* The channel works: release its backlog, and re-enable an address that a 410 had disabled. */
         channels_note_test(s->channels, &t->delivery);
         channels_probe_now(s->channels, t->delivery.channel);
         committer_call(s->committer, (Call){ .run = enable_run, .done = test_end, .userdata = t });
 }
 
-const char *sender_test(Sender *s, const Config *config, Text channel_name, Text person, TestDone done, void *userdata)
+const char *sender_test(Sender *s, const Config *config, Text channel_name, Text person, bool of_customers,
+                        TestDone done, void *userdata)
 {
         WallTime now = clock_wall();
         const Channel *channel = config_channel(config, channel_name);
         const Person *reader = roster_person(&config->roster, person, now);
         if (!channel || !reader)
                 return !channel ? "there is no such channel" : "there is no such person";
+        const CustomerPlan *plan = &config->customers;
+        if (of_customers && (!plan->channel || (channel != plan->channel && channel != plan->channel->original)))
+                return plan->channel ? "this channel is not customer_messages.channel" : "customer_messages is not configured";
+        channel = of_customers ? plan->channel : channel;
         Arena *memory = arena_new(4096);
+        if (of_customers && !channel_addresses_by_email(channel) && !phone_normalise(reader->phone, plan->calling_code, memory).data) {
+                (void)arena_free(memory);
+                return "this person has no phone number that can get an SMS";
+        }
         TestSend *t = arena_new_of(memory, TestSend);
-        About *about = arena_new_of(memory, About);
-        *about = (About){ .config = config_ref(config), .channel = channel, .reader = reader };
+        About about = { .config = config_ref(config), .channel = channel, .reader = reader };
         /* A server may refuse the tagged envelope sender of a real alert. This tag is invalid, so replies are ignored. */
         if (channel->driver->is_mail && config->inbox.address.data)
-                about->reply_to = link_address(TEXT("notify test"), config->inbox.address,
-                                               &(Link){ .person = reader->id }, memory);
+                about.reply_to = link_address(TEXT("notify test"), config->inbox.address,
+                                              &(Link){ .person = reader->id }, memory);
         *t = (TestSend){
                 .delivery = { .memory = memory,
-                              .about = about,
+                              .about = &t->plain,
                               .id = id_of_case(now, TEXT("test"), reader->id),
                               .channel = channel->name,
                               .recipient = reader->id,
@@ -183,10 +223,11 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
                               .due_at = now },
                 .done = done,
                 .userdata = userdata,
+                .sent = buffer_in(memory),
+                .plain = about,
         };
-        t->sent = notifier_preview(&t->delivery, now, memory);
-        if (!notifier_send(s->notifier, &t->delivery, now))
-                test_sent(s, t);
+        if (!of_customers || !sample_send(s, t, MESSAGE_CUSTOMER_RECEIVED))
+                test_send(s, t);
         return NULL;
 }
 
@@ -246,7 +287,7 @@ void sender_notify_operators(Sender *s, const Config *config, Text text)
 static void on_sent(void *userdata, Delivery *d)
 {
         Sender *s = userdata;
-        if (d->message == MESSAGE_TEST) {
+        if (d->message == MESSAGE_TEST || (d->about->customer && d->about->customer->is_sample)) {
                 test_sent(s, (TestSend *)d);
                 return;
         }

@@ -22,8 +22,9 @@ void sender_take(Sender *sender, Batch *batch);
 bool sender_has_room(Sender *sender); /* for what comes of more records */
 size_t sender_awaited(const Sender *sender); /* messages for whose places others wait; 0: nothing waits */
 bool sender_is_idle(const Sender *sender); /* nothing is with a receiver */
-/* NULL, or why not. */
-const char *sender_test(Sender *sender, const Config *config, Text channel, Text person, TestDone done, void *userdata);
+/* of_customers: a sample of each message to the customer, up to the first that is refused. NULL, or why not. */
+const char *sender_test(Sender *sender, const Config *config, Text channel, Text person, bool of_customers,
+                        TestDone done, void *userdata);
 /* For when the database cannot store it: each channel of an operator is tried once. */
 void sender_notify_operators(Sender *sender, const Config *config, Text text);
 void sender_tick(Sender *sender); /* each second */

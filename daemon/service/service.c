@@ -570,9 +570,9 @@ static int signals_add(Service *s)
         return r;
 }
 
-static const char *service_test(Service *s, Text channel, Text person, TestDone done, void *userdata)
+static const char *service_test(Service *s, Text channel, Text person, bool of_customers, TestDone done, void *userdata)
 {
-        return sender_test(s->sender, s->config, channel, person, done, userdata);
+        return sender_test(s->sender, s->config, channel, person, of_customers, done, userdata);
 }
 
 static void service_mail(Service *s, Text bytes, MailDone done, void *userdata)

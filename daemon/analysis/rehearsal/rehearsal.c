@@ -201,7 +201,8 @@ static WallTime message_count(void *userdata, const Delivery *d)
         Rehearsal *r = userdata;
         const Person *reader = d->about->reader;
         const WallTime now = r->stage.now;
-        if (!reader || (!d->about->c && !d->about->list && d->message != MESSAGE_THANKS))
+        r->to_customers += d->about->customer != NULL;
+        if (!reader || d->about->customer || (!d->about->c && !d->about->list && d->message != MESSAGE_THANKS))
                 return now;
         if (batch_withdraws(r->stage.last, d)) /* the daemon does not send it either */
                 return now;
@@ -276,6 +277,7 @@ Rehearsal *rehearsal_new(Config *config, Reaction reaction)
         Rehearsal *r = arena_new_of(arena, Rehearsal);
         /* Nobody reads along, there is no Kafka to write to, and satisfied answers do not come as far as the stage. */
         config->digest = (DigestPlan){ 0 };
+        config->customers.channel = NULL;
         config->drill = (DrillPlan){ 0 };
         config->kafka.events = TEXT_NONE;
         config->pilot = (PilotPlan){ 0 };

@@ -14,8 +14,7 @@ enum {
 
 bool customer_may_be_informed(const Txn *tx, const Answer *answer)
 {
-        return tx->config->customers.channel && !tx->batch->is_played && !answer->is_drill && !answer->is_again &&
-               answer->dead_letter == 0 &&
+        return tx->config->customers.channel && !answer->is_drill && !answer->is_again && answer->dead_letter == 0 &&
                wall_since(tx->now, answer->response->submitted).us < RESPONSE_HOURS_MAX * SPAN_HOUR.us;
 }
 

@@ -165,7 +165,7 @@ int subject_of_message(Txn *tx, const Delivery *row, Arena *memory, Subject *ret
 {
         if (row->message == MESSAGE_THANKS)
                 return subject_of_promoter(tx, row->occurrence, memory, ret);
-        int r = subject_read(tx, row->case_number, !tx->batch->is_played, memory, ret);
+        int r = subject_read(tx, row->case_number, !tx->batch->is_played || is_for_customer(row->message), memory, ret);
         if (r >= 0)
                 r = subject_credit(tx, ret, &ret->c, row);
         if (r >= 0)

@@ -154,7 +154,8 @@ static void side_write(JsonWriter *w, const char *key, const Side *side)
 {
         json_key(w, key);
         json_object(w, J_INTEGER("flagged", side->flagged), J_INTEGER("unclassified", side->unclassified),
-                    J_INTEGER("anonymous", side->anonymous), J_INTEGER("silent", side->silent));
+                    J_INTEGER("anonymous", side->anonymous), J_INTEGER("silent", side->silent),
+                    J_INTEGER("customer_messages", side->rehearsal->to_customers));
 }
 
 static void effect_end(void *userdata)
@@ -203,6 +204,7 @@ static void side_init(Side *side, const Config *config)
         memcpy(&side->copy, config, offsetof(Config, references));
         side->copy.references = 2;
         side->rehearsal = rehearsal_new(&side->copy, REACTION_DEFAULT);
+        side->copy.customers = config->customers;
 }
 
 /* The records are fetched and decoded by the running configuration, so these edits do not show in the result. */

@@ -251,7 +251,8 @@ static void test_answer(void *userdata, bool is_accepted, Text sent, Text answer
 
 bool command_notify_test(Request *q, const NotifyTestArgs *a)
 {
-        const char *reason = q->backend->test(q->backend->service, a->channel, a->person, test_answer, q);
+        const char *reason =
+                q->backend->test(q->backend->service, a->channel, a->person, a->customer_messages, test_answer, q);
         return !reason || request_fail(q, ERROR_NOT_FOUND, "%s", reason);
 }
 

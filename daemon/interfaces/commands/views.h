@@ -507,6 +507,7 @@ static const char TEST[] =
         "{*simulation}{%totals}{?@=cases,alerts,reminders,escalated,messages}" \
                 "  {<34}simulated {title}{/}{old:>9}{value:>9}\n{/}{/}" \
                 "{?simulated!=$responses}  (only {simulated} were simulated; closedloopctl rehearse simulates all)\n{/}{/}" \
+        EFFECT_LINE("simulated messages to customers", "customer_messages") \
         "{?simulation_error}  {~}not simulated: {simulation_error}{/}\n{/}" \
         "{?no_longer_flagged}{no_longer_flagged:+response} would NO LONGER be flagged.\n{/}" \
         "{?newly_flagged}{newly_flagged:+response} would newly be flagged.\n{/}" \

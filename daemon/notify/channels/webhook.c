@@ -6,6 +6,7 @@
 #include "deliver/reply_rule.h"
 #include "deliver/signature.h"
 #include "deliver/transport.h"
+#include "message/sms.h"
 #include "store/id.h"
 #include "text/grapheme.h"
 
@@ -76,9 +77,12 @@ static void own_values_put(const Delivery *d, Arena *arena, Text *values)
         if (about->c)
                 values[BODY_ENDS_AT] = arena_text(arena, wall_format(about->c->window_ends_at, time));
         values[BODY_LINK] = delivery_link(d, arena);
+        if (about->customer)
+                values[BODY_UNSUBSCRIBE_URL] = about->customer->unsubscribe_url;
         if (about->reader) {
                 values[BODY_READER_ID] = about->reader->id;
-                values[BODY_READER_PHONE] = phone_dialled(arena, about->reader->phone);
+                const Text phone = values[BODY_READER_PHONE] = phone_dialled(arena, about->reader->phone);
+                values[BODY_READER_PHONE_DIGITS] = text_starts(phone, TEXT("+")) ? text_from_offset(phone, 1) : phone;
                 values[BODY_READER_EMAIL] = about->reader->email;
         }
 }
@@ -120,6 +124,12 @@ static Text own_body(const Delivery *d, WallTime now, Arena *arena)
         values[BODY_TITLE] = wording.title.len > 0 ? wording.title : TEXT("-");
         values[BODY_TEXT] = wording.body;
         delivery_values(d, now, arena, &values[BODY_WORDING]);
+        if (mustache_use(body->template, BODY_SMS) != MUSTACHE_UNUSED) {
+                const Sms sms =
+                        sms_make(&wording, &values[BODY_WORDING], d->about->customer, delivery_language(d), arena);
+                values[BODY_SMS] = sms.text;
+                values[BODY_SMS_UNICODE] = sms.is_unicode ? TEXT("yes") : TEXT_NONE;
+        }
         for (size_t i = 0; i < body->fields->count && may_see_fields(d, values); i++)
                 if (mustache_use(body->template, BODY_FIELDS + i) != MUSTACHE_UNUSED)
                         values[BODY_FIELDS + i] = field_value(d->about->response, body->fields->fields[i].name, arena);
@@ -398,7 +408,8 @@ static void webhook_check(Loader *l, Setting *group, Channel *channel)
         channel_login_read(l, group, channel);
         channel_token_read(l, group, channel);
         channel->is_bearer = token && name_use(channel, BODY_TOKEN) == MUSTACHE_UNUSED;
-        channel->needs_phone = name_use(channel, BODY_READER_PHONE) == MUSTACHE_INSERTED;
+        channel->needs_phone = name_use(channel, BODY_READER_PHONE) == MUSTACHE_INSERTED ||
+                               name_use(channel, BODY_READER_PHONE_DIGITS) == MUSTACHE_INSERTED;
         channel->needs_email = name_use(channel, BODY_READER_EMAIL) == MUSTACHE_INSERTED;
         if (!token && name_use(channel, BODY_TOKEN) != MUSTACHE_UNUSED)
                 setting_error(l, group, "token is missing, which its body or url names");

@@ -366,7 +366,10 @@ Wording delivery_wording(const Delivery *d, WallTime now, Arena *arena)
 {
         if (d->about->customer) {
                 const Facts facts = customer_facts(d, now);
-                return wording_customer_make(&facts, template_of(d), arena);
+                Wording wording = wording_customer_make(&facts, template_of(d), arena);
+                if (d->about->customer->is_sample)
+                        wording.title = arena_join(arena, TEXT("[TEST] "), wording.title);
+                return wording;
         }
         Facts facts = facts_of(d, now, arena);
         if (d->about->list)

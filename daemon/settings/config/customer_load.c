@@ -93,6 +93,9 @@ void load_customer_messages(Loader *l)
         if (!setting_child(l->tree->main, "web"))
                 setting_error(l, group, "customer_messages needs the section web, for the customer's page");
 
+        if (!l->config->brand.name.data)
+                setting_warning(l, group, "company.name is missing, so messages to customers do not name the company");
+
         const Text language = setting_text(group, "language");
         if (!language_is_known(language))
                 setting_error(l, setting_get(group, "language"), "customer_messages.language %s has no translation",

@@ -55,6 +55,7 @@ typedef struct Rehearsal {
         int64_t hours[24]; /* messages */
         Figures figures;
         int64_t escalated, shadow; /* cases */
+        int64_t to_customers;      /* messages; none unless the caller restores the configuration's channel for them */
         Hindrance absences, *holidays;
         size_t holiday_count, holiday_capacity;
 

@@ -21,12 +21,16 @@
         X(CRITICAL, "critical", "set if that is the severity")                                          \
         X(ENDS_AT, "ends_at", "the response deadline, for programs: `2026-11-21T07:43:58.123Z`")        \
         X(LINK, "link", "the reader's page of the case")                                                \
+        X(UNSUBSCRIBE_URL, "unsubscribe_url", "in messages to the customer: where they can stop them")  \
         X(READER_ID, "reader_id", "the reader's id in people.csv")                                      \
         X(READER_PHONE, "reader_phone", "the reader's phone number, as gateways take it: `+555155500101`")  \
+        X(READER_PHONE_DIGITS, "reader_phone_digits", "the same without `+`")                           \
         X(READER_EMAIL, "reader_email", "the reader's mail address")                                    \
         X(TOKEN, "token", "the channel's `token`")                                                      \
         X(TITLE, "title", "the first line of the message")                                              \
-        X(TEXT, "text", "the rest of it")
+        X(TEXT, "text", "the rest of it")                                                               \
+        X(SMS, "sms", "the title and the link; for a customer, the [short form](customer-messages.md#sms)") \
+        X(SMS_UNICODE, "sms_unicode", "set if `sms` has characters outside the GSM alphabet")
 
 #define BODY_CONSTANT(constant, name, meaning) BODY_##constant,
 enum {

@@ -50,6 +50,7 @@ typedef struct Backend {
         void (*reload)(struct Service *s, ReloadWish wish, ReloadDone done, void *userdata);
         void (*stories)(struct Service *s, StoriesDone done, void *userdata);
         /* NULL, or why not. */
-        const char *(*test)(struct Service *s, Text channel, Text person, TestDone done, void *userdata);
+        const char *(*test)(struct Service *s, Text channel, Text person, bool of_customers, TestDone done,
+                            void *userdata);
         void (*mail)(struct Service *s, Text bytes, MailDone done, void *userdata);
 } Backend;

@@ -28,6 +28,7 @@ typedef struct AboutCustomer {
         Text text;                   /* that staff have written; absent: it is an automatic message */
         WallTime appointment;        /* that the message confirms; unset: none */
         WallTime former_appointment; /* that it moves or cancels; unset: none */
+        bool is_sample;              /* see deliver/sample.h */
 } AboutCustomer;
 
 struct About {

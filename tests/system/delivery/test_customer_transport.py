@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 import json
+import re
+from pathlib import Path
+from urllib.parse import parse_qsl
 
 import pytest
-from harness.company import complaint
+from harness.company import complaint, day
 from harness.core import Env, eventually
 from harness.forms import Page
 from harness.mailserver import Dovecot
 
 from delivery.test_customer_messages import Shop
+
+RECIPES = Path(__file__).parents[3] / "conf" / "recipes"
+GSM = re.compile(r"[\n -_a-~£¥èéùìòÇØøÅåÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]*")
 
 
 def with_sms(env: Env, channel: dict | None = None, **settings: object) -> Shop:
@@ -123,3 +129,76 @@ def test_a_providers_limits_hold_for_staff_and_customers_together(env: Env) -> N
     assert len({mail["connection"] for mail in mails}) <= 2
     assert all(ninth["at_us"] - first["at_us"] >= 2e6 for first, ninth in zip(mails, mails[8:], strict=False))
     assert sum(mail["to"][0].endswith(".com") for mail in mails) == 16
+
+
+def with_recipe(env: Env, vendor: str) -> Shop:
+    """The shipped files, with the mock's URL and a password in a file."""
+    shop, secret = Shop(env, channel="sms", calling_code="+44", url="https://feedback.northlight.example"), env.folder / "secret"
+    secret.touch(0o600)
+    secret.write_text("hunter22")
+    channel = re.sub(r'"https://.*";', f'"{shop.receivers.url("/sms")}"; private_network = true; plain_http = true;',
+                     (RECIPES / vendor / "channels.d/sms.conf").read_text())
+    shop.files |= {"channels.d/sms.conf": channel.replace(f'credential = "{vendor}"', f'file = "{secret}"'),
+                   "receivers/sms.mustache": (RECIPES / vendor / "receivers/sms.mustache").read_text()}
+    return shop
+
+
+def forms(shop: Shop, count: int) -> list[dict]:
+    return [dict(parse_qsl(record["body"])) for record in shop.receivers.await_records(count, "http", "/sms")]
+
+
+def test_the_twilio_recipe_names_the_company_time_and_opt_out_in_two_segments(env: Env) -> None:
+    shop = with_recipe(env, "twilio")
+    shop.people["ana"]["time_zone"] = "Europe/Madrid"
+    shop.start(complaint("Marta", "ana", phone="07700 900123", language="es"))
+    steps = [("attempt",), ("appointment", "--at", f"{day(3)} 09:00"), ("undo",), ("message", "--text", "¿Está “bien”? 1+1=2 & más")]
+    for count, (command, *options) in enumerate(steps, 1):
+        forms(shop, count)
+        shop.ctl(command, 1, "--by", "ana", *options)
+    forms(shop, 5)
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered")
+    sent = forms(shop, 6)
+    for form in sent:
+        assert form["To"] == "+447700900123" and form["Body"].startswith("Northlight: ") and "STOP" in form["Body"]
+        assert GSM.fullmatch(form["Body"]) and len(form["Body"]) <= 2 * 153, form
+    assert all("09:00 (Europe/Madrid)" in form["Body"] for form in sent[2:4]) and '¿Esta "bien"? 1+1=2 & mas' in sent[4]["Body"]
+    assert "?unsubscribe" in Page(shop.url + re.search(r"/customer/\S+", sent[0]["Body"])[0]).body
+
+    shop.receivers.http("/sms", {"status": 400, "body": '{"code": 21614}', "times": 1}, {"status": 400, "body": '{"code": 21610}'})
+    for number, reason in ((2, "takes no messages"), (3, "has unsubscribed")):
+        shop.produce(complaint(f"C{number}", "ana", phone=f"07700 90000{number}"))
+        shop.dropped(number, reason)
+    assert not problems(shop)
+
+
+def test_the_vonage_recipe_marks_unicode_and_waits_for_credit(env: Env) -> None:
+    shop = with_recipe(env, "vonage")
+    shop.receivers.http("/sms", {"body": '{"messages": [{"status": "0"}]}', "times": 1}, {"body": '{"messages": [{"status": "9"}]}'})
+    shop.start(complaint("Olga", "ana", phone="07700 900123", language="ar"))
+    forms(shop, 1)
+    shop.produce(complaint("Tom", "ana", phone="07700 900124"))
+    arabic, english = forms(shop, 2)[:2]
+    assert (arabic["to"], arabic["type"]) == ("447700900123", "unicode") and "استلمنا" in arabic["text"] and "type" not in english
+    shop.mail("otto@example.com", "credit")
+    assert problems(shop) == ["channel_blocked"] and not shop.ctl("deliveries", "--failed")
+
+
+def test_the_plan_counts_the_messages_and_a_colleague_gets_samples(env: Env) -> None:
+    shop = Shop(env)
+    section = shop.main.pop("customer_messages")
+    shop.start(*customers(1, 3, "c{}@example.org"), complaint("Olga", "ana"))
+    assert "not configured" in json.dumps(shop.daemon.ask("notify", "test", "mail", "ben", "--customer-messages"))
+    shop.main |= {"customer_messages": section, "company": None}
+    shop.configure()
+    plan = shop.output("reload", "--plan")
+    assert re.search(r"messages to customers +0 +[3-6]\n", plan) and "company.name is missing" in plan, plan
+
+    shop.main["company"] = {"name": "Northlight"}
+    shop.configure()
+    shop.ctl("reload")
+    assert shop.ctl("notify", "test", "mail", "ben", "--customer-messages")["accepted"]
+    samples = shop.mails("ben@example.com")
+    assert len({mail["Subject"] for mail in samples}) == 7 and not shop.mails("c1@example.org")
+    assert all(mail["Subject"].startswith("[TEST] ") and "Northlight" in mail["From"] for mail in samples)
+    assert Page(samples[0]["List-Unsubscribe"].strip("<>"), [("List-Unsubscribe", "One-Click")]).status == 404
