@@ -42,6 +42,8 @@ static void act_count(Service *s, const Act *act)
 {
         Text outcome = act->is_repeated ? TEXT("repeated") : act->is_done ? TEXT("done") : TEXT("refused");
         metrics_add(s->metrics, METRIC_ACTS, act->door, outcome, 1);
+        if (act->complaint && act->is_done && !act->is_repeated && act->after.responses == 1)
+                metrics_add(s->metrics, METRIC_CASES_OPENED, act->after.rule, TEXT_NONE, 1);
         if (act->is_first_contact)
                 metrics_observe(s->metrics, METRIC_FIRST_CONTACT, TEXT_NONE, (double)act->contact_took.us / 1e6);
         if (act->record)

@@ -52,25 +52,25 @@ static const struct Role {
         const char *person, *territory;
         ApiScope scope;
         /* For reading cases, acting, settling commitments, amending, comments, reports, absences, reading and
-         * editing improvements, and administration: A for all cases, 1 for some that include case 1, s for some others, - for none. */
+         * editing improvements, opening cases, and administration: A for all cases, 1 for some that include case 1, s for some others, - for none. */
         const char *rights;
 } ROLES[] = {
-        { "nobody", PRINCIPAL_NOBODY, .rights = "----------" },
-        { "the administrator", PRINCIPAL_ADMINISTRATOR, .rights = "AAAAAAAAAA" },
-        { "the owner", PRINCIPAL_PERSON, "ana", .rights = "1111--s11-" },
-        { "another rep", PRINCIPAL_PERSON, "eva", .rights = "ssss--sss-" },
-        { "a director", PRINCIPAL_PERSON, "ines", .rights = "111111sA1-" },
-        { "an operator", PRINCIPAL_PERSON, "joe", .rights = "11111AsAA-" },
-        { "a leaver", PRINCIPAL_PERSON, "gone", .rights = "----------" },
-        { "a read token", PRINCIPAL_TOKEN, .scope = API_READ, .rights = "A----A-A--" },
-        { "an act token", PRINCIPAL_TOKEN, .scope = API_ACT, .rights = "AAAA-A-AA-" },
-        { "an admin token", PRINCIPAL_TOKEN, .scope = API_ADMIN, .rights = "AAAA-A-AA-" },
-        { "the owner's token", PRINCIPAL_TOKEN, "ana", .scope = API_ACT, .rights = "1111---11-" },
-        { "the owner's read token", PRINCIPAL_TOKEN, "ana", .scope = API_READ, .rights = "1------1--" },
-        { "an operator's token", PRINCIPAL_TOKEN, "joe", .scope = API_ADMIN, .rights = "ssss---ss-" },
-        { "a leaver's token", PRINCIPAL_TOKEN, "gone", .scope = API_ADMIN, .rights = "----------" },
-        { "the territory's token", PRINCIPAL_TOKEN, NULL, "BR-S", API_ADMIN, "1111------" },
-        { "another territory's token", PRINCIPAL_TOKEN, NULL, "UKI", API_ADMIN, "ssss------" },
+        { "nobody", PRINCIPAL_NOBODY, .rights = "-----------" },
+        { "the administrator", PRINCIPAL_ADMINISTRATOR, .rights = "AAAAAAAAAAA" },
+        { "the owner", PRINCIPAL_PERSON, "ana", .rights = "1111--s11A-" },
+        { "another rep", PRINCIPAL_PERSON, "eva", .rights = "ssss--sssA-" },
+        { "a director", PRINCIPAL_PERSON, "ines", .rights = "111111sA1A-" },
+        { "an operator", PRINCIPAL_PERSON, "joe", .rights = "11111AsAAA-" },
+        { "a leaver", PRINCIPAL_PERSON, "gone", .rights = "-----------" },
+        { "a read token", PRINCIPAL_TOKEN, .scope = API_READ, .rights = "A----A-A---" },
+        { "an act token", PRINCIPAL_TOKEN, .scope = API_ACT, .rights = "AAAA-A-AAA-" },
+        { "an admin token", PRINCIPAL_TOKEN, .scope = API_ADMIN, .rights = "AAAA-A-AAA-" },
+        { "the owner's token", PRINCIPAL_TOKEN, "ana", .scope = API_ACT, .rights = "1111---11A-" },
+        { "the owner's read token", PRINCIPAL_TOKEN, "ana", .scope = API_READ, .rights = "1------1---" },
+        { "an operator's token", PRINCIPAL_TOKEN, "joe", .scope = API_ADMIN, .rights = "ssss---ssA-" },
+        { "a leaver's token", PRINCIPAL_TOKEN, "gone", .scope = API_ADMIN, .rights = "-----------" },
+        { "the territory's token", PRINCIPAL_TOKEN, NULL, "BR-S", API_ADMIN, "1111-----A-" },
+        { "another territory's token", PRINCIPAL_TOKEN, NULL, "UKI", API_ADMIN, "ssss-----A-" },
 };
 
 static Principal principal_of(const struct Role *role)
@@ -148,7 +148,7 @@ static void a_row_offers_only_what_its_interfaces_can_serve(void **state UNUSED)
                 assert_int_equal((c->interfaces & INTERFACE_API) != 0, c->is_action || c->route.path);
                 assert_int_equal(c->route.path && strstr(c->route.path, "{number}"),
                                  c->route.path && (parameter_of(c, PARAMETER_CASE) || api_is_in_path(c->parameters)));
-                assert_int_equal(c->route.is_post, c->operation == OPERATION_EDIT_IMPROVEMENTS);
+                assert_int_equal(c->route.is_post, c->operation == OPERATION_EDIT_IMPROVEMENTS || c->operation == OPERATION_OPEN_CASE);
                 assert_int_equal(c->html != NULL, parameter_of(c, PARAMETER_HTML) != NULL);
                 assert_true(c->is_action || !(c->interfaces & (INTERFACE_KAFKA | INTERFACE_REPLY)));
                 assert_true(c->operation != OPERATION_ADMINISTER || c->interfaces <= INTERFACE_LOCAL);

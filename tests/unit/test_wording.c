@@ -316,7 +316,7 @@ static void many_answers_that_join_are_said_as_their_number(void **state)
         s->facts.now = wall("2026-11-20T13:00:00Z");
         s->facts.count = 498;
         Wording w = wording_make(&s->facts, NULL, s->arena);
-        assert_true(says(w.title, "498 more negative responses, call by 16:40 (#12)"));
+        assert_true(says(w.title, "498 more complaints, call by 16:40 (#12)"));
 }
 
 static void a_reopened_case_asks_for_another_call(void **state)

@@ -1,6 +1,7 @@
 /* statement.c - the language of stories (.scn files), played over virtual time against the real bands: configuration,
  * rules, cases, store. No threads, no network, no real clock. Time moves only by `at` and `after`; on the way everything
  * that becomes due is done at its exact time, and each message is answered at once as the story says. */
+#include "cases/manual_case.h"
 #include "jobs/commands.h"
 #include "outbox/commands.h"
 #include "query/work_queue.h"
@@ -460,6 +461,7 @@ static bool act_match(StoryLine *line, Act *act)
                       { "* cancels", EVENT_CANCEL },
                       { "* unsubscribes", EVENT_UNSUBSCRIBE },
                       { "* unblocks", EVENT_UNBLOCK },
+                      { "* opens", EVENT_FLAGGED },
                       { "* claims", EVENT_CLAIM },
                       { "* undoes", EVENT_UNDO },
                       { "* reopens", EVENT_REOPEN },
@@ -487,6 +489,20 @@ static bool act_match(StoryLine *line, Act *act)
         return line_matches(line, "* closes as *") && outcome_parse(line->stars[1], &act->outcome);
 }
 
+/* "ana opens name=Marta comment=...", with the options of the command. */
+static const StaffComplaint *complaint_read(World *w, const StoryLine *line)
+{
+        StaffComplaint *c = arena_new_of(w->arena, StaffComplaint);
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                c->values[f] = option_of(line, complaint_field_text(f));
+        if (!c->values[COMPLAINT_KEY].data)
+                c->values[COMPLAINT_KEY] = arena_textf(w->arena, "line-%d", (int)w->line);
+        const ComplaintField invalid = complaint_check(c, &w->stage.config->roster, w->stage.now, w->arena);
+        if (invalid < COMPLAINT_FIELD_MAX)
+                misspelt(w, "%s: %s", complaint_field_text(invalid), c->problems[invalid]);
+        return c;
+}
+
 static bool act_try(World *w, StoryLine *line)
 {
         StoryLine copy = *line;
@@ -494,6 +510,8 @@ static bool act_try(World *w, StoryLine *line)
         if (!act_match(&copy, &act))
                 return false;
         act_read(w, &copy, &act);
+        if (act.kind == EVENT_FLAGGED)
+                act.complaint = complaint_read(w, &copy);
         if (event_kind_is_customers(act.kind) || line_matches(&copy, "customer writes"))
                 act_by_customer(&act);
         if (w->stage.is_busy) { /* nobody hears what comes of it */

@@ -69,12 +69,17 @@ static AccessLevel owner_level(const Principal *p, Text owner)
         return p->is_catch_all || leads(party, p->person) ? ACCESS_FULL : ACCESS_PARTIAL;
 }
 
+static bool is_in_territory(const Principal *p, const Case *c)
+{
+        return !p->territory.data || text_equal(c->territory, p->territory) ||
+               text_equal(c->territory, roster_canonical_territory(&p->config->roster, p->territory));
+}
+
 static AccessLevel case_level(const Principal *p, const Case *c)
 {
         if (!c)
                 return p->person.data || p->territory.data ? ACCESS_PARTIAL : ACCESS_FULL;
-        if (p->territory.data && !text_equal(c->territory, p->territory) &&
-            !text_equal(c->territory, roster_canonical_territory(&p->config->roster, p->territory)))
+        if (!is_in_territory(p, c))
                 return ACCESS_NONE;
         if (p->person.data && case_mode_tells_nobody(c->mode))
                 return ACCESS_NONE;
@@ -149,6 +154,8 @@ AccessLevel access_decide(const Principal *p, Operation operation, const Case *c
                 return reading_level(p, c);
         case OPERATION_ACT:
                 return p->scope == API_READ ? ACCESS_NONE : case_level(p, c);
+        case OPERATION_OPEN_CASE:
+                return p->scope == API_READ || (c && !is_in_territory(p, c)) ? ACCESS_NONE : ACCESS_FULL;
         case OPERATION_SETTLE:
                 return p->scope == API_READ ? ACCESS_NONE : commitment_level(p, c);
         case OPERATION_AMEND:

@@ -54,6 +54,12 @@ static const struct {
         [DETAIL_EMAIL] = { email_normalise, PHRASE("enter one email address, such as name@example.com") },
 };
 
+const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *ret)
+{
+        *ret = PARSERS[detail].parse(typed, arena);
+        return ret->data ? NULL : PARSERS[detail].problem;
+}
+
 int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
         EventRow *events = NULL;

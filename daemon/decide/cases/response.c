@@ -4,6 +4,7 @@
 #include "cases/erasure.h"
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "cases/manual_case.h"
 #include "cases/owners.h"
 #include "classify/judge.h"
 #include "outbox/customer.h"
@@ -48,8 +49,23 @@ static int case_of_customer(Txn *tx, Text source, Text customer, Case *ret, cons
         return 0;
 }
 
+/* Replaces a closed case, or none, with the unclosed one of a manual complaint or the other way round. 1: replaced. */
+static int case_of_other_source(Txn *tx, const Answer *answer, Case *c, const Policy **policy)
+{
+        Case other;
+        const int r = manual_case_find_joined(tx, answer, &other);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        const Policy *of_other = txn_policy(tx, other.policy_name, other.policy_version);
+        if (of_other && !of_other->joins)
+                return 0;
+        *c = other;
+        *policy = of_other;
+        return 1;
+}
+
 /* The customer's case that this answer belongs to; else a new one. *ret_corrected: their last case, if it is corrected. */
-static int case_find(Txn *tx, const Answer *answer, Subject *s, int64_t *ret_corrected)
+static int case_find(Txn *tx, const Answer *answer, const Routed *routed, Subject *s, int64_t *ret_corrected)
 {
         Response *r = answer->response;
         Text customer = response_text(r, FIELD_CUSTOMER);
@@ -60,6 +76,10 @@ static int case_find(Txn *tx, const Answer *answer, Subject *s, int64_t *ret_cor
         Case found;
         const Policy *of_case;
         int error = case_of_customer(tx, r->source->name, customer, &found, &of_case);
+        if (!routed->is_shadow && (error == -ENOENT || (error >= 0 && found.state == CASE_CLOSED))) {
+                const int replaced = case_of_other_source(tx, answer, &found, &of_case);
+                error = replaced != 0 ? replaced : error;
+        }
         if (error < 0)
                 return error == -ENOENT ? 0 : error;
         *ret_corrected = found.is_corrected ? found.number : 0;
@@ -122,6 +142,21 @@ static CaseMode answer_mode(const Answer *answer, const Routed *routed)
         return answer->is_too_old ? MODE_TOO_OLD : MODE_LIVE;
 }
 
+static Text owner_named(const Answer *answer)
+{
+        return answer->entry ? answer->entry->complaint->values[COMPLAINT_OWNER] : TEXT_NONE;
+}
+
+/* Staff may name the owner. A complaint is live also on a shadow route, where nobody would ever see it. */
+static void route_override(const Txn *tx, const Answer *answer, Routed *routed)
+{
+        const Text named = owner_named(answer);
+        const Party owner = named.data ? roster_owner(&tx->config->roster, named, tx->now) : (Party){ 0 };
+        routed->is_shadow = routed->is_control = false;
+        if (party_is_somebody(owner))
+                routed->owner = owner;
+}
+
 /* Who has the case keeps it when it opens again, as long as they are there. */
 static Party owner_choose(const Txn *tx, const Subject *s, const Routed *routed)
 {
@@ -139,6 +174,11 @@ static CaseEvent flagged_event(Txn *tx, const Answer *answer, Subject *s, CaseMo
 {
         Response *r = answer->response;
         CaseEvent e = { .kind = EVENT_FLAGGED, .engine = CASE_ENGINE, .at = tx->now, .by = TEXT("survey") };
+        if (answer->entry) {
+                e.by = answer->entry->by;
+                e.door = answer->entry->door;
+                e.caller = answer->entry->caller;
+        }
         e.response_id = r->id;
         e.source = r->source->name;
         e.is_drill = answer->is_drill;
@@ -233,17 +273,20 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, const Corr
         CaseMode mode = answer_mode(answer, routed);
         Party owner = owner_choose(tx, s, routed);
         CaseEvent event = flagged_event(tx, answer, s, mode, owner);
+        if (before == CASE_NEW && owner_named(answer).data && text_equal(owner_named(answer), event.owner))
+                event.choice = arena_join(tx->arena, event.by, TEXT(" named "), event.owner);
         event.correction = *inherited;
         for (ContactDetail d = 0; d < DETAIL_MAX; d++)
                 event.is_corrected |= inherited->value[d].data != NULL;
         bool waits = false,
              alerts = mode == MODE_LIVE && case_starts_ladder(&s->c, EVENT_FLAGGED, mode, event.submitted_at);
-        int r = alerts ? cooldown_find_contact(tx, event.customer, event.severity, &event.reached_in) : 0;
+        /* A customer who gets in touch expects a call, however recent the last one was. */
+        int r = alerts && !answer->entry ? cooldown_find_contact(tx, event.customer, event.severity, &event.reached_in) : 0;
         alerts &= event.reached_in == 0;
         event.informs_customer = alerts && customer_may_be_informed(tx, answer);
         if (r >= 0 && alerts)
                 r = owner_choose_member(tx, &owner, &event);
-        if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill)
+        if (r >= 0 && alerts && before == CASE_NEW && !event.is_drill && !owner_named(answer).data)
                 r = owner_apply_budget(tx, &owner, &event, &waits);
         if (r < 0)
                 return r;
@@ -268,8 +311,9 @@ static int answer_case(Txn *tx, Answer *answer, const Routed *routed, const Corr
                 r = case_apply(tx, s, &event, &outcome);
         if (r >= 0 && event.reached_in != 0 && event.has_steps)
                 r = cooldown_close(tx, s, event.reached_in);
-        if (r >= 0)
+        if (r >= 0 && !answer->entry)
                 r = cohort_add(tx, s, &event, routed->owner);
+        answer->case_number = s->c.number;
         answer->opened = before == CASE_NEW;
         if (r >= 0 && !answer->is_drill)
                 answer_count(&tx->batch->result.figures, before, event.has_steps, &outcome, answer->is_too_old);
@@ -319,18 +363,22 @@ int case_on_response(Txn *tx, Answer *answer)
         Routed routed;
         if (answer_is_anonymous(r))
                 return anonymous_count(tx, answer);
-        int forgotten = response_is_erased(tx, r);
+        int forgotten = answer->entry ? 0 : response_is_erased(tx, r);
         if (forgotten != 0)
                 return forgotten < 0 ? forgotten : response_skip_duplicate(tx, answer);
         answer->is_too_old &= !txn_clock_in_doubt(tx); /* by a clock that may be wrong nobody is left unalerted */
         route_resolve(&tx->config->routes, &tx->config->roster, r, tx->now, tx->arena, &routed);
+        if (answer->entry)
+                route_override(tx, answer, &routed);
         int64_t corrected_case = 0;
         Correction inherited = { 0 };
-        int error = case_find(tx, answer, &s, &corrected_case);
+        int error = case_find(tx, answer, &routed, &s, &corrected_case);
         if (error < 0)
                 return error;
         if (s.c.state == CASE_NEW)
                 error = store_case_next(tx->store, &s.c.number);
+        else if (answer->entry)
+                error = complaint_inherit(tx, &s.c, r);
         int is_new = error < 0 ? error : response_store(tx, answer, &routed, &s);
         if (is_new <= 0)
                 return is_new < 0 ? is_new : response_skip_duplicate(tx, answer);

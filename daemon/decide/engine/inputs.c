@@ -2,6 +2,7 @@
 #include "cases/inputs.h"
 #include "cases/corrections.h"
 #include "cases/events.h"
+#include "cases/manual_case.h"
 #include "cases/prefetch.h"
 #include "jobs/jobs.h"
 #include "outbox/outbox.h"
@@ -129,6 +130,8 @@ static int input_follow(Txn *tx, Input *input)
         case INPUT_NOTICE:
                 return outbox_notify_operators(tx, input->notice);
         case INPUT_ACT:
+                if (input->act->complaint)
+                        return case_on_complaint(tx, input->act);
                 return input->act->record ? action_record_apply(tx, input->act) : act_follow(tx, input->act);
         case INPUT_CALL:
                 return 0; /* after the transaction */

@@ -123,7 +123,7 @@ static const char *scope_refusal(const Txn *tx, const Silence *s)
                 return "say what it is for: a rule, a source, a territory, a customer or a unit";
         if (s->rule.data && !rule_find(&tx->config->rules, s->rule))
                 return "there is no rule of this name that asks for a call";
-        if (s->source.data && !config_source(tx->config, s->source))
+        if (s->source.data && !config_response_source(tx->config, s->source))
                 return "there is no source of this name";
         if (s->territory.data && !territory_is_known(tx, s->territory))
                 return "this territory is not in territories.csv; if it is meant, put * behind it";

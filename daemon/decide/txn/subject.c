@@ -83,7 +83,7 @@ static const Source SOURCE_GONE = { .name = { "", 0 }, .zone = &ZONE_UTC };
 void response_restore(Txn *tx, const ResponseRow *row, Arena *arena, Response *r)
 {
         const JsonValue *object = NULL;
-        const Source *source = config_source(tx->config, row->source);
+        const Source *source = config_response_source(tx->config, row->source);
         *r = (Response){
                 .source = source ? source : &SOURCE_GONE,
                 .fields = &tx->config->fields,

@@ -1,5 +1,6 @@
 #include "message/wording_names.h"
 
+#include "roster/people.h"
 #include "text/grapheme.h"
 #include "text/localize.h"
 #include "text/outside.h"
@@ -337,6 +338,22 @@ static Text flagged_for_text(const Values *v)
         return list.data ? say_with(v, PHRASE("Flagged for: %words%"), { "words", list }) : TEXT_NONE;
 }
 
+static bool is_manual(const Values *v)
+{
+        return v->facts->response && v->facts->response->source == &SOURCE_MANUAL;
+}
+
+/* Stands in for the score, so that every template says where the complaint comes from. */
+static Text entered_by_text(const Values *v)
+{
+        const Response *r = v->facts->response;
+        const Roster *roster = r->fields->roster;
+        const Person *person = roster && r->entered_by.data ? roster_person_last(roster, r->entered_by, v->facts->now) : NULL;
+        return person ? say_with(v, PHRASE("Complaint entered by %who%"),
+                                 { "who", inside_text(v, party_name((Party){ .person = person }), NAME_CHARACTERS) })
+                      : say(v, PHRASE("Complaint entered by staff"));
+}
+
 /* How the customer can be reached and what they wrote: for who is asked to act, and nobody else. */
 static void contact_put(Values *v)
 {
@@ -348,6 +365,7 @@ static void contact_put(Values *v)
         v->texts[WORDING_REACH] = v->texts[WORDING_PHONE].data ? v->texts[WORDING_PHONE]
                                   : v->texts[WORDING_EMAIL].data
                                           ? v->texts[WORDING_EMAIL]
+                                  : is_manual(v) ? say(v, PHRASE("No phone number was entered."))
                                           : say(v, PHRASE("No phone number came with the response"));
 }
 
@@ -358,6 +376,8 @@ static void answer_put(Values *v)
         v->texts[WORDING_TOUCHPOINT] = touchpoint_text(v);
         v->texts[WORDING_ANSWER] = answer_text(v, v->texts[WORDING_SCORE], v->texts[WORDING_TOUCHPOINT]);
         v->texts[WORDING_RATING] = answer_text(v, score_text(v, true), v->texts[WORDING_TOUCHPOINT]);
+        if (is_manual(v))
+                v->texts[WORDING_ANSWER] = v->texts[WORDING_RATING] = entered_by_text(v);
         if (v->is_asked)
                 contact_put(v);
 }
@@ -613,6 +633,8 @@ static void message_put(Values *v)
         if (is_ours)
                 v->texts[WORDING_NOTE] = inside_text(
                         v, note, facts->message == MESSAGE_OPERATOR ? OPERATOR_NOTE_CHARACTERS : NOTE_CHARACTERS);
+        if (facts->message == MESSAGE_REOPENED && !v->texts[WORDING_NOTE].data && is_manual(v))
+                v->texts[WORDING_NOTE] = say(v, PHRASE("They have complained again, so the case is open again."));
         _Static_assert(WORDING_OF_COMMITMENTS - WORDING_OF_ALERTS == LIST_KIND_MAX - 1, "a name for each kind");
         if (facts->message == MESSAGE_LIST)
                 v->texts[WORDING_OF_ALERTS + (int)facts->list_kind] = TEXT("yes");

@@ -498,6 +498,8 @@ WallTime response_edit_time(WallTime earlier, WallTime submitted, WallTime recor
 }
 
 /* Member by member: clearing 64 values would cost more than reading the few that the rules ask for. */
+const Source SOURCE_MANUAL = { .name = { MANUAL_SOURCE, sizeof(MANUAL_SOURCE) - 1 }, .zone = &ZONE_UTC };
+
 static void response_begin(Response *r, const FieldTable *fields, const JsonValue *root, Arena *arena)
 {
         r->fields = fields;
@@ -506,6 +508,7 @@ static void response_begin(Response *r, const FieldTable *fields, const JsonValu
         r->branch_key = TEXT_NONE;
         r->branch = NULL;
         r->folded = NULL;
+        r->entered_by = TEXT_NONE;
         r->read = 0;
 }
 
@@ -660,12 +663,15 @@ void response_write_fields(Response *r, JsonWriter *w)
                 json_key_text(w, r->fields->fields[field].name);
                 value_put(value, w);
         }
+        if (r->entered_by.data)
+                json_field_text(w, ENTERED_BY_KEY, r->entered_by);
         json_close(w, '}');
 }
 
 void response_read_fields(const JsonValue *object, const FieldTable *fields, Arena *arena, Response *r)
 {
         response_begin(r, fields, NULL, arena);
+        r->entered_by = json_text(json_get(object, TEXT(ENTERED_BY_KEY)));
         for (size_t field = 0; field < fields->count; field++) {
                 const JsonValue *value = json_get(object, fields->fields[field].name);
                 r->values[field] = value_unknown(WHY_ABSENT);

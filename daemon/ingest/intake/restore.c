@@ -78,7 +78,7 @@ Text restore_text(const Discontinuity *restore, Arena *arena)
                                                       : TEXT(", or replaced by an empty one");
         return arena_join(arena, TEXT("the database was restored"), what,
                           TEXT(". Later alerts may repeat, under other case numbers; later actions and erasures must "
-                               "be repeated"));
+                               "be repeated, and cases that staff entered since must be entered again"));
 }
 
 static int restore_record(Txn *tx, RestoreWatch *w)

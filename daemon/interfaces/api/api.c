@@ -149,12 +149,18 @@ static bool path_fits(const char *pattern, Text path, int64_t *ret_number)
         return !path.data;
 }
 
-static void action_read(Request *q, const WebRequest *r, int64_t number)
+/* A key in the body takes precedence. */
+static void key_read(Request *q, const WebRequest *r)
 {
         const Text key = text_trim(web_header(r, "Idempotency-Key"));
+        const Parameter *p = arguments_option(q, TEXT("key"));
+        if (p && key.len > 0)
+                (void)arguments_set(q, p, key);
+}
+
+static void action_read(Request *q, const WebRequest *r, int64_t number)
+{
         action_json_read(q, number, r->body);
-        ActionArgs *a = q->arguments;
-        a->key = a->key.data || key.len == 0 ? a->key : key;
         q->sequence = expected_of(web_header(r, "If-Match"));
 }
 
@@ -180,6 +186,7 @@ static void endpoint_run(ApiVisit *v, const Principal *principal)
                         api_query_read(&v->q, c, number, r->query);
                 if (c->route.is_post)
                         arguments_json_read(&v->q, r->body);
+                key_read(&v->q, r);
                 command_run(principal, &v->q);
         } else if (route_find(r->path, !r->is_post, &number)) {
                 header_add(v, "Allow", r->is_post ? "GET, HEAD" : "POST");

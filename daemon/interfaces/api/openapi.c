@@ -97,7 +97,7 @@ static void body_write(JsonWriter *w, const Command *c)
         json_members(w, J_WORD("type", "object"), J_BOOL("additionalProperties", false));
         json_field_open(w, "required", '[');
         for (const Parameter *p = c->parameters; p->member; p++)
-                if (p->is_required && !api_is_in_path(p))
+                if (p->is_required && !api_is_in_path(p) && p->type != PARAMETER_ACTOR) /* a personal token says who */
                         json_put_text(w, text_from(p->member));
         json_close(w, ']');
         json_field_open(w, "properties", '{');
@@ -131,12 +131,12 @@ static void operation_write(JsonWriter *w, const Command *c)
                          p->type != PARAMETER_CSV)
                         parameter_write(w, p, p->api_name ? text_from(p->api_name) : parameter_name(p, '_', arena),
                                         "query");
-        if (c->is_action) {
+        if (c->is_action || c->id == COMMAND_OPEN)
                 parameter_write(w, &(Parameter){ PARAMETER_TEXT, .about = "the same as key" }, TEXT("Idempotency-Key"),
                                 "header");
+        if (c->is_action)
                 parameter_write(w, &(Parameter){ PARAMETER_TEXT, .about = "the case's ETag" }, TEXT("If-Match"),
                                 "header");
-        }
         json_close(w, ']');
         if (c->is_action)
                 json_members(w, J_RAW("requestBody", text_from(ACTION_BODY)));

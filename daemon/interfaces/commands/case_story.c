@@ -217,8 +217,10 @@ static int tale_read(Tale *tale)
                 return r;
         tale->mask = deeds_mask(deeds, t->config, !tale->deeds.may_quote, t->q->arena);
         for (size_t i = 0; i < deeds->answer_count; i++)
-                step_add(tale, deeds->answers[i].submitted, PHRASE("They answered the survey."), TEXT_NONE, TEXT_NONE,
-                         false);
+                step_add(tale, deeds->answers[i].submitted,
+                         deeds->answers[i].source == &SOURCE_MANUAL ? PHRASE("%who% entered their complaint.")
+                                                                    : PHRASE("They answered the survey."),
+                         deeds->answers[i].entered_by, TEXT_NONE, false);
         if (case_mode_tells_nobody(tale->fact.mode))
                 step_add(tale, at, PHRASE("No one was alerted: the unit was not live yet."), TEXT_NONE, TEXT_NONE,
                          true);
@@ -293,6 +295,8 @@ static void customer_write(const Tale *tale, JsonWriter *w)
                 comment = quote_of(tale, response_text(&tale->deeds.answers[i], FIELD_COMMENT), COMMENT_CHARACTERS);
                 r = comment.data || !r ? &tale->deeds.answers[i] : r;
         }
+        if (r) /* only the steps name staff, and only those who agree to it */
+                r->entered_by = TEXT_NONE;
         wording_values(&(Facts){ .now = t->now, .c = &tale->c, .response = r, .language = t->eyes.language }, arena,
                        values);
         if (r && tale->deeds.may_quote) {

@@ -9,7 +9,8 @@
 /* Only tokens get to read these; a page answers "not found". */
 static const char *denial(Operation operation)
 {
-        return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND
+        return operation == OPERATION_ACT || operation == OPERATION_SETTLE || operation == OPERATION_AMEND ||
+                               operation == OPERATION_OPEN_CASE
                        ? "this token may only read"
                : operation == OPERATION_READ_REPORTS      ? "statistics need a token that sees all cases"
                : operation == OPERATION_READ_IMPROVEMENTS ? "improvements need a token without a territory"

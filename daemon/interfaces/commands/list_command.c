@@ -62,6 +62,7 @@ void command_cases(Request *q, const CasesArgs *a, Session *session, WallTime no
                   [FILTER_FROM] = a->from,
                   [FILTER_UNTIL] = a->until,
                   [FILTER_DEPARTMENT] = a->department,
+                  [FILTER_SOURCE] = a->source,
                   [FILTER_CUSTOMER] = a->customer,
                   [FILTER_ACCOUNT] = a->account },
                 .query.filter = { .before = a->before, .skip = (size_t)a->skip },

@@ -109,6 +109,7 @@ void list_export_header(const Listing *l, Buffer *out, ListExport *ret)
                 spreadsheet_phrase(&s, CASE_HEADINGS[i]);
         for (size_t i = 0; i < ret->label_count; i++)
                 spreadsheet_text(&s, ret->labels[i]);
+        spreadsheet_phrase(&s, PHRASE("Source"));
         spreadsheet_end_row(&s);
 }
 
@@ -129,6 +130,7 @@ int list_export_rows(const PageView *p, ListExport *export, size_t max, Buffer *
                 if (!export->lists_comments)
                         case_cells(&s, p, &row);
                 detail_cells(&s, export, &row, scratch);
+                spreadsheet_text(&s, export->lists_comments && row.response.source ? row.response.source->name : row.c.source);
                 spreadsheet_end_row(&s);
         }
         return 0;

@@ -70,6 +70,7 @@ const FilterKind FILTER_KINDS[FILTER_MAX] = {
         [FILTER_CUSTOMER] = { "customer", PHRASE("Customer") },
         [FILTER_CAUSE] = { "cause", PHRASE("Cause") },
         [FILTER_ACCOUNT] = { "account", PHRASE("Account") },
+        [FILTER_SOURCE] = { "source", PHRASE("Source") },
         [FILTER_FIGURE] = { "figure", PHRASE("Report figure") },
         [FILTER_GROUP] = { "group", PHRASE("Report row") },
 };
@@ -201,6 +202,7 @@ static bool filters_read(Listing *l)
         if (filter->territory[0].data)
                 filter->territory[1] = roster_canonical_territory(roster, filter->territory[0]);
         filter->department = values[FILTER_DEPARTMENT];
+        filter->source = values[FILTER_SOURCE];
         filter->customer = values[FILTER_CUSTOMER];
         filter->cause = values[FILTER_CAUSE];
         filter->state = (StateFilter)chosen[FILTER_STATE];

@@ -116,4 +116,6 @@ void place_write(JsonWriter *w, const ResponseRow *row)
                      J_INTEGER("partition", row->place.partition), J_INTEGER("offset", row->place.offset),
                      J_TIME("settles_at", row->settles_at), J_INTEGER("changes", row->changes),
                      J_BOOL("withdrawn", row->is_withdrawn));
+        if (source_is_manual(row->source))
+                json_field_bool(w, "manual", true);
 }

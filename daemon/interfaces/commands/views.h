@@ -32,7 +32,7 @@
 
 #define EVENT_LINE \
         "  {sequence:>3} {at:time} {kind:8} {by:13} " \
-        "{?kind=flagged}{?detail.unit}a shift{;}response {detail.response:log}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
+        "{?kind=flagged}{?detail.unit}a shift{;}{?detail.door}complaint entered{;}response {detail.response:log}{/}{/}, rule {detail.rule}{?detail.owner}, owner {detail.owner}{/}{/}" \
         "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
@@ -160,7 +160,7 @@ static const char EXPLAIN[] =
         "{*data}case {case}: the working time of {owner}, in time zone {time_zone}\n"
         "  day        time        counts    sum\n"
         "{*lines}  {day:10} {times:11} {?what=work}{counts:>6} {sum:>6}{?clock_changes}  the clock was changed{/}{;}               "
-                "{?what=closed}{?holiday}{holiday:name=38}{;}closed{/}{/}{?what=answered}the customer answered{/}"
+                "{?what=closed}{?holiday}{holiday:name=38}{;}closed{/}{/}{?what=answered}the complaint was made{/}"
                 "{?what=told}the owner was notified{/}{?what=rung}{after}: {message}{/}{?what=notice}minimum notice ends: {after}{/}"
                 "{?what=paused}the escalation pause ends{/}{?what=reached}the customer was reached{/}{?what=now}now{/}{/}\n{/}"
         "{?is_cut}  and so on\n{/}"
@@ -183,7 +183,8 @@ static const char AWAY[] =
 /* ---- why -------------------------------------------------------------------------------------------------------- */
 
 #define ANSWER \
-        "response {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset})"
+        "{?manual}complaint {response:log} (entered by staff){;}" \
+        "response {?response}{response:log}{;}without an id{/} (source {source}, {topic}/{partition} offset {offset}){/}"
 #define WAITS "waits for further parts until {settles_at:time}"
 #define LOOKED_THROUGH \
         "{looked_through} records since {?since_given}then{;}a week ago{/} were searched; --since TIME looks further back"
@@ -226,6 +227,11 @@ static const char WHY[] =
 /* ---- acts ------------------------------------------------------------------------------------------------------- */
 
 #define CASE_NOW "{?case.drill}[DRILL] {/}case {case.number} ({customer}) is {case.state}, owner {case.owner}"
+
+static const char OPENED[] =
+        "{*data}{?repeated}recorded before: {/}case {case.number} "
+        "{?repeated}is {case.state}{;}{?reopened}was reopened{;}{?joined}of this customer has the complaint added{;}was opened{/}{/}{/}"
+        ", owner {case.owner}{?case.state=open}, call by {case.window_ends_at:time}{/}\n{/}";
 
 /* Who has mistyped a number sees whose case it was, and how to take it back. */
 static const char ACT[] =

@@ -128,7 +128,8 @@ static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_sc
 static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
 {
         const Text request =
-                arena_textf(q->arena, "{\"args\":[\"cases\",\"--csv\",\"--state=closed\"%s" TEXT_F "%s]}\n",
+                arena_textf(q->arena, "{\"args\":[\"cases\",\"--csv\",\"--state=closed\",\"--source=!" MANUAL_SOURCE
+                                      "\"%s" TEXT_F "%s]}\n",
                             next.data ? ",\"" : "", TEXT_ARG(next), next.data ? "\"" : "");
         const JsonValue *root = NULL;
         Text reply = TEXT_NONE;

@@ -50,6 +50,7 @@ static void event_open(const PageView *p, const CaseEvent *e, bool has_words, Te
                 J_BOOL("is_by_person", page_event_is_by_person(p, e)), J_BOOL("by_itself", case_event_is_nobodys(e)),
                 J_BOOL("is_customers", case_event_is_customers(e) ||
                                                (e->kind == EVENT_FLAGGED && e->note.data && e->response_id.data)));
+        json_members(w, J_BOOL("is_manual", source_is_manual(e->source)));
         json_members(w, J_TEXT("result", e->result), J_TEXT("channel", e->channel),
                      J_TEXT("to", e->owner.data ? page_name(p, e->owner) : TEXT_NONE),
                      J_TEXT("keeper", e->keeper.data ? page_name(p, e->keeper) : TEXT_NONE),
@@ -87,7 +88,7 @@ static int saved_find(const CasePage *page)
                 i++;
         if (i == page->count || wall_since(page->p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
                 return -1;
-        return events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1 : i;
+        return newest[i].event.kind == EVENT_FLAGGED || events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1 : i;
 }
 
 /* One Save records up to two events, in one transaction. */

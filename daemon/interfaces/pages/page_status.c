@@ -18,7 +18,11 @@ static void progress_write(const CasePage *page)
         const Case *c = page->c;
         const WallTime answered_at = page_last_event(page, EVENT_FLAGGED)->submitted_at;
         const bool is_moved = wall_before(c->resolve_by_policy, c->resolve_by);
-        json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)),
+        bool has_entry = false; /* by staff */
+        for (int i = 0; i < page->count; i++)
+                has_entry |= source_is_manual(page->newest[i].event.source);
+        json_members(&p->q->json, J_TEXT("answered", page_time(p, answered_at)), J_BOOL("has_entry", has_entry),
+                     J_BOOL("is_entered", source_is_manual(page_last_event(page, EVENT_FLAGGED)->source)),
                      J_TEXT("ends", page_time(p, case_call_by(c))), J_BOOL("is_late", case_is_overdue(c, p->now)),
                      J_TEXT("contacted", page_time(p, c->contacted_at)), J_TEXT("closed", page_time(p, c->closed_at)));
         json_members(

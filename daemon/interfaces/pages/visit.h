@@ -69,6 +69,10 @@ void rating_form_post(Visit *v);
 int absence_page(const PageView *p) MUST_CHECK;
 void absence_form_post(Visit *v);
 
+/* new_case_page.c */
+int new_case_page(const PageView *p) MUST_CHECK;
+void new_case_form_post(Visit *v);
+
 /* customer_page.c */
 void customer_page_serve(Visit *v);
 

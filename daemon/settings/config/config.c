@@ -58,6 +58,11 @@ const Source *config_source(const Config *config, Text name)
         return NULL;
 }
 
+const Source *config_response_source(const Config *config, Text name)
+{
+        return source_is_manual(name) ? &SOURCE_MANUAL : config_source(config, name);
+}
+
 bool config_has_accounts(const Config *config)
 {
         for (size_t i = 0; i < config->source_count; i++)

@@ -360,6 +360,8 @@ static void source_read(Loader *l, const Setting *group, Source *ret)
         };
         if (fault)
                 setting_error(l, zone, "time_zone: %s", fault);
+        if (source_is_manual(ret->name))
+                setting_warning(l, group, "the name " MANUAL_SOURCE " is reserved for complaints that staff enter; rename the source");
         topic_check(l, group);
         places_read(l, group, ret);
         const Setting *anonymous = setting_get(group, "anonymous");

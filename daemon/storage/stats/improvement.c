@@ -63,12 +63,12 @@ static int responses_count(const void *row, void *userdata)
         return 0;
 }
 
-/* Shadow and control cases count too, because their responses do. */
+/* Shadow and control cases count too, because their responses do. Manual complaints are not among the responses. */
 static int case_count(const Fact *f, void *userdata)
 {
         MatchScan *scan = userdata;
         RateCounts *counts = counts_find(scan, f->unit, zone_day(scan->config->zone, f->asked_at));
-        if (!counts)
+        if (!counts || source_is_manual(f->source))
                 return 0;
         const Truth matches = fact_matches(scan, f);
         counts->cases++;

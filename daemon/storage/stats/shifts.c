@@ -133,7 +133,8 @@ typedef struct ShiftWalk {
 static int case_link(const Fact *f, void *userdata)
 {
         const ShiftWalk *k = userdata;
-        if (!text_equal(f->unit, k->shift->unit) || (k->shift->cause.data && !text_equal(f->cause, k->shift->cause)))
+        if (source_is_manual(f->source) || !text_equal(f->unit, k->shift->unit) ||
+            (k->shift->cause.data && !text_equal(f->cause, k->shift->cause)))
                 return 0;
         if (k->sight->case_count < SHIFT_CASES_MAX)
                 k->sight->cases[k->sight->case_count] = f->number;

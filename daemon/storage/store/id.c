@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
+#include <openssl/rand.h>
 #include <openssl/sha.h>
 #include <pthread.h>
 
@@ -77,6 +78,13 @@ CaseId id_of_delivery(CaseId case_id, int32_t epoch, int32_t rung, int32_t occur
         len = put_part(bytes, len, sizeof(bytes), shortened(channel, of_channel));
         hash_make(bytes, len, hash);
         return id_finish(case_id.bytes, hash);
+}
+
+Text id_random(Arena *arena)
+{
+        unsigned long long random[2];
+        must(RAND_bytes((uint8_t *)random, sizeof(random)) == 1);
+        return arena_textf(arena, "%016llx%016llx", random[0], random[1]);
 }
 
 Text id_mark(Text key, Text source, Text id, Arena *arena)

@@ -208,7 +208,7 @@ int store_facts_followed_up(Store *store, FactVisit visit, void *userdata)
 ROW_TYPE(FACT_RESPONSE, "response", Fact, { AS("c.number", Fact, number) },
          { AS("first_mode", Fact, mode), .end = MODE_MAX }, { OF(Fact, owner) }, { OF(Fact, rep) },
          { AS("rep_unit", Fact, unit) }, { OF(Fact, department) }, { AS("r.submitted_at", Fact, asked_at) },
-         { OF(Fact, fields) });
+         { OF(Fact, fields) }, { CODED(name_codec, "r.source", Fact, source) });
 STATEMENT(SQL_FACT_RESPONSES, SCAN,
           "SELECT {response} FROM response AS r CROSS JOIN cases AS c "
           "WHERE c.number = +r.case_number AND r.submitted_at BETWEEN ?1 AND ?2 AND " IS_FACT, .rows = &FACT_RESPONSE);

@@ -133,6 +133,40 @@ int store_responses_of_id(Store *store, Text id, Arena *arena, ResponseRow **ret
         return rows_find(store->db, &SQL_RESPONSES_OF_ID, VALUES(V_TEXT(id)), arena, ret_rows);
 }
 
+#define IS_MANUAL "topic = ?1 AND partition = 0"
+STATEMENT(SQL_MANUAL_SERIAL, KEYED, "SELECT max(record_offset) FROM response WHERE " IS_MANUAL);
+
+int store_manual_serial(Store *store, int64_t *ret)
+{
+        int64_t topic;
+        const int r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
+        *ret = 0;
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return number_find(store->db, &SQL_MANUAL_SERIAL, VALUES(V_INTEGER(topic)), 0, ret);
+}
+
+STATEMENT(SQL_RESPONSES_ENTERED_BY, SCAN,
+          "SELECT {response} FROM response WHERE " IS_MANUAL " AND record_offset > ?2 AND "
+          MEMBER("fields", ENTERED_BY_KEY) " = ?3 ORDER BY record_offset DESC LIMIT ?4");
+
+int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows)
+{
+        enum {
+                SEARCHED_MAX = 10000
+        };
+        int64_t topic, serial;
+        int r = store_manual_serial(store, &serial);
+        if (r < 0 || serial == 0)
+                return MIN_OF(r, 0);
+        r = number_of_name(store, TEXT(MANUAL_TOPIC), &topic);
+        return r < 0 ? r
+                     : rows_find(store->db, &SQL_RESPONSES_ENTERED_BY,
+                                 VALUES(V_INTEGER(topic), V_INTEGER(serial - SEARCHED_MAX), V_TEXT(person),
+                                        V_INTEGER(limit)),
+                                 arena, ret_rows);
+}
+
 STATEMENT(SQL_ANONYMOUS_ADD, KEYED,
           "INSERT INTO anonymous (source, territory, answers, first_at, last_at) VALUES (?1, ?2, 1, ?3, ?3) "
           "ON CONFLICT (source, territory) DO UPDATE SET answers = anonymous.answers + 1, last_at = excluded.last_at");

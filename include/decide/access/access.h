@@ -56,6 +56,7 @@ typedef enum Operation {
         OPERATION_RECORD_ABSENCE, /* of the case's owner: oneself or a member of one's team */
         OPERATION_READ_IMPROVEMENTS, /* for these two, the case is a stand-in that has the improvement's owner */
         OPERATION_EDIT_IMPROVEMENTS,
+        OPERATION_OPEN_CASE, /* enter a complaint: anybody on the staff; the case is a stand-in that has its territory */
         OPERATION_ADMINISTER,
 } Operation;
 

@@ -84,6 +84,7 @@ void outcome_delay_report(Txn *tx, Subject *s, CaseEvent *event);
 void outcome_question(Txn *tx, const Subject *s, CaseEvent *event); /* a commitment is declined */
 
 /* details.c */
+const char *detail_parse(ContactDetail detail, Text typed, Arena *arena, Text *ret); /* the problem; NULL: valid */
 /* After a correction: a case that was closed as unreachable reopens with a new number or address. */
 int correction_reopen(Txn *tx, Subject *s, const CaseEvent *event, Act *act) MUST_CHECK;
 int resolve_correct(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;

@@ -26,11 +26,13 @@ typedef struct Answer {
         bool may_be_second; /* its score may be the second one of a case */
         TallyList tallies; /* what it counts for, if it is a new one */
         const ResponseRow *waited; /* made by a turn, of what was stored like this; NULL: it comes from a record */
+        const struct Act *entry;   /* the action by which staff have entered it; NULL: it is a survey response */
 
         int64_t dead_letter; /* judged again from there; 0: not */
         Config *judged_by;   /* a reference, where that is no longer the batch's configuration; else NULL */
         bool is_again;       /* read again from Kafka, beside what the offsets cover */
 
+        int64_t case_number; /* out: that it has opened or joined */
         bool opened;       /* out: a new case */
         bool is_repeated;  /* out: known already, nothing was done */
         bool is_anonymous; /* out: only counted */
@@ -65,6 +67,7 @@ struct Act {
         /* Read from there; nobody waits for what comes of it. If it is refused the record is set aside; reason given:
          * it cannot be read. row given: judged again from the dead letter, for somebody who does wait. NULL: none. */
         const DeadLetterRow *record;
+        const struct StaffComplaint *complaint; /* FLAGGED: see cases/manual_case.h */
         Act *next; /* a further action on the case: all are recorded, or none and this one has the reason; never an UNDO */
         void (*done)(void *userdata, Act *act); /* on the loop, once it is committed */
         void *userdata;
@@ -85,7 +88,7 @@ struct Act {
         int32_t stands; /* UNDO that leaves the case settled: the event that settles it; 0: none */
         Text stands_by; /* whose that is */
         WallTime reached_before; /* case_reached_at() without it */
-        bool has_reopened; /* CORRECT: the customer was unreachable, and can be called now */
+        bool has_reopened; /* CORRECT: the customer was unreachable, and can be called now; also by a complaint */
         bool is_first_contact;
         Span contact_took; /* it: from the customer's answer */
 };

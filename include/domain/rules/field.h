@@ -212,6 +212,16 @@ typedef struct Source {
         const struct SourceWebhook *webhook; /* NULL: none */
 } Source;
 
+/* The reserved source of complaints that staff enter; also their rule, if no other decides. */
+#define MANUAL_SOURCE "staff-entry"
+#define MANUAL_TOPIC "(manual)" /* not a valid name in Kafka */
+extern const Source SOURCE_MANUAL;
+
+static inline bool source_is_manual(Text name)
+{
+        return text_is(name, MANUAL_SOURCE);
+}
+
 /* For so long after an answer was stored, another record with its id may change it. 0: none does. */
 static inline Span source_grows_for(const Source *source)
 {

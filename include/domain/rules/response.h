@@ -92,6 +92,7 @@ typedef struct Response {
         WallTime submitted; /* WALL_NONE until response_date() or response_keep() */
         SubmittedNote submitted_note;
         Text traceparent;
+        Text entered_by;       /* of a manual complaint: a person's id, until it is erased */
         Arena *arena;          /* for what reading makes: copies of numbers, lists */
         const JsonValue *root; /* NULL once kept */
         Text branch_key;       /* the last path's first part, and what it found: answers keep their scores together */
@@ -155,6 +156,8 @@ void response_keep(Response *r, Arena *arena);
 /* What a later record of the same answer says takes the place of what it said; what that leaves out or empty stays.
  * Both are kept, and texts are copied. Bit n: field n has changed. When it was submitted is no change. */
 uint64_t response_merge(Response *r, Response *later);
+
+#define ENTERED_BY_KEY "entered-by" /* stored among the fields; no field can have this name */
 
 /* The mapped fields as one JSON object (unknown ones left out), and back. Back sets what reading needs (fields, arena,
  * values), not the rest; texts point into the document as after response_read(). */

@@ -158,6 +158,22 @@
           ARG(FLAG, check, .about = "exit with 69 unless healthy, for monitoring probes"), \
           "show the health of Kafka, the database and the channels. --check exits with 69 unless healthy", .view = STATUS, \
           .reports_failures = true, .example = "--check") \
+        X(OPEN, "open", WORK, CLI | API | WEB, OPEN_CASE, TASK, command_open, OpenArgs, \
+          ARG(ACTOR, by, "PERSON", REQUIRED, .missing = "is required: who enters it", .about = "who enters it") \
+          ARG(TEXT, name, "NAME", REQUIRED, .missing = "is required: the customer's name", .about = "the customer's name") \
+          ARG(TEXT, comment, "TEXT", REQUIRED, .missing = "is required: the complaint", .about = "the complaint") \
+          ARG(TEXT, phone, "NUMBER", .about = "the customer's phone number") \
+          ARG(TEXT, email, "ADDRESS", .about = "the customer's email address") \
+          ARG(TEXT, customer, "ID", .about = "the customer ID used in the responses; default: the address, else the number") \
+          ARG(TEXT, account, "NAME", .about = "the customer's account") \
+          ARG(TEXT, territory, "NAME", .about = "the territory, for the routes") \
+          ARG(CHOICE, severity, "LEVEL", .choices = "low|normal|high|critical", \
+              .about = "default: normal, or that of a more severe rule that matches") \
+          ARG(PERSON, owner, "PERSON", .about = "a person or group; default: as the routes decide") \
+          ARG(TEXT, key, "KEY", .about = "idempotency key: the same key twice opens one case"), \
+          "open a case for a complaint made by phone or in person. It joins the customer's unclosed case, if there is one", \
+          .view = OPENED, .route = { "cases", "openCase", "Opened", .is_post = true }, \
+          .example = "--by ana --name \"Marta Reis\" --phone \"+44 20 7946 0958\" --comment \"Charged twice\"") \
         X(CASES, "cases", FIND, CLI | API, READ_CASES, READ, command_cases, CasesArgs, \
           ARG(TEXT, search, "TEXT", .about = "words in the name, account, phone, email or comment, or a case number") \
           ARG(FLAG, open, .about = "only cases that are not closed") \
@@ -172,6 +188,7 @@
           ARG(TEXT, territory, "T", .about = "only cases in this territory") \
           ARG(TEXT, department, "NAME", .about = "only cases about this department") \
           ARG(TEXT, severity, "LEVEL", .choices = "low|normal|high|critical", .about = "only cases of this severity") \
+          ARG(TEXT, source, "NAME", .about = "only cases of this source, such as staff-entry; !NAME: of any other") \
           ARG(TEXT, topic, "NAME", .about = "only cases whose comment has this topic") \
           ARG(TEXT, period, "PERIOD", .choices = PERIOD_NAMES, .about = "only responses of this period") \
           ARG(TEXT, from, "DAY", .about = "first day of submission") ARG(TEXT, until, "DAY", .about = "last day of submission") \

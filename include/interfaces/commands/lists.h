@@ -21,6 +21,7 @@ typedef enum FilterId {
         FILTER_CUSTOMER,
         FILTER_CAUSE,
         FILTER_ACCOUNT,
+        FILTER_SOURCE,
         FILTER_FIGURE, /* the cases behind a figure of the reader's report ... */
         FILTER_GROUP,  /* ... and behind one of its rows: "rep=ana" */
         FILTER_MAX,

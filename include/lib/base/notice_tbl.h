@@ -178,7 +178,7 @@
           "database restore detected", \
           "The database is a backup or a lagging standby, or was replaced by an empty one. Responses are read again, " \
           "so alerts may repeat under other case numbers.", \
-          "Repeat the lost actions and erasures, and check systems that store case numbers.") \
+          "Repeat the lost actions and erasures, enter manually opened cases again, and check systems that store case numbers.") \
         X(STORE_BACKED_UP, NOTICE, "5c1f0b7d2e9a4c63a8d47e10b6f3925e", \
           "database backed up before a schema upgrade", \
           "The previous release cannot open the upgraded SQLite file, but it can restore this copy. " \

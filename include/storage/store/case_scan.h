@@ -26,6 +26,7 @@ typedef struct CaseFilter {
         StateFilter state;
         WallTime now; /* for STATE_FILTER_OVERDUE and STATE_FILTER_UNRESOLVED */
         Text owner, unit, department, customer, cause;
+        Text source; /* with a leading "!": any other */
         Text territory[2];    /* as it was written, and as territories.csv spells it */
         unsigned severities;  /* a bit for each Severity */
         WallTime from, until; /* of the first response; half-open */

@@ -15,6 +15,8 @@ CaseId id_of_delivery(CaseId case_id, int32_t epoch, int32_t rung, int32_t occur
  * the id cannot be read from it. "erased-" and 32 digits. */
 Text id_mark(Text key, Text source, Text id, Arena *arena);
 
+Text id_random(Arena *arena); /* 32 digits, for what has no ID of its own */
+
 enum {
         ID_TEXT_BYTES = 37
 };

@@ -26,6 +26,10 @@ typedef struct ResponseRow {
 /* The keys: (source, id), and (topic, partition, offset, log). */
 int store_response_add(Store *store, ResponseRow *row) MUST_CHECK;
 int store_response_find(Store *store, Text source, Text id, Arena *arena, ResponseRow *ret) MUST_CHECK; /* -ENOENT */
+/* Manual complaints are numbered in place of a Kafka offset. The last number; 0: there is none. */
+int store_manual_serial(Store *store, int64_t *ret) MUST_CHECK;
+/* Newest first, among the last 10,000 manual complaints. */
+int store_responses_entered_by(Store *store, Text person, size_t limit, Arena *arena, ResponseRow **ret_rows) MUST_CHECK;
 int store_response_remove(Store *store, int64_t row) MUST_CHECK;
 /* Of those that wait, the one that settles first. -ENOENT */
 int store_response_waiting(Store *store, Arena *arena, ResponseRow *ret) MUST_CHECK;

@@ -21,7 +21,7 @@ def test_the_managers_pages_are_accessible(env: Env) -> None:
     company.ctl("contact", 9, "--by", "eva", "--note", "Explained the invoice")
     invalid = [company.page("joe", "absence", "until=2020-01-01"), company.page("joe", "cases", "state=nope"), company.page("ana", "board")]
     assert [page.status for page in invalid] == [422, 400, 404]
-    pages = [company.page("ines", "absence"), company.page("mia", "absence", "person=dan"), company.page("ines", "queue", "person=dan"),
+    pages = [company.page("ines", "new"), company.page("ines", "absence"), company.page("mia", "absence", "person=dan"), company.page("ines", "queue", "person=dan"),
              company.page("mia", "cases", "owner=dan"), company.page("ines", "board"), company.page("joe", "feedback"),
              company.page("ines", "report", "page=scores"), company.page("mia", "rep", "person=eva"),
              company.page("ines", "accounts"), company.page("mia", "accounts").follow("dan & Söhne"),

@@ -181,7 +181,8 @@ int store_restore(const char *path, const char *backup, WallTime now, Arena *are
         }
         *ret_message = arena_textf(arena,
                                    "restored the database \"%s\" from \"%s\"; the previous database is kept as \"%s\". "
-                                   "Responses since the backup will be read from Kafka again",
+                                   "Responses since the backup will be read from Kafka again; cases that staff "
+                                   "have entered since then must be entered again",
                                    path, backup, o.aside);
         return 0;
 }

@@ -1,0 +1,289 @@
+#include "cases/manual_case.h"
+
+#include <errno.h>
+
+#include "cases/inputs.h"
+#include "store/case_scan.h"
+#include "store/id.h"
+#include "text/grapheme.h"
+#include "txn/contact_details.h"
+#include "values/placeholder.h"
+
+enum {
+        LINE_CHARACTERS_MAX = 100,
+        COMMENT_CHARACTERS_MAX = 4000,
+        CASES_MAX = 16 /* the newest unclosed ones of a customer */
+};
+
+static const struct {
+        const char *name;
+        FieldId field; /* FIELDS_MAX: it is not a field of the response */
+} FIELDS[COMPLAINT_FIELD_MAX] = {
+        [COMPLAINT_NAME] = { "name", FIELD_NAME },
+        [COMPLAINT_PHONE] = { "phone", FIELD_PHONE },
+        [COMPLAINT_EMAIL] = { "email", FIELD_EMAIL },
+        [COMPLAINT_COMMENT] = { "comment", FIELD_COMMENT },
+        [COMPLAINT_CUSTOMER] = { "customer", FIELD_CUSTOMER },
+        [COMPLAINT_ACCOUNT] = { "account", FIELD_ACCOUNT },
+        [COMPLAINT_TERRITORY] = { "territory", FIELD_TERRITORY },
+        [COMPLAINT_SEVERITY] = { "severity", FIELDS_MAX },
+        [COMPLAINT_OWNER] = { "owner", FIELDS_MAX },
+        [COMPLAINT_KEY] = { "key", FIELDS_MAX },
+};
+
+const char *complaint_field_text(ComplaintField field)
+{
+        return FIELDS[field].name;
+}
+
+/* ---- checking ---------------------------------------------------------------------------------------------------- */
+
+static const char *line_check(Text *value, Arena *arena)
+{
+        *value = grapheme_clean(arena, *value, value->len);
+        const bool fits = value->len <= RESPONSE_ID_BYTES_MAX && grapheme_count(arena, *value) <= LINE_CHARACTERS_MAX;
+        return value->len > 0 && fits ? NULL : PHRASE("enter at most 100 characters");
+}
+
+/* Returns the problem, if there is one. */
+static const char *value_check(ComplaintField field, Text *value, const Roster *roster, WallTime now, Arena *arena)
+{
+        Severity severity;
+        if (field == COMPLAINT_NAME || field == COMPLAINT_PHONE || field == COMPLAINT_EMAIL) {
+                const ContactDetail detail = field == COMPLAINT_NAME    ? DETAIL_NAME
+                                             : field == COMPLAINT_PHONE ? DETAIL_PHONE
+                                                                        : DETAIL_EMAIL;
+                return detail_parse(detail, *value, arena, value);
+        }
+        if (field == COMPLAINT_COMMENT)
+                return value->len > 0 && grapheme_count(arena, *value) <= COMMENT_CHARACTERS_MAX
+                               ? NULL
+                               : PHRASE("describe the complaint in at most 4,000 characters");
+        if (field == COMPLAINT_SEVERITY)
+                return severity_parse(*value, &severity) ? NULL : PHRASE("choose low, normal, high or critical");
+        if (field == COMPLAINT_OWNER) {
+                *value = arena_text(arena, roster_canonical_id(roster, *value));
+                return roster_has(roster, *value, now) ? NULL : PHRASE("choose a person or group that can be notified");
+        }
+        const char *problem = line_check(value, arena);
+        if (problem || field != COMPLAINT_TERRITORY)
+                return problem;
+        *value = arena_text(arena, roster_canonical_territory(roster, *value));
+        return roster->territory_count == 0 || roster_territory(roster, *value, now)
+                       ? NULL
+                       : PHRASE("there is no such territory; choose another or leave it empty");
+}
+
+ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, WallTime now, Arena *arena)
+{
+        ComplaintField first = COMPLAINT_FIELD_MAX;
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++) {
+                Text *value = &complaint->values[f];
+                const bool is_required = f == COMPLAINT_NAME || f == COMPLAINT_COMMENT || f == COMPLAINT_KEY;
+                *value = text_trim(*value);
+                if (value->len == 0 || (f == COMPLAINT_CUSTOMER && placeholder_is_identity(*value)))
+                        *value = is_required ? TEXT("") : TEXT_NONE;
+                complaint->problems[f] = value->data ? value_check(f, value, roster, now, arena) : NULL;
+                if (complaint->problems[f])
+                        first = MIN_OF(first, f);
+        }
+        return first;
+}
+
+/* ---- joining ----------------------------------------------------------------------------------------------------- */
+
+/* A case is erased by the retention of its own source, which would override that of the response. */
+static bool has_default_retention(const Config *config, const Source *source)
+{
+        return memcmp(&source->retention, &config->retention, sizeof(Retention)) == 0;
+}
+
+int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret)
+{
+        const Text customer = response_text(answer->response, FIELD_CUSTOMER);
+        if (!answer->entry) {
+                const int r = has_default_retention(tx->config, answer->response->source)
+                                      ? store_case_of_customer(tx->store, TEXT(MANUAL_SOURCE), customer, tx->arena, ret)
+                                      : -ENOENT;
+                return r >= 0 && ret->state == CASE_CLOSED ? -ENOENT : r;
+        }
+        Case *cases = NULL;
+        const CaseFilter filter = { .state = STATE_FILTER_OPEN, .customer = customer, .limit = CASES_MAX };
+        const int count = store_cases(tx->store, &filter, tx->arena, &cases);
+        for (int i = 0; i < count; i++)
+                if (!case_mode_tells_nobody(cases[i].mode)) {
+                        *ret = cases[i];
+                        return 0;
+                }
+        return count < 0 ? count : -ENOENT;
+}
+
+static void text_set(Response *r, FieldId field, Text text)
+{
+        if (text.data)
+                r->values[field] = (Value){ .type = VALUE_TEXT, .text = arena_text(r->arena, text) };
+}
+
+int complaint_inherit(Txn *tx, const Case *c, Response *r)
+{
+        static const FieldId INHERITED[] = { FIELD_ACCOUNT, FIELD_TERRITORY, FIELD_LANGUAGE };
+        ResponseRow row;
+        Response earlier;
+        const int error = store_response_of_case(tx->store, c->number, tx->arena, &row);
+        if (error < 0)
+                return error == -ENOENT ? 0 : error;
+        response_restore(tx, &row, tx->arena, &earlier);
+        for (size_t i = 0; i < COUNT_OF(INHERITED); i++)
+                if (!response_text(r, INHERITED[i]).data)
+                        text_set(r, INHERITED[i], response_text(&earlier, INHERITED[i]));
+        return 0;
+}
+
+/* ---- the response ------------------------------------------------------------------------------------------------ */
+
+/* Every case needs a customer ID, by which it can be erased. A phone number loses its notation, so that it joins. */
+static Text customer_derive(const StaffComplaint *complaint, Arena *arena)
+{
+        const Text phone = complaint->values[COMPLAINT_PHONE];
+        if (complaint->values[COMPLAINT_EMAIL].data)
+                return complaint->values[COMPLAINT_EMAIL];
+        if (!phone.data)
+                return arena_textf(arena, "manual-%016llx",
+                                   (unsigned long long)text_hash(complaint->values[COMPLAINT_KEY]));
+        Buffer b = buffer_in(arena);
+        for (size_t i = 0; i < phone.len; i++)
+                if (char_is_digit(phone.data[i]) || phone.data[i] == '+')
+                        buffer_put_char(&b, phone.data[i]);
+        return buffer_text(&b);
+}
+
+static Response *response_build(const Txn *tx, const Act *act, int64_t serial, Arena *arena)
+{
+        const Text *values = act->complaint->values;
+        Response *r = arena_new_of(arena, Response);
+        *r = (Response){
+                .source = &SOURCE_MANUAL,
+                .place = { .topic = TEXT(MANUAL_TOPIC), .offset = serial, .record_time = tx->now },
+                .id = arena_text(arena, values[COMPLAINT_KEY]),
+                .submitted = tx->now,
+        };
+        response_read_fields(NULL, &tx->config->fields, arena, r);
+        r->entered_by = arena_text(arena, act->by);
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                if (FIELDS[f].field != FIELDS_MAX)
+                        text_set(r, FIELDS[f].field, values[f]);
+        if (!values[COMPLAINT_CUSTOMER].data)
+                text_set(r, FIELD_CUSTOMER, customer_derive(act->complaint, arena));
+        return r;
+}
+
+/* That of the last rule with this severity, which is the most general since earlier ones take precedence. Failing that,
+ * the next lower severity counts, and then the next higher one. */
+static const Policy *policy_of_severity(const Config *config, Severity severity)
+{
+        const Policy *policy = &config->policies[0];
+        int nearest = INT32_MAX;
+        for (const Rule *rule = config->rules.rules; rule < config->rules.rules + config->rules.count; rule++) {
+                const int distance = rule->severity <= severity ? (int)(severity - rule->severity)
+                                                                : SEVERITY_MAX + (int)rule->severity;
+                if (rule->then == THEN_CALL && distance <= nearest) {
+                        nearest = distance;
+                        policy = rule->policy;
+                }
+        }
+        return policy;
+}
+
+/* A rule that matches, such as one for legal threats, decides unless staff have chosen another severity. No rule can
+ * dismiss a complaint. */
+static void rule_choose(const Txn *tx, Text chosen, Answer *answer)
+{
+        const RuleSet *rules = &tx->config->rules;
+        Severity severity = SEVERITY_NORMAL;
+        Verdict verdict;
+        const bool is_chosen = chosen.data && severity_parse(chosen, &severity);
+        rules_judge(rules, answer->response, tx->arena, &verdict);
+        if (verdict.kind != VERDICT_CALL ||
+            (is_chosen ? verdict.rule->severity != severity : verdict.rule->severity < severity))
+                verdict.rule = NULL;
+        Rule *own = arena_new_of(answer->memory, Rule);
+        *own = (Rule){ .name = TEXT(MANUAL_SOURCE),
+                       .then = THEN_CALL,
+                       .severity = severity,
+                       .policy = policy_of_severity(tx->config, severity) };
+        answer->rule = verdict.rule ? verdict.rule : own;
+
+        Buffer trail = buffer_in(answer->memory);
+        JsonWriter w = json_writer(&trail);
+        rules_write_trail(rules, &verdict, answer->response, tx->arena, &w);
+        answer->rules_trail = buffer_text(&trail);
+}
+
+/* ---- the action -------------------------------------------------------------------------------------------------- */
+
+static int result_load(Txn *tx, Act *act, int64_t case_number)
+{
+        return store_case_load(tx->store, case_number, tx->batch->arena, &act->after);
+}
+
+/* Erasure replaces the ID with its mark. */
+static int repeat_find(Txn *tx, Text key, ResponseRow *ret)
+{
+        const Text source = TEXT(MANUAL_SOURCE);
+        const int r = store_response_find(tx->store, source, key, tx->arena, ret);
+        if (r != -ENOENT)
+                return r;
+        return store_response_find(tx->store, source, id_mark(session_reply_key(tx->session), source, key, tx->arena),
+                                   tx->arena, ret);
+}
+
+/* A key that is reused for another complaint must not make that one disappear. */
+static int repeat_answer(Txn *tx, Act *act, const ResponseRow *row)
+{
+        Response known;
+        response_restore(tx, row, tx->arena, &known);
+        bool differs = known.entered_by.data && !text_equal(known.entered_by, act->by);
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++) {
+                const Text given = act->complaint->values[f];
+                const Text stored = FIELDS[f].field == FIELDS_MAX ? TEXT_NONE : response_text(&known, FIELDS[f].field);
+                differs |= given.data && stored.data && !text_equal(given, stored);
+        }
+        if (differs)
+                return act_reject(act, "key", "this key was already used for a different complaint");
+        act->is_done = act->is_repeated = true;
+        return result_load(tx, act, row->case_number);
+}
+
+static int complaint_record(Txn *tx, Act *act)
+{
+        CLEANUP(arena_freep) Arena *memory = arena_new(8192);
+        const int64_t reopened = tx->batch->result.figures.reopened;
+        int64_t serial;
+        int r = store_manual_serial(tx->store, &serial);
+        if (r < 0)
+                return r;
+        Answer answer = { .memory = memory,
+                          .response = response_build(tx, act, serial + 1, memory),
+                          .source = &SOURCE_MANUAL,
+                          .entry = act };
+        rule_choose(tx, act->complaint->values[COMPLAINT_SEVERITY], &answer);
+        r = case_on_response(tx, &answer);
+        if (r < 0)
+                return r;
+        act->is_done = true;
+        act->is_repeated = answer.is_repeated;
+        act->has_reopened = tx->batch->result.figures.reopened > reopened;
+        return result_load(tx, act, answer.case_number);
+}
+
+int case_on_complaint(Txn *tx, Act *act)
+{
+        ResponseRow known;
+        act_clear(act);
+        if (!text_is(act->by, "administrator") && !roster_person(&tx->config->roster, act->by, tx->now))
+                return act_refuse_stranger(tx, act, act->by);
+        const int r = repeat_find(tx, act->complaint->values[COMPLAINT_KEY], &known);
+        if (r == -ENOENT)
+                return complaint_record(tx, act);
+        return r < 0 ? r : repeat_answer(tx, act, &known);
+}

@@ -1,0 +1,80 @@
+/* open.c - the command "open", by which staff enter a complaint. */
+#include "answers.h"
+#include "base/clock.h"
+#include "cases/manual_case.h"
+#include "store/id.h"
+
+/* Whoever has entered a complaint learns which case it is in and who has it, even without access to that case. */
+static void opened_case_write(Request *q, const Case *c)
+{
+        char id[ID_TEXT_BYTES];
+        if (access_decide(&q->principal, OPERATION_READ_CASES, c) != ACCESS_NONE)
+                case_write(&q->json, c, TEXT_NONE, clock_wall());
+        else
+                json_object(&q->json, J_INTEGER("number", c->number), J_TEXT("id", id_text(c->id, id)),
+                            J_WORD("state", case_state_text(c->state)), J_INTEGER("sequence", c->sequence),
+                            J_TEXT("owner", c->owner), J_BOOL("owner_is_group", c->owner_is_group));
+}
+
+static void opened_write(Request *q, const Act *act)
+{
+        JsonWriter *w = &q->json;
+        const Text owner = act->complaint->values[COMPLAINT_OWNER];
+        const bool has_joined = !act->is_repeated && act->after.responses > 1;
+        json_open(w, '{');
+        json_members(w, J_BOOL("done", true), J_BOOL("repeated", act->is_repeated), J_BOOL("joined", has_joined),
+                     J_BOOL("reopened", act->has_reopened), J_TEXT("by", act->by));
+        if (has_joined && owner.data && !text_equal(owner, act->after.owner))
+                json_members(w, J_WORD("warning", "the customer's case keeps its owner; use assign to move it"));
+        json_key(w, "case");
+        opened_case_write(q, &act->after);
+        json_close(w, '}');
+}
+
+static void on_opened(void *userdata, Act *act)
+{
+        Request *q = userdata;
+        if (act->is_done)
+                opened_write(q, act);
+        else if (act->is_put_off)
+                (void)request_fail(q, ERROR_TEMPORARY, "%s: %s",
+                                   act->is_in_doubt ? "the case may have been saved; look for it before you try again"
+                                                    : "not saved, because the database cannot be written to",
+                                   act->reason);
+        else
+                (void)request_fail(q, ERROR_REFUSED, "%s", act->reason);
+        request_end(q);
+}
+
+bool command_open(Request *q, const OpenArgs *a)
+{
+        const Roster *roster = &(*q->backend->config)->roster;
+        if (!arguments_are_storable(q))
+                return false;
+        StaffComplaint *complaint = arena_new_of(q->arena, StaffComplaint);
+        *complaint = (StaffComplaint){ 0 };
+        Text *values = complaint->values;
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                values[f] = *(const Text *)arguments_value(q, arguments_option(q, text_from(complaint_field_text(f))));
+        if (text_trim(a->key).len == 0)
+                values[COMPLAINT_KEY] = id_random(q->arena);
+        if (text_trim(a->territory).len == 0)
+                values[COMPLAINT_TERRITORY] = q->principal.territory;
+        const ComplaintField invalid = complaint_check(complaint, roster, clock_wall(), q->arena);
+        if (invalid < COMPLAINT_FIELD_MAX)
+                return request_fail(q, ERROR_USAGE, "--%s: %s", complaint_field_text(invalid),
+                                    complaint->problems[invalid]);
+        if (access_decide(&q->principal, OPERATION_OPEN_CASE, &(Case){ .territory = values[COMPLAINT_TERRITORY] }) ==
+            ACCESS_NONE)
+                return request_fail(q, ERROR_FORBIDDEN, "this token may only open cases in its own territory");
+        q->act = (Act){ .kind = EVENT_FLAGGED,
+                        .complaint = complaint,
+                        .by = a->by,
+                        .door = q->door,
+                        .caller = q->caller,
+                        .done = on_opened,
+                        .userdata = q };
+        q->is_quick = true;
+        committer_act(q->backend->committer, &q->act);
+        return true;
+}

@@ -1,0 +1,149 @@
+/* new_case_page.c - the form for a complaint made by phone or in person, and the cases that the reader has entered. */
+#include "base/clock.h"
+#include "cases/manual_case.h"
+#include "store/id.h"
+#include "store/responses.h"
+#include "text/grapheme.h"
+#include "visit.h"
+
+enum {
+        ENTRIES_MAX = 20,
+        NAME_CHARACTERS = 100
+};
+
+static const char *const LABELS[COMPLAINT_FIELD_MAX] = {
+        [COMPLAINT_NAME] = PHRASE("Name"),
+        [COMPLAINT_PHONE] = PHRASE("Phone"),
+        [COMPLAINT_EMAIL] = PHRASE("Email"),
+        [COMPLAINT_COMMENT] = PHRASE("What is the complaint?"),
+        [COMPLAINT_CUSTOMER] = PHRASE("Customer ID"),
+        [COMPLAINT_ACCOUNT] = PHRASE("Account"),
+        [COMPLAINT_TERRITORY] = PHRASE("Territory"),
+        [COMPLAINT_SEVERITY] = PHRASE("Severity"),
+        [COMPLAINT_OWNER] = PHRASE("Owner"),
+};
+
+static Text field_read(const Visit *v, ComplaintField field)
+{
+        return web_field(v->request, complaint_field_text(field));
+}
+
+/* ---- the page ---------------------------------------------------------------------------------------------------- */
+
+static void territories_write(const PageView *p)
+{
+        const Roster *roster = &p->config->roster;
+        json_field_open(&p->q->json, "territories", '[');
+        for (const Territory *t = roster->territories; t < roster->territories + roster->territory_count; t++)
+                if (!text_ends(t->pattern, TEXT("*")) && roster_territory(roster, t->pattern, p->now) == t)
+                        json_put_text(&p->q->json, t->pattern);
+        json_close(&p->q->json, ']');
+}
+
+/* The name is the one that the reader has typed. Without access to the case, they see only its state and owner. */
+static int entry_write(const PageView *p, const ResponseRow *row, bool is_saved)
+{
+        Arena *arena = p->q->arena;
+        const JsonValue *fields = NULL;
+        Case c;
+        const int r = store_case_load(session_store(p->session), row->case_number, arena, &c);
+        if (r < 0 || case_is_forgotten(&c))
+                return r;
+        (void)json_read_in(arena, row->fields, &fields);
+        const bool may_read = access_decide(&p->principal, OPERATION_READ_CASES, &c) != ACCESS_NONE;
+        json_object(
+                &p->q->json, J_INTEGER("number", c.number), J_BOOL("is_saved", is_saved),
+                J_BOOL("has_joined", wall_before(c.opened_at, row->recorded_at)),
+                J_TEXT("customer", grapheme_excerpt(arena, json_text(json_get(fields, TEXT("name"))), NAME_CHARACTERS)),
+                J_TEXT("at", page_time(p, row->submitted_at)), J_WORD("state", case_state_text(c.state)),
+                J_TEXT("has_it", page_name(p, c.owner)), J_BOOL("is_owner", text_equal(c.owner, p->reader->id)),
+                J_TEXT("token", may_read ? page_listed_token(p, &c) : TEXT_NONE));
+        return 0;
+}
+
+static int entries_write(const PageView *p)
+{
+        const Visit *v = p->q->userdata;
+        ResponseRow *rows = NULL;
+        int64_t saved = 0;
+        if (!v->request->is_post)
+                (void)text_integer(visit_parameter(v, "saved"), &saved);
+        const int count =
+                store_responses_entered_by(session_store(p->session), p->reader->id, ENTRIES_MAX, p->q->arena, &rows);
+        int r = MIN_OF(count, 0);
+        json_field_open(&p->q->json, "entries", '[');
+        for (int i = 0; i < count && r >= 0; i++) {
+                r = entry_write(p, &rows[i], rows[i].case_number == saved);
+                if (rows[i].case_number == saved)
+                        saved = 0;
+        }
+        json_close(&p->q->json, ']');
+        return r;
+}
+
+int new_case_page(const PageView *p)
+{
+        const Visit *v = p->q->userdata;
+        JsonWriter *w = &p->q->json;
+        /* A form keeps its key until that is known to be taken, so that sending it again cannot open a second case. */
+        const Text key = text_trim(field_read(v, COMPLAINT_KEY));
+        const bool keeps_key = key.len > 0 && !v->actions[0].act.invalid;
+        json_open(w, '{');
+        json_members(w, J_TEXT("key", keeps_key ? key : id_random(p->q->arena)), J_TEXT("reader_id", p->reader->id),
+                     J_TEXT("reader", p->reader->name),
+                     J_BOOL("may_own", roster_has(&p->config->roster, p->reader->id, p->now)));
+        territories_write(p);
+        int r = page_colleagues_write(p, p->reader->id, true);
+        if (r >= 0)
+                r = entries_write(p);
+        json_close(w, '}');
+        return MIN_OF(r, 0);
+}
+
+/* ---- the form ---------------------------------------------------------------------------------------------------- */
+
+static void on_saved(Request *q)
+{
+        Visit *v = q->userdata;
+        if (!q->error) {
+                visit_redirect(v, arena_textf(q->arena, TEXT_F "?saved=%lld", TEXT_ARG(v->request->path),
+                                              (long long)q->act.after.number));
+                return;
+        }
+        v->refused = q->act.invalid ? TEXT(PHRASE("This form has already opened a case, which is listed below. Save "
+                                                  "again to enter this as another complaint."))
+                                    : q->reason;
+        visit_show(v);
+}
+
+static void errors_add(Visit *v)
+{
+        StaffComplaint complaint;
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                complaint.values[f] = field_read(v, f);
+        (void)complaint_check(&complaint, &v->config->roster, clock_wall(), v->request->arena);
+        JsonWriter w = json_writer(&v->errors);
+        for (ComplaintField f = 0; f < COMPLAINT_KEY; f++) {
+                w.needs_comma = v->errors.len > 0;
+                if (complaint.problems[f])
+                        json_object(&w, J_WORD("field", complaint_field_text(f)), J_WORD("label", LABELS[f]),
+                                    J_WORD("text", complaint.problems[f]));
+        }
+}
+
+void new_case_form_post(Visit *v)
+{
+        Request *q = &v->actions[0];
+        errors_add(v);
+        if (v->errors.len > 0) {
+                visit_show(v);
+                return;
+        }
+        visit_request_init(v, q, on_saved);
+        (void)arguments_begin(q, command_get(COMMAND_OPEN));
+        for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
+                if (field_read(v, f).len > 0)
+                        (void)arguments_set(q, arguments_option(q, text_from(complaint_field_text(f))),
+                                            field_read(v, f));
+        visit_command_run(v, q);
+}

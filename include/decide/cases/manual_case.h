@@ -1,0 +1,41 @@
+/* manual_case.h - a complaint that staff enter, such as one made by phone. It is stored as a response of the source
+ * MANUAL_SOURCE, and from there takes the path of a flagged response. It never passes the classifier, which counts scores.
+ * Errors:  those of the store. */
+#pragma once
+
+#include "txn/subject.h"
+
+/* In the order of the form. */
+typedef enum ComplaintField {
+        COMPLAINT_NAME,
+        COMPLAINT_PHONE,
+        COMPLAINT_EMAIL,
+        COMPLAINT_COMMENT,
+        COMPLAINT_CUSTOMER,
+        COMPLAINT_ACCOUNT,
+        COMPLAINT_TERRITORY,
+        COMPLAINT_SEVERITY,
+        COMPLAINT_OWNER,
+        COMPLAINT_KEY,
+        COMPLAINT_FIELD_MAX,
+} ComplaintField;
+
+typedef struct StaffComplaint {
+        Text values[COMPLAINT_FIELD_MAX]; /* absent: not given. The key becomes the response ID, and is required. */
+        const char *problems[COMPLAINT_FIELD_MAX]; /* phrases; NULL: the value is valid */
+} StaffComplaint;
+
+const char *complaint_field_text(ComplaintField field); /* the name of the option and of the form field */
+
+/* Normalises the values and sets the problems. Returns the first invalid field; COMPLAINT_FIELD_MAX: all are valid. */
+ComplaintField complaint_check(StaffComplaint *complaint, const Roster *roster, WallTime now, Arena *arena);
+
+/* act->complaint has passed complaint_check(). */
+int case_on_complaint(Txn *tx, Act *act) MUST_CHECK;
+
+/* The unclosed case that a response joins across sources: a survey response joins a manual case, and a complaint any
+ * live case. -ENOENT: there is none. */
+int manual_case_find_joined(Txn *tx, const Answer *answer, Case *ret) MUST_CHECK;
+
+/* Fills in what a complaint leaves out from the case that it joins, whose page and messages use the newest response. */
+int complaint_inherit(Txn *tx, const Case *c, Response *r) MUST_CHECK;

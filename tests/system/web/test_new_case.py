@@ -1,0 +1,76 @@
+"""A complaint made by phone is entered on the page, by command and by API."""
+
+from __future__ import annotations
+
+import csv
+import io
+
+import pytest
+from harness.chats import secret_file
+from harness.company import Company, complaint
+from harness.core import CtlError, Env
+
+from web.test_api import System, token_of
+
+TOKENS = {"crm": {"scope": "act"}, "reader": {"scope": "read"}, "dan": {"scope": "act", "person": "dan"}, "south": {"scope": "act", "territory": "DAN"}}
+INVALID = {"phone": "call the office", "email": "marta@", "severity": "urgent", "owner": "nobody", "territory": "Mars", "name": "x" * 101, "comment": " "}
+
+
+def check_command(company: Company) -> None:
+    words = ("open", "--by", "joe", "--name", "Marta Reis", "--comment", "Charged twice", "--territory", "ben", "--account", "Acme", "--key", "k1")
+    assert "case 2 was opened, owner ben" in company.output(*words)
+    again = company.ctl(*words)
+    assert again["repeated"] and (again["case"]["number"], again["case"]["source"]) == (2, "staff-entry")
+    for name, value in [*INVALID.items(), ("comment", "x" * 9000)]:
+        given = {"by": "joe", "name": "Pablo", "comment": "Late"} | {name: value}
+        with pytest.raises(CtlError, match=f"--{name}"):
+            company.ctl("open", *(word for pair in given.items() for word in (f"--{pair[0]}", pair[1])))
+    assert "entered by staff" in company.output("why", "2") and "complaint entered" in company.output("case", "2")
+    assert [[case["number"] for case in company.ctl("cases", *asked)] for asked in (("--search", "reis twice"), ("--source", "staff-entry"), ("--source", "!staff-entry"))] == [[2], [2], [1]]
+    assert [row["Source"] for row in csv.DictReader(io.StringIO(company.output("cases", "--csv")))][0] == "staff-entry"
+    assert [(case["number"]) for case in company.ctl("account", "acme")["cases"]] == [2, 1]
+
+
+def check_api(company: Company) -> None:
+    crm, reader, dan, south = (System(company.listen, token_of(name)) for name in TOKENS)
+    body = {"name": "Pablo", "comment": "Late", "territory": "ANA"}
+    refused = [(reader, body | {"by": "ana"}), (dan, body | {"by": "ana"}), (south, body | {"by": "ana"}), (crm, body), (crm, body | {"by": "ana", "phone": "x"}),
+               (crm, body | {"by": "ana", "key": "k1"})]
+    assert [system.ask("cases", asked).status for system, asked in refused] == [403, 403, 403, 422, 422, 409]
+    first, second = (dan.ask("cases", body, **{"Idempotency-Key": "k2"}).said for _ in range(2))
+    assert (first["case"]["number"], first["case"]["owner"], second["repeated"]) == (3, "ana", True) and second["case"] == first["case"]
+    assert "customer" not in first["case"] and dan.ask("cases/3").status == 404
+    assert south.ask("cases", {"by": "eva", "name": "Ida", "comment": "Rude"}).said["case"]["territory"] == "DAN"
+
+
+def check_page(company: Company) -> None:
+    typed = {"name": "Zoë <b>", "comment": "Line one\n& two", "phone": "12", "territory": "BEN", "severity": "high"}
+    form = company.page("rita").follow("New case")
+    refused = form.submit(**typed)
+    assert refused.status == 422 and "enter one phone number" in refused.text
+    saved, again = (refused.submit(phone="020 7946 0958") for _ in range(2))
+    assert "Case #5 was opened" in saved.text and "Ben Okoye has this case" in saved.text and again.text == saved.text and "Open the case" not in saved.text
+    assert company.ctl("cases", "--limit", 1)[0]["severity"] == "high"
+    reused = form.submit(name="Kim", comment="Cold")
+    assert reused.status == 409 and "Case #6 was opened" in reused.submit(name="Kim").text
+
+    case = company.page("ben").follow("Zoë b").text
+    assert all(text in case for text in ("Rita Sand entered their complaint", "& two")) and not any(text in case for text in ("survey", "Responded"))
+    own = company.page("ana", "new").submit(name="Maria", comment="Still cold", customer="Maria")
+    assert "Added to the customer's case #1" in own.text
+    joined = own.follow("Open the case").text
+    assert "Acme" in joined and "You entered their complaint" in joined and "Undo" not in joined
+
+
+def test_staff_enter_complaints_that_count_in_no_score(env: Env) -> None:
+    company = Company(env)
+    company.main["api"] = {"tokens": tuple({"name": name, "token": secret_file(env, name, token_of(name))} | limit for name, limit in TOKENS.items())}
+    company.start(complaint("Maria", "ana", company="Acme"))
+    timeless = {"at": None, "at_us": None}
+    scores = company.ctl("scores") | timeless
+    check_command(company)
+    check_api(company)
+    check_page(company)
+    assert company.ctl("scores") | timeless == scores
+    company.ctl("audit")
+    company.ctl("status", "--check")
