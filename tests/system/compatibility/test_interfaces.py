@@ -11,6 +11,9 @@ from compatibility.interfaces import RECORDINGS, Interfaces, values
 CHANGED = {
     # Since 0.4.0 a note notifies the owner, so the newest delivery is another one.
     ("c5571813", "ctl case 6 --limit 1"): {".deliveries.delivery": 19, ".deliveries.message": "note", ".deliveries.rung": -7},
+    # Its customer_messages has no company.name and no calling_code, which are warnings now.
+    ("9ae739c9", "ctl reload --plan"): {".words": "str"},
+    ("9ae739c9", "ctl reload --yes"): {".words": "str"},
 }
 
 
