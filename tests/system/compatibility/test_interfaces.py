@@ -9,6 +9,8 @@ from compatibility.interfaces import RECORDINGS, Interfaces, values
 
 # Results that a later release has changed on purpose.
 CHANGED = {
+    # POST /v1/cases was "method not allowed", and now opens a case.
+    **{(release, "api crm cases {}"): {"status": 422} for release in ("445de42b", "c5571813", "9ae739c9")},
     # Since 0.4.0 a note notifies the owner, so the newest delivery is another one.
     ("c5571813", "ctl case 6 --limit 1"): {".deliveries.delivery": 19, ".deliveries.message": "note", ".deliveries.rung": -7},
     # Its customer_messages has no company.name and no calling_code, which are warnings now.

@@ -124,7 +124,7 @@ def test_what_is_wrong_is_said_and_changes_nothing(env: Env) -> None:
     daemon, systems = opened(env)
     crm, before = systems["crm"], daemon.ctl("case", 1)
     wrong: list[tuple[int, str, Any]] = [
-        (404, "cases/99", None), (404, "cases/x", None), (404, "", None), (405, "cases", {}), (405, "cases/1/acts", None),
+        (404, "cases/99", None), (404, "cases/x", None), (404, "", None), (405, "queue", {}), (422, "cases", {}), (405, "cases/1/acts", None),
         (422, "cases?limit=201", None), (422, "cases?limit=0", None), (422, "cases?teritory=UKI", None),
         (400, "cases/1/acts", "{"), (400, "cases/1/acts", '{"act":"claim","act":"close"}'), (413, "cases/1/acts", " " * 70000),
         (422, "cases/1/acts", {"act": "reload"}), (422, "cases/1/acts", {"act": "contact", "by": "ana", "result": "sang"}),
@@ -157,7 +157,7 @@ def test_the_description_names_every_act_and_field(env: Env) -> None:
     said = systems[""].ask("openapi.json")
     assert said.status == 200 and said.said["openapi"] == "3.1.0"
     act = said.said["components"]["schemas"]["Act"]["properties"]
-    rows = [row for row in (ROOT / "docs" / "commands.md").read_text(encoding="utf-8").splitlines() if "[--key KEY]" in row]
+    rows = [row for row in (ROOT / "docs" / "commands.md").read_text(encoding="utf-8").splitlines() if "[--key KEY]" in row and "`open " not in row]
     assert sorted(act["act"]["enum"]) == sorted(row.split("`")[1].split()[0] for row in rows)
     options = {word.strip("[]").removeprefix("--").replace("-", "_") for row in rows for word in row.split("`")[1].split() if "--" in word}
     assert options - {"from_owner", "territory", "plan"} == set(act) - {"act", "case"}, "an API action is about one case"
