@@ -13,11 +13,12 @@ const labelled = (page, label) => page.getByLabel(label).locator("visible=true")
 const COMMANDS = {
   open: async (page, url) => ({ status: (await page.goto(url)).status() }),
   follow: (page, name) => navigate(page, page.getByRole("link", { name })),
+  jump: (page, name) => page.getByRole("link", { name, exact: true }).click(),
   figure: (page, hasText, label) => navigate(page, page.locator("tr", { hasText }).locator(`td[data-label="${label}"] a`)),
   headline: (page, label) => navigate(page, page.locator(`dt:text-is("${label}") + dd a`)),
   press: (page, name) => navigate(page, page.getByRole("button", { name })),
   back: async page => ({ status: (await page.goBack())?.status() }),
-  unfold: (page, hasText) => page.locator("summary", { hasText }).first().click(),
+  unfold: (page, hasText) => page.locator("summary", { hasText }).first().click().then(() => ({})),
   check: (page, label) => labelled(page, label).check(),
   fill: (page, label, text) => page.getByLabel(label).and(page.locator(":not([type=radio]):visible")).first().fill(text),
   async select(page, label, hasText) {

@@ -20,7 +20,8 @@ RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
            "test_bare", "test_image", "test_package", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.
-FULL = {"test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
+FULL = {"test_journey:test_a_customer_writes_while_the_rep_is_away",
+        "test_customer_messages:test_what_reaches_the_inbox_is_a_bounce_or_a_note"}
 
 # Started first, and given twice the timeout.
 SLOW = {"test_bare", "test_image", "test_package", "test_journey", "test_group_faults", "test_three_machines", "test_accessibility"}

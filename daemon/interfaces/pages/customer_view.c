@@ -114,9 +114,10 @@ static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
 {
         const CustomerHistory *h = &x->all->history;
         const CustomerLogRow *sent = e->row ? customer_history_entry(h, e->row) : NULL;
-        for (const CustomerLogRow *row = h->log; !e->row && row < h->log + h->log_count; row++)
-                if (row->delivery != 0 && !wall_before(e->at, row->at) && (!sent || row->row > sent->row))
-                        sent = row;
+        for (int i = 0; !e->row && i < h->log_count; i++)
+                if (h->log[i].delivery != 0 && !wall_before(e->at, h->log[i].at) &&
+                    (!sent || h->log[i].row > sent->row))
+                        sent = &h->log[i];
         return !sent || customer_address_has_hash(x->tx, x->s, sent->address);
 }
 

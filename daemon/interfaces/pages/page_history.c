@@ -88,7 +88,8 @@ static int saved_find(const CasePage *page)
                 i++;
         if (i == page->count || wall_since(page->p->now, newest[i].event.at).us >= UNDO_MINUTES * SPAN_MINUTE.us)
                 return -1;
-        return newest[i].event.kind == EVENT_FLAGGED || events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1 : i;
+        return newest[i].event.kind == EVENT_FLAGGED || events_is_undone(newest, i) || case_is_forgotten(page->c) ? -1
+                                                                                                                  : i;
 }
 
 /* One Save records up to two events, in one transaction. */

@@ -1,4 +1,4 @@
-"""The managers' pages pass axe-core's WCAG 2.2 AA rules and fit a phone, also right to left and with text at twice the size."""
+"""The managers' pages and the conversation pass axe-core's WCAG 2.2 AA rules and fit a phone, also right to left and with text at twice the size."""
 
 from __future__ import annotations
 
@@ -7,6 +7,9 @@ import json
 from harness.chats import browsed
 from harness.company import REPS, Company, complaint, day
 from harness.core import Env
+from harness.forms import Page
+
+from web.test_conversation_pages import case_page, in_conversation
 
 
 def test_the_managers_pages_are_accessible(env: Env) -> None:
@@ -29,4 +32,12 @@ def test_the_managers_pages_are_accessible(env: Env) -> None:
              company.page("ana").follow("Client ana 0").submit(result="declined")]
     assert [page.status for page in pages] == [200] * len(pages)
     faults = browsed({"pages": [page.url for page in pages + invalid]})["faults"]
+    assert faults == {}, json.dumps(faults, indent=1)
+
+
+def test_the_conversation_is_accessible_to_staff_and_customers(env: Env) -> None:
+    shop, links = in_conversation(env)
+    Page(f"{links[1]}?unsubscribe", [])
+    pages = [*(case_page(shop, customer=name).url for name in ("Marta", "Olga")), *links[:2]]
+    faults = browsed({"pages": pages})["faults"]
     assert faults == {}, json.dumps(faults, indent=1)

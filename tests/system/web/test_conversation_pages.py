@@ -19,6 +19,26 @@ def started(env: Env, *others: dict, **settings: object) -> tuple[Shop, str]:
     return shop, link(shop.mail(MARTA, "received your feedback"))
 
 
+def in_conversation(env: Env) -> tuple[Shop, list[str]]:
+    """Returns the customers' links. Marta has picked a time, Olga has an appointment and a question, Tom is asked whether all is
+    well and has written since, and Nobody's address bounces."""
+    shop = Shop(env, per_address=100)
+    shop.receivers.smtp("RCPT", {"match": "nobody@", "reply": "550 5.1.1 no such user"})
+    names = ("Marta", "Olga", "Tom", "Nobody")
+    shop.start(*(complaint(name, "ana", mail=f"{name.lower()}@example.org", phone="+44 20 5550 0199", language="ar" if name == "Olga" else "en")
+                 for name in names))
+    links = [link(shop.mail(f"{name.lower()}@example.org", "/customer/")) for name in names[:3]]
+    Page(links[0]).submit(comment="Use my mobile", when=f"{day(2)}T10:00")
+    shop.ctl("appointment", 2, "--by", "ana", "--at", f"{day(2)} 12:00")
+    shop.ctl("commit", 2, "--by", "ana", "--what", "A new card", "--due", f"{day(3)} 12:00")
+    shop.ctl("message", 2, "--by", "ana", "--text", f"Hello Olga,\n\nsee https://example.com/{'long' * 30}")
+    shop.ctl("contact", 3, "--by", "ana")
+    shop.ctl("close", 3, "--by", "ana", "--outcome", "recovered")
+    for url in links[1:]:
+        Page(url, [("comment", "متى يصل الفني؟")])
+    return shop, links
+
+
 def case_page(shop: Company, who: str = "ana", customer: str = "Marta") -> Page:
     return shop.page(who, "cases").follow(customer)
 
@@ -52,7 +72,7 @@ def test_a_rep_answers_once_and_only_what_she_has_read(env: Env) -> None:
     assert re.search("Answer the customer by .* The customer writes: Where is <b>my</b> refund?", top(page))
     assert re.search("Automatic message We have received your feedback.* Sent", page.text) and "mailto:" not in page.body
     draft = page.controls("text")[0].value
-    assert draft.split() == "Hello Marta, Kind regards, Ana Lima".split()
+    assert " ".join(draft.split()) == "Hello Marta, Kind regards, Ana Lima"
     assert page.submit(result="message", text=draft.replace("\n", "\r\n ")).status == 422
     refused = page.submit(result="message", text=f"See {page.url}")
     assert refused.status == 422 and refused.controls("text")[0].value == f"See {page.url}"

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import html
+import os
+import random
 import re
 from collections import Counter, deque
 from urllib.parse import parse_qsl, urldefrag, urljoin, urlsplit
@@ -12,10 +14,14 @@ from harness.core import Env, eventually
 from harness.forms import Page
 from harness.history import ROLES, company_with_history
 
+from web.test_case_page import filled_in
+from web.test_conversation_pages import case_page, in_conversation
+
 EMPTY = ("Nothing matches", "No cases in this period", "No data for this period", "has this case now", "no matching cases that you can open")
 LINK = re.compile(r'<a\b[^>]*?\shref="([^"]+)"[^>]*>(.*?)</a>(?: \((\d+)\))?', re.DOTALL)
 SAME_KIND_MAX = 2       # links that differ only in a name or number
 NAMES = {"owner", "person", "cause", "topic", "unit", "only", "seen", "key", "name"}
+CONVERSATION = {"message", "dismiss", "move", "cancel", "unsubscribe", "unblock", "correct-address"}
 DAYS = {"from", "until", "period"}
 
 
@@ -63,10 +69,10 @@ def digest_links(company: Company, who: str) -> list[tuple[str, int | None]]:
     return list(links.items())
 
 
-def crawl(company: Company, who: str) -> Counter:
+def crawl(company: Company, who: str, with_digest: bool = True) -> Counter:
     """Returns how many pages of each route were opened. Of each kind of page the first leads on, and of lists only the simple ones."""
     start = company.page(who)
-    queue = deque([*digest_links(company, who), *links_of(start.body, start.url)])
+    queue = deque([*(digest_links(company, who) if with_digest else ()), *links_of(start.body, start.url)])
     kinds, seen = Counter(), set()
     while queue:
         url, count = queue.popleft()
@@ -90,3 +96,20 @@ def test_no_role_finds_a_dead_end_or_a_wrong_count(env: Env) -> None:
     assert all(routes[role] >= leaders for role in ("manager", "manager's manager", "director", "operator", "programme manager")), routes
     assert routes["rep"] >= {"rep", "cases", "c", "accounts", "account"} and "improvements" in routes["improvement owner"]
     assert "report" in routes["finance reader"] and not routes["finance reader"] & {"cases", "feedback", "c"}
+
+
+def test_each_link_and_form_of_a_conversation_works(env: Env) -> None:
+    shop, links = in_conversation(env)
+    assert all({"rep", "cases", "c"} <= set(crawl(shop, who, with_digest=False)) for who in ("ana", "joe"))
+
+    seed = int(os.environ.get("SEED", "1"))
+    rng, used = random.Random(seed), set()
+    cases = [case_page(shop, customer=name).url for name in ("Marta", "Olga", "Tom", "Nobody")]
+    for _ in range(100):
+        forms = [form for form in Page(rng.choice(links + cases)).forms if not form.offers("result", "not-mine")]
+        form = rng.choice(forms + [form for form in forms if any(form.offers("result", result) for result in CONVERSATION - used)] * 20)
+        entered = filled_in(form, rng)
+        after = form.submit(entered)
+        assert after.status == 200 and 'role="alert"' not in after.body, f"SEED={seed}: {entered}: {after.status} {after.text[:400]}"
+        used.add(dict(entered).get("result"))
+    assert len(used & CONVERSATION) >= 4, f"SEED={seed} tried only {used}"

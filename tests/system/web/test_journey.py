@@ -16,11 +16,12 @@ from email.message import EmailMessage
 from email.utils import make_msgid, parseaddr
 from urllib.parse import urlsplit
 
-from delivery.test_customer_messages import DATABASES, Shop, link
+from delivery.test_customer_messages import DATABASES, Shop, calendar_entry, link
 from harness.chats import CHECKER, chromium, modules
 from harness.company import REPS, UNITS, Company, complaint, day
 from harness.core import CTL, Env, answers, eventually, instant_text, unhappy
 from harness.forms import Page, spreadsheet
+from harness.mailserver import Dovecot
 
 from web.test_work_queue import NEW_PHONE, OLD_PHONE, fall_due, queue
 
@@ -446,3 +447,58 @@ def test_the_loop_closes_when_the_customer_says_so(env: Env, database: str) -> N
     assert re.search(r"Resolved, says the rep\s+10\s+Customer asked\s+10\s+Resolved, says the customer\s+9\s+Did not answer: 1\s+"
                      r"Customer said no at least once: 1\. Of those who answered, 89\s% said yes the first time", text), text
     assert shop.daemon.stop() == 0
+
+
+def customer_replies(inbox: Dovecot, to: EmailMessage, words: str) -> None:
+    """As a mail program does it, with the whole message quoted."""
+    reply = EmailMessage()
+    reply["From"], reply["To"] = to["To"], parseaddr(to["Reply-To"])[1]
+    reply["Subject"], reply["In-Reply-To"], reply["Message-ID"] = f"Re: {to['Subject']}", to["Message-ID"], make_msgid(domain="example.org")
+    quoted = "".join(f"> {line}\n" for line in to.get_body(("plain",)).get_content().splitlines())
+    reply.set_content(f"{words}\n\nOn Monday, Northlight wrote:\n{quoted}")
+    inbox.deliver(reply, to=reply["To"])
+
+
+def test_a_customer_writes_while_the_rep_is_away(env: Env) -> None:
+    shop, browser, inbox = Shop(env, per_address=10), Browser(env), env.cleanup.enter_context(Dovecot(env.folder / "dovecot"))
+    marta = "marta@example.org"
+    shop.main["inbox"] = inbox.settings()
+    shop.start(complaint("Marta Vidal", "ana", "The boiler is cold.", mail=marta, phone=OLD_PHONE))
+
+    own_page = link(shop.mail(marta, "Ana Lima will contact you"))
+    browser("open", own_page)
+    browser("fill", "Suggest a time", f"{day(3)}T15:00")
+    browser("press", "Send")
+    browser("open", link(shop.mail("ana@example.com", "The boiler is cold.")))
+    browser.save(TRIED)
+    assert browser.clicks == 2, "a voicemail takes two taps, also while a message waits"
+    assert "Saved. Appointment" in browser("press", "Confirm the appointment")
+    confirmation = shop.mail(marta, "15:00 (UTC)")
+    browser.save(REACHED, "It is still open")
+    shop.ctl("away", "ana", "--until", day(7), "--delegate", "ben")
+
+    customer_replies(inbox, confirmation, "Could you come before noon?")
+    text = browser("open", link(shop.mail("ben@example.com", "before noon")))
+    assert re.search(r"Answer the customer by .*\s+The customer writes: Could you come before noon\?", text), text
+    assert own_page.rpartition("/")[2][-20:] not in text and link(confirmation).rpartition("/")[2][-20:] not in text
+    browser("jump", "Answer")
+    assert "between the greeting and your name" in browser("press", "Send email", status=422)
+    browser("fill", "Write to the customer", "Hello Marta,\nyes, I will come at 9:30.\nBen")
+    text = browser("press", "Send email")
+    assert "Saved. You wrote to the customer." in text and "Answer the customer" not in text and "Undo" not in text
+    assert "Ben Okoye" in shop.mail(marta, "I will come at 9:30")["Subject"]
+
+    browser.save("Move or cancel the appointment", entries={"New date and time": f"{day(3)}T09:30"})
+    first, moved = calendar_entry(confirmation), calendar_entry(shop.mail(marta, "09:30 (UTC)"))
+    assert moved[:2] == ("PUBLISH", f"{day(3)} 09:30 UTC") and moved[3] == first[3] and moved[4] > first[4]
+    ben_page = browser.url
+    assert re.search(r"(?s)Your appointment.*09:30.*before noon.*Ben Okoye\s+Hello Marta,\nyes", browser("open", own_page))
+
+    browser("open", ben_page)
+    assert "Closing cancels the appointment" in browser("unfold", "Close the case")
+    browser.save(choice="Recovered: they")
+    cancelled = calendar_entry(shop.mail(marta, "is cancelled"))
+    assert cancelled[0] == "CANCEL" and cancelled[3] == first[3] and cancelled[4] > moved[4]
+    browser("open", link(shop.mail(marta, "Is everything all right now?")))
+    assert "We are glad" in browser("press", "Yes, it is resolved")
+    assert shop.ctl("case", 1)["case"]["customer_confirmed"] is True and shop.daemon.stop() == 0
