@@ -57,6 +57,7 @@ def test_a_bad_address_is_no_alarm_but_thirty_in_a_row_are(env: Env) -> None:
     shop.produce(*customers(2, 14, "c{}@gone.example"), *customers(16, 14, "c{} at example.org"), complaint("Olga", "ana"))
     shop.dropped(15, "No such user")
     shop.dropped(30, "no valid")
+    shop.ctl("contact", 1, "--by", "ana")    # or its retry would be accepted, and end the problem
     shop.ctl("attempt", 2, "--by", "ana")
     shop.dropped(2, "the address does not exist")
     assert not problems(shop) and not shop.mails("otto@example.com")
