@@ -15,7 +15,8 @@ int tallies_store(Txn *tx, TallyList list)
 static int cause_count(Txn *tx, const Case *c, int64_t by)
 {
         const Measure *m = &c->measure;
-        if (m->mode != MODE_LIVE || c->is_drill || source_is_manual(c->source) || !m->unit.data || !config_cause(tx->config, c->cause).data)
+        if (m->mode != MODE_LIVE || c->is_drill || source_is_manual(c->source) || !m->unit.data ||
+            !config_cause(tx->config, c->cause).data)
                 return 0;
         const int64_t day = zone_day(tx->config->zone, m->asked_at);
         const Tally both[] = { { TALLY_CAUSE, series_name(m->unit, c->cause, tx->arena), day, .unhappy = by },

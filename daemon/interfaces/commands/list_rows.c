@@ -38,7 +38,8 @@ int page_response_load(const PageView *p, const Case *c, int64_t row, Arena *are
                 return r;
         if (r < 0 || stored.case_number != c->number || json_read_in(arena, stored.fields, &fields) != JSON_FAULT_NONE)
                 fields = NULL;
-        *ret = (Response){ .source = config_response_source(p->config, stored.source), .submitted = stored.submitted_at };
+        *ret = (Response){ .source = config_response_source(p->config, stored.source),
+                           .submitted = stored.submitted_at };
         response_read_fields(fields, &p->config->fields, arena, ret);
         return row > 0 ? 0 : contact_details_complete(store, c, ret);
 }

@@ -127,10 +127,10 @@ static bool responses_collect(Request *q, const ModelTrainArgs *a, double max_sc
 /* One piece of `cases --csv`. NULL after request_fail(). */
 static const JsonValue *cases_fetch(Request *q, const char *socket, Text next)
 {
-        const Text request =
-                arena_textf(q->arena, "{\"args\":[\"cases\",\"--csv\",\"--state=closed\",\"--source=!" MANUAL_SOURCE
-                                      "\"%s" TEXT_F "%s]}\n",
-                            next.data ? ",\"" : "", TEXT_ARG(next), next.data ? "\"" : "");
+        const Text request = arena_textf(q->arena,
+                                         "{\"args\":[\"cases\",\"--csv\",\"--state=closed\",\"--source=!" MANUAL_SOURCE
+                                         "\"%s" TEXT_F "%s]}\n",
+                                         next.data ? ",\"" : "", TEXT_ARG(next), next.data ? "\"" : "");
         const JsonValue *root = NULL;
         Text reply = TEXT_NONE;
         const int fd = peer_connect(socket), r = fd < 0 ? fd : peer_ask(socket, fd, request, q->arena, &reply);

@@ -112,7 +112,7 @@ static void on_saved(Request *q)
         }
         v->refused = q->act.invalid ? TEXT(PHRASE("This form has already opened a case, which is listed below. Save "
                                                   "again to enter this as another complaint."))
-                                    : q->reason;
+                                    : request_plain_reason(q);
         visit_show(v);
 }
 

@@ -254,7 +254,7 @@ const WebRoute PAGE_ROUTES[] = {
         PAGE("/queue/", false, team_queue_page, PAGE_QUEUE_HTML, "team"),
         PAGE("/rep/", false, rep_page, PAGE_REP_HTML, .is_long = true),
         PAGE("/absence/", true, absence_page, PAGE_ABSENCE_HTML, "absence", .post = absence_form_post),
-        PAGE("/new/", true, new_case_page, PAGE_NEW_CASE_HTML, "new", .post = new_case_form_post),
+        PAGE("/new/", true, new_case_page, PAGE_NEW_CASE_HTML, .post = new_case_form_post),
         PAGE("/cases/", true, cases_page, PAGE_CASES_HTML, "cases", .name = "cases", .get = list_get,
              .post = list_post),
         PAGE("/accounts/", false, accounts_page, PAGE_ACCOUNTS_HTML, "accounts", .is_long = true),

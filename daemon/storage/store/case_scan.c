@@ -95,7 +95,8 @@ static void conditions_put(Select *s, const CaseFilter *f)
         name_put(s, "territory", f->territory[0], f->territory[1]);
         text_put(s, " AND department = ?", f->department);
         if (text_starts(f->source, TEXT("!")))
-                text_put(s, " AND source NOT IN (SELECT number FROM name WHERE text = ?)", text_from_offset(f->source, 1));
+                text_put(s, " AND source NOT IN (SELECT number FROM name WHERE text = ?)",
+                         text_from_offset(f->source, 1));
         else
                 text_put(s, " AND source IN (SELECT number FROM name WHERE text = ?)", f->source);
         name_put(s, "cause", f->cause, TEXT_NONE);

@@ -27,8 +27,8 @@ def check_command(company: Company) -> None:
             company.ctl("open", *(word for pair in given.items() for word in (f"--{pair[0]}", pair[1])))
     assert "entered by staff" in company.output("why", "2") and "complaint entered" in company.output("case", "2")
     assert [[case["number"] for case in company.ctl("cases", *asked)] for asked in (("--search", "reis twice"), ("--source", "staff-entry"), ("--source", "!staff-entry"))] == [[2], [2], [1]]
-    assert [row["Source"] for row in csv.DictReader(io.StringIO(company.output("cases", "--csv")))][0] == "staff-entry"
-    assert [(case["number"]) for case in company.ctl("account", "acme")["cases"]] == [2, 1]
+    assert next(csv.DictReader(io.StringIO(company.output("cases", "--csv"))))["Source"] == "staff-entry"
+    assert [case["number"] for case in company.ctl("account", "acme")["cases"]] == [2, 1]
 
 
 def check_api(company: Company) -> None:
