@@ -38,7 +38,7 @@ def test_every_number_of_the_funnel_opens_its_cases(env: Env, database: str) -> 
     shop.ctl("close", 4, "--by", "ana", "--outcome", "duplicate")
     shop.mail("joe@example.com", "Ana Lima has closed the case without a new contact")
     again = Page(pages[4].url)
-    assert "No, please contact me again" in again.text and "Yes, it is resolved" not in again.text
+    assert [c.value for c in again.controls("resolved")] == ["no"] and "Yes, it is resolved" not in again.text
     eventually(lambda: shop.ctl("report")["funnel"]["asked"] == 3, "the questions are recorded as sent")
 
     expected = {"Not contacted yet: 1": [9], "Closed without a contact: 1": [8], "In progress after a no: 1": [3],
