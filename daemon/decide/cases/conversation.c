@@ -44,8 +44,11 @@ void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, 
 {
         const Staff staff = txn_staff(tx);
         owner_replace_leaver(tx, s);
-        if (follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY) || case_mode_tells_nobody(s->c.mode))
+        const FollowUp *waiting = follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY);
+        if ((waiting && waiting->number <= number) || case_mode_tells_nobody(s->c.mode))
                 return;
+        if (waiting)
+                follow_up_end(waiting, tx->arena, event);
         FollowUp f = unanswered_new(&s->scene, &s->c, number, written_at);
         const Party stand_in = staff_is_away(&staff, s->scene.owner)
                                        ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party

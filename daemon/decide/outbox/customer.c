@@ -86,11 +86,11 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
 /* ---- adding one ------------------------------------------------------------------------------------------------- */
 
 /* An SMS waits for the owner's working hours, unless it answers the response or the appointment comes first. */
-static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message)
+static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
         const CustomerPlan *plan = &tx->config->customers;
-        const WallTime asked_at = ladder_delay_from(&s->scene, plan->ask_after, tx->now);
-        const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? asked_at : tx->now;
+        const WallTime asked_at = ladder_delay_from(&s->scene, plan->ask_after, is_repeat && wall_is_set(next->closed_at) ? next->closed_at : tx->now);
+        const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? wall_later(asked_at, tx->now) : tx->now;
         if (customer_uses_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
                 return at;
         const WallTime open_at = hours_next_open(party_hours(s->scene.owner), party_zone(s->scene.owner), at);
@@ -119,7 +119,7 @@ static int message_add(Txn *tx, const Subject *s, const Case *next, Message mess
                 .channel = tx->config->customers.channel->name,
                 .why = RECIPIENT_CUSTOMER,
                 .message = message,
-                .due_at = due_time(tx, s, next, message),
+                .due_at = due_time(tx, s, next, message, is_repeat),
         };
         row.next_at = row.due_at;
         channels_expect(tx->channels, row.channel, row.due_at);

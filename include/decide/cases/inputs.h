@@ -44,7 +44,7 @@ int case_notify_end(Txn *tx, Subject *s, CaseEvent *event) MUST_CHECK;
 /* conversation.c */
 /* How many messages of the customer await an answer, if the answer `undelivered` (0: none) does not count. */
 int unanswered_find(const EventRow *newest, int count, int32_t undelivered, const EventRow **ret_first);
-/* Makes the customer's event `number` open work, unless the case has such work already. */
+/* Makes the customer's event `number` open work, unless an earlier one is. */
 void unanswered_begin(Txn *tx, Subject *s, int32_t number, WallTime written_at, CaseEvent *event);
 int unanswered_settle(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK; /* sets CaseEvent.answers */
 const char *message_refusal(const Txn *tx, const Case *c, AddressState state); /* a phrase; NULL: staff can write */
