@@ -235,11 +235,3 @@ int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row)
         return about.customer.data ? is_forgotten(tx, about.customer, WALL_NONE)
                                    : bytes_are_forgotten(tx, letter_bytes(tx, row));
 }
-
-/* A case without a source is about no customer. */
-int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since)
-{
-        if (!source.data || case_number == 0 || case_number > session_erasures(tx->session).last_case)
-                return 0;
-        return store_ageing_add(tx->store, &(AgeingRow){ case_number, AGEING_COMMENTS, source, since });
-}

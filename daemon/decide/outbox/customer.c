@@ -89,7 +89,8 @@ bool customer_message_is_obsolete(const Txn *tx, const Case *c, const Delivery *
 static WallTime due_time(const Txn *tx, const Subject *s, const Case *next, Message message, bool is_repeat)
 {
         const CustomerPlan *plan = &tx->config->customers;
-        const WallTime asked_at = ladder_delay_from(&s->scene, plan->ask_after, is_repeat && wall_is_set(next->closed_at) ? next->closed_at : tx->now);
+        const WallTime asked_at = ladder_delay_from(
+                &s->scene, plan->ask_after, is_repeat && wall_is_set(next->closed_at) ? next->closed_at : tx->now);
         const WallTime at = message == MESSAGE_CUSTOMER_RESOLVED ? wall_later(asked_at, tx->now) : tx->now;
         if (customer_uses_email(tx->config) || message == MESSAGE_CUSTOMER_RECEIVED)
                 return at;

@@ -3,8 +3,7 @@
 #include "base/buffer.h"
 
 enum {
-        TOKEN_CHARACTERS = 75,      /* of a customer's link */
-        ENCODING_CHARACTERS_MAX = 8 /* between "customer" and the token: "/", "%2F", "%252F", "_" */
+        TOKEN_CHARACTERS = 75 /* of a customer's link */
 };
 
 /* Steps over a line break within a link, with the next line's quotation marks. */
@@ -15,7 +14,7 @@ static size_t wrap_skip(Text text, size_t at)
                 end++;
         if (end == text.len || text.data[end] != '\n')
                 return at;
-        while (end < text.len && strchr("\n> \t", text.data[end]))
+        for (end++; end < text.len && strchr("> \t", text.data[end]);)
                 end++;
         return end;
 }
@@ -31,27 +30,35 @@ static size_t word_end(Text text, size_t at, const char *word)
         return at;
 }
 
-/* Behind the token that follows `at`, if there is most of one; else 0. */
+/* Behind the path's slash, as it is written or encoded; 0: there is none. */
+static size_t slash_end(Text text, size_t at)
+{
+        static const char *const SLASHES[] = { "/", "%2F", "%2f", "%252F", "%252f", "_" };
+        size_t end = 0;
+        for (size_t i = 0; i < COUNT_OF(SLASHES) && end == 0; i++)
+                end = word_end(text, wrap_skip(text, at), SLASHES[i]);
+        return end;
+}
+
+/* Behind the token at `at`, if there is a good part of one; else 0. */
 static size_t token_end(Text text, size_t at)
 {
-        size_t count = 0, digits_and_capitals = 0;
-        while (count < TOKEN_CHARACTERS + ENCODING_CHARACTERS_MAX) {
-                const size_t next = count <= TOKEN_CHARACTERS ? wrap_skip(text, at) : at;
-                if (next == text.len ||
-                    !text_is_word((Text){ text.data + next, 1 }, count < ENCODING_CHARACTERS_MAX ? "-_/%" : "-_"))
+        size_t count = 0;
+        for (; count < TOKEN_CHARACTERS; count++) {
+                const size_t next = wrap_skip(text, at);
+                if (next == text.len || !text_is_word((Text){ text.data + next, 1 }, "-_"))
                         break;
-                digits_and_capitals += text.data[next] <= 'Z';
                 at = next + 1;
-                count++;
         }
-        return count >= TOKEN_CHARACTERS / 3 && digits_and_capitals >= count / 4 ? at : 0;
+        return count >= TOKEN_CHARACTERS / 3 ? at : 0;
 }
 
 Text customer_links_remove(Text text, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (size_t at = 0; at < text.len;) {
-                const size_t path = word_end(text, at, "customer"), end = path > 0 ? token_end(text, path) : 0;
+                const size_t path = word_end(text, at, "customer"), token = path > 0 ? slash_end(text, path) : 0;
+                const size_t end = token > 0 ? token_end(text, token) : 0;
                 buffer_put(&b, end > 0 ? TEXT("customer/") : (Text){ text.data + at, 1 });
                 at = end > 0 ? end : at + 1;
         }

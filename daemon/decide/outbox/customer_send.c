@@ -130,7 +130,8 @@ static int message_log(const Outgoing *o)
                 .text = o->s->customer->text.data ? TEXT_NONE
                                                   : arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
         };
-        return store_customer_log_add(tx->store, &entry);
+        const int r = store_customer_log_add(tx->store, &entry);
+        return r < 0 ? r : retention_track(tx, o->s->c.number, o->s->c.source, tx->now);
 }
 
 /* ---- whether it goes now ---------------------------------------------------------------------------------------- */

@@ -985,7 +985,8 @@ static int bounce_take(Txn *tx, const Bounce *bounce)
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);
                 const Text reader = is_for_customer(row->message) ? TEXT(CUSTOMER_SIGNER) : row->recipient;
-                if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0)
+                if (!text_equal(reader, bounce->person) || !is_mail(tx, row->channel) || is_here || row->list > 0 ||
+                    (bounce->sequence > 0 && row->sequence != bounce->sequence))
                         continue;
                 if (row->state == DELIVERY_PENDING) /* the other server was faster than our store */
                         return -EAGAIN;

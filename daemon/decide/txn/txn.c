@@ -77,3 +77,11 @@ int txn_number_set(Txn *tx, const char *key, int64_t number)
 {
         return store_meta_set(tx->store, key, arena_textf(tx->arena, "%lld", (long long)number));
 }
+
+/* A case without a source is about no customer. */
+int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since)
+{
+        if (!source.data || case_number == 0 || case_number > session_erasures(tx->session).last_case)
+                return 0;
+        return store_ageing_add(tx->store, &(AgeingRow){ case_number, AGEING_COMMENTS, source, since });
+}

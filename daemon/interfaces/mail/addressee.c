@@ -35,7 +35,7 @@ static Addressee person_try(const Person *person, const ReplyTag *tags, size_t c
                 for (Link *link = tag->links; link < tag->links + tag->count; link++) {
                         link->person = person->id;
                         if (link_address_is_signed(key, tag->address, link, scratch))
-                                return (Addressee){ person, link->case_number, tag->address };
+                                return (Addressee){ person, link->case_number, link->sequence, tag->address };
                 }
         return (Addressee){ 0 };
 }

@@ -13,6 +13,7 @@ enum {
 typedef struct Addressee {
         const Person *person; /* NULL: the mail carries no valid signature */
         int64_t case_number;
+        int32_t sequence; /* of the event that caused the mail which is answered */
         Text address; /* or Message-ID, with the signature */
         bool is_customer; /* the person only stands for the case's customer, and has no address */
         bool is_outdated; /* without a person: it has a tag, but not for any case in this database */

@@ -94,6 +94,7 @@ static void bounce_run(Request *q, Session *session, WallTime now)
                 m->failed_recipient.data && !d->addressee.is_customer && !has_address(person, m->failed_recipient);
         const Bounce bounce = { .case_number = d->addressee.case_number,
                                 .person = person->id,
+                                .sequence = d->addressee.is_customer ? d->addressee.sequence : 0,
                                 .blame = m->blame == BLAME_ADDRESS && is_forwarded ? BLAME_MAILBOX : m->blame,
                                 .status = m->status,
                                 .address = m->failed_recipient };
@@ -187,9 +188,9 @@ static void customer_note_record(Letter *d)
         committer_act(d->door->backend->committer, &d->q.act);
 }
 
-static void on_undelivered(void *userdata, Act *act UNUSED)
+static void on_undelivered(void *userdata, Act *act)
 {
-        mail_end(userdata, true); /* read again, the bounce would be taken for that of another mail */
+        mail_end(userdata, !act->is_put_off);
 }
 
 /* If staff wrote the mail that has come back, the case has to know. */

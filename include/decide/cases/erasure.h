@@ -34,8 +34,6 @@ bool field_is_erased(const Config *config, Text source, Text name, const JsonVal
 int response_is_erased(const Txn *tx, Response *r) MUST_CHECK;
 int dead_letter_is_erased(const Txn *tx, const DeadLetterRow *row) MUST_CHECK;
 void dead_letter_prefetch(const Txn *tx, const DeadLetterRow *row);
-/* What is added to a case grows old, too, although what was there before may have been erased. */
-int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since) MUST_CHECK;
 
 /* How far one case has been erased. */
 typedef struct Erasing {

@@ -30,6 +30,8 @@ typedef struct Txn {
 /* Does not begin a database transaction: see cluster_begin() and session_begin_read(). */
 Txn txn_new(Session *session, Arena *arena, WallTime now);
 void txn_wake_case(Txn *tx, int64_t case_number);
+/* What is added to a case grows old, too, although what was there before may have been erased. */
+int retention_track(const Txn *tx, int64_t case_number, Text source, WallTime since) MUST_CHECK;
 /* The row has ended without arriving. If staff wrote it, its case is told before the commit; without a batch, the caller
  * has to record an EVENT_UNDELIVERED. */
 void txn_undelivered(Txn *tx, const Delivery *row);

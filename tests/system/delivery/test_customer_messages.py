@@ -115,6 +115,7 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.ctl("contact", 1, "--by", "ana", "--note", "A secret note")
     shop.ctl("close", 1, "--by", "ana", "--outcome", "recovered", "--cause", "billing")
     shop.kill()
+    assert calendar_entry(shop.mail(marta, "appointment is cancelled"))[:2] == ("CANCEL", f"{day(3)} 09:00 UTC")
     question = Page(link(shop.mail(marta, "Is everything all right now?")))
     assert not re.search("secret|billing|recovered", question.text)
     assert Page(f"{url}?resolved=no").status == 200 and Page(url, [("resolved", "maybe")]).status == 422
@@ -136,7 +137,7 @@ def test_the_customer_has_the_last_word_and_a_kill_repeats_nothing(env: Env, dat
     shop.mail("ana@example.com", "confirms that it is resolved")
 
     case = shop.ctl("case", 1)
-    assert case["case"]["customer_confirmed"] is True and len(shop.mails(marta)) == 5
+    assert case["case"]["customer_confirmed"] is True and len(shop.mails(marta)) == 6
     kinds = Counter(event["kind"] for event in case["events"])
     assert (kinds["prefer"], kinds["reject"], kinds["confirm"]) == (1, 1, 1)
     for_staff = [json.dumps(case), json.dumps(shop.ctl("deliveries")), json.dumps(shop.ctl("export", "--customer", case["case"]["customer"])),
@@ -233,14 +234,53 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     shop.mail("ana@example.com", "The customer writes: “I spoke to them")
     assert shop.ctl("case", 1)["case"]["state"] == "open"
 
+    # Robots make no work. A person's mail does, also without the reply address, and staff never see the link in it.
+    reply_to, url = parseaddr(received["Reply-To"])[1], link(received)
+    assert reply_to == sender != ADDRESS
+    for number, header in enumerate(("Auto-Submitted: auto-replied", "Subject: Automatic reply: feedback", "Precedence: bulk")):
+        server.deliver(f"From: marta@example.org\nTo: {reply_to}\n{header}\nMessage-ID: <robot{number}@x>\n\nI am away.\n".encode(), to=reply_to)
+    server.deliver(f"From: Marta@example.org\nTo: {ADDRESS}\nMessage-ID: <2@example.org>\nSubject: #1 close\n\nSee {url[:60]}\n{url[60:]} too\n".encode())
+    shop.mail("ana@example.com", "The customer writes: “See")
+    case = shop.ctl("case", 1)
+    assert [entry["awaits_answer"] for entry in case["conversation"] if entry["kind"] == "received"] == [True, True]
+    assert url[-20:] not in json.dumps(case) and len(shop.mails("marta@example.org")) == 1
+
+    # The answer comes back after a later mail has left.
+    shop.ctl("message", 1, "--by", "ana", "--text", "First line.\n\nSecond line.")
+    answer = shop.mail("marta@example.org", "First line.")
+    assert "First line.\n\nSecond line." in text(answer).replace("\r", "") and "Ana Lima" in answer["Subject"]
+    assert shop.ctl("case", 1)["case"]["follow_ups"] == []
+    shop.ctl("commit", 1, "--by", "ana", "--what", "A refund", "--due", f"{day(3)} 09:00")
+    shop.ctl("correct", 1, "--by", "ana", "--email", "marta@work.example")
+    shop.mail("marta@work.example", "received")
+    shop.ctl("correct", 1, "--by", "ana", "--email", "marta@example.org")
+    sender = parseaddr(answer["Reply-To"])[1]
     server.deliver((f"Return-Path: <>\nFrom: MAILER-DAEMON@example.com\nTo: {sender}\nSubject: Undelivered\nMessage-ID: <b@mx>\n"
                     'MIME-Version: 1.0\nContent-Type: multipart/report; report-type=delivery-status; boundary="b"\n\n'
                     "--b\nContent-Type: text/plain\n\nSorry.\n--b\nContent-Type: message/delivery-status\n\n"
                     "Reporting-MTA: dns; mx\n\nFinal-Recipient: rfc822; marta@example.org\nAction: failed\nStatus: 5.1.1\n\n"
                     "--b--\n").encode(), to=sender)
-    shop.dropped(1, "the mail came back: 5.1.1")
+    shop.mail("ana@example.com", "wrote to the customer was not delivered")
+    case = shop.ctl("case", 1)
+    assert [entry["message"] for entry in case["conversation"] if "5.1.1" in (entry.get("problem") or "")] == ["customer-message"]
+    assert "reply" in [item["kind"] for item in case["case"]["follow_ups"]] and case["address_state"] == "bounced"
     shop.ctl("attempt", 1, "--by", "ana")
     shop.dropped(1, "the address does not exist")
+
+
+def test_without_an_inbox_replies_go_to_somebody_at_work_and_export_has_the_conversation(env: Env) -> None:
+    shop, marta = Shop(env), "marta@example.org"
+    shop.start(complaint("Marta", "ana", mail=marta))
+    url = link(shop.mail(marta, "received"))
+    shop.ctl("contact", 1, "--by", "ana")
+    shop.ctl("away", "ana", "--until", day(5), "--delegate", "ben")
+    assert Page(url, [("comment", "One more thing")]).status < 400
+    shop.ctl("message", 1, "--by", "ben", "--text", "Here is the answer", "--key", "k")
+    assert shop.ctl("message", 1, "--by", "ben", "--text", "Here is the answer", "--key", "k")["repeated"]
+    assert parseaddr(shop.mail(marta, "Here is the answer")["Reply-To"])[1] == "ben@example.com"
+    exported = json.dumps(shop.ctl("export", "--customer", "Marta"))
+    assert all(words in exported for words in ("We have received your feedback", "One more thing", "Here is the answer"))
+    assert len(shop.mails(marta)) == 2
 
 
 def test_the_audit_does_not_take_the_customer_for_a_notified_person(env: Env) -> None:
