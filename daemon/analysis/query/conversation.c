@@ -41,6 +41,7 @@ static void sent_add(const Txn *tx, const Case *c, const Delivery *row, Conversa
         const bool is_overtaken = row->state == DELIVERY_PENDING
                                           ? customer_message_is_obsolete(tx, c, row)
                                           : row->state == DELIVERY_DROPPED && row->obstacle == OBSTACLE_NONE &&
+                                                    !text_ends(problem, TEXT(CUSTOMER_UNSURE)) &&
                                                     (!is_unsent || text_is(problem, CUSTOMER_OBSOLETE));
         if (written)
                 all->entries[all->count++] =

@@ -155,7 +155,8 @@ static WorkItem outcome_item(const Case *c, WallTime now)
 static int case_add(const QueueBuild *b, const Case *c, WorkQueue *queue)
 {
         const FollowUp *next = NULL;
-        for (const FollowUp *f = c->follow_ups.items; c->follow_ups.count > 0 && f < c->follow_ups.items + c->follow_ups.count; f++)
+        for (const FollowUp *f = c->follow_ups.items;
+             c->follow_ups.count > 0 && f < c->follow_ups.items + c->follow_ups.count; f++)
                 if (work_is_pending_call(c, f) && (!next || wall_before(f->due_at, next->due_at)))
                         next = f;
         if (next)
@@ -319,8 +320,8 @@ int work_queue_head(Session *session, Text person, WallTime now, Arena *arena, W
         }
 }
 
-static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call",    "commitment",
-                                                            "review",      "outcome", "help", "reply" };
+static const char *const work_kind_texts[WORK_KIND_MAX] = { "appointment", "call", "commitment", "review",
+                                                            "outcome",     "help", "reply" };
 DEFINE_TEXT(WorkKind, work_kind)
 
 static const char *const work_section_texts[WORK_SECTION_MAX] = { "now", "later", "outcome", "referred" };

@@ -110,7 +110,8 @@ int access_history_end(Store *store, const CaseLink *link, Arena *arena, int32_t
         *ret = INT32_MAX;
         for (int i = count - 1; i >= 0; i--) {
                 const CaseEvent *e = &events[i].event;
-                const bool is_claim = e->kind == EVENT_CLAIM || event_kind_is_attempt(e->kind) || e->kind == EVENT_CONTACT;
+                const bool is_claim =
+                        e->kind == EVENT_CLAIM || event_kind_is_attempt(e->kind) || e->kind == EVENT_CONTACT;
                 if (e->owner.data && (!is_claim || !is_owner)) { /* a claim keeps the case within its group */
                         *ret = is_owner ? events[i].sequence : *ret;
                         is_owner = principal_owns(p, e->owner);

@@ -86,7 +86,8 @@ static int delegate_notify(Txn *tx, const Staff *staff, int64_t number, const Fo
 
 static bool is_orphan(const Txn *tx, const FollowUp *f)
 {
-        return (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY || f->is_appointment) && owner_is_gone(tx, f->who);
+        return (f->kind == FOLLOW_UP_COMMITMENT || f->kind == FOLLOW_UP_REPLY || f->is_appointment) &&
+               owner_is_gone(tx, f->who);
 }
 
 int follow_ups_heir(Txn *tx, const Case *c, Party *ret)

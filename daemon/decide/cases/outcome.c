@@ -25,11 +25,14 @@ int closing_warning(const Txn *tx, const Case *c, const char **ret)
 {
         CustomerHistory h = { 0 };
         const int r = c->informs_customer && c->state == CASE_OPEN ? customer_history_load(tx, c->number, &h) : 0;
-        *ret = customer_expects_appointment(tx, c)            ? PHRASE("closing cancels the appointment that the customer expects")
-               : follow_up_appointment(c->follow_ups, tx->now) ? PHRASE("closing cancels the appointment; please tell the customer")
-               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY) ? PHRASE("the customer's message still awaits an answer")
-               : customer_contact_is_promised(&h, c)          ? PHRASE("the customer was promised a personal contact, and nobody has tried")
-                                                              : NULL;
+        *ret = customer_expects_appointment(tx, c) ? PHRASE("closing cancels the appointment that the customer expects")
+               : follow_up_appointment(c->follow_ups, tx->now)
+                       ? PHRASE("closing cancels the appointment; please tell the customer")
+               : follow_up_last(c->follow_ups, FOLLOW_UP_REPLY)
+                       ? PHRASE("the customer's message still awaits an answer")
+               : customer_contact_is_promised(&h, c)
+                       ? PHRASE("the customer was promised a personal contact, and nobody has tried")
+                       : NULL;
         return r;
 }
 

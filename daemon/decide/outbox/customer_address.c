@@ -132,7 +132,8 @@ int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret)
 int customer_address_state(const Txn *tx, const Subject *s, AddressState *ret)
 {
         const Text address = customer_address(tx->config, s->response, tx->arena);
-        if (address.data && !(s->c.is_corrected && customer_address_is_staffs(tx, address)))
+        if (address.data &&
+            !((s->c.is_corrected || s->response->entered_by.data) && customer_address_is_staffs(tx, address)))
                 return customer_hash_state(tx, customer_address_digest(tx, address), ret);
         *ret = address.data ? ADDRESS_OF_STAFF : ADDRESS_INVALID;
         return 0;

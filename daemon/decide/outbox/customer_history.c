@@ -34,7 +34,8 @@ const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Del
 
 bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
-        if (!is_for_customer(row->message) || row->state != DELIVERY_ACCEPTED)
+        if (!is_for_customer(row->message) ||
+            !(row->state == DELIVERY_ACCEPTED || text_ends(row->detail, TEXT(CUSTOMER_UNSURE))))
                 return false;
         const CustomerLogRow *entry = customer_history_entry(h, row);
         return !entry || text_equal(entry->address, address_hash);

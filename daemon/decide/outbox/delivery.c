@@ -780,7 +780,7 @@ static bool must_not_be_repeated(const Delivery *row)
 /* It is dropped, not failed, so that `retry` does not repeat it either. */
 static int repeats_end(Txn *tx, Delivery *row)
 {
-        const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT("; not repeated, so that the customer gets it at most twice")));
+        const int r = outbox_drop(tx, row, arena_join(tx->arena, row->detail, TEXT(CUSTOMER_UNSURE)));
         return r < 0 ? r : failure_report(tx, row, true);
 }
 

@@ -116,16 +116,20 @@ static int wish_describe(Txn *tx, Subject *s, const Case *c, const Delivery *row
                 if (!e->wants_answer)
                         continue;
                 const Text what = outside_words(tx->arena, e->note, STEP_CHARACTERS);
-                const char *words = !wall_is_set(e->due_at) ? what.data ? PHRASE("The customer writes: %what%") : PHRASE("The customer says that it is not resolved.")
-                                    : what.data             ? PHRASE("The customer asks for a call %when%: %what%")
-                                                            : PHRASE("The customer asks for a call %when%.");
-                next_step_add(s, phrase_with(tx->arena, reader->language, words, { "what", what },
-                                             { "when", wording_time(tx->arena, reader, tx->now, e->due_at, DAY_NAMED) }));
+                const char *words = !wall_is_set(e->due_at)
+                                            ? what.data ? PHRASE("The customer writes: %what%")
+                                                        : PHRASE("The customer says that it is not resolved.")
+                                    : what.data ? PHRASE("The customer asks for a call %when%: %what%")
+                                                : PHRASE("The customer asks for a call %when%.");
+                next_step_add(s,
+                              phrase_with(tx->arena, reader->language, words, { "what", what },
+                                          { "when", wording_time(tx->arena, reader, tx->now, e->due_at, DAY_NAMED) }));
                 break;
         }
         if (reply && row->message == MESSAGE_NOTE)
-                next_step_add(s, phrase_with(tx->arena, reader->language, PHRASE("Please answer by %when%."),
-                                             { "when", wording_time(tx->arena, reader, tx->now, reply->due_at, DAY_NAMED) }));
+                next_step_add(
+                        s, phrase_with(tx->arena, reader->language, PHRASE("Please answer by %when%."),
+                                       { "when", wording_time(tx->arena, reader, tx->now, reply->due_at, DAY_NAMED) }));
         return MIN_OF(count, 0);
 }
 
@@ -135,9 +139,11 @@ static int situation_describe(Txn *tx, Subject *s, const Case *c, const Delivery
         const FollowUp *call = follow_up_last(c->follow_ups, FOLLOW_UP_CALL);
         const int r = wish_describe(tx, s, c, row, reader);
         if (call && wall_before(tx->now, call->due_at) && !is_to_new_owner(row))
-                next_step_add(s, phrase_with(tx->arena, reader->language,
-                                             call->is_appointment ? PHRASE("Appointment %when%.") : PHRASE("Call planned %when%."),
-                                             { "when", wording_time(tx->arena, reader, tx->now, call->due_at, DAY_NAMED) }));
+                next_step_add(
+                        s, phrase_with(tx->arena, reader->language,
+                                       call->is_appointment ? PHRASE("Appointment %when%.")
+                                                            : PHRASE("Call planned %when%."),
+                                       { "when", wording_time(tx->arena, reader, tx->now, call->due_at, DAY_NAMED) }));
         return r;
 }
 

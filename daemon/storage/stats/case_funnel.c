@@ -21,7 +21,7 @@ static const struct {
         [NOT_ASKED(STOPPED)] = { "funnel-stopped", PHRASE("Unsubscribed") },
         [NOT_ASKED(BOUNCED)] = { "funnel-bounced", PHRASE("Message bounced") },
         [NOT_ASKED(NOT_SENT)] = { "funnel-not-sent", PHRASE("Message not sent") },
-        [NOT_ASKED(COMMITMENT)] = { "funnel-commitment", PHRASE("Waiting for a commitment") },
+        [NOT_ASKED(COMMITMENT)] = { "funnel-commitment", PHRASE("Waiting for a commitment or an answer") },
         [NOT_ASKED(PENDING)] = { "funnel-pending", PHRASE("Not asked yet") },
         [STAGE_SILENT] = { "funnel-silent", PHRASE("Did not answer") },
         [STAGE_REJECTED] = { "funnel-rejected", PHRASE("Said no; continued in another case") },

@@ -34,6 +34,4 @@ static inline Text link_address_hash(const Link *link)
         return text_starts(link->person, TEXT(":")) ? text_from_offset(link->person, 1) : TEXT_NONE;
 }
 
-#define CUSTOMER_UNSENT "not sent: " /* begins the detail of a dropped row; a phrase follows */
-#define CUSTOMER_OBSOLETE "the case has changed"
 #define CUSTOMER_SIGNER ":customer" /* in place of a person's id, in the address for bounces */

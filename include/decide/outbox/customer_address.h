@@ -27,7 +27,7 @@ typedef enum AddressState {
         ADDRESS_BOUNCED,
         ADDRESS_STOPPED,      /* by staff */
         ADDRESS_UNSUBSCRIBED, /* by the customer */
-        ADDRESS_OF_STAFF,     /* corrected to one in people.csv */
+        ADDRESS_OF_STAFF,     /* staff have entered one that is in people.csv */
         ADDRESS_INVALID,      /* or there is none */
         ADDRESS_STATE_MAX,
 } AddressState;

@@ -6,6 +6,11 @@
 
 #include "outbox/customer_address.h"
 
+/* In the detail of a dropped row. */
+#define CUSTOMER_UNSENT "not sent: " /* it begins so, and a phrase follows */
+#define CUSTOMER_OBSOLETE "the case has changed"
+#define CUSTOMER_UNSURE "; it may have arrived, and is not repeated" /* it ends so */
+
 typedef struct CustomerHistory {
         const EventRow *events; /* the newest first */
         Delivery *rows;         /* all of the case, likewise */
@@ -16,7 +21,7 @@ typedef struct CustomerHistory {
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret) MUST_CHECK;
 const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence);         /* NULL: there is none */
 const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row); /* NULL: it has not left */
-/* It was accepted for this address. Where the log no longer knows the address, it is taken to be the same. */
+/* It was accepted for this address, or may have been. Where the log no longer knows the address, it is taken to be the same. */
 bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash);
 
 /* The name of somebody who is going to act: they know of the case, by a notification or an action of their own, and are at

@@ -13,6 +13,8 @@ CHANGED = {
     **{(release, "api crm cases {}"): {"status": 422} for release in ("445de42b", "c5571813", "9ae739c9")},
     # Since 0.4.0 a note notifies the owner, so the newest delivery is another one.
     ("c5571813", "ctl case 6 --limit 1"): {".deliveries.delivery": 19, ".deliveries.message": "note", ".deliveries.rung": -7},
+    # Closing case 5 now withdraws its appointment, which is one more delivery.
+    ("9ae739c9", "ctl case 6 --limit 1"): {".deliveries.delivery": 45},
     # Its customer_messages has no company.name and no calling_code, which are warnings now.
     ("9ae739c9", "ctl reload --plan"): {".words": "str"},
     ("9ae739c9", "ctl reload --yes"): {".words": "str"},

@@ -292,7 +292,7 @@ static const Column RESOLUTION[] = {
         { VIEW("question", "CASE WHEN " ATTEMPT_CLAIMS " THEN "
                            QUESTION("resolution.number", IN_ATTEMPT, "has_tasks = 1 AND informs_customer = 1 AND " OF_ATTEMPT(11) " = 0") " END"),
           WORD(question_text, QUESTION_MAX),
-          MEANS = "asked, pending, commitment (waits for one), off, no-address, stopped, bounced or not-sent (see "
+          MEANS = "asked, pending, commitment (waits for one, or for an answer to the customer), off, no-address, stopped, bounced or not-sent (see "
                   "v_delivery); null: no resolution is claimed" },
         { VIEW_TIME("asked_at", OF_QUESTION("CASE WHEN q.state = 1 THEN q.ended_at END", "resolution.number", IN_ATTEMPT)),
           MEANS = "when \"Is it resolved?\" was sent" },
