@@ -523,7 +523,7 @@ static bool act_try(World *w, StoryLine *line)
         world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
         w->is_repeated = act.is_repeated;
-        w->warning = act.warning;
+        w->warning = act_warnings(&act, NULL, w->arena).data;
         w->refusal_is_open = act.reason != NULL;
         if (act.is_done == (act.reason != NULL))
                 fail(w, "an action is either done or refused with a reason");

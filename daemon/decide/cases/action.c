@@ -214,7 +214,7 @@ static int resolve_contact(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 follow_up_call_made(&s->c, tx->arena, event);
         if (event->keeps_appointment &&
             !follow_up_find(event->follow_ups, follow_up_appointment(s->c.follow_ups, tx->now)->number))
-                act->warning =
+                act->customer_warning =
                         PHRASE("the customer still expects the appointment; cancel it if it is no longer needed");
         if (s->c.state != CASE_OPEN)
                 return 0;
@@ -321,13 +321,9 @@ static int resolve_assign(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 
 static int resolve_close(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
-        const char *warning = NULL;
         int r = outcome_check(tx, s, act, event);
         if (r >= 0 && act->kind == EVENT_CLOSE)
-                r = closing_warning(tx, &s->c, &warning);
-        act->warning = warning && act->warning ? arena_textf(tx->batch->arena, "%s; %s", act->warning, warning).data
-                       : warning               ? warning
-                                               : act->warning;
+                r = closing_warning(tx, &s->c, &act->customer_warning);
         if (r < 0 || act->reason || s->c.mode != MODE_LIVE)
                 return r;
 
@@ -638,7 +634,7 @@ void act_clear(Act *act)
 {
         act->is_done = act->is_repeated = act->is_outdated = act->is_first_contact = act->has_reopened = false;
         act->pauses_used = -1;
-        act->reason = act->invalid = act->problem = act->warning = NULL;
+        act->reason = act->invalid = act->problem = act->warning = act->customer_warning = NULL;
         act->after = (Case){ 0 };
         act->next_at = WALL_NONE;
         act->customer = act->stands_by = TEXT_NONE;

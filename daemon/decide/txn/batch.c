@@ -137,3 +137,11 @@ const char *duty_text(Duty duty)
         must(duty < DUTY_MAX);
         return texts[duty];
 }
+
+Text act_warnings(const Act *act, const Language *language, Arena *arena)
+{
+        const char *first = act->warning ?: act->customer_warning;
+        if (!act->warning || !act->customer_warning)
+                return first ? text_from(phrase(language, first)) : TEXT_NONE;
+        return arena_textf(arena, "%s; %s", phrase(language, first), phrase(language, act->customer_warning));
+}

@@ -46,7 +46,7 @@ static Text amount_warning(Request *q, const Act *act)
 
 static void warning_write(Request *q, const Act *act)
 {
-        const Text amount = amount_warning(q, act), other = text_from(act->is_done ? act->warning : NULL);
+        const Text amount = amount_warning(q, act), other = act->is_done ? act_warnings(act, NULL, q->arena) : TEXT_NONE;
         if (amount.data || other.data)
                 json_field_text(&q->json, "warning",
                                 arena_join(q->arena, other, amount.data && other.data ? TEXT("; ") : TEXT(""), amount));

@@ -67,6 +67,7 @@ static void case_find(Request *q, Session *session, WallTime now)
         reply->case_number = r < 0 ? 0 : link.case_number;
         reply->customer = r < 0 ? TEXT_NONE : s.values[WORDING_CUSTOMER];
         reply->state = r < 0 ? CASE_CLOSED : s.outlook.c.state;
+        reply->awaits_answer = r >= 0 && follow_up_last(s.outlook.c.follow_ups, FOLLOW_UP_REPLY);
         reply->is_put_off = r < 0 && r != -ENOENT && r != -ESTALE;
         reply->is_refused = r == -ESTALE;
         reply->said = r == -ESTALE ? message_reply_outdated(reply) : NULL;
@@ -150,7 +151,9 @@ static void ask_back(MessageReply *r)
         static const ReplyKind results[] = { REPLY_SPOKE, REPLY_VOICEMAIL, REPLY_NO_ANSWER, REPLY_NOTE };
         static const ReplyKind outcomes[] = { REPLY_RECOVERED, REPLY_PARTLY, REPLY_LOST, REPLY_NOTE };
         const char *question = ACTS[REPLY_NOTE].done;
-        if (r->state == CASE_OPEN) {
+        if (r->awaits_answer) { /* the reply may have been meant for the customer */
+                question = PHRASE("saved as an internal note, not sent to the customer; answer them on the case's page");
+        } else if (r->state == CASE_OPEN) {
                 r->choices = results;
                 question = PHRASE("your words are with the case; did you contact them?");
         } else if (r->state == CASE_CONTACTED) {
@@ -182,9 +185,9 @@ static void act_failed(MessageReply *r)
 static void say_done(MessageReply *r, const char *words)
 {
         const Language *language = language_find(r->person->language);
-        const char *warning = r->q.act.warning;
-        r->said = warning ? arena_textf(r->arena, "%s: %s", phrase(language, PHRASE("closed")), phrase(language, warning)).data
-                          : phrase(language, words);
+        const Text warning = act_warnings(&r->q.act, language, r->arena);
+        const char *done = phrase(language, warning.data && r->q.act.kind == EVENT_CLOSE ? PHRASE("closed") : words);
+        r->said = warning.data ? arena_textf(r->arena, "%s: " TEXT_F, done, TEXT_ARG(warning)).data : done;
         r->done(r);
 }
 

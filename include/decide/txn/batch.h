@@ -81,6 +81,7 @@ struct Act {
         const char *reason; /* not done: why */
         const char *invalid, *problem; /* the parameter that is to blame, if any, and a phrase about it */
         const char *warning; /* done, but the actor should know this; a phrase */
+        const char *customer_warning; /* likewise, about what the customer expects */
         Case after;         /* the case as it stands; number 0: there is none */
         Text customer;      /* whom it is about */
         int pauses_used;    /* an attempt that does not pause any more: how many did; else -1 */
@@ -99,6 +100,9 @@ static inline void act_by_customer(Act *act)
         act->is_customers = true;
         act->by = act->door = TEXT("customer");
 }
+
+/* Both warnings, translated. Absent: there is none. */
+Text act_warnings(const Act *act, const Language *language, Arena *arena);
 
 enum { UNDO_MINUTES = 10 /* for the actor to undo an action; later only an administrator can */ };
 

@@ -31,6 +31,7 @@ struct MessageReply {
 
         Text customer;
         CaseState state;     /* of the case, before the reply */
+        bool awaits_answer;  /* likewise: the customer has written */
         const char *outcome; /* to close the case with; NULL: none */
         const char *refusal;
         bool is_theirs;

@@ -245,6 +245,11 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     assert [entry["awaits_answer"] for entry in case["conversation"] if entry["kind"] == "received"] == [True, True]
     assert url[-20:] not in json.dumps(case) and len(shop.mails("marta@example.org")) == 1
 
+    # A rep who answers the notification is told that the customer does not get it.
+    note_to = parseaddr(shop.mail("ana@example.com", "The customer writes: “See")["Reply-To"])[1]
+    server.deliver(f"From: ana@example.com\nTo: {note_to}\nMessage-ID: <3@example.com>\n\nDear Marta, the part is blue.\n".encode(), to=note_to)
+    shop.mail("ana@example.com", "not sent to the customer")
+
     # The answer comes back after a later mail has left.
     shop.ctl("message", 1, "--by", "ana", "--text", "First line.\n\nSecond line.")
     answer = shop.mail("marta@example.org", "First line.")
