@@ -34,8 +34,7 @@ const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Del
 
 bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
-        if (!is_for_customer(row->message) ||
-            !(row->state == DELIVERY_ACCEPTED || text_ends(row->detail, TEXT(CUSTOMER_UNSURE))))
+        if (!is_for_customer(row->message) || row->state != DELIVERY_ACCEPTED)
                 return false;
         const CustomerLogRow *entry = customer_history_entry(h, row);
         return !entry || text_equal(entry->address, address_hash);
@@ -70,17 +69,32 @@ Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind 
         return TEXT_NONE;
 }
 
-WallTime customer_appointment_told(const Txn *tx, const CustomerHistory *h, Text address_hash)
+/* It has left for this address, and nobody refused it. A crash or a timeout may have lost the result. */
+static bool may_have_arrived(const CustomerHistory *h, const Delivery *row, Text address_hash)
 {
+        const CustomerLogRow *entry = customer_history_entry(h, row);
+        return customer_has_received(h, row, address_hash) ||
+               (entry && text_equal(entry->address, address_hash) && row->state != DELIVERY_FAILED &&
+                row->obstacle == OBSTACLE_NONE && row->fate.code < 400);
+}
+
+AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,
+                                          Text address_hash)
+{
+        bool is_certain = true;
         for (const Delivery *row = h->rows; row < h->rows + h->row_count; row++) {
                 const bool confirms = row->message == MESSAGE_CUSTOMER_APPOINTMENT;
-                if (!(confirms || row->message == MESSAGE_CUSTOMER_CANCELLED) ||
-                    !customer_has_received(h, row, address_hash))
+                if (!(confirms || row->message == MESSAGE_CUSTOMER_CANCELLED) || row->row == before->row ||
+                    !may_have_arrived(h, row, address_hash))
                         continue;
+                is_certain &= row->state == DELIVERY_ACCEPTED;
                 const CaseEvent *agreed = confirms ? customer_history_event(h, row->occurrence) : NULL;
-                return agreed && wall_before(tx->now, agreed->due_at) ? agreed->due_at : WALL_NONE;
+                if (agreed && wall_before(tx->now, agreed->due_at))
+                        return (AppointmentTold){ agreed->due_at, is_certain };
+                if (row->state == DELIVERY_ACCEPTED)
+                        break;
         }
-        return WALL_NONE;
+        return (AppointmentTold){ 0 };
 }
 
 bool customer_contact_is_promised(const CustomerHistory *h, const Case *c)

@@ -27,7 +27,7 @@ typedef struct Outgoing {
         CustomerHistory history;
         Text address, hash;
         AddressState state;
-        WallTime appointment_told;
+        AppointmentTold told;
         bool is_logged; /* an earlier try has counted towards this address's limits */
 } Outgoing;
 
@@ -96,6 +96,8 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
                 message == MESSAGE_CUSTOMER_APPOINTMENT ? follow_up_find(s->c.follow_ups, o->row->occurrence) : NULL;
         const CaseEvent *written =
                 message == MESSAGE_CUSTOMER_MESSAGE ? customer_history_event(&o->history, o->row->occurrence) : NULL;
+        const bool has_former =
+                appointment ? appointment->due_at.us != o->told.at.us : message == MESSAGE_CUSTOMER_CANCELLED;
         AboutCustomer *customer = arena_new_of(s->memory, AboutCustomer);
         *customer = (AboutCustomer){
                 .reader = { .id = TEXT(CUSTOMER_SIGNER),
@@ -107,8 +109,7 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
                 .staff_name = staff_name(o, appointment, written),
                 .text = written ? arena_text(s->memory, written->note) : TEXT_NONE,
                 .appointment = appointment ? appointment->due_at : WALL_NONE,
-                .former_appointment =
-                        appointment || message == MESSAGE_CUSTOMER_CANCELLED ? o->appointment_told : WALL_NONE,
+                .former_appointment = has_former ? o->told.at : WALL_NONE,
         };
         *(customer_uses_email(config) ? &customer->reader.email : &customer->reader.phone) =
                 arena_text(s->memory, o->address);
@@ -144,7 +145,7 @@ static bool is_about_appointment(Message message)
 /* It corrects what the customer was told, so no limit applies. */
 static bool is_correction(const Outgoing *o)
 {
-        return is_about_appointment(o->row->message) && wall_is_set(o->appointment_told);
+        return is_about_appointment(o->row->message) && wall_is_set(o->told.at);
 }
 
 /* Whether it still says something that is true and new. */
@@ -153,8 +154,9 @@ static bool is_needed(const Outgoing *o)
         const FollowUp *appointment = follow_up_appointment(o->s->c.follow_ups, o->tx->now);
         if (customer_message_is_obsolete(o->tx, &o->s->c, o->row))
                 return false;
-        return !is_about_appointment(o->row->message) ||
-               o->appointment_told.us != (appointment ? appointment->due_at : WALL_NONE).us;
+        if (o->row->message == MESSAGE_CUSTOMER_APPOINTMENT)
+                return !o->told.is_certain || o->told.at.us != appointment->due_at.us;
+        return o->row->message != MESSAGE_CUSTOMER_CANCELLED || wall_is_set(o->told.at);
 }
 
 /* It waits a minute for the owner's alert, to be able to name them, and for the result of an earlier message about the
@@ -296,7 +298,7 @@ static int outgoing_load(Outgoing *o)
         o->address = customer_address(o->tx->config, o->s->response, o->tx->arena);
         o->hash = customer_address_hash(o->tx, o->s);
         o->is_logged = entry && text_equal(entry->address, o->hash);
-        o->appointment_told = customer_appointment_told(o->tx, &o->history, o->hash);
+        o->told = customer_appointment_told(o->tx, &o->history, o->row, o->hash);
         return 0;
 }
 

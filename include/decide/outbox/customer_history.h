@@ -21,7 +21,7 @@ typedef struct CustomerHistory {
 int customer_history_load(const Txn *tx, int64_t case_number, CustomerHistory *ret) MUST_CHECK;
 const CaseEvent *customer_history_event(const CustomerHistory *h, int32_t sequence);         /* NULL: there is none */
 const CustomerLogRow *customer_history_entry(const CustomerHistory *h, const Delivery *row); /* NULL: it has not left */
-/* It was accepted for this address, or may have been. Where the log no longer knows the address, it is taken to be the same. */
+/* It was accepted for this address. Where the log no longer knows the address, it is taken to be the same. */
 bool customer_has_received(const CustomerHistory *h, const Delivery *row, Text address_hash);
 
 /* The name of somebody who is going to act: they know of the case, by a notification or an action of their own, and are at
@@ -30,7 +30,13 @@ Text customer_name_to_act(const Txn *tx, const CustomerHistory *h, Text person, 
 /* The name of whoever recorded the last action of this kind that was not undone. Absent: nobody, or not a person. */
 Text customer_name_of_action(const Txn *tx, const CustomerHistory *h, EventKind kind);
 
-/* The appointment that this address was last told of, if it is still to come and was not withdrawn; else unset. */
-WallTime customer_appointment_told(const Txn *tx, const CustomerHistory *h, Text address_hash);
+typedef struct AppointmentTold {
+        WallTime at;     /* unset: none that is still to come, or it was withdrawn */
+        bool is_certain; /* else a message about it may or may not have arrived */
+} AppointmentTold;
+
+/* The appointment that this address was last told of, by other messages than `before`. */
+AppointmentTold customer_appointment_told(const Txn *tx, const CustomerHistory *h, const Delivery *before,
+                                          Text address_hash);
 /* The customer was told that somebody would contact them, and nobody has tried since. */
 bool customer_contact_is_promised(const CustomerHistory *h, const Case *c);
