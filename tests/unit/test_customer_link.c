@@ -8,7 +8,7 @@ static Text token_make(void)
 {
         const Link link = { .person = TEXT(":0123456789abcdef"),
                             .until = { INT64_C(1800000000) * 1000000 },
-                            .id = { { 1, 2, 3 } } };
+                            .id = { { 1, 2, 3, 4, 5, 6, 0x87, 8, 0x89 } } };
         return link_token(TEXT("a key for this test only"), &link, arena);
 }
 
@@ -24,7 +24,7 @@ static void expect_removed(Text quoted, Text token)
 
 static void a_link_goes_wherever_it_is_wrapped(void **state UNUSED)
 {
-        static const char *const breaks[] = { "", "\n", "\n> ", " \r\n> > ", "=\n" };
+        static const char *const breaks[] = { "", "\n", "\n> ", " \r\n> > ", "=\n", "\n\n", " ", "\n| " };
         const Text token = token_make(), url = arena_join(arena, TEXT("https://loop.example.com/customer/"), token);
         for (size_t i = 0; i < COUNT_OF(breaks); i++)
                 for (size_t at = 0; at < url.len; at++)

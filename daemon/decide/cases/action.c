@@ -418,6 +418,8 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
         if (r >= 0 && !act->reason)
                 r = unanswered_settle(tx, s, &event);
         if (r >= 0 && !act->reason)
+                r = appointment_change_warn(tx, s, act, &event);
+        if (r >= 0 && !act->reason)
                 r = win_announce(tx, s, &event);
         if (r >= 0 && !act->reason)
                 r = help_answer(tx, s, &event);
@@ -447,11 +449,12 @@ static int act_decide(Txn *tx, Subject *s, CaseEvent event, Act *act)
 /* Everything that the repetition states must agree with the recorded event. It may leave fields out. */
 static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
 {
+        const bool is_mail = act->is_customers && act->channel.data; /* what is read from it depends on the case */
         const Text pairs[][2] = {
                 { text_is(act->by, "administrator") ? TEXT_NONE : act->by, known->by },
-                { act->omits_channel ? TEXT_NONE : act->channel, known->channel },
+                { act->omits_channel || is_mail ? TEXT_NONE : act->channel, known->channel },
                 { act->omits_result ? TEXT_NONE : act->result, known->result },
-                { text_is(known->note, WORDS_ERASED) ? TEXT_NONE : act->note, known->note },
+                { text_is(known->note, WORDS_ERASED) || is_mail ? TEXT_NONE : act->note, known->note },
                 { act->reference, known->reference },
                 { act->credit, known->credit },
                 { act->cause, known->cause },

@@ -6,7 +6,13 @@
 #include "cases/inputs.h"
 #include "cases/owners.h"
 #include "outbox/customer.h"
+#include "rules/threat.h"
+#include "text/outside.h"
 #include "text/phrase.h"
+
+enum {
+        QUOTED_CHARACTERS = 200
+};
 
 /* ---- what awaits an answer -------------------------------------------------------------------------------------- */
 
@@ -76,11 +82,35 @@ int unanswered_settle(Txn *tx, const Subject *s, CaseEvent *event)
         return MIN_OF(count, 0);
 }
 
-int resolve_dismiss(Txn *tx UNUSED, Subject *s, Act *act, CaseEvent *event UNUSED)
+/* A customer who is dismissed twice in a row, or threatens to leave, is not only saying thank you. */
+int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event)
 {
+        EventRow *newest;
+        Text words = TEXT_NONE;
         if (!follow_up_last(s->c.follow_ups, FOLLOW_UP_REPLY))
-                act->reason = PHRASE("no message from the customer awaits an answer");
-        return 0;
+                return act_refuse(tx->batch, act, PHRASE("no message from the customer awaits an answer"));
+        const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
+        const ThreatFinder *threats = threat_finder_new(tx->arena);
+        bool is_doubtful = false;
+        for (int i = 0; i < count && !is_doubtful; i++) {
+                const CaseEvent *e = &newest[i].event;
+                const Text threat =
+                        e->wants_answer && e->note.data ? threat_find(threats, e->note, tx->arena) : TEXT_NONE;
+                words = threat.data ? threat : e->wants_answer && !words.data ? e->note : words;
+                is_doubtful = threat.data != NULL;
+                if (e->answers && !events_is_undone(newest, i) && !is_reported_undelivered(newest, i)) {
+                        is_doubtful = e->kind == EVENT_DISMISS;
+                        break;
+                }
+        }
+        if (is_doubtful)
+                event_notify_above(event, &s->scene, MESSAGE_NOTE, tx->arena);
+        if (event->tells.count > 0)
+                act->customer_warning =
+                        PHRASE("the customer has written again, or threatens to leave; the manager is notified");
+        subject_say(s, PHRASE("%who% says that the customer needs no answer to this: %what%"), act->by,
+                    outside_words(tx->arena, words, QUOTED_CHARACTERS));
+        return MIN_OF(count, 0);
 }
 
 /* ---- writing to the customer ------------------------------------------------------------------------------------ */
@@ -144,7 +174,8 @@ static int undelivered_record(Txn *tx, Subject *s, const CustomerHistory *h, con
         if (!group_has(s->scene.owner.group, writer))
                 steps_append(&event.tells, ladder_tell(&s->scene, writer, RECIPIENT_PERSON, MESSAGE_NOTE, tx->arena),
                              tx->arena);
-        subject_say(s, PHRASE("The message that %who% wrote to the customer was not delivered."), writer, TEXT_NONE);
+        subject_say(s, PHRASE("The message that %who% wrote to the customer was not delivered: %what%"), writer,
+                    row->detail.data ? row->detail : TEXT("?"));
         return case_apply(tx, s, &event, &outcome);
 }
 
@@ -158,6 +189,22 @@ int messages_undelivered_record(Txn *tx, Subject *s)
                         break;
                 r = undelivered_record(tx, s, &h, row);
         }
+        return r;
+}
+
+int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *event)
+{
+        bool is_told = true;
+        const FollowUp *f = event->keeps_appointment ? follow_up_appointment(s->c.follow_ups, tx->now) : NULL;
+        const FollowUp *change =
+                f && event->kind != EVENT_CONTACT ? follow_up_find(event->follow_ups, f->number) : NULL;
+        const bool ends = (change && !wall_is_set(change->due_at)) || (f && event->kind == EVENT_CLOSE);
+        int r = ends ? subject_answer(tx, s) : 0;
+        if (r >= 0 && ends)
+                r = customer_can_be_told(tx, s, &is_told);
+        if (!is_told)
+                act->customer_warning =
+                        PHRASE("the customer gets no message about the appointment; please tell them yourself");
         return r;
 }
 

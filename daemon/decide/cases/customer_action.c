@@ -10,6 +10,7 @@
 enum {
         NOTIFIED_MAX = 3,    /* messages in a row without an answer, so that nobody floods a rep; reminders go on */
         UNANSWERED_MAX = 50, /* further ones are refused */
+        AUTOMATIC_EVENTS_MAX = 200, /* of a case that still records automatic mail */
         QUOTED_CHARACTERS = 200,
 };
 
@@ -87,6 +88,8 @@ static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *e
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count < 0)
                 return count;
+        if (text_is(act->channel, CHANNEL_AUTOMATIC))
+                return count < AUTOMATIC_EVENTS_MAX ? 0 : act_reject(act, "comment", "the case has too many events");
         const int unanswered = unanswered_find(newest, count, 0, &first);
         const bool is_new_yes =
                 act->kind == EVENT_CONFIRM && s->c.customer_view != CUSTOMER_CONFIRMS && case_claims_resolution(&s->c);

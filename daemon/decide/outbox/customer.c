@@ -2,6 +2,7 @@
 #include "outbox/customer.h"
 
 #include "case/deadline.h"
+#include "cluster/cluster.h"
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "outbox/state.h"
@@ -40,6 +41,14 @@ const Silence *customer_silence(const Txn *tx, const Case *c)
                     silence_find((SilenceList){ &all.items[i], 1 }, &tx->config->roster, &open, tx->now))
                         return &all.items[i];
         return NULL;
+}
+
+int customer_can_be_told(const Txn *tx, const Subject *s, bool *ret)
+{
+        AddressState state;
+        const int r = customer_address_state(tx, s, &state);
+        *ret = customer_expects_appointment(tx, &s->c) && state <= ADDRESS_AT_LIMIT && !customer_silence(tx, &s->c);
+        return r;
 }
 
 static bool is_settled(const Case *c)
@@ -182,24 +191,44 @@ static bool address_has_message(Txn *tx, const CustomerHistory *h, const Case *c
         return false;
 }
 
-/* The link in earlier messages ends with the address that they went to. */
+/* The link in earlier messages ends with the address that they went to. An address that was stopped for a while may also have
+ * missed a cancellation. */
 static int new_address_inform(Txn *tx, const Subject *s, const Case *next)
 {
         Subject now;
         CustomerHistory h;
         AddressState state;
-        const Message message = message_of_state(tx, next);
-        int r = message == MESSAGE_MAX ? 0 : subject_load(tx, next->number, true, &now);
-        if (r < 0 || message == MESSAGE_MAX)
+        int r = next->informs_customer ? subject_load(tx, next->number, true, &now) : 0;
+        if (r < 0 || !next->informs_customer)
                 return r;
         const Text hash = customer_address_hash(tx, &now);
         r = customer_address_state(tx, &now, &state);
         subject_done(&now);
-        if (r >= 0)
-                r = customer_history_load(tx, next->number, &h);
-        if (r < 0 || state > ADDRESS_AT_LIMIT || address_has_message(tx, &h, next, message, hash))
+        if (r < 0 || state > ADDRESS_AT_LIMIT || (r = customer_history_load(tx, next->number, &h)) < 0)
+                return r;
+        if (is_informed(tx, next, MESSAGE_CUSTOMER_CANCELLED) && !follow_up_appointment(next->follow_ups, tx->now) &&
+            wall_is_set(customer_appointment_told(tx, &h, &(Delivery){ 0 }, hash).at))
+                r = message_add(tx, s, next, MESSAGE_CUSTOMER_CANCELLED, true);
+        const Message message = message_of_state(tx, next);
+        if (r < 0 || message == MESSAGE_MAX || address_has_message(tx, &h, next, message, hash))
                 return r;
         return message_add(tx, s, next, message, true);
+}
+
+int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        Subject s;
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = store_customer_log_remove(tx.store, address_hash, CUSTOMER_LOG_UNSUBSCRIBED);
+        if (r >= 0)
+                r = customer_address_unblock(&tx, address_hash);
+        if (r >= 0 && case_number > 0 && (r = subject_load(&tx, case_number, false, &s)) >= 0) {
+                r = new_address_inform(&tx, &s, &s.c);
+                subject_done(&s);
+        }
+        return cluster_end(&tx, r);
 }
 
 /* ---- after each event ------------------------------------------------------------------------------------------- */

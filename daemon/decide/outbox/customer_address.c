@@ -180,7 +180,7 @@ static int address_suppress(Txn *tx, Text address_hash, CustomerLogKind why, int
         return r < 0 ? r : store_customer_log_add(tx->store, &entry);
 }
 
-static int address_unblock(Txn *tx, Text address_hash)
+int customer_address_unblock(Txn *tx, Text address_hash)
 {
         const int r = store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_BOUNCED);
         return r < 0 ? r : store_customer_log_remove(tx->store, address_hash, CUSTOMER_LOG_STOPPED);
@@ -189,17 +189,8 @@ static int address_unblock(Txn *tx, Text address_hash)
 int customer_consent_record(Txn *tx, const Subject *s, EventKind kind)
 {
         const Text hash = customer_address_hash(tx, s);
-        return kind == EVENT_UNBLOCK ? address_unblock(tx, hash)
+        return kind == EVENT_UNBLOCK ? customer_address_unblock(tx, hash)
                                      : address_suppress(tx, hash, CUSTOMER_LOG_STOPPED, s->c.number);
-}
-
-int customer_resume(Session *session, Text address_hash, WallTime now)
-{
-        Txn tx = txn_new(session, session_scratch(session), now);
-        int r = cluster_begin(&tx);
-        if (r >= 0)
-                r = store_customer_log_remove(tx.store, address_hash, CUSTOMER_LOG_UNSUBSCRIBED);
-        return cluster_end(&tx, r < 0 ? r : address_unblock(&tx, address_hash));
 }
 
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now)

@@ -3,20 +3,16 @@
 #include "base/buffer.h"
 
 enum {
-        TOKEN_CHARACTERS = 75 /* of a customer's link */
+        TOKEN_CHARACTERS = 75, /* of a customer's link: see link_token() */
+        WORD_CHARACTERS_MAX = 16,
 };
 
-/* Steps over a line break within a link, with the next line's quotation marks. */
+/* Steps over what a line break leaves within a link, with the next line's quotation marks. */
 static size_t wrap_skip(Text text, size_t at)
 {
-        size_t end = at;
-        while (end < text.len && strchr("= \t\r", text.data[end]))
-                end++;
-        if (end == text.len || text.data[end] != '\n')
-                return at;
-        for (end++; end < text.len && strchr("> \t", text.data[end]);)
-                end++;
-        return end;
+        while (at < text.len && strchr("= \t\r\n>|", text.data[at]))
+                at++;
+        return at;
 }
 
 /* Behind `word`, if it stands at `at`; else 0. */
@@ -40,15 +36,20 @@ static size_t slash_end(Text text, size_t at)
         return end;
 }
 
-/* Behind the token at `at`, if there is a good part of one; else 0. */
+/* Behind the token at `at`, if there is a good part of one; else 0. What follows a gap belongs to it unless it looks like a word. */
 static size_t token_end(Text text, size_t at)
 {
         size_t count = 0;
-        for (; count < TOKEN_CHARACTERS; count++) {
-                const size_t next = wrap_skip(text, at);
-                if (next == text.len || !text_is_word((Text){ text.data + next, 1 }, "-_"))
+        while (count < TOKEN_CHARACTERS) {
+                const size_t begin = wrap_skip(text, at);
+                size_t len = 0;
+                while (count + len < TOKEN_CHARACTERS && begin + len < text.len &&
+                       text_is_word((Text){ text.data + begin + len, 1 }, "-_"))
+                        len++;
+                if (len == 0 || (count > 0 && len < WORD_CHARACTERS_MAX && count + len < TOKEN_CHARACTERS))
                         break;
-                at = next + 1;
+                count += len;
+                at = begin + len;
         }
         return count >= TOKEN_CHARACTERS / 3 ? at : 0;
 }

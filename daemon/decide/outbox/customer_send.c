@@ -1,6 +1,7 @@
 /* customer_send.c - a message to the customer that is due is checked against the case, the address and the limits. */
 #include <errno.h>
 
+#include "cluster/cluster.h"
 #include "deliver/about.h"
 #include "outbox/customer.h"
 #include "outbox/customer_health.h"
@@ -116,7 +117,7 @@ static const AboutCustomer *customer_describe(const Outgoing *o)
         return customer;
 }
 
-/* The history shows the text as it was sent. What staff wrote is in its event. */
+/* The history shows the text as it was sent. A reply that quotes it is compared with it. */
 static int message_log(const Outgoing *o)
 {
         Txn *tx = o->tx;
@@ -128,8 +129,7 @@ static int message_log(const Outgoing *o)
                 .at = tx->now,
                 .case_number = o->row->case_number,
                 .delivery = o->row->row,
-                .text = o->s->customer->text.data ? TEXT_NONE
-                                                  : arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
+                .text = arena_join(tx->arena, wording.title, TEXT("\n"), wording.body),
         };
         const int r = store_customer_log_add(tx->store, &entry);
         return r < 0 ? r : retention_track(tx, o->s->c.number, o->s->c.source, tx->now);
@@ -261,26 +261,47 @@ static int message_drop(Txn *tx, Delivery *row, const char *why)
         return outbox_drop(tx, row, arena_join(tx->arena, TEXT(CUSTOMER_UNSENT), text_from(why)));
 }
 
-/* 1: the hourly limit is reached, and it waits. Operators are notified once a day. */
+static int operators_notify_daily(Txn *tx, const char *key, Text text)
+{
+        const int64_t today = zone_day(tx->config->zone, tx->now);
+        int64_t notified = 0;
+        int r = txn_number_get(tx, key, &notified);
+        if (r < 0 || notified == today || (r = txn_number_set(tx, key, today)) < 0)
+                return r;
+        return outbox_notify_operators(tx, text);
+}
+
+int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now)
+{
+        Txn tx = txn_new(session, session_scratch(session), now);
+        int r = cluster_begin(&tx);
+        if (r >= 0)
+                r = operators_notify_daily(&tx, "customer_refusal_day",
+                                           arena_textf(tx.arena,
+                                                       "a customer's mail was not added to case %lld, which is erased "
+                                                       "or has too many unanswered "
+                                                       "messages. Look for it in the inbox; if it came through "
+                                                       "closedloopctl mail, it was returned. The log has "
+                                                       "any others of today",
+                                                       (long long)case_number));
+        return cluster_end(&tx, r);
+}
+
+/* 1: the hourly limit is reached, and it waits. */
 static int hourly_limit_apply(Txn *tx, Delivery *row)
 {
-        static const char KEY[] = "customer_limit_day";
-        const int64_t limit = tx->config->customers.per_hour, today = zone_day(tx->config->zone, tx->now);
-        int64_t sent = 0, notified = 0;
+        const int64_t limit = tx->config->customers.per_hour;
+        int64_t sent = 0;
         int r = store_customer_messages_count(tx->store, wall_sub(tx->now, SPAN_HOUR), &sent);
         if (r < 0 || sent < limit)
                 return MIN_OF(r, 0);
 
-        r = txn_number_get(tx, KEY, &notified);
-        if (r >= 0 && notified != today)
-                r = txn_number_set(tx, KEY, today);
-        if (r >= 0 && notified != today)
-                r = outbox_notify_operators(
-                        tx,
-                        arena_textf(tx->arena,
-                                    "messages to customers have reached customer_messages.per_hour (%lld). Further "
-                                    "ones wait, and are dropped after a day. Check whether the responses are genuine",
-                                    (long long)limit));
+        r = operators_notify_daily(
+                tx, "customer_limit_day",
+                arena_textf(tx->arena,
+                            "messages to customers have reached customer_messages.per_hour (%lld). Further "
+                            "ones wait, and are dropped after a day. Check whether the responses are genuine",
+                            (long long)limit));
         row->detail = TEXT("waits: the hourly limit of messages to customers is reached");
         if (r >= 0)
                 r = outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_MINUTE, 15)));

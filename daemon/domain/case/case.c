@@ -836,7 +836,7 @@ static void unread_note_update(CaseWork *w)
                 return;
         if (w->next.state == CASE_CLOSED || text_equal(e->by, w->next.owner))
                 w->next.unread_note = 0;
-        else if (is_note && e->note.data)
+        else if (is_note && e->note.data && !text_is(e->channel, CHANNEL_AUTOMATIC))
                 w->next.unread_note = w->next.sequence;
 }
 

@@ -57,6 +57,14 @@ static Wording render(const Mustache *template, const Text *values, Arena *arena
         return (Wording){ .title = grapheme_cut(arena, text_trim(title), TITLE_CHARACTERS), .body = text_trim(body) };
 }
 
+const char *wording_customer_label(Message message)
+{
+        return message == MESSAGE_CUSTOMER_RESOLVED  ? PHRASE("Answer yes or no")
+               : message <= MESSAGE_CUSTOMER_TRIED   ? PHRASE("Tell us when to call")
+               : message == MESSAGE_CUSTOMER_MESSAGE ? PHRASE("Write to us")
+                                                     : PHRASE("See the progress");
+}
+
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena)
 {
         Text values[WORDING_MAX + FIELDS_MAX] = { 0 };
@@ -72,11 +80,7 @@ Wording wording_customer_make(const Facts *facts, const Mustache *template, Aren
                 wording = render(fallback, values, arena);
         }
 
-        const char *label = facts->message == MESSAGE_CUSTOMER_RESOLVED  ? PHRASE("Answer yes or no")
-                            : facts->message <= MESSAGE_CUSTOMER_TRIED   ? PHRASE("Tell us when to call")
-                            : facts->message == MESSAGE_CUSTOMER_MESSAGE ? PHRASE("Write to us")
-                                                                         : PHRASE("See the progress");
         wording.link = facts->link;
-        wording.label = text_from(phrase(facts->language, label));
+        wording.label = text_from(phrase(facts->language, wording_customer_label(facts->message)));
         return wording;
 }

@@ -258,10 +258,12 @@ bool command_notify_test(Request *q, const NotifyTestArgs *a)
 
 /* ---- mail -------------------------------------------------------------------------------------------------------- */
 
-static void on_mail_taken(void *userdata, bool is_taken)
+static void on_mail_taken(void *userdata, MailFate fate)
 {
         Request *q = userdata;
-        if (!is_taken)
+        if (fate == MAIL_REFUSED)
+                (void)request_fail(q, ERROR_REFUSED, "your message was not accepted; please contact us in the usual way");
+        if (fate == MAIL_PUT_OFF)
                 (void)request_fail(q, ERROR_TEMPORARY, "it could not be stored: hand it over again later");
         request_end(q);
 }

@@ -110,7 +110,7 @@ static const char CASE[] =
         TIME_LINE("submitted   ", "submitted_at")
         TIME_LINE("opened      ", "opened_at")
         TIME_LINE("deadline    ", "window_ends_at")
-        "{?agreed_until}  agreed       an appointment: not overdue until {agreed_until:time}\n{/}"
+        "{?agreed_until}  agreed       because of an appointment, not overdue until {agreed_until:time}\n{/}"
         TIME_LINE("notified    ", "told_at")
         "{?attempts}  attempts     {attempts}, the last: {last_attempt_result}; {attempts_apart} towards unreachable"
         "{?apart_until}, the next from {apart_until:time}{/}\n{/}"
@@ -401,7 +401,7 @@ static const char FORGET[] =
         "{?notes}  notes         {notes}\n{/}"
         "{?unsent}  messages      {unsent} that waited to be sent\n{/}"
         "{?dead_letters}  dead letters  {~}{*dead_letters}number {dead_letter}{,}{/}{/}\n{/}"
-        "{?beside}  besides       {~}{*beside}{what}{,}{/}{/}\n{/}"
+        "{*beside}{?is_first}  besides       {~}{what}{/}\n{/}{/}"
         "\nKept here\n"
         "{?cases}  statistics    scores, times, territory, owner, outcome\n{/}"
         "  a marker      to reject their earlier responses if they are read again\n"

@@ -7,11 +7,11 @@
 #include "base/clock.h"
 #include "commands/digest.h"
 #include "commands/message_reply.h"
+#include "customer_mail.h"
 #include "mail/mailbox.h"
 #include "mail/message.h"
 #include "outbox/commands.h"
 #include "outbox/customer.h"
-#include "outbox/customer_link.h"
 #include "store/cases.h"
 #include "store/id.h"
 
@@ -34,6 +34,8 @@ struct Letter {
         Config *config;       /* a reference: the person's */
         const Person *sender; /* NULL: not in the roster */
         Addressee addressee;
+        CustomerMail from_customer;
+        MailFate fate; /* once it is taken */
         Text answer_key; /* one answer is sent per key */
         MessageReply reply;
         Request q;
@@ -53,8 +55,9 @@ static void mail_end(Letter *d, bool is_taken)
 {
         MailDone done = d->done;
         void *userdata = d->userdata;
+        const MailFate fate = is_taken ? d->fate : MAIL_PUT_OFF;
         letter_free(d);
-        done(userdata, is_taken);
+        done(userdata, fate);
 }
 
 static void on_last(Request *q)
@@ -117,7 +120,7 @@ static void ignored_log(const Letter *d, const char *reason)
 {
         notice_log(NOTICE_MAIL_IGNORED, (NoticeAbout){ .case_number = d->addressee.case_number },
                    "%s from " TEXT_F ": %s", d->mail.is_report ? "bounce" : "mail",
-                   TEXT_ARG(d->sender ? d->sender->id : TEXT("a sender who is not in people.csv")), reason);
+                   TEXT_ARG(d->addressee.is_customer ? TEXT("the customer") : d->sender ? d->sender->id : TEXT("a sender who is not in people.csv")), reason);
 }
 
 /* Tells the addressee, never the sender, that nothing was recorded. At most once an hour for each reason, which ends a
@@ -164,24 +167,34 @@ static void on_reply(MessageReply *r)
         }
 }
 
-static void on_customer_note(void *userdata, Act *act)
+static void refusal_run(Request *q, Session *session, WallTime now)
 {
-        if (!act->is_done && !act->is_put_off)
-                ignored_log(userdata, act->reason);
-        mail_end(userdata, !act->is_put_off);
+        const Letter *d = q->userdata;
+        if (customer_mail_refusal_report(session, d->addressee.case_number, now) < 0)
+                (void)request_fail(q, ERROR_IO, "the database could not be written to");
 }
 
-/* Whatever it says, it is a message and never a yes or a no. Marks show what is left out: the mail itself stays in the mailbox. */
+static void on_customer_note(void *userdata, Act *act)
+{
+        Letter *d = userdata;
+        if (act->is_done || act->is_put_off || d->mail.is_automatic) {
+                mail_end(d, !act->is_put_off);
+                return;
+        }
+        ignored_log(d, act->reason);
+        d->fate = MAIL_REFUSED;
+        letter_work(d, refusal_run);
+}
+
+/* Whatever it says, it is a message and never a yes or a no. */
 static void customer_note_record(Letter *d)
 {
-        const Text own = d->mail.text.len > 0 ? d->mail.text : d->mail.subject;
-        const Text words = customer_links_remove(own, d->arena), kept = text_cut(words, REQUEST_TEXT_BYTES_MAX - 16);
+        d->fate = d->from_customer.is_partial ? MAIL_TAKEN_IN_PART : MAIL_TAKEN;
         d->q.act = (Act){ .kind = EVENT_NOTE,
                           .case_number = d->addressee.case_number,
-                          .channel = TEXT("email"),
+                          .channel = d->from_customer.channel,
                           .key = d->reply.key,
-                          .note = arena_join(d->arena, kept, kept.len < words.len || !words.data ? TEXT(" [\u2026]") : TEXT(""),
-                                             d->mail.has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("")),
+                          .note = d->from_customer.note,
                           .done = on_customer_note,
                           .userdata = d };
         act_by_customer(&d->q.act);
@@ -210,7 +223,11 @@ static void on_customer_bounce(Request *q)
 static void addressee_run(Request *q, Session *session, WallTime now)
 {
         Letter *d = q->userdata;
-        if (addressee_find(session, &d->mail, &d->config->roster, d->sender, now, &d->addressee) < 0) {
+        Txn tx = txn_new(session, q->arena, now);
+        int r = addressee_find(session, &d->mail, &d->config->roster, d->sender, now, &d->addressee);
+        if (r >= 0 && d->addressee.is_customer && !d->mail.is_report)
+                r = customer_mail_read(&tx, &d->mail, d->addressee.case_number, &d->from_customer);
+        if (r < 0) {
                 (void)request_fail(q, ERROR_IO, "could not read the database");
                 return;
         }
@@ -240,6 +257,8 @@ static void on_addressee(Request *q)
                                    .userdata = d };
         if (q->error != 0) {
                 mail_end(d, false);
+        } else if (d->mail.is_automatic && !d->mail.is_report && !to->is_customer) {
+                mail_end(d, true);
         } else if (to->is_outdated && d->sender && !d->mail.is_report) {
                 ignored_log(d, "its reply address is from before a restore, or damaged");
                 d->reply.person = d->sender;
@@ -274,6 +293,7 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
         *d = (Letter){ .door = door,
                        .next = door->letters,
                        .arena = arena,
+                       .fate = MAIL_TAKEN,
                        .done = done,
                        .userdata = userdata,
                        .config = config_ref(*door->backend->config) };
@@ -284,7 +304,7 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
         d->sender = roster_person_by_email(&d->config->roster, d->mail.from, clock_wall());
         if (d->mail.was_opened && d->sender) {
                 letter_work(d, receipt_run);
-        } else if (d->mail.is_report ? d->mail.has_failed : !d->mail.is_automatic) {
+        } else if (d->mail.is_report ? d->mail.has_failed : !d->mail.is_automatic || d->mail.may_be_personal) {
                 request_init(&d->q, door->backend, arena, on_addressee, d);
                 request_query(&d->q, addressee_run);
         } else {
@@ -293,10 +313,11 @@ void mail_door_take(MailDoor *door, Text bytes, MailDone done, void *userdata)
         }
 }
 
-static void on_done(void *userdata, bool is_taken)
+static void on_done(void *userdata, MailFate fate)
 {
         const MailDoor *door = userdata;
-        mailbox_done(door->mailbox, is_taken);
+        mailbox_keep(door->mailbox, fate >= MAIL_TAKEN_IN_PART);
+        mailbox_done(door->mailbox, fate != MAIL_PUT_OFF);
 }
 
 static void on_mail(void *userdata, Text bytes, Arena *arena UNUSED)

@@ -79,7 +79,7 @@ static bool message_change(MailReader *r, uint32_t uid, const char *method, cons
 
 bool graph_mark_taken(MailReader *r, Arena *scratch)
 {
-        bool deletes = r->config->inbox.deletes;
+        bool deletes = r->config->inbox.deletes && !r->keeps;
         if (!message_change(r, r->taken, deletes ? "DELETE" : "PATCH", deletes ? NULL : "{\"isRead\":true}", scratch))
                 return false;
         r->taken = 0;

@@ -186,16 +186,17 @@ static void quote_follow(HtmlReader *h, const HtmlTag *tag)
         }
 }
 
-/* False: what follows is the mail that is answered. */
-static bool tag_read(HtmlReader *h, Text *rest)
+static void tag_read(HtmlReader *h, Text *rest)
 {
         if (text_starts(*rest, TEXT("!--"))) {
                 *rest = passed(*rest, "-->");
-                return true;
+                return;
         }
         HtmlTag tag = tag_cut(rest, &h->tag);
-        if (is_any_in(tag.attributes, ENDS, COUNT_OF(ENDS)))
-                return false;
+        if (is_any_in(tag.attributes, ENDS, COUNT_OF(ENDS))) { /* as in Outlook's plain text */
+                buffer_put_literal(&h->out, "\n________________________________");
+                line_end(h);
+        }
         if (text_is(tag.name, "br") || (h->is_in_line && text_is_one_of(tag.name, BLOCKS)))
                 line_end(h);
         else if (text_is(tag.name, "td"))
@@ -206,7 +207,6 @@ static bool tag_read(HtmlReader *h, Text *rest)
                         *rest = (Text){ rest->data - 2, rest->len + 2 };
         }
         quote_follow(h, &tag);
-        return true;
 }
 
 Text html_read(Text html, Arena *arena)
@@ -220,8 +220,7 @@ Text html_read(Text html, Arena *arena)
                         continue;
                 }
                 html = text_from_offset(html, 1);
-                if (!tag_read(&h, &html))
-                        break;
+                tag_read(&h, &html);
         }
         return buffer_text(&h.out);
 }

@@ -126,6 +126,11 @@ static void on_run(void *userdata)
         }
 }
 
+void mailbox_keep(Mailbox *m, bool is_kept)
+{
+        m->reader.keeps = is_kept;
+}
+
 void mailbox_done(Mailbox *m, bool is_taken)
 {
         must(m->has_mail);

@@ -37,6 +37,23 @@ static bool has_word(Text value, const char *word)
         return false;
 }
 
+static bool has_automatic_subject(Text subject)
+{
+        for (size_t i = 0; i < COUNT_OF(AUTOMATIC_SUBJECTS); i++)
+                if (text_is_in_any_case(text_cut(subject, strlen(AUTOMATIC_SUBJECTS[i])), AUTOMATIC_SUBJECTS[i]))
+                        return true;
+        return false;
+}
+
+/* A ticket system marks what its users write as auto-generated, and a person can be out of office in their own words. */
+static bool may_be_personal(const MailHeaders *headers, Text subject, Arena *arena)
+{
+        const Text submitted = header_word(header_find(headers, "Auto-Submitted"), arena);
+        if (has_automatic_subject(subject))
+                return submitted.len == 0 && !memchr(subject.data, ':', subject.len);
+        return text_is(submitted, "auto-generated");
+}
+
 static bool is_automatic(const MailHeaders *headers, Text subject, bool is_report, Arena *arena)
 {
         Text submitted = header_word(header_find(headers, "Auto-Submitted"), arena);
@@ -50,10 +67,7 @@ static bool is_automatic(const MailHeaders *headers, Text subject, bool is_repor
                 if (value.data && (!AUTOMATIC[i].value || has_word(value, AUTOMATIC[i].value)))
                         return true;
         }
-        for (size_t i = 0; i < COUNT_OF(AUTOMATIC_SUBJECTS); i++)
-                if (text_is_in_any_case(text_cut(subject, strlen(AUTOMATIC_SUBJECTS[i])), AUTOMATIC_SUBJECTS[i]))
-                        return true;
-        return text_is(header_word(header_find(headers, "Content-Type"), arena),
+        return has_automatic_subject(subject) || text_is(header_word(header_find(headers, "Content-Type"), arena),
                        "multipart/report") || /* "it was read" */
                (!is_report && text_is(header_find(headers, "Return-Path"), "<>"));
 }
@@ -106,7 +120,8 @@ void mail_read(Text bytes, Arena *arena, MailMessage *ret)
         m.was_opened = receipt_says_opened(parts.receipt, arena);
         bounce_read(&headers, &parts, arena, &m);
         m.is_automatic = is_automatic(&headers, m.subject, m.is_report, arena);
-        m.text = m.is_report ? TEXT_NONE
-                             : words_own(banner_skip(text_cut(parts.text, MAIL_TEXT_BYTES_MAX), arena), arena);
+        m.may_be_personal = !m.is_report && may_be_personal(&headers, m.subject, arena);
+        m.whole_text = m.is_report ? TEXT_NONE : banner_skip(text_cut(parts.text, MAIL_TEXT_BYTES_MAX), arena);
+        m.text = m.is_report ? TEXT_NONE : words_own(m.whole_text, arena);
         *ret = m;
 }

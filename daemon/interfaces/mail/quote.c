@@ -1,5 +1,7 @@
 #include "quote.h"
 
+#include <unictype.h>
+
 #include "base/buffer.h"
 #include "text/fold.h"
 
@@ -297,4 +299,86 @@ Text words_own(Text text, Arena *arena)
                 }
         }
         return has_words ? text_trim(buffer_text(&own)) : TEXT_NONE;
+}
+
+/* ---- only what is known to be a quote ---------------------------------------------------------------------------- */
+
+enum {
+        UNMARKED_BYTES_MIN = 5 /* of a line without a quotation mark: a "No" between our lines is the customer's */
+};
+
+static Text line_unquoted(Text line)
+{
+        while (is_quoted(line = text_trim(line)))
+                line = text_from_offset(line, 1);
+        return line;
+}
+
+/* Programs wrap and decorate what they quote, so only letters and digits are compared, and no addresses of links. */
+static Text skeleton_of(Text text, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        for (Text line; text_split(&text, '\n', &line);)
+                for (Text word; text_split(&line, ' ', &word);) {
+                        const char *url = memmem(word.data, word.len, "http", 4);
+                        for (Text rest = { word.data, url ? (size_t)(url - word.data) : word.len }; rest.len > 0;) {
+                                const Character c = text_next(&rest);
+                                if (uc_is_alnum(c.code))
+                                        buffer_put(&b, c.bytes);
+                        }
+                }
+        return buffer_text(&b);
+}
+
+static bool text_has(Text text, Text part)
+{
+        return part.len > 0 && text.len >= part.len && memmem(text.data, text.len, part.data, part.len);
+}
+
+/* How many lines at the start of `rest` say that a quote begins. */
+static size_t quote_head_lines(Text rest, Arena *arena)
+{
+        size_t count = 0;
+        if (!is_header_block(rest, arena))
+                return introduction_lines(rest, arena);
+        for (Text line; count < BLOCK_LINES_MAX && text_split(&rest, '\n', &line) && has_label(line, arena);)
+                count++;
+        return count;
+}
+
+Text words_new(Text text, Text known, Text sender, Text sender_name, Arena *arena)
+{
+        CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
+        Buffer unquoted = buffer_in(arena), kept = buffer_in(arena);
+        Text line;
+        for (Text rest = text; text_split(&rest, '\n', &line);)
+                buffer_putf(&unquoted, TEXT_F "\n", TEXT_ARG(line_unquoted(line)));
+        known = skeleton_of(known, arena);
+
+        bool is_below_quote = false, was_blank = true;
+        size_t skipped = 0;
+        for (Text rest = buffer_text(&unquoted), plain, here = rest; text_split(&text, '\n', &line) && text_split(&rest, '\n', &plain); here = rest) {
+                arena_reset(scratch);
+                Text head = here, after = here;
+                const size_t head_lines = skipped > 0 ? 0 : quote_head_lines(here, scratch);
+                for (size_t i = 0; i < head_lines; i++)
+                        (void)text_split(&after, '\n', &head);
+                head = (Text){ here.data, here.len - after.len };
+                if (text_has(head, sender) || text_has(head, sender_name)) {
+                        skipped = head_lines;
+                        is_below_quote = true;
+                }
+                const Text letters = skeleton_of(plain, scratch);
+                const bool is_known = (is_below_quote || is_quoted(line)) && plain.len > 0 &&
+                                      (letters.len == 0 ? text_has(plain, TEXT("customer/")) || !text_has(plain, TEXT("http")) : text_has(known, letters) && (is_quoted(line) || letters.len >= UNMARKED_BYTES_MIN));
+                const bool is_blank = plain.len == 0;
+                if (skipped > 0)
+                        skipped--;
+                else if (!is_known && !(is_blank && was_blank) && !is_rule(plain) && !is_signature(plain, scratch)) {
+                        buffer_putf(&kept, TEXT_F "\n", TEXT_ARG(is_blank ? plain : line));
+                        was_blank = is_blank;
+                }
+        }
+        const Text words = text_trim(buffer_text(&kept));
+        return words.len > 0 ? words : TEXT_NONE;
 }

@@ -7,3 +7,7 @@
 #include "base/arena.h"
 
 Text words_own(Text text, Arena *arena);
+
+/* For text that only people read, where a cut costs more than a quote that stays. Removes only quoted lines that occur in
+ * `known`, and the introduction or headers of a quote that names `sender` or `sender_name`. */
+Text words_new(Text text, Text known, Text sender, Text sender_name, Arena *arena);

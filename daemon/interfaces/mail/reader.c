@@ -131,7 +131,7 @@ static bool mail_mark(MailReader *r, Arena *arena, uint32_t uid, const char *fla
 /* Only this one: a server that cannot do that (UIDPLUS) says so, and deletes what is marked as it usually does. */
 static bool taken_mark(MailReader *r, Arena *arena)
 {
-        bool deletes = r->config->inbox.deletes;
+        bool deletes = r->config->inbox.deletes && !r->keeps;
         ImapAnswer a;
         if (!mail_mark(r, arena, r->taken, deletes ? "\\Seen \\Deleted" : "\\Seen"))
                 return false;

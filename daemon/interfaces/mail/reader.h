@@ -25,6 +25,7 @@ typedef struct MailReader {
         Arena *listing; /* holds the Graph ids */
         size_t listed_count, listed_next;
         uint32_t taken; /* not marked yet; 0: none */
+        bool keeps;     /* it is not deleted */
 
         /* What came of the run. */
         MailFault fault;

@@ -125,7 +125,9 @@ static bool is_of_this_address(const Writing *x, const ConversationEntry *e)
 static bool is_shown(const Writing *x, const ConversationEntry *e)
 {
         const bool is_written = e->kind == CONVERSATION_WRITTEN && e->row->state < DELIVERY_FAILED;
-        return (is_written || e->kind == CONVERSATION_RECEIVED) && is_of_this_address(x, e);
+        const bool is_own = e->kind == CONVERSATION_RECEIVED && !text_is(e->event->channel, CHANNEL_OTHER_SENDER) &&
+                            !text_is(e->event->channel, CHANNEL_AUTOMATIC);
+        return (is_written || is_own) && is_of_this_address(x, e);
 }
 
 static void conversation_write(const Writing *x)

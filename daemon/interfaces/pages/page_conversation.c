@@ -24,8 +24,8 @@ int page_conversation_load(CasePage *page)
         page->conversation.address = arena_text(tx.arena, page->conversation.address);
         page->customer_language = customer_language(p->config, s.response);
         page->has_messages = p->config->customers.channel && !page->c->is_drill;
-        page->confirms_appointment =
-                customer_expects_appointment(&tx, page->c) && page->conversation.address_state <= ADDRESS_AT_LIMIT;
+        if (r >= 0)
+                r = customer_can_be_told(&tx, &s, &page->confirms_appointment);
         subject_done(&s);
         return r;
 }

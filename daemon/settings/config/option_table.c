@@ -267,7 +267,7 @@ const Option OPTIONS[] = {
           .sentence = "STARTTLS policy for imap://" },
         { "inbox.ca_file", OPTION_TEXT, .sentence = "CA certificates (PEM) replacing the system's" },
         { "inbox.delete", OPTION_FLAG, .fallback = "false",
-          .sentence = "delete processed messages instead of marking them read" },
+          .sentence = "delete processed messages instead of marking them read, except a customer's that were not stored whole" },
 
         { "log", OPTION_GROUP, .sentence = "logging" },
         { "log.level", OPTION_CHOICE, "error|warning|notice|info|debug", .fallback = "\"info\"",

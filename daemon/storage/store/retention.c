@@ -123,6 +123,7 @@ int store_beside_write(Store *store, Text customer, bool with_personal, Arena *a
                 for (int i = 0; i < count; i++, row += t->row_bytes) {
                         json_open(w, '{');
                         json_field_text(w, "what", text_from(b->what));
+                        json_field_bool(w, "is_first", i == 0);
                         json_key(w, "row");
                         row_write(t, row, with_personal, w);
                         json_close(w, '}');

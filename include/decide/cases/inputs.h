@@ -50,6 +50,8 @@ int unanswered_settle(Txn *tx, const Subject *s, CaseEvent *event) MUST_CHECK; /
 const char *message_refusal(const Txn *tx, const Case *c, AddressState state); /* a phrase; NULL: staff can write */
 int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 int resolve_dismiss(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
+/* Warns if the event ends or moves a confirmed appointment, and no message can say so. */
+int appointment_change_warn(Txn *tx, Subject *s, Act *act, const CaseEvent *event) MUST_CHECK;
 int resolve_consent(Txn *tx, Subject *s, Act *act, CaseEvent *event) MUST_CHECK;
 /* For each message by staff that has not arrived: notifies them, and what it has answered is open work again. */
 int messages_undelivered_record(Txn *tx, Subject *s) MUST_CHECK;

@@ -25,6 +25,15 @@ int customer_acknowledgement_release(Txn *tx, int64_t case_number) MUST_CHECK;
 /* Sends, postpones or drops a row that is due. */
 int customer_message_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 
+/* These two run in a transaction of their own. */
+/* The customer allows messages again, and gets the current one. It also ends a stop by staff, and a bounce, which their link has
+ * disproved. case_number 0: the link is no longer valid for a case. */
+int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
+/* Notifies operators, at most once a day. */
+int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now) MUST_CHECK;
+
+/* Whether a change of the appointment, which the customer expects, would reach them now. */
+int customer_can_be_told(const Txn *tx, const Subject *s, bool *ret) MUST_CHECK;
 const Language *customer_language(const Config *config, Response *response);
 
 /* A customer's link names the hash of the address that it was sent to, behind a colon, which no person's id has.

@@ -45,10 +45,10 @@ int customer_case_of_address(const Txn *tx, Text address, int64_t *ret) MUST_CHE
 
 /* Carries out an EVENT_UNSUBSCRIBE or EVENT_UNBLOCK. */
 int customer_consent_record(Txn *tx, const Subject *s, EventKind kind) MUST_CHECK;
-/* By the customer, each in a transaction of its own. case_number 0: unknown. To resume also ends a stop by staff, and a
- * bounce, which the customer's link has disproved. */
+/* Ends a bounce and a stop by staff. */
+int customer_address_unblock(Txn *tx, Text address_hash) MUST_CHECK;
+/* By the customer, in a transaction of its own. case_number 0: unknown. */
 int customer_unsubscribe(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
-int customer_resume(Session *session, Text address_hash, WallTime now) MUST_CHECK;
 /* Ends a message that was refused or has come back, by its fate's blame. An address that does not exist, or has unsubscribed,
  * gets no more. The caller saves the row. */
 int customer_message_bounced(Txn *tx, Delivery *row) MUST_CHECK;

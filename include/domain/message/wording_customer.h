@@ -12,3 +12,4 @@ bool wording_customer_has(size_t name); /* an index of WORDING_NAMES, or of a fi
 
 /* template NULL: the default, which also replaces a template whose title or body comes out empty. */
 Wording wording_customer_make(const Facts *facts, const Mustache *template, Arena *arena);
+const char *wording_customer_label(Message message); /* of its link, as a phrase */

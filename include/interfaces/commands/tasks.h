@@ -32,7 +32,14 @@ typedef void (*StoriesDone)(void *userdata, const StoryResults *stories);
 typedef void (*TestDone)(void *userdata, bool is_accepted, Text sent, Text answer);
 
 /* A mail that somebody sent us. is_taken: it was dealt with, and need not come again. Bytes last until then. */
-typedef void (*MailDone)(void *userdata, bool is_taken);
+typedef enum MailFate {
+        MAIL_PUT_OFF, /* it has to come again */
+        MAIL_TAKEN,
+        MAIL_TAKEN_IN_PART, /* these two are from a customer, and must not be deleted */
+        MAIL_REFUSED,
+} MailFate;
+
+typedef void (*MailDone)(void *userdata, MailFate fate);
 
 struct Service;
 struct Stage;

@@ -41,6 +41,8 @@ DEFINE_CLEANUP(Mailbox, mailbox_free)
 
 /* Of the last mail; false: it could not be kept now, as when the store cannot be written to, and comes again later. */
 void mailbox_done(Mailbox *m, bool is_taken);
+/* Before that: whether the mail stays, whatever inbox.delete says. */
+void mailbox_keep(Mailbox *m, bool is_kept);
 
 void mailbox_configure(Mailbox *m, const Config *config); /* after a reload */
 

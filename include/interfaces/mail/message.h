@@ -21,6 +21,7 @@ typedef struct MailMessage {
         size_t to_count;
         Text subject, message_id, in_reply_to; /* ids without <>; in_reply_to: the last of References, if it is absent */
         bool is_automatic; /* nobody sat there: out of office, newsletters, our own mails, most reports; never answer it */
+        bool may_be_personal; /* of such a mail: it has only one sign of that, which a person's mail can have too */
         bool has_attachment; /* or a picture */
         bool was_opened;   /* it is the read receipt of a mail that was shown to its reader */
         bool is_report;    /* of a mail that did not arrive, or not yet; it has no text */
@@ -30,6 +31,7 @@ typedef struct MailMessage {
         Text failed_recipient, status; /* "ana@example.com", "5.1.1": of the first for whom it is final; absent: for none */
         Text failed_id;                /* Message-ID of the mail that came back, if it is quoted */
         Text text; /* what the person wrote now, without quoted text and signature; absent: nothing */
+        Text whole_text; /* with them */
 } MailMessage;
 
 void mail_read(Text bytes, Arena *arena, MailMessage *ret);

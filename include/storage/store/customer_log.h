@@ -26,7 +26,7 @@ typedef struct CustomerLogRow {
         WallTime at;
         int64_t case_number; /* 0: erased */
         int64_t delivery;    /* 0: it is no message */
-        Text text;           /* of an automatic message, without its link; absent: erased, or sent by release 0.4.0 */
+        Text text;           /* of a message, without its link; absent: erased, or sent by release 0.4.0 */
 } CustomerLogRow;
 
 int store_customer_log_add(Store *store, const CustomerLogRow *row) MUST_CHECK;

@@ -225,7 +225,7 @@ def test_an_sms_gateway_gets_the_number_and_nothing_of_the_case(env: Env) -> Non
 
 def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     shop, server = Shop(env), env.cleanup.enter_context(Dovecot(env.folder / "dovecot"))
-    shop.main["inbox"] = server.settings()
+    shop.main["inbox"] = server.settings(delete=True)
     shop.start(complaint("Marta", "ana", mail="marta@example.org"))
     received = shop.mail("marta@example.org", "received")
     sender = next(envelope["from"] for envelope, _ in shop.receivers.mails() if envelope["to"] == ["marta@example.org"])
@@ -240,13 +240,13 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     for number, header in enumerate(("Auto-Submitted: auto-replied", "Subject: Automatic reply: feedback", "Precedence: bulk")):
         server.deliver(f"From: marta@example.org\nTo: {reply_to}\n{header}\nMessage-ID: <robot{number}@x>\n\nI am away.\n".encode(), to=reply_to)
     server.deliver(f"From: Marta@example.org\nTo: {ADDRESS}\nMessage-ID: <2@example.org>\nSubject: #1 close\n\nSee {url[:60]}\n{url[60:]} too\n".encode())
-    shop.mail("ana@example.com", "The customer writes: “See")
+    shop.mail("ana@example.com", "The customer writes: “close")
     case = shop.ctl("case", 1)
     assert [entry["awaits_answer"] for entry in case["conversation"] if entry["kind"] == "received"] == [True, True]
     assert url[-20:] not in json.dumps(case) and len(shop.mails("marta@example.org")) == 1
 
     # A rep who answers the notification is told that the customer does not get it.
-    note_to = parseaddr(shop.mail("ana@example.com", "The customer writes: “See")["Reply-To"])[1]
+    note_to = parseaddr(shop.mail("ana@example.com", "The customer writes: “close")["Reply-To"])[1]
     server.deliver(f"From: ana@example.com\nTo: {note_to}\nMessage-ID: <3@example.com>\n\nDear Marta, the part is blue.\n".encode(), to=note_to)
     shop.mail("ana@example.com", "not sent to the customer")
 
@@ -271,6 +271,13 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     assert "reply" in [item["kind"] for item in case["case"]["follow_ups"]] and case["address_state"] == "bounced"
     shop.ctl("attempt", 1, "--by", "ana")
     shop.dropped(1, "the address does not exist")
+
+    photo = EmailMessage()
+    photo["From"], photo["To"], photo["Message-ID"] = "marta@example.org", reply_to, "<4@example.org>"
+    photo.set_content("A photo")
+    photo.add_attachment(b"picture", "image", "png", filename="leak.png")
+    server.deliver(photo, to=reply_to)
+    eventually(lambda: server.unread() == 0 and server.count() == 1, "only the mail with an attachment stays")
 
 
 def test_without_an_inbox_replies_go_to_somebody_at_work_and_export_has_the_conversation(env: Env) -> None:

@@ -165,6 +165,9 @@ class Dovecot:
         names = [name.partition(":2,") for folder in ("new", "cur") for name in os.listdir(self.home / "Maildir" / folder)]
         return len({name for name, _, flags in names if "S" not in flags})
 
+    def count(self) -> int:
+        return len({name.partition(":2,")[0] for folder in ("new", "cur") for name in os.listdir(self.home / "Maildir" / folder)})
+
 
 POSTFIX = """
 compatibility_level = 3.6

@@ -259,6 +259,8 @@ def plausible(control: Control, rng: random.Random, is_post: bool) -> str:
         return rng.choice(options).value if is_post or rng.random() < .2 else control.value
     if control.name == "at":
         return ""       # just now
+    if is_post and control.name == "territory":     # of a new case
+        return rng.choice(["", "ANA"])
     if control.kind == "date":
         return {"from": "", "on": day(0)}.get(control.name, day(rng.randint(2, 9)))     # "on": a completion date
     if control.kind == "search":

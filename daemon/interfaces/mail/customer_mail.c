@@ -1,0 +1,71 @@
+#include "customer_mail.h"
+
+#include "banner.h"
+#include "commands/request.h"
+#include "message/wording_customer.h"
+#include "outbox/customer.h"
+#include "outbox/customer_link.h"
+#include "quote.h"
+
+enum {
+        MARKS_BYTES_MAX = 16
+};
+
+/* All that a reply can quote: the conversation so far, and the words around the links. */
+static Text known_text(const Txn *tx, const Subject *s, const CustomerHistory *h)
+{
+        const Language *language = customer_language(tx->config, s->response);
+        Buffer b = buffer_in(tx->arena);
+        for (int i = 0; i < h->log_count; i++)
+                buffer_putf(&b, TEXT_F "\n", TEXT_ARG(h->log[i].text));
+        for (int i = 0; i < h->event_count; i++)
+                if (case_event_is_customers(&h->events[i].event))
+                        buffer_putf(&b, TEXT_F "\n", TEXT_ARG(h->events[i].event.note));
+        for (Message m = MESSAGE_CUSTOMER_RECEIVED; is_for_customer(m); m++)
+                buffer_putf(&b, "%s\n", phrase(language, wording_customer_label(m)));
+        buffer_put(&b, text_from(phrase(language, PHRASE("Stop these messages"))));
+        return buffer_text(&b);
+}
+
+/* The subject counts if the sender has written it, or if there is nothing else. */
+static Text words_of(const Txn *tx, const MailMessage *mail, Text known)
+{
+        bool is_edited;
+        const Channel *channel = tx->config->customers.channel;
+        const Text subject = subject_own_text(mail->subject, &is_edited);
+        const Text body = words_new(customer_links_remove(mail->whole_text, tx->arena), known,
+                                    channel ? channel->from_address : TEXT_NONE,
+                                    channel ? channel->from_name : TEXT_NONE, tx->arena);
+        const bool has_subject =
+                is_edited && subject.len > 0 && !memmem(known.data, known.len, subject.data, subject.len);
+        if (!body.data)
+                return customer_links_remove(mail->subject, tx->arena);
+        return has_subject ? arena_join(tx->arena, customer_links_remove(subject, tx->arena), TEXT("\n"), body) : body;
+}
+
+int customer_mail_read(Txn *tx, const MailMessage *mail, int64_t case_number, CustomerMail *ret)
+{
+        Subject s;
+        CustomerHistory history;
+        int r = customer_history_load(tx, case_number, &history);
+        if (r < 0 || (r = subject_load(tx, case_number, true, &s)) < 0)
+                return r;
+        const bool is_theirs =
+                mail->from.data && text_equal(customer_address_digest(tx, mail->from), customer_address_hash(tx, &s));
+        const Text from = is_theirs ? TEXT("")
+                                    : arena_join(tx->arena, TEXT("[From: "), mail->from.data ? mail->from : TEXT("?"),
+                                                 TEXT("] "));
+        const Text words = arena_join(tx->arena, from, words_of(tx, mail, known_text(tx, &s, &history)));
+        const Text kept = text_cut(words, REQUEST_TEXT_BYTES_MAX - MARKS_BYTES_MAX);
+        subject_done(&s);
+        *ret = (CustomerMail){
+                .note = arena_join(tx->arena, kept,
+                                   kept.len < words.len || words.len == 0 ? TEXT(" [\u2026]") : TEXT(""),
+                                   mail->has_attachment ? TEXT(" [\U0001f4ce]") : TEXT("")),
+                .channel = mail->is_automatic ? TEXT(CHANNEL_AUTOMATIC)
+                           : is_theirs        ? TEXT("email")
+                                              : TEXT(CHANNEL_OTHER_SENDER),
+                .is_partial = kept.len < words.len || mail->has_attachment,
+        };
+        return 0;
+}
