@@ -68,9 +68,7 @@ int query_case(Session *session, int64_t case_number, Text reader, WallTime now,
 
 int query_case_widen(Session *session, WallTime now, Arena *arena, CaseSight *s)
 {
-        return s->role == RECIPIENT_INFORM
-                       ? sight_load(session, s->outlook.c.number, s->reader->id, true, now, arena, s)
-                       : 0;
+        return s->role == RECIPIENT_INFORM ? sight_load(session, s->outlook.c.number, s->reader->id, true, now, arena, s) : 0;
 }
 
 int query_promoter(Session *session, int64_t number, const Person *reader, WallTime now, Arena *arena, CaseSight *ret)

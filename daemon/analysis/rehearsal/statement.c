@@ -691,8 +691,7 @@ static bool may_be_extra(const World *w, const Told *t)
         const bool is_optional = t->message == MESSAGE_NOTE || t->message == MESSAGE_HANDED_OVER ||
                                  t->message == MESSAGE_OUTCOME_QUESTIONED || t->message == MESSAGE_UNANSWERED;
         if (w->venue->is_company)
-                return is_optional || is_for_customer(t->message) ||
-                       (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
+                return is_optional || is_for_customer(t->message) || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
         return w->has_crashed && t->message == MESSAGE_OPERATOR;
 }
 

@@ -128,9 +128,8 @@ static void unsent_look(Txn *tx, Subject *s, const Delivery *row, Message messag
         if (row->message != MESSAGE_CONTACTED || row->state != DELIVERY_PENDING || row->changes.data)
                 return;
         asked_add(tx, s,
-                  text_equal(row->recipient, s->c.owner)
-                          ? ladder_tell_owner(&s->scene, message, tx->arena)
-                          : ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena));
+                  text_equal(row->recipient, s->c.owner) ? ladder_tell_owner(&s->scene, message, tx->arena)
+                                                         : ladder_tell(&s->scene, row->recipient, row->why, message, tx->arena));
 }
 
 /* Who was asked to help, or heard that the promise was missed, since the ladder was started, and the pagers: they need
@@ -464,10 +463,8 @@ static bool is_same_act(const Act *act, EventKind kind, const CaseEvent *known)
                 if (pairs[i][0].len > 0 && !text_equal(pairs[i][0], pairs[i][1]))
                         return false;
         const int64_t numbers[][2] = {
-                { act->at.us, known->happened_at.us },
-                { act->due.us, known->due_at.us },
-                { act->minutes, known->minutes },
-                { act->may_quote, known->may_quote },
+                { act->at.us, known->happened_at.us }, { act->due.us, known->due_at.us },
+                { act->minutes, known->minutes },      { act->may_quote, known->may_quote },
                 { act->event, known->kind == EVENT_UNDO ? known->undoes : known->keeps },
         };
         for (size_t i = 0; i < COUNT_OF(numbers); i++)
@@ -507,8 +504,7 @@ static int time_look(const Txn *tx, const Subject *s, Act *act, CaseEvent *event
         const Span little = span_times(SPAN_MINUTE, 5);
         bool is_said = wall_is_set(act->at);
         /* A stricter policy moves submitted_at, but the first response still waits for its call. */
-        bool first_waits =
-                s->c.state == CASE_OPEN && !wall_is_set(s->c.first_contact_at) && wall_is_set(s->c.measure.asked_at);
+        bool first_waits = s->c.state == CASE_OPEN && !wall_is_set(s->c.first_contact_at) && wall_is_set(s->c.measure.asked_at);
         WallTime asked_at = first_waits ? s->c.measure.asked_at : s->c.submitted_at;
         WallTime at = is_said ? act->at : wall_add(act->told_at, little);
         if (!is_said && !wall_is_set(act->told_at))
@@ -667,8 +663,7 @@ int case_on_action(Txn *tx, Act *act)
 {
         Subject s;
         act_clear(act);
-        int r = act->record && id_is_set(act->case_id) ? store_case_number(tx->store, act->case_id, &act->case_number)
-                                                       : 0;
+        int r = act->record && id_is_set(act->case_id) ? store_case_number(tx->store, act->case_id, &act->case_number) : 0;
         if (r >= 0)
                 r = subject_load(tx, act->case_number, !tx->batch->is_played, &s);
         if (r == -ENOENT) {

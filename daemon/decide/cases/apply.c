@@ -1,6 +1,6 @@
 /* apply.c - what case_step() decided becomes rows; nothing else writes a case. */
-#include "case/resolution.h"
 #include "cases/erasure.h"
+#include "case/resolution.h"
 #include "cases/events.h"
 #include "cases/owners.h"
 #include "deliver/cloud_event.h"

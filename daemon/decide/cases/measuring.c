@@ -91,8 +91,8 @@ static int deadline_measure(Txn *tx, const Subject *s, Text owner, CaseEvent *ev
         if (is_new && event->mode != MODE_UNIT)
                 event->measure.lacks_time = lacks_time(tx, s, owner, tx->now, event->window_ends_at, false);
         else if (changes_hands && wall_is_set(d.due_at))
-                event->measure.lacks_time = lacks_time(tx, s, owner, event->is_brief_return ? held_since : tx->now,
-                                                       d.due_at, event->kind == EVENT_ASSIGN);
+                event->measure.lacks_time =
+                        lacks_time(tx, s, owner, event->is_brief_return ? held_since : tx->now, d.due_at, event->kind == EVENT_ASSIGN);
         if (c->state != CASE_OPEN || !wall_is_set(d.due_at) || wall_is_set(d.met_at))
                 return 0;
 
@@ -116,8 +116,7 @@ static Text miss_accountable(Txn *tx, const Subject *s, const Resolution *r, con
         Staff staff = txn_staff(tx);
         staff.now = r->due_at;
         const Absence *absence = absence_at(staff.absences, s->c.owner, r->due_at);
-        const Party stand_in =
-                absence ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party : (Party){ 0 };
+        const Party stand_in = absence ? staff_stand_in(&staff, s->scene.owner, TEXT_NONE, tx->arena).party : (Party){ 0 };
         if (party_is_somebody(stand_in) &&
             !lacks_time(tx, s, party_id(stand_in), wall_later(absence->from, r->began_at), r->due_at, true))
                 return party_id(stand_in);
@@ -149,13 +148,11 @@ static int resolution_measure(Txn *tx, const Subject *s, CaseEvent *event)
         const bool is_missed = resolution_is_missed_by(r, event);
         const bool needs_address = s->c.is_corrected && event->kind == EVENT_CLOSE;
         EventRow *events = NULL;
-        const int count =
-                is_missed || needs_address ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events) : 0;
+        const int count = is_missed || needs_address ? store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &events) : 0;
         if (count < 0)
                 return count;
-        event->has_corrected_address = event->kind == EVENT_CORRECT
-                                               ? event->correction.value[address].data != NULL
-                                               : needs_address && correction_latest(events, count, address);
+        event->has_corrected_address = event->kind == EVENT_CORRECT ? event->correction.value[address].data != NULL
+                                                                    : needs_address && correction_latest(events, count, address);
         if (!is_missed)
                 return 0;
         const Text accountable = miss_accountable(tx, s, r, events, count);
@@ -174,8 +171,7 @@ int case_measure(Txn *tx, const Subject *s, CaseEvent *event)
         const Text owner = event->owner.data ? event->owner : c->owner;
         const bool begins = measure_begins(c, event);
         Measure *m = &event->measure;
-        const bool may_begin_attempt =
-                event->kind == EVENT_CONTACT || event->kind == EVENT_CLOSE || event->kind == EVENT_AMEND;
+        const bool may_begin_attempt = event->kind == EVENT_CONTACT || event->kind == EVENT_CLOSE || event->kind == EVENT_AMEND;
         if (begins || !text_equal(owner, c->owner) || wall_is_set(event->window_ends_at) ||
             (may_begin_attempt && !text_equal(owner, deadline_current(c).rep)))
                 m->unit = party_unit(roster, roster_party(roster, owner, tx->now), tx->now);

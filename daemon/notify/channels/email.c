@@ -227,16 +227,14 @@ static const char *line_style(const Wording *wording, Text line)
 /* As wide as the text and 52 pixels high, for a thumb. Its own colours, which light and dark backgrounds bear. */
 static void put_button(Buffer *b, Text url, Text label, const char *color, bool is_main)
 {
-        buffer_putf(
-                b,
-                "<tr><td style=\"padding:10px 0 0 0\">" CRLF
-                "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\"><tr>"
-                "<td align=\"center\" bgcolor=\"%s\" style=\"padding:0;border:2px solid %s;border-radius:8px\">" CRLF
-                "<a href=\"" TEXT_F
-                "\" style=\"display:block;padding:12px;color:%s;text-decoration:none;font-weight:bold\">" TEXT_F
-                "</a></td></tr></table></td></tr>" CRLF,
-                is_main ? color : "#ffffff", color, TEXT_ARG(sink_html(b->arena, url)), is_main ? "#ffffff" : color,
-                TEXT_ARG(sink_html(b->arena, label)));
+        buffer_putf(b,
+                    "<tr><td style=\"padding:10px 0 0 0\">" CRLF
+                    "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\"><tr>"
+                    "<td align=\"center\" bgcolor=\"%s\" style=\"padding:0;border:2px solid %s;border-radius:8px\">" CRLF
+                    "<a href=\"" TEXT_F "\" style=\"display:block;padding:12px;color:%s;text-decoration:none;font-weight:bold\">" TEXT_F
+                    "</a></td></tr></table></td></tr>" CRLF,
+                    is_main ? color : "#ffffff", color, TEXT_ARG(sink_html(b->arena, url)), is_main ? "#ffffff" : color,
+                    TEXT_ARG(sink_html(b->arena, label)));
 }
 
 /* A group's member has to take the case before calling, so the link comes first for them. */
@@ -252,12 +250,10 @@ static void put_buttons(Buffer *b, const Delivery *d, const Wording *wording, co
                 put_button(b, wording->link, wording->label, color, true);
         if (wording->phone.data)
                 put_button(b, arena_join(arena, TEXT("tel:"), phone_dialled(arena, wording->phone)),
-                           phrase_with(arena, language, PHRASE("Call %phone%"), { "phone", wording->phone }), color,
-                           !is_link_first);
+                           phrase_with(arena, language, PHRASE("Call %phone%"), { "phone", wording->phone }), color, !is_link_first);
         if (wording->email.data)
                 put_button(b, arena_join(arena, TEXT("mailto:"), sink_mailto(arena, wording->email)),
-                           phrase_with(arena, language, PHRASE("Email %email%"), { "email", wording->email }), color,
-                           !is_link_first);
+                           phrase_with(arena, language, PHRASE("Email %email%"), { "email", wording->email }), color, !is_link_first);
         if (wording->link.data && !is_link_first)
                 put_button(b, wording->link, wording->label, color, false);
 }
@@ -270,13 +266,9 @@ static void put_heading(Buffer *b, const Wording *wording, bool has_value)
         if (is_marked || has_value) {
                 buffer_put_literal(b, "<tr><td style=\"padding:0 0 8px 0;font-size:14px\">");
                 if (is_marked)
-                        buffer_putf(b,
-                                    "<b style=\"padding:3px "
-                                    "10px;border-radius:12px;color:#ffffff;background-color:#9c1f19\">" TEXT_F
-                                    "</b> &nbsp;",
+                        buffer_putf(b, "<b style=\"padding:3px 10px;border-radius:12px;color:#ffffff;background-color:#9c1f19\">" TEXT_F "</b> &nbsp;",
                                     TEXT_ARG(sink_html(b->arena, wording->severe)));
-                buffer_putf(b, TEXT_F "</td></tr>" CRLF,
-                            TEXT_ARG(sink_html(b->arena, has_value ? wording->value : TEXT(""))));
+                buffer_putf(b, TEXT_F "</td></tr>" CRLF, TEXT_ARG(sink_html(b->arena, has_value ? wording->value : TEXT(""))));
         }
         put_row(b, "padding:0 0 8px 0;font-size:22px;line-height:28px;font-weight:bold",
                 text_from_offset(wording->title, is_marked ? mark.len : 0));
@@ -285,8 +277,7 @@ static void put_heading(Buffer *b, const Wording *wording, bool has_value)
 /* Is this value alone in the line? Right-to-left templates put isolation marks around it. */
 static bool line_is(Text line, Text value, Arena *arena)
 {
-        return value.data &&
-               (text_equal(line, value) || text_equal(line, arena_join(arena, TEXT("\u2068"), value, TEXT("\u2069"))));
+        return value.data && (text_equal(line, value) || text_equal(line, arena_join(arena, TEXT("\u2068"), value, TEXT("\u2069"))));
 }
 
 static void put_text(Buffer *b, const Wording *wording, Text body)
@@ -297,8 +288,7 @@ static void put_text(Buffer *b, const Wording *wording, Text body)
                 line = text_trim(line);
                 if (line_is(line, wording->value, b->arena))
                         has_value = true;
-                else if (line.len > 0 && !line_is(line, wording->phone, b->arena) &&
-                         !line_is(line, wording->email, b->arena))
+                else if (line.len > 0 && !line_is(line, wording->phone, b->arena) && !line_is(line, wording->email, b->arena))
                         put_row(&rows, line_style(wording, line), line);
         }
         put_heading(b, wording, has_value);
@@ -334,8 +324,7 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
                     "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\">"
                     "<tr><td style=\"padding:16px\">" CRLF
                     "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\" "
-                    "style=\"max-width:600px;overflow-wrap:anywhere;font-family:Arial,Helvetica,sans-serif;font-size:"
-                    "16px;line-height:"
+                    "style=\"max-width:600px;overflow-wrap:anywhere;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:"
                     "24px\">" CRLF,
                     language_tag(delivery_language(d)),
                     language_is_from_right(delivery_language(d)) ? " dir=\"rtl\"" : "",
@@ -353,10 +342,8 @@ static Text part_html(const Delivery *d, const Wording *wording, Text small_prin
         if (small_print.len > 0)
                 put_row(&b, "padding:12px 0 0 0;font-size:13px;line-height:18px;opacity:0.7", small_print);
         if (d->about->customer)
-                buffer_putf(&b,
-                            "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a href=\"" TEXT_F "\">" TEXT_F
-                            "</a></td></tr>" CRLF,
-                            TEXT_ARG(sink_html(arena, d->about->customer->unsubscribe_url)),
+                buffer_putf(&b, "<tr><td style=\"padding:12px 0 0 0;font-size:13px\"><a href=\"" TEXT_F "\">" TEXT_F
+                            "</a></td></tr>" CRLF, TEXT_ARG(sink_html(arena, d->about->customer->unsubscribe_url)),
                             TEXT_ARG(sink_html(arena, unsubscribe_label(d))));
         buffer_put_literal(&b, "</table></td></tr></table>" CRLF "</body></html>" CRLF);
         return buffer_text(&b);
@@ -378,8 +365,8 @@ static void put_calendar(Buffer *b, const char *id, CalendarEntry entry)
 {
         buffer_putf(b,
                     CRLF "--=_m%s" CRLF "Content-Type: text/calendar; charset=utf-8; method=%s" CRLF
-                         "Content-Disposition: attachment; filename=appointment.ics" CRLF
-                         "Content-Transfer-Encoding: quoted-printable" CRLF CRLF,
+                    "Content-Disposition: attachment; filename=appointment.ics" CRLF
+                    "Content-Transfer-Encoding: quoted-printable" CRLF CRLF,
                     id, entry.method);
         put_quoted(b, entry.text);
         buffer_putf(b, CRLF "--=_m%s--" CRLF, id);
@@ -396,8 +383,7 @@ static Text email_message(const Delivery *d, WallTime now, Arena *arena)
         const CalendarEntry entry = calendar_entry_make(d, arena);
         put_headers(&b, d, &wording, now);
         if (entry.method)
-                buffer_putf(&b, "Content-Type: multipart/mixed;" CRLF " boundary=\"=_m%s\"" CRLF CRLF "--=_m%s" CRLF,
-                            id, id);
+                buffer_putf(&b, "Content-Type: multipart/mixed;" CRLF " boundary=\"=_m%s\"" CRLF CRLF "--=_m%s" CRLF, id, id);
         buffer_putf(&b, "Content-Type: multipart/alternative;" CRLF " boundary=\"=_%s\"" CRLF CRLF, id);
         put_part(&b, id, "text/plain", part_text(d, &wording, small_print, arena));
         put_part(&b, id, "text/html", part_html(d, &wording, small_print, arena));

@@ -205,10 +205,8 @@ static FigureKind subset_kind(Subset subset)
                 [SUBSET_OVERDUE] = { "overdue", .title = PHRASE("Overdue") },
                 [SUBSET_CONTACTED] = { "contacted", .title = PHRASE("Contacted") },
                 [SUBSET_UNRESOLVED] = { "unresolved", .title = PHRASE("Unresolved") },
-                [SUBSET_CONTACTED_BY_AGE +
-                        AGE_WEEK] = { "contacted-week", .title = PHRASE("Contacted in the last 7 days") },
-                [SUBSET_CONTACTED_BY_AGE +
-                        AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_WEEK] = { "contacted-week", .title = PHRASE("Contacted in the last 7 days") },
+                [SUBSET_CONTACTED_BY_AGE + AGE_MONTH] = { "contacted-month", .title = PHRASE("Contacted 7 to 29 days ago") },
                 [SUBSET_CONTACTED_OLDER] = { "contacted-older", .title = PHRASE("Contacted 30 or more days ago") },
         };
         const FunnelItem item = (FunnelItem)(subset - SUBSET_FUNNEL);
@@ -263,8 +261,7 @@ bool fact_is_in(const Fact *f, FactPart parts, Subset subset, WallTime now)
                 return subset == SUBSET_RESOLUTIONS_MISSED || fact_has_no(f, now);
         fact_values(f, parts, now, values);
         if (subset < SUBSET_CASES)
-                return FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? fabs(values[subset]) > 0
-                                                                       : !isnan(values[subset]);
+                return FIGURE_KINDS[subset].quantity == QUANTITY_MONEY ? fabs(values[subset]) > 0 : !isnan(values[subset]);
         if (subset == SUBSET_MISSED)
                 return values[FIGURE_IN_TIME] < 1;
         return subset == SUBSET_CASES || (subset == SUBSET_DELAYED ? fact_is_delayed(f) : fact_is_excused(f));
@@ -293,8 +290,7 @@ void figures_write(JsonWriter *w, const Figures *figures, const Notation *notati
         figures_write_labelled(w, figures, NULL, TEXT_NONE, notation);
 }
 
-void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label,
-                            const Notation *notation)
+void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *key, Text label, const Notation *notation)
 {
         give_way(); /* there may be thousands of groups */
         json_members(w, J_TEXT("name", figures->name), J_INTEGER("cases", figures->cases),
@@ -307,8 +303,7 @@ void figures_write_labelled(JsonWriter *w, const Figures *figures, const char *k
                 if (key && id == FIGURE_CONFIRMED) /* its published place among the CSV columns */
                         json_field_text(w, key, label);
                 if (id == FIGURE_KEPT_CONFIRMED) /* likewise */
-                        json_members(w, J_INTEGER("contacted", figures->contacted),
-                                     J_INTEGER("unresolved", figures->unresolved),
+                        json_members(w, J_INTEGER("contacted", figures->contacted), J_INTEGER("unresolved", figures->unresolved),
                                      J_INTEGER("contacted_week", figures->contacted_by_age[AGE_WEEK]),
                                      J_INTEGER("contacted_month", figures->contacted_by_age[AGE_MONTH]),
                                      J_INTEGER("contacted_older", figures->contacted_by_age[AGE_OLDER]));
@@ -324,8 +319,7 @@ void figures_funnel_write(JsonWriter *w, const FigureTable *table, int64_t at_le
         funnel_write(w, &table->funnel, at_least,
                      first->is_enough && share.data
                              ? phrase_with(words, notation->language,
-                                           PHRASE("Of those who answered, %share% said yes the first time."),
-                                           { "share", share })
+                                           PHRASE("Of those who answered, %share% said yes the first time."), { "share", share })
                              : TEXT_NONE,
                      notation);
 }
@@ -341,10 +335,8 @@ void definitions_write(JsonWriter *w, const Figures *figures, const Figures *ear
                 const FigureId base = id == FIGURE_NOT_ASKED ? id : FIGURE_ANSWERED;
                 json_field_bool(w, "is_hidden", id >= FIGURE_RECOVERY_CONFIRMED && figures->of[base].moments.n == 0);
                 const Figure *now = &figures->of[id], *then = &earlier->of[id];
-                json_field_text(w, "trend",
-                                now->is_enough && then->is_enough
-                                        ? text_from(estimate_trend(then->estimate, now->estimate))
-                                        : TEXT_NONE);
+                json_field_text(w, "trend", now->is_enough && then->is_enough ? text_from(estimate_trend(then->estimate, now->estimate))
+                                                                              : TEXT_NONE);
                 json_key(w, "figure");
                 figure_write(w, figures, id, notation);
                 json_key(w, "earlier");
