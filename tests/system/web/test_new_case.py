@@ -8,7 +8,8 @@ import io
 import pytest
 from harness.chats import secret_file
 from harness.company import Company, complaint
-from harness.core import CtlError, Env
+from harness.core import CtlError, Env, eventually
+from storage.test_restore import replace_database
 
 from web.test_api import System, token_of
 
@@ -74,3 +75,18 @@ def test_staff_enter_complaints_that_count_in_no_score(env: Env) -> None:
     assert company.ctl("scores") | timeless == scores
     company.ctl("audit")
     company.ctl("status", "--check")
+
+
+def test_a_restore_keeps_the_complaints_of_its_backup_and_a_clean_audit(env: Env) -> None:
+    company, backup = Company(env), env.folder / "backup"
+    company.main["kafka.group"] = company.topic
+    company.start(complaint("Maria", "ana"))
+    company.ctl("open", "--by", "ana", "--name", "Early", "--comment", "Late", "--customer", "Early")
+    company.ctl("backup", backup)
+    company.ctl("open", "--by", "ana", "--name", "Lost", "--comment", "Late", "--customer", "Lost")
+    company.produce(complaint("Olga", "ben"))
+    replace_database(env, company.daemon, backup)
+    company.start()
+    eventually(lambda: {case["customer"] for case in company.ctl("cases")} == {"Maria", "Early", "Olga"}, "Kafka is read again")
+    assert company.ctl("open", "--by", "ana", "--name", "Lost", "--comment", "Late", "--customer", "Lost")["case"]["number"] == 4
+    assert company.ctl("audit")["missing"] == []
