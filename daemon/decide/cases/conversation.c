@@ -7,11 +7,13 @@
 #include "cases/owners.h"
 #include "outbox/customer.h"
 #include "rules/threat.h"
+#include "text/grapheme.h"
 #include "text/outside.h"
 #include "text/phrase.h"
 
 enum {
-        QUOTED_CHARACTERS = 200
+        QUOTED_CHARACTERS = 200,
+        SMS_CHARACTERS_MAX = 1000, /* gateways take 1,600, with the heading and the link */
 };
 
 /* ---- what awaits an answer -------------------------------------------------------------------------------------- */
@@ -140,6 +142,8 @@ int resolve_message(Txn *tx, Subject *s, Act *act, CaseEvent *event)
                 return r;
         if (text_trim(act->note).len == 0)
                 return act_reject(act, "text", PHRASE("write a message"));
+        if (!customer_uses_email(tx->config) && grapheme_count(tx->arena, act->note) > SMS_CHARACTERS_MAX)
+                return act_reject(act, "text", PHRASE("Please shorten your text."));
         if (memmem(act->note.data, act->note.len, pages.data, pages.len))
                 return act_reject(act, "text",
                                   PHRASE("remove the link to the case: the customer could act in your name with it"));

@@ -3,6 +3,7 @@
 
 #include "cases/events.h"
 #include "cases/inputs.h"
+#include "rules/threat.h"
 #include "store/cases.h"
 #include "store/events.h"
 #include "text/outside.h"
@@ -88,7 +89,8 @@ static int words_resolve(Txn *tx, Subject *s, Act *act, Text words, CaseEvent *e
         const int count = store_events(tx->store, s->c.number, PAGE_ALL, tx->arena, &newest);
         if (count < 0)
                 return count;
-        if (text_is(act->channel, CHANNEL_AUTOMATIC))
+        if (text_is(act->channel, CHANNEL_AUTOMATIC) &&
+            !threat_find(threat_finder_new(tx->arena), act->note, tx->arena).data)
                 return count < AUTOMATIC_EVENTS_MAX ? 0 : act_reject(act, "comment", "the case has too many events");
         const int unanswered = unanswered_find(newest, count, 0, &first);
         const bool is_new_yes =

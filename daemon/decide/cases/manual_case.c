@@ -6,7 +6,9 @@
 #include "store/case_scan.h"
 #include "store/id.h"
 #include "text/grapheme.h"
+#include "text/sink.h"
 #include "txn/contact_details.h"
+#include "values/contact_address.h"
 #include "values/placeholder.h"
 
 enum {
@@ -141,23 +143,38 @@ int complaint_inherit(Txn *tx, const Case *c, Response *r)
 
 /* ---- the response ------------------------------------------------------------------------------------------------ */
 
-/* Every case needs a customer ID, by which it can be erased. A phone number loses its notation, so that it joins. */
-static Text customer_derive(const StaffComplaint *complaint, Arena *arena)
+/* The ID in the case that last wrote to this address, unless that has been corrected since. Absent: there is none. */
+static int customer_of_email(Txn *tx, Text email, Text *ret)
 {
-        const Text phone = complaint->values[COMPLAINT_PHONE];
-        if (complaint->values[COMPLAINT_EMAIL].data)
-                return complaint->values[COMPLAINT_EMAIL];
-        if (!phone.data)
-                return arena_textf(arena, "manual-%016llx",
-                                   (unsigned long long)text_hash(complaint->values[COMPLAINT_KEY]));
-        Buffer b = buffer_in(arena);
-        for (size_t i = 0; i < phone.len; i++)
-                if (char_is_digit(phone.data[i]) || phone.data[i] == '+')
-                        buffer_put_char(&b, phone.data[i]);
-        return buffer_text(&b);
+        Subject s;
+        int64_t number;
+        int r = customer_case_of_address(tx, email, &number);
+        if (r < 0 || number == 0 || (r = subject_load(tx, number, true, &s)) < 0)
+                return r;
+        if (text_equal(customer_address_hash(tx, &s), customer_address_digest(tx, email)))
+                *ret = arena_text(tx->arena, s.c.customer);
+        subject_done(&s);
+        return 0;
 }
 
-static Response *response_build(const Txn *tx, const Act *act, int64_t serial, Arena *arena)
+/* Every case needs a customer ID, by which it joins and can be erased. A phone number loses its notation. */
+static int customer_derive(Txn *tx, const StaffComplaint *complaint, Text *ret)
+{
+        const Text email = complaint->values[COMPLAINT_EMAIL], phone = complaint->values[COMPLAINT_PHONE];
+        const Text number = phone_normalise(phone, tx->config->customers.calling_code, tx->arena);
+        Text known = TEXT_NONE;
+        const int r = email.data ? customer_of_email(tx, email, &known) : 0;
+        if (known.data || email.data)
+                *ret = known.data ? known : email;
+        else if (phone.data)
+                *ret = number.data ? number : phone_dialled(tx->arena, phone);
+        else
+                *ret = arena_textf(tx->arena, "manual-%016llx",
+                                   (unsigned long long)text_hash(complaint->values[COMPLAINT_KEY]));
+        return r;
+}
+
+static Response *response_build(const Txn *tx, const Act *act, Text customer, int64_t serial, Arena *arena)
 {
         const Text *values = act->complaint->values;
         Response *r = arena_new_of(arena, Response);
@@ -172,8 +189,7 @@ static Response *response_build(const Txn *tx, const Act *act, int64_t serial, A
         for (ComplaintField f = 0; f < COMPLAINT_FIELD_MAX; f++)
                 if (FIELDS[f].field != FIELDS_MAX)
                         text_set(r, FIELDS[f].field, values[f]);
-        if (!values[COMPLAINT_CUSTOMER].data)
-                text_set(r, FIELD_CUSTOMER, customer_derive(act->complaint, arena));
+        text_set(r, FIELD_CUSTOMER, customer);
         return r;
 }
 
@@ -259,11 +275,14 @@ static int complaint_record(Txn *tx, Act *act)
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         const int64_t reopened = tx->batch->result.figures.reopened;
         int64_t serial;
+        Text customer = act->complaint->values[COMPLAINT_CUSTOMER];
         int r = store_manual_serial(tx->store, &serial);
+        if (r >= 0 && !customer.data)
+                r = customer_derive(tx, act->complaint, &customer);
         if (r < 0)
                 return r;
         Answer answer = { .memory = memory,
-                          .response = response_build(tx, act, serial + 1, memory),
+                          .response = response_build(tx, act, customer, serial + 1, memory),
                           .source = &SOURCE_MANUAL,
                           .entry = act };
         rule_choose(tx, act->complaint->values[COMPLAINT_SEVERITY], &answer);

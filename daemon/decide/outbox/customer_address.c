@@ -79,12 +79,15 @@ Text customer_address_digest(const Txn *tx, Text address)
 
 bool customer_address_has_hash(const Txn *tx, const Subject *s, Text hash)
 {
-        Text spellings[PHONE_SPELLINGS_MAX + 2];
+        Text spellings[PHONE_SPELLINGS_MAX + 3];
         const Text address = customer_address(tx->config, s->response, tx->arena);
         size_t count = earlier_spellings(tx, address, spellings);
-        spellings[count++] = address;
-        if (s->response && !customer_uses_email(tx->config))
-                spellings[count++] = phone_dialled(tx->arena, response_text(s->response, FIELD_PHONE));
+        if (s->response) { /* the channel may have changed since */
+                const Text phone = response_text(s->response, FIELD_PHONE);
+                spellings[count++] = email_normalise(response_text(s->response, FIELD_EMAIL), tx->arena);
+                spellings[count++] = phone_normalise(phone, tx->config->customers.calling_code, tx->arena);
+                spellings[count++] = phone_dialled(tx->arena, phone);
+        }
         for (size_t i = 0; i < count; i++)
                 if (spellings[i].data && text_equal(spelling_digest(tx, spellings[i]), hash))
                         return true;
@@ -102,6 +105,11 @@ bool customer_address_is_staffs(const Txn *tx, Text address)
 {
         const Roster *roster = &tx->config->roster;
         const Text wanted = address_normalise(address, tx->arena);
+        const Channel *channel = tx->config->customers.channel;
+        const Text ours[] = { tx->config->inbox.address, channel ? channel->from_address : TEXT_NONE };
+        for (size_t i = 0; i < COUNT_OF(ours); i++)
+                if (ours[i].len > 0 && text_equal(address_normalise(ours[i], tx->arena), wanted))
+                        return true;
         for (const Person *p = roster->persons; p < roster->persons + roster->person_count; p++) {
                 const Text theirs = address_read(tx->config, p->email, p->phone, tx->arena);
                 if (theirs.len > 0 && text_equal(address_normalise(theirs, tx->arena), wanted))

@@ -276,14 +276,17 @@ int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime
         Txn tx = txn_new(session, session_scratch(session), now);
         int r = cluster_begin(&tx);
         if (r >= 0)
-                r = operators_notify_daily(&tx, "customer_refusal_day",
-                                           arena_textf(tx.arena,
-                                                       "a customer's mail was not added to case %lld, which is erased "
-                                                       "or has too many unanswered "
-                                                       "messages. Look for it in the inbox; if it came through "
-                                                       "closedloopctl mail, it was returned. The log has "
-                                                       "any others of today",
-                                                       (long long)case_number));
+                r = operators_notify_daily(
+                        &tx, "customer_refusal_day",
+                        arena_join(
+                                tx.arena, TEXT("a customer's mail was not added to "),
+                                case_number > 0
+                                        ? arena_textf(tx.arena,
+                                                      "case %lld, which is erased or has too many unanswered messages",
+                                                      (long long)case_number)
+                                        : TEXT("any case: its reply address is from before a restore, or damaged"),
+                                TEXT(". Look for it in the inbox; if it came through closedloopctl mail, it was "
+                                     "returned. The log has any others of today")));
         return cluster_end(&tx, r);
 }
 

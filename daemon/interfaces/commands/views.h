@@ -231,7 +231,8 @@ static const char WHY[] =
 static const char OPENED[] =
         "{*data}{?repeated}recorded before: {/}case {case.number} "
         "{?repeated}is {case.state}{;}{?reopened}was reopened{;}{?joined}of this customer has the complaint added{;}was opened{/}{/}{/}"
-        ", owner {case.owner}{?case.state=open}, call by {case.window_ends_at:time}{/}\n{/}";
+        ", owner {case.owner}{?case.state=open}, call by {case.window_ends_at:time}{/}\n"
+        "{?case.customer}customer ID: {case.customer:log}\n{/}{/}";
 
 /* Who has mistyped a number sees whose case it was, and how to take it back. */
 static const char ACT[] =
@@ -406,7 +407,7 @@ static const char FORGET[] =
         "{?cases}  statistics    scores, times, territory, owner, outcome\n{/}"
         "  a marker      to reject their earlier responses if they are read again\n"
         "\nElsewhere, for others to remove\n"
-        "{*cases}{*responses}  Kafka         " PLACE ", response {response:log}\n{/}{/}"
+        "{*cases}{*responses}{?topic!=" MANUAL_TOPIC "}  Kafka         " PLACE ", response {response:log}\n{/}{/}{/}"
         "{*beside}{?row.topic}  Kafka         {row.topic}/{row.partition} offset {row.record_offset}\n{/}{/}"
         "{*dead_letters}  Kafka         {~}" PLACE "{?elsewhere.dead_letter_topic}, and its copy in "
         "{elsewhere.dead_letter_topic}{/}{/}\n{/}"
@@ -420,7 +421,7 @@ static const char FORGET[] =
         "the archives of that as long as these are kept{/}\n{/}"
         "{*copies}  copy          {.}\n{/}"
         "{*backups}  backup        {.}\n{/}"
-        "  backups       {~}all made until now{?last_backup}, the last one {last_backup}{/}; after restoring one, give "
+        "  backups       {~}all made until now{?last_backup}, such as {last_backup}{/}; after restoring one, give "
         "this command again{/}\n{/}{/}";
 
 /* ---- Kafka and configuration ------------------------------------------------------------------------------------ */

@@ -264,6 +264,10 @@ static void on_addressee(Request *q)
                 d->reply.person = d->sender;
                 d->reply.said = message_reply_outdated(&d->reply);
                 letter_work(d, answer_run);
+        } else if (to->is_outdated && !d->mail.is_report && d->config->customers.channel) {
+                ignored_log(d, "its reply address is from before a restore, or damaged");
+                d->fate = MAIL_REFUSED;
+                letter_work(d, refusal_run);
         } else if (!to->person) {
                 ignored_log(d, "it has no valid reply address");
                 mail_end(d, true);

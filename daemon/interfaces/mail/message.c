@@ -45,12 +45,14 @@ static bool has_automatic_subject(Text subject)
         return false;
 }
 
-/* A ticket system marks what its users write as auto-generated, and a person can be out of office in their own words. */
+/* A ticket system marks what its users write as auto-generated or bulk, and a person can be out of office in their own words. */
 static bool may_be_personal(const MailHeaders *headers, Text subject, Arena *arena)
 {
         const Text submitted = header_word(header_find(headers, "Auto-Submitted"), arena);
         if (has_automatic_subject(subject))
                 return submitted.len == 0 && !memchr(subject.data, ':', subject.len);
+        if (text_is(header_word(header_find(headers, "Precedence"), arena), "bulk"))
+                return submitted.len == 0 || text_is(submitted, "no");
         return text_is(submitted, "auto-generated");
 }
 

@@ -355,7 +355,7 @@ Text words_new(Text text, Text known, Text sender, Text sender_name, Arena *aren
                 buffer_putf(&unquoted, TEXT_F "\n", TEXT_ARG(line_unquoted(line)));
         known = skeleton_of(known, arena);
 
-        bool is_below_quote = false, was_blank = true;
+        bool is_below_quote = false, was_blank = true, was_known = false;
         size_t skipped = 0;
         for (Text rest = buffer_text(&unquoted), plain, here = rest; text_split(&text, '\n', &line) && text_split(&rest, '\n', &plain); here = rest) {
                 arena_reset(scratch);
@@ -370,8 +370,9 @@ Text words_new(Text text, Text known, Text sender, Text sender_name, Arena *aren
                 }
                 const Text letters = skeleton_of(plain, scratch);
                 const bool is_known = (is_below_quote || is_quoted(line)) && plain.len > 0 &&
-                                      (letters.len == 0 ? text_has(plain, TEXT("customer/")) || !text_has(plain, TEXT("http")) : text_has(known, letters) && (is_quoted(line) || letters.len >= UNMARKED_BYTES_MIN));
+                                      (letters.len == 0 ? was_known || text_has(plain, TEXT("customer/")) || !text_has(plain, TEXT("http")) : text_has(known, letters) && (is_quoted(line) || letters.len >= UNMARKED_BYTES_MIN));
                 const bool is_blank = plain.len == 0;
+                was_known = is_blank ? was_known : is_known && letters.len > 0; /* a link below its label is ours, however rewritten */
                 if (skipped > 0)
                         skipped--;
                 else if (!is_known && !(is_blank && was_blank) && !is_rule(plain) && !is_signature(plain, scratch)) {

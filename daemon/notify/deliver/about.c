@@ -436,6 +436,8 @@ Text delivery_small_print(const Delivery *d, Arena *arena)
         const char *more = NULL;
         if (d->about->reader && d->why == RECIPIENT_OWNER && d->about->c->owner_is_group)
                 more = PHRASE("Sent to everybody in the group %group%.");
+        else if (d->about->reader && d->why == RECIPIENT_OWNER && !text_equal(d->recipient, d->about->c->owner))
+                more = d->instead_of.data ? ROLES[RECIPIENT_DELEGATE] : NULL;
         else if (d->about->reader && d->why < COUNT_OF(ROLES))
                 more = ROLES[d->why];
         Text head = phrase_make(arena,

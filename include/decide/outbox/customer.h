@@ -29,7 +29,7 @@ int customer_message_dispatch(Txn *tx, Delivery *row) MUST_CHECK;
 /* The customer allows messages again, and gets the current one. It also ends a stop by staff, and a bounce, which their link has
  * disproved. case_number 0: the link is no longer valid for a case. */
 int customer_resume(Session *session, Text address_hash, int64_t case_number, WallTime now) MUST_CHECK;
-/* Notifies operators, at most once a day. */
+/* Notifies operators, at most once a day. case_number 0: unknown. */
 int customer_mail_refusal_report(Session *session, int64_t case_number, WallTime now) MUST_CHECK;
 
 /* Whether a change of the appointment, which the customer expects, would reach them now. */

@@ -481,7 +481,7 @@ static inline bool case_event_is_nobodys(const CaseEvent *event)
 
 /* Of the customer's EVENT_NOTE by mail, if it is not plainly theirs. Their page does not show these. */
 #define CHANNEL_OTHER_SENDER "other-email" /* from another address than the case's */
-#define CHANNEL_AUTOMATIC "automatic-email" /* probably not written by a person, so it is no work */
+#define CHANNEL_AUTOMATIC "automatic-email" /* probably not written by a person, so it is no work unless it threatens */
 
 /* Also a note, which is what they write on their page or by mail. */
 static inline bool case_event_is_customers(const CaseEvent *event)

@@ -237,7 +237,7 @@ def test_what_reaches_the_inbox_is_a_bounce_or_a_note(env: Env) -> None:
     # Robots make no work. A person's mail does, also without the reply address, and staff never see the link in it.
     reply_to, url = parseaddr(received["Reply-To"])[1], link(received)
     assert reply_to == sender != ADDRESS
-    for number, header in enumerate(("Auto-Submitted: auto-replied", "Subject: Automatic reply: feedback", "Precedence: bulk")):
+    for number, header in enumerate(("Auto-Submitted: auto-replied", "Subject: Automatic reply: feedback", "X-Autoreply: yes")):
         server.deliver(f"From: marta@example.org\nTo: {reply_to}\n{header}\nMessage-ID: <robot{number}@x>\n\nI am away.\n".encode(), to=reply_to)
     server.deliver(f"From: Marta@example.org\nTo: {ADDRESS}\nMessage-ID: <2@example.org>\nSubject: #1 close\n\nSee {url[:60]}\n{url[60:]} too\n".encode())
     shop.mail("ana@example.com", "The customer writes: “close")

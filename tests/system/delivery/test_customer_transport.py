@@ -116,7 +116,7 @@ def test_replies_say_what_the_body_of_a_response_means(env: Env) -> None:
 def test_a_message_that_may_have_arrived_is_repeated_once(env: Env, step: dict) -> None:
     shop = with_sms(env, {"timeout": "1 second"})
     shop.receivers.http("/sms", step)
-    shop.start(complaint("Slow", "ana", phone="07700 900001")).dropped(1, "it may have arrived; not repeated")
+    shop.start(complaint("Slow", "ana", phone="07700 900001")).dropped(1, "it may have arrived, and is not repeated")
     shop.mail("otto@example.com", "it may have arrived")
     assert shop.ctl("retry", "--failed")["queued"] == 0 and len(list(shop.receivers.records("http", "/sms"))) == 2
 

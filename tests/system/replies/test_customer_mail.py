@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 from email.message import EmailMessage
 from email.utils import parseaddr
@@ -62,6 +63,7 @@ def test_only_what_we_sent_is_removed_from_a_reply(env: Env) -> None:
             (f"Thanks.\n{GMAIL}{quoted}> Mornings only", "Thanks.\n\n> Mornings only"),
             *((same, same) for same in ("My booking was:\nFrom: London\nTo: Paris\nDate: 4 January\nI want 300 EUR back.",
                                         "You overcharged me by\n>500 EUR\nfix it", "Kind of late.\nRegards\nCall 07700 900555")),
+            (f"Call.\n{GMAIL}" + re.sub(r"http\S+", "https://scan.example/s/Ab12", quoted) + "https://photos.example/1", "Call.\n\nhttps://photos.example/1"),
             ("Two things\n--\nRefund me", "Two things\nRefund me")):
         assert marta.writes(body) == wanted
     assert marta.writes(f'<p>Too late.</p><div id="divRplyFwdMsg">{OUTLOOK.replace(chr(10), "<br>")}</div>{ours_html}<p>Call me.</p>',
@@ -79,17 +81,21 @@ def test_mail_that_is_not_plainly_the_customers_is_marked_and_a_refusal_is_seen(
     marta.writes("A ticket was filed", Auto_Submitted="auto-generated")
     marta.writes("Ring my mobile", Subject="Out of office this week")
     assert marta.send(marta.mail("Back on Monday", Subject="Automatic reply: hello", Auto_Submitted="auto-generated")) == 0
-    assert len(marta.said()) == 2 and shop.ctl("case", 1)["case"]["follow_ups"] == []
+    marta.writes("Any news?", Precedence="bulk")
+    assert len(marta.said()) == 3 and shop.ctl("case", 1)["case"]["follow_ups"] == []
+    marta.writes("I will cancel my contract.", Auto_Submitted="auto-generated")
+    shop.mail("ana@example.com", "cancel my contract")
+    assert marta.send(marta.mail("Hello?", From="lost@example.org", To=re.sub("[a-z0-9]{6}@", "aaaaaa@", marta.mail("")["To"]))) == 65
+    shop.mail("otto@example.com", "was not added to any case")
 
     assert marta.writes("I spoke to them", From="ana@example.com") == "[From: ana@example.com] I spoke to them"
-    shop.mail("ana@example.com", "The customer writes")
+    shop.mail("ana@example.com", "I spoke to them")
     assert shop.ctl("case", 1)["case"]["state"] == "open"
     marta.writes("My own words")
     assert "My own words" in Page(page).text and not any(words in Page(page).text for words in ("I spoke", "ticket", "mobile"))
 
     shop.ctl("forget", "--customer", "Marta")
     assert marta.send(marta.mail("A new problem")) == 65
-    shop.mail("otto@example.com", "was not added to case 1")
     assert "A long text" in Page(page, [("comment", "A long text")]).text
 
 

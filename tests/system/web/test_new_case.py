@@ -84,9 +84,11 @@ def test_a_restore_keeps_the_complaints_of_its_backup_and_a_clean_audit(env: Env
     company.ctl("open", "--by", "ana", "--name", "Early", "--comment", "Late", "--customer", "Early")
     company.ctl("backup", backup)
     company.ctl("open", "--by", "ana", "--name", "Lost", "--comment", "Late", "--customer", "Lost")
-    company.produce(complaint("Olga", "ben"))
+    company.kafka.produce(company.topic, [complaint("Olga", "ben")])
+    eventually(lambda: len(company.ctl("cases")) == 4, "Olga has a case")
     replace_database(env, company.daemon, backup)
     company.start()
     eventually(lambda: {case["customer"] for case in company.ctl("cases")} == {"Maria", "Early", "Olga"}, "Kafka is read again")
     assert company.ctl("open", "--by", "ana", "--name", "Lost", "--comment", "Late", "--customer", "Lost")["case"]["number"] == 4
     assert company.ctl("audit")["missing"] == []
+    assert "(manual)" not in company.output("forget", "--customer", "Early")
