@@ -46,7 +46,7 @@ static void notice_answer(const CustomerVisit *x, unsigned status, const char *n
         json_object(&w, J_WORD("notice", notice), J_TEXT("privacy_url", x->v->config->customers.privacy_url),
                     J_BOOL("has_page", x->is_valid && !x->is_expired),
                     J_BOOL("can_resume", status == 410 && is_stopped(x)),
-                    J_BOOL("can_unsubscribe", status == 410 && !is_stopped(x)),
+                    J_BOOL("can_unsubscribe", status == 410 && x->address_state != ADDRESS_UNSUBSCRIBED),
                     J_TEXT("unsent", status == 410 ? web_field(x->v->request, "comment") : TEXT_NONE));
         visit_answer_public(x->v, status, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }
@@ -64,7 +64,8 @@ static void page_answer(const CustomerVisit *x)
                                                  : "message"),
                     J_TEXT("comment", web_field(v->request, "comment")), J_TEXT("when", web_field(v->request, "when")),
                     J_BOOL("is_saved", !x->error && visit_parameter(v, "saved").data),
-                    J_BOOL("can_resume", is_stopped(x)), J_BOOL("can_unsubscribe", !is_stopped(x)),
+                    J_BOOL("can_resume", is_stopped(x)),
+                    J_BOOL("can_unsubscribe", x->address_state != ADDRESS_UNSUBSCRIBED),
                     J_TEXT("privacy_url", v->config->customers.privacy_url));
         visit_answer_public(v, x->error ? x->status : 200, PAGE_CUSTOMER_HTML, buffer_text(&b));
 }

@@ -272,7 +272,7 @@ def test_status_states_a_restore_and_operators_are_told_once(env: Env) -> None:
 
 def group_metadata(site: Site) -> bytes:
     """What the broker has stored for the group, from its log."""
-    logs = site.kafka.folder.glob("**/__consumer_offsets-*/*.log")
+    logs = site.kafka.folder.glob("data/__consumer_offsets-*/*.log")
     return b"".join(record for log in logs for record in re.findall(site.topic.encode() + rb".{1,40}closedloopd \w+ \d+ ", log.read_bytes(), re.DOTALL))
 
 
