@@ -154,6 +154,9 @@ void service_overview_ask(Service *s);
 /* problems.c */
 Problems service_problems(const Service *s, Arena *arena);
 void service_problems_notify(Service *s); /* each second */
+/* restart.c */
+void restart_status(const Service *s, JsonWriter *w, Arena *arena);
+void restart_problems_add(const Service *s, Problems *list); /* only if something does not work meanwhile */
 /* status.c */
 bool service_status(Service *s, JsonWriter *w, Arena *arena); /* see commands/tasks.h */
 extern const WebRoute SERVICE_PAGES[];

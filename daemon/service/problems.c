@@ -206,6 +206,7 @@ static void upkeep_look(const Service *s, Problems *list)
                 problems_add(list, NOTICE_PART_KEPT, "the configuration", s->own->rescued, WALL_NONE);
         else if (s->reload_failed)
                 problems_add(list, NOTICE_RELOAD_REFUSED, "the configuration", TEXT_NONE, WALL_NONE);
+        restart_problems_add(s, list);
 }
 
 /* The first problem that only that instance has. */

@@ -199,6 +199,8 @@ const char *sender_test(Sender *s, const Config *config, Text channel_name, Text
         const CustomerPlan *plan = &config->customers;
         if (of_customers && (!plan->channel || (channel != plan->channel && channel != plan->channel->original)))
                 return plan->channel ? "this channel is not customer_messages.channel" : "customer_messages is not configured";
+        if (of_customers && !plan->url.data)
+                return "the customer's page is served only after a restart";
         channel = of_customers ? plan->channel : channel;
         Arena *memory = arena_new(4096);
         if (of_customers && !channel_addresses_by_email(channel) && !phone_normalise(reader->phone, plan->calling_code, memory).data) {

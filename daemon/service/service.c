@@ -206,7 +206,7 @@ static void service_reload(Service *s, ReloadWish wish, ReloadDone done, void *u
         s->reload_under_way = true;
         if (wish != RELOAD_PLAN)
                 (void)sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%lld", (long long)clock_mono().us);
-        int r = config_load(s->config_path, clock_wall(), report, &reload->config);
+        int r = config_reload(s->own, clock_wall(), report, &reload->config);
         if (r >= 0 && service_is_shared(s) != (reload->config->postgresql.conninfo.data != NULL)) {
                 report_error(report, text_from(s->config_path), 0, "changing the database type needs a restart");
                 r = -EINVAL;

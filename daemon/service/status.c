@@ -472,6 +472,7 @@ bool service_status(Service *s, JsonWriter *w, Arena *arena)
         json_members(w, J_BOOL("starting", kafka_health(s) == KAFKA_CONNECTING),
                      J_BOOL("all_shadow", all_is_shadow(&s->config->routes)));
         times_status(s, w);
+        restart_status(s, w, arena);
         company_status(s, w);
         kafka_status(s, w);
         json_field_text(w, "store", text_from(store[0] ? store : "ok"));

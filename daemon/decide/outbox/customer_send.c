@@ -18,6 +18,7 @@ enum {
         LINK_DAYS_VALID = 30,
         DAY_BEGINS = 8, /* hours, for an SMS that is late */
         DAY_ENDS = 21,
+        RESTART_POLL_SECONDS = 10,
 };
 
 /* A row that is due, with all that is looked up for it. */
@@ -377,6 +378,10 @@ int customer_message_dispatch(Txn *tx, Delivery *row)
                 return outbox_postpone(tx, row, wall_add(tx->now, txn_clock_in_doubt(tx) ? SPAN_MINUTE : SPAN_SECOND));
         if (wall_since(tx->now, row->due_at).us > patience.us)
                 return message_drop(tx, row, PHRASE("it has waited too long"));
+        if (!plan->url.data) {
+                row->detail = TEXT("waits: the customer's page is served only after a restart");
+                return outbox_postpone(tx, row, wall_add(tx->now, span_times(SPAN_SECOND, RESTART_POLL_SECONDS)));
+        }
 
         CLEANUP(arena_freep) Arena *memory = arena_new(4096);
         Subject s = { .memory = memory };

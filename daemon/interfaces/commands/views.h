@@ -561,6 +561,7 @@ static const char STATUS[] =
         "{~13}closedloopd  {version}, up {uptime_seconds:clock}, {answers_read:+response} read{/}\n"
         "{~13}config       {?configuration}{configuration}, {/}loaded {configuration_loaded_at}"
         "{?last_reload_successful}{;}; the last reload was refused{/}{/}\n"
+        "{?restart_needed}{~13}restart      needed to apply {*restart_needed}{.}{,}{/}{/}\n{/}"
         "{*instances}{~13}instance     {name}{?is_this} (this one){/}: {version}, seen {seen_at}, files {files}"
         "{?differs} (NOT ACTIVE){/}{?state.clock}; its clock is {state.clock}{/}{/}\n"
         "{?state.partitions}{~13}  reads      {state.reads}; {state.lag} behind{/}\n{/}"

@@ -567,6 +567,9 @@ static void daemon_look(Doctor *d)
                      "running, but it refuses the status request");
         else if (json_is_true(json_get(status, TEXT("well"))))
                 find(d, LEVEL_OK, "daemon", NULL, "running and healthy");
+        for (JsonWalk key = json_walk(json_get(status, TEXT("restart_needed"))); json_next(&key);)
+                find(d, LEVEL_WARNING, "daemon", notice_row(NOTICE_RESTART_NEEDED)->cure,
+                     "a restart is needed to apply " TEXT_F, TEXT_ARG(json_text(key.value)));
         for (JsonWalk problem = json_walk(json_get(status, TEXT("troubles"))); json_next(&problem);) {
                 Text what = json_text(json_get(problem.value, TEXT("what"))),
                      detail = json_text(json_get(problem.value, TEXT("words")));

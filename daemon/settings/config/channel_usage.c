@@ -31,7 +31,7 @@ void load_channel_usage(Loader *l)
 /* A webhook that is not a text message leads to a system, which has its own way to record a call. */
 static bool offers_response(const Config *config, const Channel *channel)
 {
-        return config->web.url.data || config->inbox.address.data || channel->has_buttons ||
+        return config->web.listen.data || config->inbox.address.data || channel->has_buttons ||
                (channel->driver->is_system && !channel->needs_phone);
 }
 

@@ -113,11 +113,17 @@ static Text written(const Setting *group, const Option *option, Arena *arena)
         return buffer_text(&b);
 }
 
+static bool needs_restart(const Config *config, const Option *o)
+{
+        const bool is_link = strcmp(o->path, "web.url") == 0 || strcmp(o->path, "customer_messages.url") == 0;
+        return o->kind != OPTION_GROUP && (o->needs_restart || (is_link && config->web.awaits_restart));
+}
+
 Text config_restart_keys(const Config *running, const Config *next, Arena *arena)
 {
         Buffer b = buffer_in(arena);
         for (const Option *o = OPTIONS; o < OPTIONS + OPTION_COUNT; o++)
-                if (o->needs_restart && o->kind != OPTION_GROUP &&
+                if (needs_restart(next, o) &&
                     !text_equal(written(running->tree->main, o, arena), written(next->tree->main, o, arena)))
                         buffer_putf(&b, "%s%s", b.len > 0 ? ", " : "", o->path);
         return b.len > 0 ? buffer_text(&b) : TEXT_NONE;

@@ -75,6 +75,8 @@ static void urls_read(Loader *l, const Setting *group, CustomerPlan *plan)
         if (fault)
                 setting_error(l, url, "customer_messages.url %s", fault);
         plan->url = url ? url->text : l->config->web.url;
+        if (url && l->config->web.awaits_restart)
+                plan->url = arena_text(l->arena, l->purpose.running->customers.url);
         while (text_ends(plan->url, TEXT("/")))
                 plan->url.len--;
 

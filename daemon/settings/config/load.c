@@ -309,9 +309,15 @@ int config_load(const char *path, WallTime now, Report *report, Config **ret)
         return config_make(path, now, NULL, (Purpose){ 0 }, report, ret);
 }
 
+int config_reload(const Config *running, WallTime now, Report *report, Config **ret)
+{
+        return config_make(running->path.data, now, NULL, (Purpose){ .running = running }, report, ret);
+}
+
 int config_load_edition(const Config *own, Edition edition, WallTime now, Report *report, Config **ret)
 {
-        return config_make(own->path.data, now, NULL, (Purpose){ .own = own, .edition = edition }, report, ret);
+        return config_make(own->path.data, now, NULL, (Purpose){ .own = own, .edition = edition, .running = own }, report,
+                           ret);
 }
 
 Config *config_load_partial(const char *path, WallTime now)

@@ -318,6 +318,18 @@ static void certificate_read(Loader *l, const Setting *web)
         l->config->web.certificate = found;
 }
 
+/* A reload opens no listener, so a URL that comes with a new one would lead nowhere until the restart. */
+static void listener_compare(Loader *l, WebAccess *access)
+{
+        const Config *running = l->purpose.running;
+        const Text scheme = access->certificate.chain.data ? TEXT("https://") : TEXT("http://");
+        const Text wanted = access->listen.data ? arena_join(l->arena, scheme, access->listen) : TEXT_NONE;
+        access->served = running ? arena_text(l->arena, running->web.served) : wanted;
+        access->awaits_restart = running && wanted.data && !text_equal(wanted, access->served);
+        if (access->awaits_restart)
+                access->url = arena_text(l->arena, running->web.url);
+}
+
 static void web_read(Loader *l)
 {
         const Setting *web = setting_get(l->tree->main, "web"), *url = setting_get(web, "url");
@@ -334,6 +346,7 @@ static void web_read(Loader *l)
         user_header_read(l, web);
         certificate_read(l, web);
         trusted_proxy_read(l, web, "web", &access->proxy);
+        listener_compare(l, access);
 }
 
 static void intake_listener_read(Loader *l)

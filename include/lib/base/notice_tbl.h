@@ -82,7 +82,7 @@
         X(RESTART_NEEDED, WARNING, "ee176a08641e45c689cd25e3d204c65f", \
           "a restart is needed to apply a change", \
           "A reload changed options that are read only at startup.", \
-          "Run systemctl restart closedloopd when convenient; a restart loses nothing.") \
+          "Run systemctl restart closedloopd; a restart loses nothing.") \
         X(CONTROL_GROUP_UNKNOWN, WARNING, "22ae45ec266547579781d4bc36bfc8e8", \
           "the group of the control socket does not exist", \
           "control.group names an unknown system group. Only root and the daemon's user can use closedloopctl.", \

@@ -17,6 +17,7 @@
         X(CLOCK_DOUBT,          "clock_suspect",            OWN,       INSTANCE) \
         X(DATABASE_CLOCK,       "database_clock_suspect",   OWN,       SHARED) \
         X(RELOAD_REFUSED,       "reload_failed",            LATER,     INSTANCE) \
+        X(RESTART_NEEDED,       "restart_needed",           LATER,     INSTANCE) \
         X(PART_KEPT,            "config_partly_rejected",   OWN_START, INSTANCE) \
         X(CATCH_ALL_LEFT,       "catch_all_left",           LATER,     SHARED) \
         X(CONFIG_DIFFERS,       "config_differs",           OWN_START, SHARED) \

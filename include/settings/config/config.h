@@ -129,6 +129,8 @@ typedef struct PostgresAccess {
 typedef struct WebAccess {
         Text listen; /* "127.0.0.1:8080"; absent, like url: there is no page */
         Text url;    /* as people reach it, without a slash at its end */
+        Text served; /* the listener that this process has: "https://127.0.0.1:8080"; absent: none */
+        bool awaits_restart; /* the files name another listener, so url is still the previous one, or absent */
         Secret key;
         Secret old_key; /* still believed, not signed with */
         Text user_header; /* in which a login in front of the page says whose mail address it has checked; absent: none */
@@ -184,7 +186,7 @@ typedef struct CustomerPlan {
         bool sends[MESSAGE_MAX];
         Delay ask_after;
         int64_t per_address, per_hour;
-        Text url; /* of the pages, as customers reach them */
+        Text url; /* of the pages, as customers reach them; absent: messages wait for a restart */
         Text privacy_url;
         Text calling_code; /* "+44"; absent: national numbers get no SMS */
         const Language *language; /* where the response names none that is translated */
@@ -357,6 +359,8 @@ typedef struct Config {
 /* 0, or -EINVAL after reporting; -errno for what kept a file from being read is reported as a problem too.
  * Warnings alone do not fail. now: for effective dates ("owners known at load"). */
 int config_load(const char *path, WallTime now, Report *report, Config **ret) MUST_CHECK;
+/* For a reload: links keep leading to the listener that the process has. */
+int config_reload(const Config *running, WallTime now, Report *report, Config **ret) MUST_CHECK;
 /* With these lists of people in place of the files; absent ones are none. */
 int config_load_with(const char *path, WallTime now, const Text lists[LIST_MAX], Report *report, Config **ret) MUST_CHECK;
 /* For a trial of sources, rules and routes, also by somebody who may not read the secrets: no message goes out by it. */

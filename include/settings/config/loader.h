@@ -47,6 +47,7 @@ typedef struct Purpose {
         WallTime since;   /* it is used for the past, too */
         const Config *own; /* of this machine; NULL: the files are read, else ... */
         Edition edition;   /* ... those of this */
+        const Config *running; /* that it replaces in this process; NULL: none */
 } Purpose;
 
 struct Loader {
