@@ -51,8 +51,9 @@ services:
     ports:
       - 127.0.0.1:8080:8080
       - 127.0.0.1:8081:8081
+    # Without --check: a proxy may stop routing to an unhealthy container, although pages and webhooks still work.
     healthcheck:
-      test: [CMD, closedloopctl, status, --check]
+      test: [CMD, closedloopctl, status]
 
   # docker compose run --rm init --preset typeform --webhook typeform
   init:

@@ -7,9 +7,11 @@ import shlex
 import shutil
 import subprocess
 from datetime import UTC, datetime
+from urllib.error import HTTPError
 from urllib.parse import urlsplit
 from urllib.request import Request, urlopen
 
+import pytest
 from files.test_init import PLATFORMS
 from harness.core import CTL, ROOT, Env, Kafka, Skipped, eventually, free_port, instant_text, libconfig
 from harness.machine import checked
@@ -66,14 +68,25 @@ def test_the_documented_steps_lead_from_nothing_to_an_alert(env: Env):
     broker_start(env, local(COMPOSE.read_text()))
     settings = {"store": {"sqlite": str(env.folder / "closedloop.db")}, "control": {"socket": str(env.folder / "control.sock")}}
     (etc / "closedloopd.conf").write_text(local(written) + libconfig(settings))
-    env.daemon(settings | {"metrics": {"listen": local(":9464")}}).start()
+    daemon = env.daemon(settings | {"metrics": {"listen": local(":9464")}}).start()
 
     url = urlsplit(re.search(r"URL +(\S+)", said)[1])
     assert url.netloc == "loop.example.com"
     assert complain(ports[8080], url.path, (etc / "credentials/webhook").read_text().strip()) == 200
     await_alert(receivers, "ana@", "Marta Reis")
-    eventually(lambda: subprocess.run([CTL, "-s", settings["control"]["socket"], "status", "--check"], check=False).returncode == 0,
-               "the health check passes")
+
+    def exit_code(*arguments: str) -> int:
+        return subprocess.run([CTL, "-s", settings["control"]["socket"], *arguments], check=False).returncode
+
+    health_check = re.search(r"test: \[CMD, closedloopctl, (.*)]", COMPOSE.read_text())[1].split(", ")
+    eventually(lambda: exit_code("status", "--check") == 0, "the daemon is healthy")
+    for _ in range(2):
+        with pytest.raises(HTTPError):
+            complain(ports[8080], url.path, "another secret")
+    eventually(lambda: exit_code("status", "--check") == 69, "the refused webhooks are a problem")
+    assert exit_code(*health_check) == 0
+    daemon.kill()
+    assert exit_code(*health_check) == 69
 
 
 def test_the_file_matches_the_compose_schema(env: Env):
