@@ -56,6 +56,7 @@ static void lane_run(void *userdata)
 {
         const ReadLane *lane = userdata;
         const Question *q = lane->running;
+        store_set_time_limit(session_store(lane->session), q->client ? q->config->query_timeout : SPAN_ZERO);
         (void)!session_begin_read(lane->session, q->config); /* if it fails, so does what reads: it says so itself */
         q->call.run(q->call.userdata, lane->session, clock_wall());
         session_end_read(lane->session);

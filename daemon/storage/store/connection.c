@@ -35,6 +35,11 @@ int store_open_reader(Store *store, Store **ret)
         return 0;
 }
 
+void store_set_time_limit(Store *reader, Span limit)
+{
+        reader->db->time_limit = limit;
+}
+
 void store_interrupt(Store *reader)
 {
         reader->db->driver->interrupt(reader->db);

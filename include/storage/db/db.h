@@ -42,6 +42,7 @@ typedef struct Db {
         void *userdata;         /* for codecs */
         Arena *scratch;         /* reset whenever a row is bound */
         bool is_reader, is_shared, has_begun;
+        Span time_limit;  /* see store_set_time_limit() */
         Failure *failure; /* shared between a writer and its readers */
         char error[256];
 

@@ -44,6 +44,9 @@ int store_look_shared(const char *conninfo, const char *password, Arena *arena, 
  * until its store_commit(), however much is written meanwhile. Not for one in memory. On failure the words are
  * store_error(store). To be freed before the store. */
 int store_open_reader(Store *store, Store **ret) MUST_CHECK;
+/* From the next store_begin() on, the caller interrupts the reader after this time, so the connection's own timeouts must
+ * not end a transaction sooner. SPAN_ZERO: nobody does. */
+void store_set_time_limit(Store *reader, Span limit);
 /* From any thread: its transaction ends soon, with -ECANCELED. */
 void store_interrupt(Store *reader);
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 
 from harness.company import Company, complaint
-from harness.core import Env, eventually
+from harness.core import CTL, Env, eventually
 from harness.postgres import Postgres, program
 from web.test_lists import api_client
 from web.test_page import Phone, token
@@ -78,3 +78,15 @@ def test_a_long_read_has_a_time_limit(env: Env) -> None:
         answer = company.daemon.ask("scores")
     assert answer["exit"] == 75 and "store.query_timeout" in answer["reason"] and answer["data"] is None
     eventually(lambda: company.daemon.ask("scores")["exit"] == 0, "the next one has a new connection")
+
+
+def test_a_statement_may_take_as_long_as_the_time_limit(env: Env) -> None:
+    server = env.postgres()
+    company = company_on(env, server)
+    company.main["store"]["query_timeout"] = "10 minutes"
+    company.start()
+    with scores_locked(server):
+        client = subprocess.Popen([CTL, "-s", company.daemon.socket, "scores"], stdout=subprocess.DEVNULL)
+        waited = "SELECT count(*) FROM pg_locks WHERE relation = 'score'::regclass AND waitstart < now() - interval '35 seconds'"
+        eventually(lambda: client.poll() is not None or server.sql(waited) == "1", "it outlasts the timeout of other reads")
+    assert client.wait() == 0

@@ -105,7 +105,9 @@ static void refusal_note(Pgsql *pg, const PGresult *result, const PgsqlRequest *
 
 Span pgsql_patience(const Db *db)
 {
-        return (Span){ db->is_reader ? PATIENCE_MOST_US : 2 * pgsql_stall.us };
+        if (!db->is_reader)
+                return (Span){ 2 * pgsql_stall.us };
+        return (Span){ MAX_OF((int64_t)PATIENCE_MOST_US, db->time_limit.us + SPAN_SECOND.us) };
 }
 
 /* It may be a statement that does take long: the next attempt has more time. */
@@ -219,11 +221,12 @@ static void request_queue(Pgsql *pg, PgsqlRequest request, const BoundValue *mar
 }
 
 /* A reader keeps nobody from their turn, and may think for longer. */
-static void settings_queue(Db *db)
+static void settings_queue(Db *db, bool is_local)
 {
         Pgsql *pg = db->pgsql;
-        Span idle = db->is_reader ? SPAN_MINUTE : pgsql_stall;
-        request_queue(pg, (PgsqlRequest){ &pg->settings }, VALUES(V_INTEGER(pg->is_pooled), V_INTEGER(idle.us / 1000)));
+        const int64_t reader_us = MAX_OF(SPAN_MINUTE.us, is_local ? db->time_limit.us : 0);
+        const int64_t idle_us = db->is_reader ? reader_us : pgsql_stall.us;
+        request_queue(pg, (PgsqlRequest){ &pg->settings }, VALUES(V_INTEGER(is_local), V_INTEGER(idle_us / 1000)));
 }
 
 /* ---- the connection ---------------------------------------------------------------------------------------------- */
@@ -318,7 +321,7 @@ static void session_begin(Db *db)
         round_trip(pg);
         pg->is_pooled = pg->error == 0 && pgsql_integer(process, 0, 0) != PQbackendPID(pg->connection);
         if (!pg->is_pooled)
-                settings_queue(db);
+                settings_queue(db, false);
         round_trip(pg);
 }
 
@@ -369,7 +372,7 @@ void pgsql_send(Db *db, PgsqlRequest request, const BoundValue *marks)
         if (!pg->is_open && pg->request_count == 0 && pg->error == 0) {
                 connection_need(db);
                 if (pg->is_pooled)
-                        settings_queue(db);
+                        settings_queue(db, true);
         }
         request_queue(pg, request, marks);
 }
@@ -396,8 +399,8 @@ void pgsql_start(Db *db, bool writes)
         pgsql_say(db,
                   writes ? "BEGIN ISOLATION LEVEL READ COMMITTED" : "BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY",
                   NULL, NULL);
-        if (pg->is_pooled)
-                settings_queue(db);
+        if (pg->is_pooled || db->time_limit.us > SPAN_MINUTE.us)
+                settings_queue(db, true);
 }
 
 void pgsql_end(Db *db)
