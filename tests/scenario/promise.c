@@ -362,6 +362,8 @@ static bool is_foreseeable(World *w, WallTime until)
         for (size_t i = 0; i < w->behaviour_count; i++)
                 if (w->behaviours[i].fate != FATE_ACCEPTED || w->behaviours[i].takes.us > 0)
                         return false;
+        for (size_t i = 0; i < w->record_count; i++) /* a backlog is grouped, as by `quiet` */
+                late += w->records[i].has_waited;
         for (size_t i = 0; i < w->slow_count; i++)
                 late += w->slow[i].answer_at.us > w->stage.now.us;
         return late == 0 && !quiet_is_on(&w->stage.config->quiet) && !w->in_doubt && !w->clock_waits &&

@@ -210,14 +210,14 @@ static Moment moment_of(World *w, Text text)
         return moment_read(w, words, count);
 }
 
-static WallTime submitted_of(World *w, const StoryLine *line)
+static WallTime date_option(World *w, const StoryLine *line, const char *name, WallTime fallback)
 {
-        Text text = option_of(line, "submitted");
+        Text text = option_of(line, name);
         if (!text.data)
-                return w->stage.now;
+                return fallback;
         Moment m = moment_of(w, text);
         if (!m.has_date)
-                fail(w, "expected a date in submitted");
+                fail(w, "expected a date in %s", name);
         return moment_instant(w, &m);
 }
 
@@ -282,8 +282,12 @@ static void record_judge(World *w, const StoryRecord *record)
                                                           [JUDGED_DEAD] = "unreadable" };
         StoryTopic *topic = topic_of(w, record->topic);
         Place place = { .topic = topic->name, .offset = topic->next_offset, .record_time = record->record_time };
+        Batch *batch = stage_batch(&w->stage);
+        const size_t index = batch->input_count;
         w->verdict = verdicts[stage_record(&w->stage, record->source, &place, record->value)];
-        move_add(stage_batch(&w->stage), topic, record->record_time);
+        if (record->has_waited && index < batch->input_count && batch->inputs[index].kind == INPUT_ANSWER)
+                batch->inputs[index].answer.arrived_at = record->record_time;
+        move_add(batch, topic, record->record_time);
         topic->next_offset++;
 }
 
@@ -307,13 +311,15 @@ static void record_add(World *w, StoryRecord record)
 static void do_answer(World *w, StoryLine *line)
 {
         const Source *source = source_of(w, option_of(line, "source"));
-        WallTime submitted = submitted_of(w, line);
+        const WallTime written = w->venue->is_company ? WALL_NONE : date_option(w, line, "written_at", WALL_NONE);
+        WallTime submitted = date_option(w, line, "submitted", wall_is_set(written) ? written : w->stage.now);
         Text id = arena_text(w->arena, line->stars[0]);
         record_add(w, (StoryRecord){ .id = id,
                                      .topic = arena_text(w->arena, source->topic),
                                      .value = answer_json(w, line, id, submitted),
                                      .source = source,
-                                     .record_time = wall_earlier(submitted, w->stage.now) });
+                                     .record_time = wall_is_set(written) ? written : wall_earlier(submitted, w->stage.now),
+                                     .has_waited = wall_is_set(written) });
 }
 
 static void do_record(World *w, StoryLine *line)

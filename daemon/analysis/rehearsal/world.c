@@ -223,6 +223,7 @@ static void topics_make(World *w)
                 topic->name = arena_text(w->arena, w->stage.config->sources[i].topic);
                 OffsetRow row = { .topic = topic->name, .anchor_offset = -1 };
                 check(w, store_offset_add(store, &row), "add an offset");
+                check(w, store_first_start_set(store, topic->name, w->stage.now), "start a source");
         }
         check(w, store_commit(store), "commit");
 }

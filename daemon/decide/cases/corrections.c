@@ -4,6 +4,7 @@
 
 #include <errno.h>
 
+#include "cases/age.h"
 #include "store/id.h"
 #include "store/scores.h"
 
@@ -94,7 +95,9 @@ int corrections_store(Txn *tx)
                 r = version_store(tx, &scores->versions[i], &changes);
         if (r >= 0)
                 r = store_scores_add(tx->store, &changes);
-        const WallTime expired = wall_sub(txn_trusted_now(tx), span_times(SPAN_DAY, DUPLICATE_DAYS));
+        /* The rest of a backlog may still hold edits. */
+        const WallTime read_to = wall_earlier(txn_trusted_now(tx), scores->versions[0].record_at);
+        const WallTime expired = wall_sub(read_to, span_times(SPAN_DAY, DUPLICATE_DAYS));
         return r < 0 ? r : store_score_versions_expire(tx->store, expired, scores->version_count + EXPIRED_MIN);
 }
 
@@ -120,6 +123,5 @@ int correction_date(Txn *tx, Answer *answer)
                 return found == -ENOENT ? 0 : MIN_OF(found, 0);
         r->submitted = counted.edited_at;
         r->submitted_note = SUBMITTED_EDITED;
-        answer->is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), tx->now);
-        return 0;
+        return age_check(tx, answer, r->submitted, &answer->is_too_old);
 }

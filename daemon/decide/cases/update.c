@@ -8,6 +8,7 @@
  * offset like any other, and has no case. */
 #include <errno.h>
 
+#include "cases/age.h"
 #include "cases/corrections.h"
 #include "cases/erasure.h"
 #include "cases/events.h"
@@ -22,6 +23,9 @@
 
 /* After an outage the rest of an answer may stand in Kafka: so long is left to read it. */
 #define CATCHING_UP SPAN_MINUTE
+
+/* The trail of a waiting response that is older than max_age only because it was read late. */
+#define TRAIL_READ_LATE "{\"read_late\":true}"
 
 #define BIT(field) (UINT64_C(1) << (field))
 static const uint64_t FIELDS_SAID = BIT(FIELD_NPS) | BIT(FIELD_CSAT) | BIT(FIELD_CES) | BIT(FIELD_COMMENT);
@@ -112,8 +116,8 @@ static int row_settle(Txn *tx, ResponseRow *row, Arena *memory)
         JsonWriter writer = json_writer(&trail);
         rules_write_trail(&tx->config->rules, &verdict, r, tx->arena, &writer);
         answer.rules_trail = buffer_text(&trail);
-        WallTime read_at = wall_later(row->recorded_at, wall_sub(tx->now, r->source->settle_at_most));
-        answer.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), read_at);
+        answer.is_too_old = wall_before(wall_add(r->submitted, r->source->max_age), row->recorded_at) &&
+                            !text_is(row->trail, TRAIL_READ_LATE);
         growing_note(tx, r->source, r->id, row->recorded_at, source_grows_for(r->source));
         row->row = 0;
         row->settles_at = WALL_NONE;
@@ -150,6 +154,7 @@ typedef struct Growth {
         bool has_turned;  /* from asking for one to not, or back */
         bool declines;    /* they have just said that they want none */
         WallTime edited_at;
+        bool is_too_old; /* the edit */
 } Growth;
 
 /* Down only while it is the one answer of a customer who waits. */
@@ -161,17 +166,15 @@ static Severity severity_after(const Case *c, const Rule *rule)
 }
 
 /* The customer has just changed what they say, so the response is no longer too old. */
-static bool is_woken(const Txn *tx, const Case *c, const Growth *g)
+static bool is_woken(const Case *c, const Growth *g)
 {
-        const Source *source = config_source(tx->config, g->row.source);
-        return c->state == CASE_OPEN && c->mode == MODE_TOO_OLD && g->rule && (g->fields & FIELDS_SAID) && source &&
-               wall_before(tx->now, wall_add(g->edited_at, source->max_age));
+        return c->state == CASE_OPEN && c->mode == MODE_TOO_OLD && g->rule && (g->fields & FIELDS_SAID) && !g->is_too_old;
 }
 
 /* 1: the event restarts the escalation, whose alert says what has changed. */
 static int escalation_follow(Txn *tx, Subject *s, const Growth *g, CaseEvent *event)
 {
-        const bool wakes = is_woken(tx, &s->c, g);
+        const bool wakes = is_woken(&s->c, g);
         if (g->rule && (wakes || (event->severity > s->c.severity && s->c.mode != MODE_TOO_OLD)))
                 policy_tighten(s, g->rule, event);
         if (wakes) {
@@ -254,8 +257,9 @@ static bool may_change(const Txn *tx, const ResponseRow *row, Response *known, R
         return (row->case_number == 0 || is_in_time) && !is_of_another && !is_older(tx, row, known, r);
 }
 
-static int row_change(Txn *tx, Growth *g, Response *all, const Response *later)
+static int row_change(Txn *tx, Growth *g, Response *all, const Answer *answer)
 {
+        const Response *later = answer->response;
         Verdict verdict;
         Subject s;
         ResponseRow *row = &g->row;
@@ -275,7 +279,9 @@ static int row_change(Txn *tx, Growth *g, Response *all, const Response *later)
                 row->changed_at = later->submitted;
         if (row->case_number == 0)
                 wait_on(tx, all->source, row);
-        int r = row_replace(tx, row, had);
+        int r = age_check(tx, answer, g->edited_at, &g->is_too_old);
+        if (r >= 0)
+                r = row_replace(tx, row, had);
         if (r >= 0)
                 r = retention_track(tx, row->case_number, row->source, row->submitted_at);
         if (r < 0)
@@ -298,6 +304,8 @@ static int first_take(Txn *tx, Answer *answer)
         if (forgotten != 0)
                 return forgotten < 0 ? forgotten : response_skip_duplicate(tx, answer);
         ResponseRow row = response_to_row(tx, answer->response);
+        if (!answer->is_too_old && wall_since(tx->now, row.submitted_at).us > answer->source->max_age.us)
+                row.trail = TEXT(TRAIL_READ_LATE);
         wait_on(tx, answer->source, &row);
         int r = store_response_add(tx->store, &row);
         answer->waits = r > 0;
@@ -312,12 +320,13 @@ int response_ingest(Txn *tx, Answer *answer)
                 growing_note(tx, answer->source, response_text(answer->response, FIELD_CUSTOMER), tx->now,
                              tx->config->reports.second_score);
         }
-        if (source_grows_for(answer->source).us == 0)
-                return answer->rule ? case_on_response(tx, answer) : 0;
+        int r = answer->rule ? age_check(tx, answer, answer->response->submitted, &answer->is_too_old) : 0;
+        if (r < 0 || source_grows_for(answer->source).us == 0)
+                return r >= 0 && answer->rule ? case_on_response(tx, answer) : r;
         CLEANUP(arena_freep) Arena *memory = arena_new(8192);
         Growth g = { 0 };
         Response all;
-        int r = store_response_find(tx->store, answer->source->name, answer->response->id, memory, &g.row);
+        r = store_response_find(tx->store, answer->source->name, answer->response->id, memory, &g.row);
         if (r == -ENOENT) {
                 r = answer->rule ? correction_date(tx, answer) : 0;
                 return r < 0 || !answer->rule ? r : first_take(tx, answer);
@@ -330,5 +339,5 @@ int response_ingest(Txn *tx, Answer *answer)
         answer->is_change = g.fields != 0;
         answer->is_repeated = !answer->is_change;
         tx->batch->result.figures.repeated += answer->is_repeated;
-        return answer->is_change ? row_change(tx, &g, &all, answer->response) : 0;
+        return answer->is_change ? row_change(tx, &g, &all, answer) : 0;
 }

@@ -12,14 +12,39 @@ static bool is_put_by(const Case *c, const Delivery *row)
                text_equal(c->cover.of, row->recipient);
 }
 
+/* Responses that have waited in Kafka for longer than max_age come in their hundreds, so their escalation steps are grouped
+ * even without `quiet`. So are those of the younger responses behind them, while that lasts. */
+typedef enum Backlog {
+        BACKLOG_NONE,
+        BACKLOG_JOINS,
+        BACKLOG_BEGINS,
+} Backlog;
+
+#define BACKLOG_TOGETHER SPAN_MINUTE
+
+static Backlog backlog_of(const Txn *tx, const Case *c, const Delivery *row)
+{
+        if (!c || row->rung < 0 || c->measure.is_woken || txn_clock_in_doubt(tx))
+                return BACKLOG_NONE;
+        const Span late = row->message == MESSAGE_ALERT ? row->late : wall_since(c->opened_at, c->submitted_at);
+        const Source *source = late.us >= BACKLOG_TOGETHER.us ? config_source(tx->config, c->source) : NULL;
+        return !source ? BACKLOG_NONE : late.us > source->max_age.us ? BACKLOG_BEGINS
+               : late.us >= SPAN_HOUR.us ? BACKLOG_JOINS : BACKLOG_NONE;
+}
+
+static bool is_gated(const Txn *tx, const Case *c, const Delivery *row, ListKind kind)
+{
+        return list_is_of_morning(kind) || is_put_by(c, row) || quiet_is_on(&tx->config->quiet);
+}
+
 /* A system and a pager keep a ticket or an incident for each case, which a list would neither open nor end. */
-static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row, bool is_bulk)
+static ListKind gate_kind(const Txn *tx, const Subject *s, const Case *c, const Delivery *row, bool is_bulk,
+                          Backlog backlog)
 {
         ListKind kind = list_kind(row, s->policy);
         if (is_bulk && kind == LIST_KIND_MAX) /* an appointment or commitment that is handed over */
                 kind = LIST_OF_ALERTS;
-        if (row->hold != HOLD_UNASKED || row->attempts > 0 ||
-            !(list_is_of_morning(kind) || is_bulk || is_put_by(c, row) || quiet_is_on(&tx->config->quiet)))
+        if (row->hold != HOLD_UNASKED || row->attempts > 0 || !(is_bulk || backlog || is_gated(tx, c, row, kind)))
                 return LIST_KIND_MAX;
         const Channel *channel = config_channel(tx->config, row->channel);
         if (!roster_person(&tx->config->roster, row->recipient, tx->now))
@@ -39,15 +64,15 @@ static int gate_load(Txn *tx, const Delivery *row, ListKind kind, GateRow *ret)
 }
 
 /* Of a gate that opens by the rules of `quiet`: when, and by which of them. */
-static int gate_opens(Txn *tx, const GateRow *gate, WallTime *ret, Hold *ret_hold)
+static int gate_opens(Txn *tx, const GateRow *gate, Span together, WallTime *ret, Hold *ret_hold)
 {
         const Quiet *quiet = &tx->config->quiet;
         WallTime oldest = WALL_NONE;
         int r = quiet->at_most > 0 ? store_passed_at(tx->store, gate->recipient, tx->now, quiet->at_most, &oldest) : 0;
-        WallTime storm = wall_is_set(gate->passed_at) ? wall_add(gate->passed_at, quiet->together) : tx->now;
+        WallTime storm = wall_is_set(gate->passed_at) ? wall_add(gate->passed_at, together) : tx->now;
         WallTime limit = wall_is_set(oldest) ? wall_add(oldest, quiet->within) : tx->now;
         *ret = wall_later(tx->now, wall_later(storm, limit));
-        *ret_hold = limit.us > wall_later(storm, tx->now).us || quiet->together.us == 0 ? HOLD_LIMIT : HOLD_STORM;
+        *ret_hold = limit.us > wall_later(storm, tx->now).us || together.us == 0 ? HOLD_LIMIT : HOLD_STORM;
         return r;
 }
 
@@ -69,7 +94,7 @@ int outbox_list_admit(Txn *tx, Delivery *list)
         Hold hold;
         int r = gate_load(tx, list, list_kind(list, NULL), &gate);
         if (r >= 0 && list->hold == HOLD_UNASKED && !list_is_of_morning(gate.kind))
-                r = gate_opens(tx, &gate, &list->next_at, &hold);
+                r = gate_opens(tx, &gate, tx->config->quiet.together, &list->next_at, &hold);
         return r < 0 || list->next_at.us > tx->now.us ? r : gate_pass(tx, &gate, list);
 }
 
@@ -133,7 +158,7 @@ static WallTime morning_next(const Txn *tx, const GateRow *gate, const ListSight
                             wall_later(row->due_at, (WallTime){ had.us + 1 }));
 }
 
-static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row, bool is_bulk)
+static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row, bool is_bulk, Span together)
 {
         ListSight last;
         WallTime at = tx->now;
@@ -142,7 +167,7 @@ static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery 
         if (r >= 0 && list_is_of_morning(gate->kind))
                 at = morning_next(tx, gate, &last, row);
         else if (r >= 0)
-                r = gate_opens(tx, gate, &at, &hold);
+                r = gate_opens(tx, gate, together, &at, &hold);
         if (r < 0)
                 return r;
         if (is_bulk && at.us <= tx->now.us)
@@ -167,11 +192,17 @@ int outbox_rate_limit(Txn *tx, Subject *s, const Case *c, Delivery *row)
         const int bulk = reassignment_is_bulk(tx, c, row);
         if (bulk < 0)
                 return bulk;
-        ListKind kind = gate_kind(tx, s, c, row, bulk > 0);
+        const Backlog backlog = backlog_of(tx, c, row);
+        ListKind kind = gate_kind(tx, s, c, row, bulk > 0, backlog);
         if (kind == LIST_KIND_MAX || (c && c->is_drill)) /* which is timed, and must keep no real alert waiting */
                 return 0;
         int r = gate_load(tx, row, kind, &gate);
-        return r < 0 ? r : gate_ask(tx, &gate, s, c, row, bulk > 0);
+        const bool is_recent = wall_since(tx->now, gate.passed_at).us < BACKLOG_TOGETHER.us;
+        const bool is_backlog = backlog == BACKLOG_BEGINS || (backlog == BACKLOG_JOINS && is_recent);
+        if (r < 0 || !(bulk || is_backlog || is_gated(tx, c, row, kind)))
+                return r;
+        const Span together = tx->config->quiet.together;
+        return gate_ask(tx, &gate, s, c, row, bulk > 0, is_backlog && together.us == 0 ? BACKLOG_TOGETHER : together);
 }
 
 int outbox_entries_update(Txn *tx, Subject *s, const CaseEvent *event, const Case *now)

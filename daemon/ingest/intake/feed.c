@@ -179,8 +179,22 @@ static void dead_add(Feed *f, const Record *record, const char *reason)
         input->dead.reason = arena_text(committer_arena(f->committer), text_from(reason));
 }
 
+/* A producer may set any timestamp, or none. But a record has arrived after those before it, and after the broker last said
+ * that there was nothing to read. */
+static void arrival_update(const Feed *f, Bookmark *b, const Record *record)
+{
+        const WallTime plausible = wall_add(f->now, f->config->clock.step);
+        const bool is_known = wall_is_set(b->arrived_at) && wall_before(b->arrived_at, plausible);
+        const WallTime bounds[] = { is_known ? b->arrived_at : b->at.anchor_time, record->absent_at,
+                                    record->place.is_undated ? WALL_NONE : record->place.record_time };
+        b->arrived_at = WALL_NONE;
+        for (size_t i = 0; i < COUNT_OF(bounds); i++)
+                if (wall_before(bounds[i], plausible))
+                        b->arrived_at = wall_later(b->arrived_at, bounds[i]);
+}
+
 /* NULL, or why it is unreadable. */
-static const char *response_judge(Feed *f, const Record *record, const Place *place, Text json)
+static const char *response_judge(Feed *f, const Bookmark *b, const Record *record, const Place *place, Text json)
 {
         Answer answer;
         const char *reason;
@@ -189,6 +203,7 @@ static const char *response_judge(Feed *f, const Record *record, const Place *pl
                 return reason;
         f->judged[record->source - f->config->sources][judged]++;
         if (answer.memory) {
+                answer.arrived_at = offset_was_counted(&b->at, place->offset) ? WALL_NONE : b->arrived_at;
                 answer_trace(&answer, record_header(record, "traceparent"));
                 committer_add(f->committer, INPUT_ANSWER)->answer = answer;
         }
@@ -196,13 +211,13 @@ static const char *response_judge(Feed *f, const Record *record, const Place *pl
 }
 
 /* One unreadable response makes the record a dead letter; its other responses count all the same. */
-static void record_judge(Feed *f, const Record *record, DecodedRecord *d)
+static void record_judge(Feed *f, const Bookmark *b, const Record *record, DecodedRecord *d)
 {
         const char *reason = d->error;
         bool has_readable = false;
         Place place = record->place;
         for (Text json; decoded_next(d, &json); place.item++) {
-                const char *own = response_judge(f, record, &place, json);
+                const char *own = response_judge(f, b, record, &place, json);
                 reason = reason ? reason : own;
                 has_readable |= !own;
         }
@@ -249,7 +264,7 @@ static bool survey_record_take(Feed *f, Bookmark *b, const Record *record)
         else if (is_of_drill(record))
                 drill_add(f, record, &d);
         else
-                record_judge(f, record, &d);
+                record_judge(f, b, record, &d);
         return !b->has_looked_up;
 }
 
@@ -286,6 +301,7 @@ static void on_record(void *userdata, Record *record)
         if (!wall_is_set(f->now))
                 f->now = clock_wall();
         record->place.log = b->at.log;
+        arrival_update(f, b, record);
         if (!record_take(f, b, record))
                 return;
         f->answers += record->source != f->config->acts && !is_of_drill(record);

@@ -25,6 +25,7 @@ typedef struct DuplicateBatch DuplicateBatch;
 typedef struct Bookmark {
         OffsetRow at;           /* behind the last record judged; its topic is in bookmark_memory */
         int64_t stored_offset;  /* as of the last batch that was submitted */
+        WallTime arrived_at;    /* the last record judged reached Kafka no earlier; unset: unknown */
         bool is_new_log;        /* it is not the one that was read before */
         bool has_new_anchor;    /* to be stored although the offset has not moved */
         bool is_held;           /* while the next record is tried, or its schema is looked up */

@@ -4,25 +4,12 @@
 #include "feeding.h"
 #include "store/meta.h"
 
-static const char *time_key(Text topic, Arena *arena)
-{
-        return arena_join(arena, TEXT("configured_at "), topic).data;
-}
-
-/* Leaves *ret unchanged if there is none. 1: there is one. */
-static int time_load(Store *store, Text topic, Arena *arena, WallTime *ret)
-{
-        Text stored = TEXT_NONE;
-        const int r = store_meta_get(store, time_key(topic, arena), arena, &stored);
-        return r < 0 ? r : text_integer(stored, &ret->us);
-}
-
 /* Counted back from the old topic's last record, so that responses from a period without any are not skipped. */
 static int topic_change_record(Store *store, const Source *source, Text old_topic, Arena *arena, WallTime *start)
 {
         Discontinuity change = { .kind = DISCONTINUITY_TOPIC, .at = *start, .topic = source->topic };
         OffsetRow *rows;
-        int r = time_load(store, old_topic, arena, start);
+        int r = store_first_start(store, old_topic, start);
         const int count = r < 0 ? r : store_offsets(store, arena, &rows);
         for (int i = 0; i < count; i++)
                 if (text_equal(rows[i].topic, old_topic) && wall_is_set(rows[i].anchor_time))
@@ -43,10 +30,11 @@ static int start_time_store(Store *store, const Source *source, WallTime *start)
         if (r >= 0 && !is_known)
                 r = store_meta_set(store, key, source->topic);
         if (r >= 0)
-                r = time_load(store, source->topic, arena, start);
-        return r != 0 ? r
-                      : store_meta_set(store, time_key(source->topic, arena),
-                                       arena_textf(arena, "%lld", (long long)start->us));
+                r = store_first_start(store, source->topic, start);
+        if (r != 0)
+                return r;
+        r = store_first_read(store, source->topic, start); /* releases before 0.3.0 did not record the start */
+        return r < 0 ? r : store_first_start_set(store, source->topic, *start);
 }
 
 int start_time_get(Store *store, const Source *source, WallTime configured_at, WallTime *ret)

@@ -594,7 +594,7 @@ const Option OPTIONS[] = {
         { "source.updates", OPTION_SPAN, .min = 0, .max = 366 * 86400,
           .sentence = "how long a response's edits apply to its case" },
         { "source.max_age", OPTION_SPAN, .min = 60, .max = 3660 * 86400.0, .fallback = "\"3 days\"",
-          .sentence = "older responses do not alert; the catch-all gets them as one list" },
+          .sentence = "responses that are older when they reach Kafka do not alert; the catch-all gets them as one list" },
         { "source.anonymous", OPTION_CHOICE, "count|case", .fallback = "\"count\"",
           .sentence = "whether responses without a customer are only counted or open a case" },
         { "source.retention", OPTION_GROUP, .sentence = "retention periods for this source" },

@@ -1,6 +1,7 @@
 /* How far Kafka was read, what of it was not, and what the process died of. */
 #include "store/offsets.h"
 #include "store/internal.h"
+#include "store/meta.h"
 
 #include <errno.h>
 
@@ -112,4 +113,34 @@ const char *gap_why_text(GapWhy why)
         static const char *const texts[GAP_WHY_MAX] = { [GAP_EXPIRED] = "expired", [GAP_SKIPPED] = "skipped" };
         must(why < GAP_WHY_MAX);
         return texts[why];
+}
+
+static const char *first_start_key(Text topic, Arena *arena)
+{
+        return arena_join(arena, TEXT("configured_at "), topic).data;
+}
+
+int store_first_start(Store *store, Text topic, WallTime *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        Text stored = TEXT_NONE;
+        const int r = store_meta_get(store, first_start_key(topic, arena), arena, &stored);
+        return r < 0 ? r : text_integer(stored, &ret->us);
+}
+
+int store_first_start_set(Store *store, Text topic, WallTime at)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(512);
+        return store_meta_set(store, first_start_key(topic, arena), arena_textf(arena, "%lld", (long long)at.us));
+}
+
+STATEMENT(SQL_FIRST_READ, SCAN, "SELECT recorded_at FROM response WHERE topic = ? ORDER BY number LIMIT 1");
+
+int store_first_read(Store *store, Text topic, WallTime *ret)
+{
+        int64_t name;
+        const int r = number_of_name(store, topic, &name);
+        if (r < 0)
+                return r == -ENOENT ? 0 : r;
+        return number_find(store->db, &SQL_FIRST_READ, VALUES(V_INTEGER(name)), ret->us, &ret->us);
 }

@@ -47,6 +47,7 @@ typedef struct StoryRecord {
         Text id, topic, value;
         const Source *source;
         WallTime record_time;
+        bool has_waited; /* in Kafka, since record_time */
 } StoryRecord;
 
 typedef struct StoryTopic {

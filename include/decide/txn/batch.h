@@ -19,7 +19,8 @@ typedef struct Answer {
         const Source *source;
         const Rule *rule; /* NULL: by itself it asks for no call, but it may change an answer that did */
         Text rules_trail; /* JSON array */
-        bool is_too_old;
+        WallTime arrived_at; /* the earliest time at which its record can have reached Kafka; unset: unknown, or a replay */
+        bool is_too_old;     /* by the time of reading, until the engine has applied cases/age.h */
         bool is_drill;
         bool has_left; /* its customer, by pilot.left */
         bool is_promoter; /* who is to be thanked */

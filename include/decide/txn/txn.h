@@ -25,6 +25,10 @@ typedef struct Txn {
         Batch *batch;      /* NULL in queries and commands */
         MonoTime began_at; /* since when other instances wait for it; 0: none do */
         TxnEffects effects;
+        struct {
+                const Source *source;
+                WallTime ends_at;
+        } history; /* a cache of cases/age.c */
 } Txn;
 
 /* Does not begin a database transaction: see cluster_begin() and session_begin_read(). */

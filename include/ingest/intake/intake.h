@@ -26,6 +26,7 @@ typedef struct Record {
         Text key;           /* absent: null */
         Text value;         /* absent: a tombstone */
         const void *native; /* for record_header() and record_headers_write() */
+        WallTime absent_at; /* when the broker last said that the log ended before it; unset: unknown */
 } Record;
 
 /* Of the value's bytes, for the anchor. It is stored, so it is the same in every version and on every machine; no

@@ -61,3 +61,9 @@ int store_gaps_count(Store *store, int64_t *ret_gaps, int64_t *ret_records) MUST
  * reading has passed are forgotten. */
 int store_attempt_add(Store *store, Text topic, int32_t partition, int64_t offset) MUST_CHECK;
 int store_attempts(Store *store, Arena *arena, Place **ret_rows) MUST_CHECK; /* also outside a transaction */
+
+/* When a source first read the topic. 1: it is known; otherwise *ret is unchanged. */
+int store_first_start(Store *store, Text topic, WallTime *ret) MUST_CHECK;
+int store_first_start_set(Store *store, Text topic, WallTime at) MUST_CHECK;
+/* When the topic's oldest stored response was read; *ret is unchanged if there is none. Scans the responses. */
+int store_first_read(Store *store, Text topic, WallTime *ret) MUST_CHECK;

@@ -62,6 +62,7 @@ static void record_hand_out(Intake *intake, const rd_kafka_message_t *message)
         intake->run_bytes += message->len;
         Record record = record_of(message, topic->name, intake->arrives_at);
         record.source = topic->source;
+        record.absent_at = p->drained_at;
         continuity_note(intake, p, &record);
         intake->ops->record(intake->userdata, &record);
 }

@@ -61,6 +61,7 @@ int partition_read(Intake *intake, Partition *p, int64_t offset)
         p->next_offset = p->moved_to = offset;
         p->fetch_offset = -1;
         p->nothing_to = 0;
+        p->drained_at = WALL_NONE;
         if (p->trouble != KAFKA_STUCK)
                 p->moved_at = intake_now(intake);
         return r;

@@ -3,6 +3,7 @@
  * end is asked for, of whoever leads it. */
 #include <stdio.h>
 
+#include "base/clock.h"
 #include "reading.h"
 
 static const Span step_max = { 20 * INT64_C(1000000) }; /* time that being assigned again has to help */
@@ -62,6 +63,8 @@ static void end_note(Intake *intake, const rd_kafka_topic_partition_t *end)
                 return;
         if (end->offset > MAX_OF(p->next_offset, p->fetch_offset) && p->next_offset == p->moved_to)
                 partition_unstick(intake, p, end->offset);
+        else if (end->offset <= MAX_OF(p->next_offset, p->nothing_to) && p->held_back == 0)
+                p->drained_at = clock_wall();
 }
 
 static void ends_find(void *userdata)

@@ -47,6 +47,7 @@ typedef struct Partition {
         MonoTime moved_at;       /* when one of these offsets was last seen to be another, or could not be */
         int64_t moved_to;        /* next_offset then */
         MonoTime asked_at;       /* for its log's end, because nothing came */
+        WallTime drained_at;     /* when the reply last showed that all of it was read */
         int stalls;              /* how often it was found to stand still though its log goes on, in a row */
         MonoTime unstarted_since; /* it has been ours without an offset to read from; 0: not so */
         int64_t held_back;        /* records behind an open transaction that began at end_offset ... */

@@ -1,0 +1,36 @@
+#include "cases/age.h"
+
+#include "store/discontinuities.h"
+#include "store/offsets.h"
+
+/* A recreated topic or another cluster may hold copies of what was read before, with their original timestamps. */
+static int history_end_load(Txn *tx, const Source *source)
+{
+        WallTime end = WALL_NEVER;
+        Discontinuity *rows = NULL;
+        const int r = store_first_start(tx->store, source->topic, &end);
+        const int count = r < 0 ? r : store_discontinuities(tx->store, 0, tx->arena, &rows);
+        if (count < 0)
+                return count;
+        for (int i = 0; i < count; i++)
+                if (rows[i].kind != DISCONTINUITY_RESTORE &&
+                    (!rows[i].topic.data || text_equal(rows[i].topic, source->topic)))
+                        end = wall_later(end, rows[i].since);
+        tx->history.source = source;
+        tx->history.ends_at = end;
+        return 0;
+}
+
+int age_check(Txn *tx, const Answer *answer, WallTime given_at, bool *ret_is_too_old)
+{
+        const WallTime fresh_until = wall_add(given_at, answer->source->max_age);
+        bool is_too_old = wall_before(fresh_until, tx->now);
+        if (is_too_old && wall_is_set(answer->arrived_at) && !wall_before(fresh_until, answer->arrived_at)) {
+                const int r = tx->history.source == answer->source ? 0 : history_end_load(tx, answer->source);
+                if (r < 0)
+                        return r;
+                is_too_old = wall_before(answer->arrived_at, tx->history.ends_at);
+        }
+        *ret_is_too_old = is_too_old;
+        return 0;
+}
