@@ -114,3 +114,20 @@ int link_receipt_find(Session *session, Text address, Text reader, Arena *arena,
         *ret = link.sequence;
         return r == -ESTALE ? -ENOENT : r;
 }
+
+int link_bounced_list_find(Session *session, Text address, Arena *arena, Delivery *ret)
+{
+        Link link;
+        Delivery list;
+        if (!link_address_parse(address, arena, &link) || link.case_number > 0 || id_is_set(link.id))
+                return -ENOENT;
+        const int r = store_delivery_load(session_store(session), link.sequence, arena, &list);
+        if (r < 0)
+                return r;
+        link.person = list.recipient;
+        link.id = link_id(list.due_at, list.recipient);
+        if (list.message != MESSAGE_LIST || !link_address_is_signed(session_reply_key(session), address, &link, arena))
+                return -ENOENT;
+        *ret = list;
+        return 0;
+}

@@ -4,6 +4,7 @@
 #include "outbox/lists.h"
 #include "outbox/outbox.h"
 #include "store/cases.h"
+#include "store/due.h"
 #include "store/grouping.h"
 #include "store/outbox.h"
 #include "txn/scheduler.h"
@@ -34,18 +35,37 @@ static int entry_end(Txn *tx, Delivery *row, const Delivery *list)
         return r < 0 || row->state != DELIVERY_ACCEPTED ? r : store_delivery_drop_others(tx->store, row, tx->now);
 }
 
+/* Its list has bounced, so it waits for that list again. 0: it stays as it is now. */
+static int entry_take_back(Txn *tx, const ListSight *list, Delivery *row)
+{
+        if (list->state == DELIVERY_ACCEPTED) /* on another channel */
+                return 0;
+        delivery_end(row, DELIVERY_FAILED, tx->now);
+        row->detail = TEXT("the mail with its list came back");
+        int r = store_delivery_come_back(tx->store, row);
+        if (r >= 0)
+                r = entry_revive(tx, row);
+        return r < 0 ? r : row->state == DELIVERY_PENDING;
+}
+
 /* A list is dropped with entries on it when its reader has left or is away: each finds its own way then. And no ladder makes up for what
  * was too old. */
 static int entry_sweep(Txn *tx, const ListSight *list, Delivery *row)
 {
+        int r = row->state == DELIVERY_ACCEPTED ? entry_take_back(tx, list, row) : 1;
+        if (r <= 0)
+                return r;
         if (row->state == DELIVERY_FAILED)
                 return list->state == DELIVERY_PENDING ? entry_revive(tx, row) : 0;
         if (!list->best || list->state == DELIVERY_DROPPED ||
             (list->state == DELIVERY_FAILED && row->message == MESSAGE_TOO_OLD))
                 return outbox_entry_release(tx, row, HOLD_UNASKED);
-        if (is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED))
+        bool wakes = is_owner_alert(row->message, row->why) && (list->is_given_up || list->state == DELIVERY_ACCEPTED);
+        /* A case that has recorded its alert as accepted would not notice a bounce. */
+        r = wakes && list->state == DELIVERY_ACCEPTED ? store_case_is_held(tx->store, row->case_number, &wakes) : 0;
+        if (wakes)
                 txn_wake_case(tx, row->case_number);
-        return list->state == DELIVERY_PENDING ? 0 : entry_end(tx, row, list->best);
+        return r < 0 || list->state == DELIVERY_PENDING ? r : entry_end(tx, row, list->best);
 }
 
 /* Gives the number of entries that it has seen to. */

@@ -162,6 +162,10 @@ Delivery *outbox_prepare(const Txn *tx, const Subject *s, const Case *c, const D
                         session_reply_key(tx->session), tx->config->inbox.address,
                         &(Link){ 0, row->occurrence, about->reader->id, .id = link_id(row->due_at, about->reader->id) },
                         memory);
+        if (s->list && about->reader && about->channel->driver->is_mail && tx->config->inbox.address.data)
+                about->reply_to = link_address( /* only for bounces */
+                        session_reply_key(tx->session), tx->config->inbox.address,
+                        &(Link){ 0, (int32_t)row->row, row->recipient, .id = link_id(row->due_at, row->recipient) }, memory);
         if (c) {
                 about_add_case(tx, s, c, about);
                 about->keeper_name = keeper_name(s, c, row);
@@ -955,7 +959,9 @@ int outbox_reply(Session *session, int64_t case_number, Text person, ReplyRoute 
 static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
 {
         Case c;
-        int r = store_case_load(tx->store, row->case_number, tx->arena, &c);
+        const bool is_list = row->message == MESSAGE_LIST;
+        int r = is_list ? outbox_sweep_request(tx, row, DELIVERY_ACCEPTED)
+                        : store_case_load(tx->store, row->case_number, tx->arena, &c);
         row->fate.kind = bounce->blame == BLAME_ADDRESS ? FATE_GONE : FATE_PERMANENT;
         row->fate.blame = bounce->blame;
         row->detail = arena_join(tx->arena, TEXT("the mail came back: "), bounce->status.data ? bounce->status : TEXT("no status code"),
@@ -971,16 +977,17 @@ static int result_bounced(Txn *tx, Delivery *row, const Bounce *bounce)
                 r = store_delivery_come_back(tx->store, row);
         if (r < 0 || is_for_customer(row->message))
                 return r;
-        const bool has_ended = outbox_is_obsolete(tx, &c, row);
+        const bool has_ended = !is_list && outbox_is_obsolete(tx, &c, row);
         return row->fate.kind == FATE_GONE ? result_gone(tx, row, has_ended) : outbox_fail(tx, row, false, has_ended);
 }
 
 /* The newest mail that has left for them. */
 static int bounce_take(Txn *tx, const Bounce *bounce)
 {
-        Delivery *rows;
+        Delivery list, *rows = &list;
         const DeliveryFilter filter = { .case_number = bounce->case_number, .limit = 64 };
-        int count = store_deliveries(tx->store, &filter, tx->arena, &rows);
+        int count = bounce->list > 0 ? store_delivery_load(tx->store, bounce->list, tx->arena, &list) ?: 1
+                                     : store_deliveries(tx->store, &filter, tx->arena, &rows);
         for (int i = 0; i < count; i++) {
                 Delivery *row = &rows[i];
                 bool is_here = row->state == DELIVERY_PENDING && !outbox_is_in_flight(tx, row->row);

@@ -76,6 +76,14 @@ int addressee_find(Session *session, const MailMessage *mail, const Roster *rost
                 ret->is_customer = ret->case_number > 0;
                 ret->person = ret->is_customer ? &CUSTOMER : NULL;
         }
+        for (size_t i = 0; !ret->person && mail->is_report && i < address_count; i++) {
+                Delivery list;
+                const int r = link_bounced_list_find(session, addresses[i], arena, &list);
+                if (r < 0 && r != -ENOENT)
+                        return r;
+                if (r >= 0)
+                        *ret = (Addressee){ roster_person(roster, list.recipient, now), .list = list.row };
+        }
         ret->is_outdated = has_tag && !ret->person;
         return 0;
 }

@@ -15,6 +15,7 @@ typedef struct Addressee {
         int64_t case_number;
         int32_t sequence; /* of the event that caused the mail which is answered */
         Text address; /* or Message-ID, with the signature */
+        int64_t list; /* instead of a case: the delivery of the list that has bounced */
         bool is_customer; /* the person only stands for the case's customer, and has no address */
         bool is_outdated; /* without a person: it has a tag, but not for any case in this database */
 } Addressee;

@@ -96,6 +96,7 @@ static void bounce_run(Request *q, Session *session, WallTime now)
         const bool is_forwarded =
                 m->failed_recipient.data && !d->addressee.is_customer && !has_address(person, m->failed_recipient);
         const Bounce bounce = { .case_number = d->addressee.case_number,
+                                .list = d->addressee.list,
                                 .person = person->id,
                                 .sequence = d->addressee.is_customer ? d->addressee.sequence : 0,
                                 .blame = m->blame == BLAME_ADDRESS && is_forwarded ? BLAME_MAILBOX : m->blame,

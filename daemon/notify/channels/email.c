@@ -121,7 +121,7 @@ static void put_headers(Buffer *b, const Delivery *d, const Wording *wording, Wa
         put_mailbox(b, "To", d->about->reader->name, d->about->reader->email, b->arena);
         if (d->about->customer)
                 put_customer_headers(b, d->about->customer);
-        if (d->about->reply_to.data)
+        if (d->about->reply_to.data && !d->about->list)
                 buffer_putf(b, "%s: <" TEXT_F ">" CRLF, wants_receipt ? "Disposition-Notification-To" : "Reply-To",
                             TEXT_ARG(d->about->reply_to));
         buffer_putf(b, "Subject: " TEXT_F CRLF, TEXT_ARG(subject_of(d, wording, now, b->arena)));

@@ -19,3 +19,5 @@ int link_check_event(Store *store, const Link *link, int64_t event) MUST_CHECK;
 int link_reply_candidates(Store *store, Text address, Arena *arena, Link **ret) MUST_CHECK;
 /* The number of the digest whose read receipt goes to this address. -ENOENT: there is none. */
 int link_receipt_find(Session *session, Text address, Text reader, Arena *arena, int64_t *ret) MUST_CHECK;
+/* The list that was mailed with this address for its bounces. -ENOENT: there is none. */
+int link_bounced_list_find(Session *session, Text address, Arena *arena, Delivery *ret) MUST_CHECK;

@@ -23,6 +23,7 @@ typedef struct Bounce {
         Blame blame;
         Text status, address; /* "5.1.1", and the address that failed; either may be absent */
         int32_t sequence; /* of the event that caused the mail; 0: it is the newest one */
+        int64_t list;     /* the delivery of a list, instead of a case; 0: none */
 } Bounce;
 
 /* Records a bounce: the next channel is used. BLAME_ADDRESS also disables a person's address until a reload.

@@ -49,10 +49,10 @@ def doctor(daemon: Daemon, check: str) -> str:
 class Team:
     """Everybody is notified over `channel` (by default, mail) and falls back to a webhook."""
 
-    def __init__(self, env: Env, settings: dict, channel: dict | None = None):
+    def __init__(self, env: Env, settings: dict, channel: dict | None = None, has_fallback: bool = True):
         self.env, self.kafka, self.receivers = env, env.kafka(), env.receivers(http=0, smtp=0)
         self.topic, self.cases = env.topic(self.kafka), 0
-        self.settings = settings
+        self.settings, self.has_fallback = settings, has_fallback
         self.channel = channel or {"name": "mail", "type": "email", "smtp": f"smtp://127.0.0.1:{self.receivers.ports['smtp']}",
                                    "from": ADDRESS, "tls": "none"}
         self.settings = self.configure()
@@ -60,7 +60,7 @@ class Team:
 
     def configure(self, **changes: object) -> dict:
         """Writes the original configuration with these changes."""
-        people = [row | {"channels": f"{self.channel['name']} hook-{row['id']}"} for row in PEOPLE]
+        people = [row | {"channels": self.channel["name"] + f" hook-{row['id']}" * self.has_fallback} for row in PEOPLE]
         return self.env.config(self.kafka, self.topic, self.receivers, {
             "closedloopd.conf": self.settings | changes, "people.csv": people, "channels.d/team.conf": {"channels": (self.channel,)}})
 
