@@ -236,18 +236,17 @@ static bool files_are_as_at_start(const Service *s)
                config->files_hash == s->own->files_hash;
 }
 
-/* A scenario that fails from the start, as when an upgrade has changed the wording that it quotes, blocks no reload.
- * The scenarios read the files on disk, so their failures do not count if somebody has edited those meanwhile. */
+/* A scenario that fails from the start blocks no reload, and neither does a check that is outdated from the start.
+ * The scenarios read the files on disk, so their results do not count if somebody has edited those meanwhile. */
 static void start_stories_done(void *userdata, const StoryResults *stories)
 {
         Service *s = userdata;
         CLEANUP(arena_freep) Arena *arena = arena_new(4096);
-        const bool fail =
-                stories->refusal.data && !s->is_stopping && (s->own->rescued.data || files_are_as_at_start(s));
-        if (fail && !s->own->rescued.data)
+        const bool counts = !s->is_stopping && (s->own->rescued.data || files_are_as_at_start(s));
+        if (counts && stories->refusal.data && !s->own->rescued.data)
                 notice_log(NOTICE_STORIES_FAIL, ABOUT_NOTHING, "\n" TEXT_F, TEXT_ARG(text_trim(stories->refusal)));
         if (!s->is_stopping)
-                failing_stories_set(s, fail ? stories_judge(stories, TEXT_NONE, arena).failing : TEXT(""));
+                failing_stories_set(s, counts ? stories_judge(stories, TEXT_NONE, arena).failing : TEXT(""));
         if (s->reload_parked)
                 reload_stories_play(s, steal(s->reload_parked));
 }

@@ -193,7 +193,7 @@ static bool file_play(Venue venue, const char *file)
         int r = file_read(arena, file, 64 << 20, &story);
         if (r < 0)
                 printf("%s: could not be read: %s\n", file, strerror(-r));
-        bool passed = r >= 0 && story_play(&venue, file, story, &words);
+        bool passed = r >= 0 && story_play(&venue, file, story, &words, NULL);
         printf(TEXT_F, TEXT_ARG(buffer_text(&words)));
         (void)!system(arena_textf(arena, "rm -rf '%s'", folder).data);
         forecast_forget();

@@ -7,7 +7,7 @@ MAIN = {"test_init", "test_init_detection", "test_contradictions",
         "test_inputs:test_records_are_read_like_their_clean_twins", "test_inputs:test_files_are_read_like_their_clean_twins",
         "test_inputs:test_files_saved_in_random_other_forms_give_the_same_result",
         "test_api", "test_bodies", "test_chat_buttons", "test_check", "test_confirm", "test_journey", "test_mapping",
-        "test_one_customer", "test_output", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_wins",
+        "test_one_customer", "test_output", "test_page", "test_people", "test_reload", "test_reports", "test_upgrade", "test_old_scenarios", "test_wins",
         "test_customer_messages", "test_customer_mail", "test_report_links", "test_accounts", "test_new_case", "test_roles", "test_work_queue", "test_responses", "test_team", "test_model", "test_audit:test_withheld_records_are_found_exactly_on_sqlite",
         "test_audit:test_no_customer_is_lost_through_topic_changes_an_outage_and_a_restore_on_sqlite",
         "test_improvement_journey", "test_improvements:test_the_effect_is_measured_on_imported_history",
@@ -17,6 +17,7 @@ MAIN = {"test_init", "test_init_detection", "test_contradictions",
 
 # make check-release: these install and build in bare Debian and Ubuntu systems, need statsmodels, or take minutes.
 RELEASE = {"test_silent_loss:test_an_audit_waits_while_the_broker_throttles_it",
+           "test_read_lanes:test_a_statement_may_take_as_long_as_the_time_limit",
            "test_bare", "test_image", "test_package", "test_group_faults", "test_improvements:test_intervals_agree_with_statsmodels"}
 
 # make check-full, although their file is in MAIN.

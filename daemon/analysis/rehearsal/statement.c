@@ -5,7 +5,7 @@
 #include "jobs/commands.h"
 #include "outbox/commands.h"
 #include "query/work_queue.h"
-#include "rehearsal/world.h"
+#include "rehearsal/outdated.h"
 #include "store/cases.h"
 #include "store/drills.h"
 #include "store/events.h"
@@ -19,6 +19,13 @@ static void do_config(World *w, StoryLine *line)
         if (w->has_started)
                 misspelt(w, "config stands before the first time");
         w->config_name = arena_text(w->arena, line->stars[0]);
+}
+
+static void do_release(World *w, StoryLine *line)
+{
+        w->release = arena_text(w->arena, line->stars[0]).data;
+        if (line->stars[0].len == 0 || strspn(w->release, "0123456789.") != line->stars[0].len)
+                misspelt(w, "expected a version, such as release 0.4.0");
 }
 
 static WallTime time_to_come(World *w, WallTime t)
@@ -529,6 +536,7 @@ static bool act_try(World *w, StoryLine *line)
         world_turn(w);
         w->reason = act.reason ? arena_text(w->arena, text_from(act.reason)).data : NULL;
         w->is_repeated = act.is_repeated;
+        w->acted_on = act.case_number;
         w->warning = act_warnings(&act, NULL, w->arena).data;
         w->refusal_is_open = act.reason != NULL;
         if (act.is_done == (act.reason != NULL))
@@ -604,7 +612,8 @@ static void do_back(World *w, StoryLine *line)
 static void words_expect(World *w, Text said, Text wanted)
 {
         if (!said.data || !memmem(said.data, said.len, wanted.data, wanted.len))
-                fail(w, "expected \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(wanted), TEXT_ARG(said));
+                mismatch(w, outdated_quote(w, wanted, said), arena_textf(w->arena, ", got \"" TEXT_F "\"", TEXT_ARG(said)),
+                         "expected \"" TEXT_F "\"", TEXT_ARG(wanted));
 }
 
 static void do_plan(World *w, StoryLine *line)
@@ -690,14 +699,17 @@ Text told_text(World *w, const Told *t)
                            TEXT_ARG(time_text(w, w->zone, t->at)));
 }
 
+bool message_is_optional(Message message)
+{
+        return message == MESSAGE_NOTE || message == MESSAGE_HANDED_OVER || message == MESSAGE_OUTCOME_QUESTIONED ||
+               message == MESSAGE_UNANSWERED;
+}
+
 /* After a restart operators may hear the same again: that is not stored. */
 static bool may_be_extra(const World *w, const Told *t)
 {
-        /* A scenario may be older than these kinds, which need no option. */
-        const bool is_optional = t->message == MESSAGE_NOTE || t->message == MESSAGE_HANDED_OVER ||
-                                 t->message == MESSAGE_OUTCOME_QUESTIONED || t->message == MESSAGE_UNANSWERED;
         if (w->venue->is_company)
-                return is_optional || is_for_customer(t->message) || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
+                return message_is_optional(t->message) || is_for_customer(t->message) || (t->case_number == 0 && t->message != MESSAGE_LIST && t->message != MESSAGE_THANKS);
         return w->has_crashed && t->message == MESSAGE_OPERATOR;
 }
 
@@ -709,15 +721,6 @@ static Text told_left(World *w)
                         buffer_putf(&b, "%s" TEXT_F, b.len > 0 ? ", " : "", TEXT_ARG(told_text(w, &w->told[i])));
         return b.len > 0 ? buffer_text(&b) : TEXT("nothing");
 }
-
-/* RECIPIENT, MESSAGE, [of case N] [with COUNT] [on CHANNEL] [at TIME] */
-typedef struct Wanted {
-        Text recipient, message, channel;
-        Text cases;                 /* absent: any */
-        int64_t case_number, count; /* -1: any */
-        const Text *time;           /* NULL: any */
-        size_t time_count;
-} Wanted;
 
 static void message_check(World *w, Text name)
 {
@@ -753,11 +756,14 @@ static Wanted wanted_read(World *w, const StoryLine *line)
         return wanted;
 }
 
-static bool told_is(World *w, const Told *t, const Wanted *wanted)
+bool told_goes_to(const Told *t, Text name)
 {
-        return !t->is_expected &&
-               (text_equal(t->recipient, wanted->recipient) ||
-                text_is(wanted->recipient, recipient_kind_text(t->why))) &&
+        return text_equal(t->recipient, name) || text_is(name, recipient_kind_text(t->why));
+}
+
+bool told_is(World *w, const Told *t, const Wanted *wanted)
+{
+        return !t->is_expected && told_goes_to(t, wanted->recipient) &&
                text_is(wanted->message, message_text(t->message)) &&
                (wanted->case_number < 0 || t->case_number == wanted->case_number) &&
                (!wanted->cases.data || text_equal(t->cases, wanted->cases)) &&
@@ -772,6 +778,8 @@ static bool told_take(World *w, const StoryLine *line)
         for (size_t i = 0; i < w->told_count; i++)
                 if (told_is(w, &w->told[i], &wanted)) {
                         w->words = w->told[i].words;
+                        w->last_expected = i;
+                        w->substitution = NULL;
                         return w->told[i].is_expected = true;
                 }
         return false;
@@ -779,9 +787,12 @@ static bool told_take(World *w, const StoryLine *line)
 
 static void do_expect_gets(World *w, StoryLine *line)
 {
-        if (!told_take(w, line))
-                fail(w, "expected " TEXT_F ", got " TEXT_F, TEXT_ARG(words_join(w, line->words + 1, line->count - 1)),
-                     TEXT_ARG(told_left(w)));
+        if (told_take(w, line))
+                return;
+        const Wanted wanted = wanted_read(w, line);
+        const Text got = arena_join(w->arena, TEXT(", got "), told_left(w));
+        mismatch(w, outdated_missing(w, &wanted), got, "expected " TEXT_F,
+                 TEXT_ARG(words_join(w, line->words + 1, line->count - 1)));
 }
 
 /* What a crash in between may prevent. */
@@ -805,9 +816,12 @@ static void do_expect_says(World *w, StoryLine *line)
         bool is_wanted = line->count == 4;
         if (!w->words.data)
                 misspelt(w, "\"it\" is the message that was expected last, and none was yet");
-        if (!memmem(w->words.data, w->words.len, wanted.data, wanted.len) == is_wanted)
-                fail(w, "expected it %sto say \"" TEXT_F "\", but it says:" TEXT_F, is_wanted ? "" : "not ",
-                     TEXT_ARG(wanted), TEXT_ARG(words_quoted(w)));
+        if (!memmem(w->words.data, w->words.len, wanted.data, wanted.len) != is_wanted)
+                return;
+        const BehaviourChange *change = w->outdated ? outdated_content(w) : NULL;
+        mismatch(w, change || !is_wanted ? change : outdated_quote(w, wanted, w->words),
+                 arena_join(w->arena, TEXT(", but it says:"), words_quoted(w)), "expected it %sto say \"" TEXT_F "\"",
+                 is_wanted ? "" : "not ", TEXT_ARG(wanted));
 }
 
 static void do_show(World *w, StoryLine *line UNUSED)
@@ -818,6 +832,12 @@ static void do_show(World *w, StoryLine *line UNUSED)
 
 static void do_expect_nothing(World *w, StoryLine *line UNUSED)
 {
+        for (Told *t = w->told; t < w->told + w->told_count; t++) {
+                const BehaviourChange *change = t->is_expected || may_be_extra(w, t) ? NULL : outdated_extra(w, t);
+                if (change)
+                        mismatch(w, change, TEXT(""), "did not expect " TEXT_F, TEXT_ARG(told_text(w, t)));
+                t->is_expected |= change != NULL;
+        }
         Text left = told_left(w);
         if (!text_is(left, "nothing"))
                 fail(w, "expected nothing else, got " TEXT_F, TEXT_ARG(left));
@@ -875,8 +895,9 @@ static void case_expect(World *w, Text number, Text field, Text wanted)
         Case c = case_read(w, number);
         Text is = case_field(w, &c, field);
         if (!text_equal(is, wanted))
-                fail(w, "expected " TEXT_F " of case " TEXT_F " to be " TEXT_F ", got " TEXT_F, TEXT_ARG(field),
-                     TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
+                mismatch(w, outdated_field(w, c.number, field), TEXT(""),
+                         "expected " TEXT_F " of case " TEXT_F " to be " TEXT_F ", got " TEXT_F, TEXT_ARG(field),
+                         TEXT_ARG(number), TEXT_ARG(wanted), TEXT_ARG(is));
 }
 
 static void do_expect_state(World *w, StoryLine *line)
@@ -906,8 +927,9 @@ static void do_expect_queue(World *w, StoryLine *line)
         }
         const Text is = queue->count > 0 ? buffer_text(&b) : TEXT("empty");
         if (!text_equal(is, line->stars[1]))
-                fail(w, "expected the queue to be \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(line->stars[1]),
-                     TEXT_ARG(is));
+                mismatch(w, outdated_queue(w, line->stars[1], is), TEXT(""),
+                         "expected the queue to be \"" TEXT_F "\", got \"" TEXT_F "\"", TEXT_ARG(line->stars[1]),
+                         TEXT_ARG(is));
 }
 
 static void do_expect_cases(World *w, StoryLine *line)
@@ -946,9 +968,11 @@ static void do_expect_count(World *w, StoryLine *line)
 
 static void do_expect_refused(World *w, StoryLine *line)
 {
-        if (!w->reason || !memmem(w->reason, strlen(w->reason), line->stars[0].data, line->stars[0].len))
-                fail(w, "expected to be refused with \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]),
-                     w->reason ? w->reason : "it was done");
+        const Text wanted = line->stars[0];
+        if (!w->reason || !memmem(w->reason, strlen(w->reason), wanted.data, wanted.len))
+                mismatch(w, w->reason ? outdated_quote(w, wanted, text_from(w->reason)) : outdated_refusal(w, wanted),
+                         TEXT(""), "expected to be refused with \"" TEXT_F "\", got \"%s\"", TEXT_ARG(wanted),
+                         w->reason ? w->reason : "it was done");
 }
 
 static void do_expect_repeated(World *w, StoryLine *line UNUSED)
@@ -960,7 +984,8 @@ static void do_expect_repeated(World *w, StoryLine *line UNUSED)
 static void do_expect_warning(World *w, StoryLine *line)
 {
         if (!w->warning || !strstr(w->warning, arena_text(w->arena, line->stars[0]).data))
-                fail(w, "expected the warning \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]), w->warning ?: "");
+                mismatch(w, outdated_quote(w, line->stars[0], w->warning ? text_from(w->warning) : TEXT_NONE), TEXT(""),
+                         "expected the warning \"" TEXT_F "\", got \"%s\"", TEXT_ARG(line->stars[0]), w->warning ?: "");
 }
 
 static void do_expect_tries(World *w, StoryLine *line)
@@ -975,6 +1000,7 @@ static void do_expect_tries(World *w, StoryLine *line)
 
 static const StoryStatement statements[] = {
         { "config *", do_config },
+        { "release *", do_release },
         { "at ...", do_at },
         { "after ...", do_after },
         { "anything may happen", do_anything },
@@ -1033,7 +1059,7 @@ static const StoryStatement statements[] = {
 static void refusal_check(World *w, StoryLine *line)
 {
         if (w->refusal_is_open && !w->anything_goes && !(line && line_matches(line, "expect refused *")))
-                fail(w, "the preceding action was refused: %s", w->reason);
+                mismatch(w, w->divergence, TEXT(""), "the preceding action was refused: %s", w->reason);
         w->refusal_is_open = false;
 }
 
@@ -1069,7 +1095,8 @@ static void lines_play(World *w, Text story)
                 if (line.count + line.option_count == 0)
                         continue;
                 world_spend(w);
-                if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "at ..."))
+                if (!w->has_started && !line_matches(&line, "config *") && !line_matches(&line, "release *") &&
+                    !line_matches(&line, "at ..."))
                         misspelt(w, "a scenario begins with its time: at Fri 2026-11-20 17:00 Europe/Berlin");
                 if (w->has_started)
                         stage_switch(&w->stage, w->has_instances
@@ -1084,10 +1111,10 @@ static void lines_play(World *w, Text story)
                 do_expect_nothing(w, NULL);
 }
 
-bool story_play(const Venue *venue, const char *file, Text story, Buffer *words)
+bool story_play(const Venue *venue, const char *file, Text story, Buffer *words, Buffer *outdated)
 {
         static World world; /* not on the stack: it is used after longjmp() */
-        world = (World){ .venue = venue, .said = words, .file = file };
+        world = (World){ .venue = venue, .said = words, .file = file, .outdated = outdated };
         world.arena = arena_new(1 << 16);
         world.zones = zone_cache_new(world.arena, NULL);
         volatile bool passed = false;

@@ -105,8 +105,23 @@ bool stories_exist(const char *path)
         return stories_list(path, arena, &list) < 0 || list.count > 0;
 }
 
-static bool file_play(const char *path, Text file, Buffer *words)
+typedef struct StoryResult {
+        Text file;
+        bool has_passed;
+        Text words;
+        Text outdated; /* a line for each such check */
+        Text checksum; /* of its text and our version */
+} StoryResult;
+
+static Text checksum_of(Text a, Text b, Arena *arena)
 {
+        return arena_textf(arena, "/%016llx", (unsigned long long)text_hash(arena_join(arena, a, b)));
+}
+
+static StoryResult file_play(const char *path, Text file, Arena *arena)
+{
+        StoryResult result = { file };
+        Buffer words = buffer_in(arena), outdated = buffer_in(arena);
         CLEANUP(report_freep) Report *report = report_new();
         const Venue venue = {
                 .config = config_make, .place = path, .is_company = true, .shows = true, .failed = failure_explain
@@ -119,9 +134,14 @@ static bool file_play(const char *path, Text file, Buffer *words)
                 report_error(report, file, 0, "could not be read: %s",
                              file_error_text(report->arena, r, STORY_BYTES_MAX));
         else if (file_is_text(file, &story, report))
-                return story_play(&venue, file.data, story, words);
-        report_write(report, words);
-        return false;
+                result.checksum = checksum_of(TEXT(CLOSEDLOOP_VERSION), story, arena);
+        if (result.checksum.data)
+                result.has_passed = story_play(&venue, file.data, story, &words, &outdated);
+        else
+                report_write(report, &words);
+        result.words = buffer_text(&words);
+        result.outdated = buffer_text(&outdated);
+        return result;
 }
 
 static Text refusal_end(Buffer *refusal, size_t failed, size_t all)
@@ -133,13 +153,21 @@ static Text refusal_end(Buffer *refusal, size_t failed, size_t all)
         return failed > 0 ? buffer_text(refusal) : TEXT_NONE;
 }
 
-static void result_add(StoryResults *all, JsonWriter *json, Buffer *refusal, Text file, bool has_passed, Text words)
+static void result_add(StoryResults *all, JsonWriter *json, Buffer *refusal, StoryResult result)
 {
-        words = text_trim(text_cut(words, WORDS_BYTES_MAX));
-        json_object(json, J_TEXT("file", file), J_BOOL("passed", has_passed), J_TEXT("words", words));
-        all->passed += has_passed;
-        all->failed += !has_passed;
-        if (!has_passed && all->failed <= REFUSAL_STORIES)
+        const Text words = text_trim(text_cut(result.words, WORDS_BYTES_MAX));
+        json_open(json, '{');
+        json_members(json, J_TEXT("file", result.file), J_BOOL("passed", result.has_passed), J_TEXT("words", words),
+                     J_TEXT("checksum", result.checksum));
+        json_field_open(json, "outdated", '[');
+        for (Text rest = result.outdated, line; rest.len > 0 && text_split(&rest, '\n', &line);)
+                json_put_text(json, line);
+        json_close(json, ']');
+        json_close(json, '}');
+        all->passed += result.has_passed;
+        all->outdated += result.has_passed && result.outdated.len > 0;
+        all->failed += !result.has_passed;
+        if (!result.has_passed && all->failed <= REFUSAL_STORIES)
                 buffer_putf(refusal, TEXT_F "\n", TEXT_ARG(words));
 }
 
@@ -153,17 +181,15 @@ StoryResults stories_play(const char *path, Arena *arena)
         json_field_open(&json, "stories", '[');
         int r = stories_list(path, arena, &list);
         if (r < 0 || list.count > STORIES_MAX) {
-                result_add(&all, &json, &refusal, TEXT("stories.d"), false,
-                           r < 0 ? arena_textf(arena, "stories.d: could not be listed: %s", strerror(-r))
-                                 : arena_textf(arena, "stories.d: it has more than %d scenarios", STORIES_MAX));
+                const Text words = r < 0 ? arena_textf(arena, "stories.d: could not be listed: %s", strerror(-r))
+                                         : arena_textf(arena, "stories.d: it has more than %d scenarios", STORIES_MAX);
+                result_add(&all, &json, &refusal, (StoryResult){ TEXT("stories.d"), .words = words });
                 list.count = 0;
         }
         for (size_t i = 0; i < list.count; i++) {
                 CLEANUP(arena_freep) Arena *scratch = arena_new(4096);
-                Buffer words = buffer_in(scratch);
                 Text file = arena_join(scratch, TEXT("stories.d/"), list.names[i]);
-                bool has_passed = file_play(path, file, &words);
-                result_add(&all, &json, &refusal, file, has_passed, buffer_text(&words));
+                result_add(&all, &json, &refusal, file_play(path, file, scratch));
         }
         json_close(&json, ']');
         all.refusal = refusal_end(&refusal, all.failed, all.failed + all.passed);
@@ -182,6 +208,21 @@ static bool is_listed(Text lines, Text name)
         return false;
 }
 
+/* Of a scenario that passes. Returns the first outdated check that held with the running configuration; absent: none. */
+static Text outdated_compare(const JsonValue *story, Text tolerated, Buffer *results, Arena *arena)
+{
+        const Text checksum = json_text(json_get(story, TEXT("checksum")));
+        const bool is_known = is_listed(tolerated, checksum);
+        buffer_putf(results, TEXT_F "\n", TEXT_ARG(checksum));
+        for (JsonWalk check = json_walk(json_get(story, TEXT("outdated"))); json_next(&check);) {
+                const Text key = checksum_of(checksum, json_text(check.value), arena);
+                if (is_known && !is_listed(tolerated, key))
+                        return json_text(check.value);
+                buffer_putf(results, TEXT_F "\n", TEXT_ARG(key));
+        }
+        return TEXT_NONE;
+}
+
 StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena)
 {
         Buffer refusal = buffer_in(arena), warning = buffer_in(arena), failing = buffer_in(arena);
@@ -191,8 +232,19 @@ StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *a
                 return (StoryVerdict){ .refusal = results->refusal };
         for (JsonWalk story = json_walk(json_get(root, TEXT("stories"))); json_next(&story); all++) {
                 const Text file = json_text(json_get(story.value, TEXT("file")));
-                if (json_is_true(json_get(story.value, TEXT("passed"))))
+                if (json_is_true(json_get(story.value, TEXT("passed")))) {
+                        JsonWalk outdated = json_walk(json_get(story.value, TEXT("outdated")));
+                        const Text check = outdated_compare(story.value, tolerated, &failing, arena);
+                        if (check.data && ++broken <= REFUSAL_STORIES)
+                                buffer_putf(&refusal, TEXT_F "\n    With the running configuration, this line gives no such warning.\n",
+                                            TEXT_ARG(check));
+                        else if (!check.data && json_next(&outdated))
+                                buffer_putf(&warning,
+                                            "warning: " TEXT_F " expects what an earlier release did; "
+                                            "closedloopctl test shows where\n",
+                                            TEXT_ARG(file));
                         continue;
+                }
                 buffer_putf(&failing, TEXT_F "\n", TEXT_ARG(file));
                 if (is_listed(tolerated, file))
                         buffer_putf(&warning,

@@ -74,6 +74,16 @@ static Text cases_text(World *w, const AboutList *list)
         return buffer_text(&b);
 }
 
+static ToldEntry *entries_make(World *w, const Delivery *d, size_t count)
+{
+        ToldEntry *entries = arena_array(w->arena, ToldEntry, count);
+        for (size_t i = 0; i < count; i++) {
+                const Delivery *e = d->about->list ? d->about->list->shown[i] : d;
+                entries[i] = (ToldEntry){ e->case_number, e->sequence, e->message, e->why, e->rung <= RUNG_OF_COVER };
+        }
+        return entries;
+}
+
 /* S4: what is known to be accepted is not sent again. */
 static void told_add(World *w, const Delivery *d)
 {
@@ -85,6 +95,7 @@ static void told_add(World *w, const Delivery *d)
                 fail(w, "S4: " TEXT_F " has been sent %s twice on " TEXT_F, TEXT_ARG(d->recipient),
                      message_text(d->message), TEXT_ARG(d->channel));
         Wording wording = delivery_wording(d, w->stage.now, w->arena);
+        const size_t entry_count = d->about->list ? d->about->list->shown_count : 1;
         w->told = arena_grow(w->arena, w->told, w->told_count, &w->told_capacity, sizeof(Told));
         w->told[w->told_count++] = (Told){ .at = w->stage.now,
                                            .recipient = arena_text(w->arena, d->recipient),
@@ -98,6 +109,8 @@ static void told_add(World *w, const Delivery *d)
                                            /* a story about a policy need not know on which day it is played */
                                            .is_expected = d->about->digest && !d->about->digest->head.data,
                                            .instance = w->stage.instance,
+                                           .entries = entries_make(w, d, entry_count),
+                                           .entry_count = entry_count,
                                            .key = key };
 }
 

@@ -186,6 +186,9 @@ static void stories_look(Doctor *d)
                 find(d, LEVEL_WARNING, "stories",
                      "Reloads are refused, unless these tests already failed when the daemon started.", TEXT_F,
                      TEXT_ARG(text_trim(stories.refusal)));
+        else if (stories.outdated > 0)
+                find(d, LEVEL_WARNING, "stories", "closedloopctl test shows the lines to update.",
+                     "%zu passed, of which %zu only with outdated expectations", stories.passed, stories.outdated);
         else if (stories.passed > 0)
                 find(d, LEVEL_OK, "stories", NULL, "%zu passed", stories.passed);
 }

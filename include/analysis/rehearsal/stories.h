@@ -8,21 +8,24 @@
 
 typedef struct StoryResults {
         size_t passed, failed;
+        size_t outdated; /* of those that passed: see outdated.h */
         Text refusal; /* why the first of them fail, and what to do; absent: none does */
-        Text json;    /* all of that, and "stories": [{ "file", "passed", "words" }] */
+        Text json;    /* all of that, and "stories": [{ "file", "passed", "words", "outdated", "checksum" }] */
 } StoryResults;
 
 /* path: of the configuration's main file. */
 bool stories_exist(const char *path);
 StoryResults stories_play(const char *path, Arena *arena);
 
-/* In the folder of engine/in_force.h: the scenarios that have failed ever since the daemon started, a name a line. */
+/* In the folder of engine/in_force.h, the results with the running configuration: a line with the name of each scenario that
+ * has failed ever since the daemon started, with the checksum of each that passes, and with that of each outdated check. */
 #define STORIES_TOLERATED "failing-scenarios.txt"
 
-/* What results mean for a reload. Its changes cannot have broken a scenario that failed before. */
+/* What results mean for a reload. Its changes cannot have broken a scenario that failed before. They have broken a check that
+ * held before, even if it looks outdated. */
 typedef struct StoryVerdict {
         Text refusal; /* absent: at most tolerated ones fail */
-        Text warning; /* about those; may be empty */
-        Text failing; /* all of them, in the form of `tolerated` */
+        Text warning; /* about those, and outdated ones; may be empty */
+        Text failing; /* these results, in the form of `tolerated` */
 } StoryVerdict;
 StoryVerdict stories_judge(const StoryResults *results, Text tolerated, Arena *arena);

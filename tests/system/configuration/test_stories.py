@@ -37,7 +37,7 @@ def test_the_stories_that_are_shipped_hold(env: Env) -> None:
     for folder in (first, *(table.parent for table in first.glob("examples/*/people.csv"))):
         shutil.copytree(CONF / "holidays", folder / "holidays", dirs_exist_ok=True)
         results = played(folder).values()
-        assert results and all(story["passed"] for story in results), results
+        assert results and all(story["passed"] and not story["outdated"] for story in results), results
 
 
 def test_a_story_says_why_it_fails(env: Env) -> None:

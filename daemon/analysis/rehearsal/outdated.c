@@ -1,0 +1,465 @@
+/* outdated.c - the deliberate changes of behaviour since the first release with scenario tests, and what each explains. */
+#include "rehearsal/outdated.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "outbox/customer.h"
+#include "query/query.h"
+#include "store/cases.h"
+#include "store/events.h"
+
+enum {
+        FORECAST_STEPS = 32,
+        RESOLUTION_LIMIT_DAYS = 30, /* the default of resolution.at_most, which older configurations do not set */
+};
+
+/* What a change does to the messages, or other things, that its subject names. */
+enum {
+        ADDED = 1 << 0,    /* they may come unexpected */
+        DROPPED = 1 << 1,  /* they may be missing */
+        RETIMED = 1 << 2,  /* they reach the same recipient at another time */
+        LISTED = 1 << 3,   /* they come at the same time, as entries of a list */
+        REPLACED = 1 << 4, /* the same recipient gets the successor instead */
+        REWORDED = 1 << 5, /* they may say anything */
+        FIELD = 1 << 6,    /* the subject names fields of the case, which may have another value */
+        ALLOWED = 1 << 7,  /* the subject is the reason for which an action was refused, and no longer is */
+        DIVERGES = 1 << 8, /* after a warning of this change, only a case's owner, rule and customer are certain */
+        MOVED = ADDED | RETIMED,
+};
+
+/* A case as it was when a message was decided, or as it is now. */
+typedef struct Situation {
+        World *w;
+        const ToldEntry *entry;
+        Text recipient;         /* of a message that is missing, as the scenario names them; else absent */
+        const EventRow *events; /* the newest first */
+        int count;
+} Situation;
+
+struct BehaviourChange {
+        const char *after; /* the last release with the former behaviour */
+        unsigned effects;
+        const char *subject;                 /* "a|b", each a pattern for fnmatch() */
+        bool (*applies)(const Situation *s); /* NULL: always, also without a case */
+        const char *text;
+        const char *successor; /* for REPLACED; like subject */
+};
+
+/* ---- situations ------------------------------------------------------------------------------------------------- */
+
+static int events_count(const Situation *s, EventKind kind)
+{
+        int count = 0;
+        for (int i = 0; i < s->count; i++)
+                count += s->events[i].event.kind == kind;
+        return count;
+}
+
+static bool is_reassigned(const Situation *s)
+{
+        return events_count(s, EVENT_ASSIGN) > 0;
+}
+
+static bool has_undo(const Situation *s)
+{
+        return events_count(s, EVENT_UNDO) > 0;
+}
+
+static bool is_handed_back(const Situation *s)
+{
+        return is_reassigned(s) && (events_count(s, EVENT_ASSIGN) > 1 || has_undo(s));
+}
+
+static bool skips_former_owner(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (text_ends(s->events[i].event.choice, TEXT(" has given it away before")))
+                        return true;
+        return false;
+}
+
+static bool has_task(const Situation *s)
+{
+        return events_count(s, EVENT_COMMIT) + events_count(s, EVENT_REFER) + events_count(s, EVENT_APPOINTMENT) > 0;
+}
+
+/* Not the message that announces a new task. */
+static bool has_earlier_task(const Situation *s)
+{
+        const Situation earlier = { .events = s->events + 1, .count = s->count - 1 };
+        return has_task(&earlier) || (s->entry->is_cover && has_task(s));
+}
+
+static bool is_for_former_owner(const Situation *s)
+{
+        return has_task(s) && is_reassigned(s) && s->recipient.data &&
+               events_name_owner(s->events + 1, s->count - 1, s->recipient);
+}
+
+static bool has_task_beyond_limit(const Situation *s)
+{
+        const WallTime limit = wall_add(s->events[s->count - 1].event.at, span_times(SPAN_DAY, RESOLUTION_LIMIT_DAYS));
+        for (int i = 0; i < s->count; i++) /* an appointment is followed by up to a weekend of notice */
+                if (wall_before(limit, wall_add(s->events[i].event.due_at, span_times(SPAN_DAY, 3))))
+                        return true;
+        return false;
+}
+
+static bool is_declined_after_closing(const Situation *s)
+{
+        return events_count(s, EVENT_DECLINE) > 0 && events_count(s, EVENT_CLOSE) > 0;
+}
+
+static bool is_reopened(const Situation *s)
+{
+        return events_count(s, EVENT_REOPEN) > 0;
+}
+
+static bool is_appointment_after_reopening(const Situation *s)
+{
+        return s->events[0].event.kind == EVENT_APPOINTMENT && is_reopened(s);
+}
+
+static bool has_customer_no(const Situation *s)
+{
+        return events_count(s, EVENT_REJECT) > 0;
+}
+
+/* It has joined another case, or the customer had never been contacted. */
+static bool has_diverted_no(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (s->events[i].event.is_joined_no)
+                        return true;
+        return has_customer_no(s) && events_count(s, EVENT_CONTACT) == 0;
+}
+
+static bool has_customer_message(const Situation *s)
+{
+        for (int i = 0; i < s->count; i++)
+                if (s->events[i].event.wants_answer)
+                        return true;
+        return has_customer_no(s);
+}
+
+/* A scenario that expects the alert of the new policy knows of the change, unless a contact came first: that alert is old. */
+static bool has_unexpected_policy(const Situation *s)
+{
+        const EventRow *row = s->events;
+        while (row < s->events + s->count && !row->event.changes_policy)
+                row++;
+        if (row == s->events + s->count)
+                return false;
+        if (events_count(s, EVENT_CONTACT) + events_count(s, EVENT_CLOSE) > 0)
+                return true;
+        for (const Told *t = s->w->told; t < s->w->told + s->w->told_count; t++)
+                if (t->is_expected && t->message == MESSAGE_ALERT && t->case_number == row->case_number &&
+                    t->entries[0].sequence >= row->sequence)
+                        return false;
+        return true;
+}
+
+static bool is_live_beyond_max_age(const Situation *s)
+{
+        const CaseEvent *first = &s->events[s->count - 1].event;
+        const Source *source = config_source(s->w->stage.config, first->source);
+        return source && first->mode == MODE_LIVE && wall_since(first->at, first->submitted_at).us > source->max_age.us;
+}
+
+static bool waits_behind_new_message(const Situation *s)
+{
+        World *w = s->w;
+        for (const Told *t = w->told; quiet_is_on(&w->stage.config->quiet) && t < w->told + w->told_count; t++)
+                if (told_goes_to(t, s->recipient) && (message_is_optional(t->message) || outdated_extra(w, t)))
+                        return true;
+        return false;
+}
+
+static bool lacks_calling_code(const Situation *s)
+{
+        const Config *config = s->w->stage.config;
+        return !customer_uses_email(config) && !config->customers.calling_code.data;
+}
+
+/* ---- changes ---------------------------------------------------------------------------------------------------- */
+
+#define ESCALATION "reminder|help-needed|help-told|window-missed|waiting-list"
+#define SCHEDULE "state|policy|severity|window|due|paused|level|epoch|overdue"
+#define TASKS "appointment|commitment"
+
+/* One row for each change that may fail a scenario which used to pass. Keep the situation as narrow as you can. */
+/* clang-format off */
+static const BehaviourChange CHANGES[] = {
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|joined|changed|" ESCALATION "|" SCHEDULE, has_unexpected_policy, "a severe response moves its case to the stricter policy" },
+        { "0.2.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|owner", skips_former_owner, "a case does not return to somebody who gave it away" },
+        { "0.2.0", ALLOWED | DIVERGES, "the customer would wait too long: an appointment is within 3 days", has_task, "appointments may be 30 days ahead by default" },
+        { "0.2.0", MOVED, "commitment-due", has_task, "managers get one list of overdue commitments a day" },
+        { "0.2.0", ADDED, "claimed", has_undo, "whoever loses a case by an undo is notified" },
+        { "0.2.0", DROPPED, "commitment*|did-you-meet", is_for_former_owner, "appointments and commitments move with their case" },
+        { "0.2.0", ADDED, "commitment-settled|did-you-meet", is_reassigned, "appointments and commitments move with their case" },
+        { "0.3.0", LISTED, "alert", is_reassigned, "several cases that are handed over come as one list" },
+        { "0.3.0", LISTED, TASKS, has_earlier_task, "a delegate gets appointments and commitments as one list" },
+        { "0.3.0", REPLACED, TASKS, is_reassigned, "a hand-over is one message", "alert|handed-over" },
+        { "0.3.0", MOVED, TASKS, has_earlier_task, "appointments and commitments move when their owner is away or leaves" },
+        { "0.3.0", ADDED, "help-needed|help-told|window-missed|contacted", is_reassigned, "escalation follows a new owner and their manager" },
+        { "0.3.0", REPLACED | ADDED, "commitment-settled", is_declined_after_closing, "declining a commitment after closing questions the outcome", "outcome-questioned" },
+        { "0.4.0", MOVED, ESCALATION, is_handed_back, "handing a case back gives no new least_notice" },
+        { "0.4.0", MOVED | FIELD, "resolution-due|unresolved|resolve_by", has_task_beyond_limit, "extensions of the resolution deadline end at resolution.at_most" },
+        { "0.4.0", MOVED | DROPPED | FIELD, "resolution-due|unresolved|resolve_by", is_reopened, "reopening a contacted case keeps its resolution deadline" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "reopened|" ESCALATION "|" SCHEDULE, has_diverted_no, "a customer's no joins their open case, or resumes a deadline that no contact has met" },
+        { "0.4.0", ADDED, "help-needed", is_appointment_after_reopening, "the manager hears of an appointment after the resolution deadline" },
+        { "0.4.0", DROPPED, "reminder|help-told", has_customer_no, "a customer's no notifies like an alert, so escalation may be further on" },
+        { "0.4.0", REPLACED, "closed", has_customer_no, "closing against the customer's no questions the outcome", "outcome-questioned" },
+        { "0.4.0", MOVED, "note|reopened|" ESCALATION, has_customer_message, "what a customer writes is open work, and notifies like an alert" },
+        { "0.4.0", ALLOWED, "the customer has written too often", has_customer_message, "a customer may write more often" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is closed", has_customer_message, "a customer who awaits an answer can be contacted in a closed case" },
+        { "0.4.0", ALLOWED | DIVERGES, "the case is not closed", has_customer_no, "a customer can say no before the case is closed" },
+        { "0.4.0", DROPPED, "customer-*", lacks_calling_code, "an SMS to a national number needs customer_messages.calling_code" },
+        { "0.4.0", ADDED | DROPPED | FIELD | DIVERGES, "alert|too-old|list|mode", is_live_beyond_max_age, "a response does not grow too old while it waits for the daemon" },
+        { "0.4.0", DROPPED | DIVERGES, "alert|joined|list|" ESCALATION, waits_behind_new_message, "the limits of quiet also count newer kinds of message" },
+};
+static const BehaviourChange QUEUE = { "0.4.0", .text = "the work queue has another order, and more kinds of work" };
+static const BehaviourChange WORDING = { CLOSEDLOOP_VERSION, .text = "the built-in wording is different" };
+/* clang-format on */
+
+/* ---- finding the change ----------------------------------------------------------------------------------------- */
+
+static bool is_older(const World *w, const BehaviourChange *change)
+{
+        if (!w->outdated || !w->release)
+                return w->outdated != NULL;
+        return strcmp(w->release, CLOSEDLOOP_VERSION) != 0 && strverscmp(w->release, change->after) <= 0;
+}
+
+static bool name_matches(Text name, const char *patterns, Arena *arena)
+{
+        const Text pattern = arena_textf(arena, "@(%s)", patterns);
+        return fnmatch(pattern.data, arena_text(arena, name).data, FNM_EXTMATCH) == 0;
+}
+
+static bool is_about(World *w, const BehaviourChange *change, unsigned effects, Text name)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1024);
+        return is_older(w, change) && change->effects & effects && name_matches(name, change->subject, arena);
+}
+
+static bool applies_to(World *w, const BehaviourChange *change, const ToldEntry *entry, Text recipient)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        EventRow *events = NULL;
+        if (!change->applies)
+                return true;
+        int count = store_events(session_store(w->stage.session), entry->case_number, PAGE_ALL, arena, &events);
+        for (; count > 0 && events->sequence > entry->sequence; count--)
+                events++;
+        return count > 0 && change->applies(&(Situation){ w, entry, recipient, events, count });
+}
+
+/* Now. case_number -1: to any case. */
+static bool applies_to_case(World *w, const BehaviourChange *change, int64_t case_number, Text recipient)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const CaseList list = cases_read(w, arena);
+        for (const Case *c = list.cases; c < list.cases + list.count; c++)
+                if ((case_number < 0 || c->number == case_number) &&
+                    applies_to(w, change, &(ToldEntry){ .case_number = c->number, .sequence = c->sequence }, recipient))
+                        return true;
+        return !change->applies;
+}
+
+static Text message_name(Message message)
+{
+        return text_from(message_text(message));
+}
+
+/* Whether this entry of a message is what the change makes of the wanted one. */
+static bool is_substitute(World *w, const BehaviourChange *change, const Wanted *wanted, const Told *t,
+                          const ToldEntry *entry)
+{
+        const Text name = message_name(entry->message);
+        const bool wants_list = text_is(wanted->message, "list");
+        const bool is_same =
+                wants_list ? is_about(w, change, RETIMED | LISTED, name) : text_equal(name, wanted->message);
+        const bool keeps_time = change->effects & LISTED && !wants_list;
+        if (change->effects & REPLACED ? wants_list || !name_matches(name, change->successor, w->arena) : !is_same)
+                return false;
+        if (change->effects & LISTED && (t->message != MESSAGE_LIST || (entry->is_expected && !wants_list)))
+                return false;
+        const Told single = { .at = t->at,
+                              .recipient = t->recipient,
+                              .channel = t->channel,
+                              .message = entry->message,
+                              .why = entry->why,
+                              .case_number = entry->case_number };
+        const Wanted loose = { .recipient = wanted->recipient,
+                               .message = name,
+                               .channel = wanted->channel,
+                               .case_number = wanted->case_number,
+                               .count = -1,
+                               .time = keeps_time ? wanted->time : NULL,
+                               .time_count = wanted->time_count };
+        return told_is(w, &single, &loose) && applies_to(w, change, entry, TEXT_NONE);
+}
+
+/* A successor may still be expected under its own name. */
+static bool substitute_take(World *w, const BehaviourChange *change, const Wanted *wanted, bool is_expected)
+{
+        for (Told *t = w->told; t < w->told + w->told_count; t++)
+                for (ToldEntry *entry = t->entries; entry < t->entries + t->entry_count; entry++)
+                        if (t->is_expected == is_expected && is_substitute(w, change, wanted, t, entry)) {
+                                w->words = t->words;
+                                t->is_expected |= !(change->effects & REPLACED) || t->message == MESSAGE_LIST;
+                                entry->is_expected = true;
+                                return true;
+                        }
+        return false;
+}
+
+static bool is_still_to_come(World *w, const BehaviourChange *change, const Wanted *wanted)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        const CaseList list = cases_read(w, arena);
+        for (const Case *c = list.cases; c < list.cases + list.count; c++) {
+                CaseOutlook outlook;
+                if (query_forecast(w->stage.session, c->number, w->stage.now, FORECAST_STEPS, arena, &outlook) < 0)
+                        continue;
+                for (const Step *s = outlook.said.items; s < outlook.said.items + outlook.said.count; s++)
+                        if (is_substitute(w, change, wanted,
+                                          &(Told){ .recipient = s->recipient, .channel = wanted->channel },
+                                          &(ToldEntry){ c->number, c->sequence, s->message, s->why }))
+                                return true;
+        }
+        return false;
+}
+
+static bool explains_missing(World *w, const BehaviourChange *change, const Wanted *wanted)
+{
+        const unsigned substituting = RETIMED | LISTED | REPLACED;
+        if (is_about(w, change, substituting, wanted->message) ||
+            (is_older(w, change) && change->effects & substituting && text_is(wanted->message, "list"))) {
+                if (substitute_take(w, change, wanted, false) || substitute_take(w, change, wanted, true))
+                        return true;
+                if (change->effects & RETIMED && is_still_to_come(w, change, wanted))
+                        return true;
+        }
+        return is_about(w, change, DROPPED, wanted->message) &&
+               applies_to_case(w, change, wanted->case_number, wanted->recipient);
+}
+
+const BehaviourChange *outdated_missing(World *w, const Wanted *wanted)
+{
+        const Config *config = w->stage.config;
+        if (text_is(wanted->message, "operator") && roster_person(&config->roster, wanted->recipient, w->stage.now) &&
+            !text_is_among(wanted->recipient, config->operators, config->operator_count))
+                return NULL;
+        w->words = TEXT("");
+        w->substitution = w->divergence;
+        for (size_t i = 0; i < COUNT_OF(CHANGES) && !w->substitution; i++)
+                if (explains_missing(w, &CHANGES[i], wanted))
+                        w->substitution = &CHANGES[i];
+        return w->substitution;
+}
+
+static const BehaviourChange *message_change(World *w, const Told *t, unsigned effect)
+{
+        for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
+                for (const ToldEntry *entry = t->entries; entry < t->entries + t->entry_count; entry++)
+                        if (is_about(w, change, effect, message_name(entry->message)) &&
+                            applies_to(w, change, entry, TEXT_NONE))
+                                return change;
+        return w->divergence;
+}
+
+/* Of two messages that differ only in their case, an expectation may have taken the added one. */
+const BehaviourChange *outdated_extra(World *w, const Told *t)
+{
+        const BehaviourChange *change = NULL;
+        for (const Told *twin = w->told; twin < w->told + w->told_count && !change; twin++)
+                if (llabs(twin->at.us - t->at.us) <= w->stage.config->quiet.together.us &&
+                    twin->message == t->message && text_equal(twin->recipient, t->recipient))
+                        change = message_change(w, twin, ADDED);
+        return change;
+}
+
+const BehaviourChange *outdated_content(World *w)
+{
+        return w->substitution ?: message_change(w, &w->told[w->last_expected], REWORDED);
+}
+
+const BehaviourChange *outdated_field(World *w, int64_t case_number, Text field)
+{
+        static const char *const CERTAIN[] = { "owner", "rule", "customer" };
+        for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
+                if (is_about(w, change, FIELD, field) && applies_to_case(w, change, case_number, TEXT_NONE))
+                        return change;
+        return text_is_one_of(field, CERTAIN) ? NULL : w->divergence;
+}
+
+static bool contains(Text whole, Text part)
+{
+        return whole.data && memmem(whole.data, whole.len, part.data, part.len);
+}
+
+const BehaviourChange *outdated_refusal(World *w, Text wanted)
+{
+        for (const BehaviourChange *change = CHANGES; change < CHANGES + COUNT_OF(CHANGES); change++)
+                if (is_older(w, change) && change->effects & ALLOWED && contains(text_from(change->subject), wanted) &&
+                    applies_to_case(w, change, w->acted_on, TEXT_NONE))
+                        return change;
+        return w->divergence;
+}
+
+/* "now: call 2, commitment 1; later: call 3" becomes "|call 2|commitment 1|call 3|". */
+static Text queue_items(Text queue, Arena *arena)
+{
+        Buffer b = buffer_in(arena);
+        buffer_put_char(&b, '|');
+        for (Text section, name; queue.len > 0 && text_split(&queue, ';', &section);)
+                for (Text item, rest = text_split(&section, ':', &name) ? section : TEXT_NONE;
+                     rest.len > 0 && text_split(&rest, ',', &item);)
+                        buffer_putf(&b, TEXT_F "|", TEXT_ARG(text_trim(item)));
+        return buffer_text(&b);
+}
+
+static bool has_items(Text whole, Text items, Text prefix, Arena *arena)
+{
+        for (Text item; items.len > 0 && text_split(&items, '|', &item);)
+                if (item.len > 0 && text_starts(item, prefix) &&
+                    !contains(whole, arena_join(arena, TEXT("|"), item, TEXT("|"))))
+                        return false;
+        return true;
+}
+
+/* All that was expected must still be there, and no other call. */
+const BehaviourChange *outdated_queue(World *w, Text wanted, Text is)
+{
+        const Text before = queue_items(wanted, w->arena), now = queue_items(is, w->arena);
+        const bool is_same_work =
+                has_items(now, before, TEXT(""), w->arena) && has_items(before, now, TEXT("call"), w->arena);
+        return is_older(w, &QUEUE) && is_same_work ? &QUEUE : w->divergence;
+}
+
+const BehaviourChange *outdated_quote(World *w, Text quote, Text said)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(1 << 16);
+        for (size_t i = 0; i < w->record_count; i++)
+                if (contains(w->records[i].value, quote)) /* the customer's words are not ours */
+                        return w->divergence;
+        return is_older(w, &WORDING) && said.data && wording_is_former(quote, said, arena) ? &WORDING : w->divergence;
+}
+
+void mismatch(World *w, const BehaviourChange *change, Text details, const char *format, ...)
+{
+        va_list args;
+        va_start(args, format);
+        const Text words = arena_textv(w->arena, format, args);
+        va_end(args);
+        if (!change)
+                fail(w, TEXT_F TEXT_F, TEXT_ARG(words), TEXT_ARG(details));
+        if (change->effects & DIVERGES)
+                w->divergence = change;
+        buffer_putf(w->outdated, "%s:%d: " TEXT_F " (changed since an earlier release: %s)\n", w->file, w->line,
+                    TEXT_ARG(words), change->text);
+}

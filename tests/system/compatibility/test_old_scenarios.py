@@ -1,0 +1,116 @@
+"""Scenario tests of earlier releases pass, and still detect mistakes. scenarios.py describes the fixtures."""
+
+import gzip
+import json
+import subprocess
+
+import pytest
+from harness.core import CTL, DAEMON, PEOPLE, Env
+
+from compatibility.scenarios import FIXTURES, Files, play
+
+# As at a start or reload. Unlike closedloopctl test, it does not check the configuration against today's date.
+RUNNER = [DAEMON, "--stories"]
+LEAVER = """at Tue 2026-11-17 10:00 UTC
+answer r-1 customer=c-1 territory=North nps=2
+answer r-2 customer=c-2 territory=North nps=3
+expect ana gets alert of case 1
+expect ana gets alert of case 2
+at Wed 01:00
+expect ana gets handed-on
+expect ben gets alert of case 1
+expect ben gets alert of case 2
+"""
+
+
+def recordings() -> dict[str, dict[str, Files]]:
+    return {path.parent.name: json.loads(gzip.decompress(path.read_bytes())) for path in sorted(FIXTURES.glob("*/scenarios.json.gz"))}
+
+
+def settings_of(files: Files) -> Files:
+    return {name: text for name, text in files.items() if not name.startswith("stories.d/")}
+
+
+def test_every_scenario_that_a_release_passed_still_passes() -> None:
+    seen, failures = set(), []
+    for release, configurations in recordings().items():
+        for files in configurations.values():
+            settings = settings_of(files)
+            key = json.dumps(settings)
+            new = {name: text for name, text in files.items() if name not in settings and (key, text) not in seen}
+            seen |= {(key, text) for text in new.values()}
+            results = play(RUNNER, settings | new) if new else {}
+            assert results.keys() == new.keys()
+            failures += [f"{release}: {result['words']}" for result in results.values() if not result["passed"]]
+    assert len(seen) > 300 and not failures, "\n".join(["Declare a deliberate change in rehearsal/outdated.c.", *failures])
+
+
+START = "at Tue 2026-11-17 09:00 America/Sao_Paulo\nanswer r-1 customer=c-1 territory=BR-S nps=2 comment=told\nexpect ana gets alert\n"
+HANDED_OVER = START + 'ana promises note="a part" due="Fri 12:00"\nana assigns to rui\nexpect rui gets alert\n'
+SEVERE = START + "answer r-2 customer=c-1 territory=BR-S nps=2 value=300000\n"
+CONTACTED = START + "ana contacts by phone: spoke\n"
+FAR = CONTACTED + 'ana promises note="a refund" due="2027-03-01 12:00"\n'
+REOPENED = CONTACTED + "ana reopens note=again\nexpect ana gets reopened\n"
+NO = CONTACTED + 'ana closes as recovered\nat Sat 09:00\ncustomer rejects note="Still broken"\n'
+UNSETTLED = "at Mon 2026-11-16 10:00 Europe/Berlin\nanswer r-1 customer=c-1 territory=DE-N nps=2\n"
+AWAY = "at Tue 2026-11-17 09:00 Europe/London\neva is away until Mon 00:00 delegate=ben\nanswer r-1 customer=c-1 territory=DE-N nps=2\n" \
+       "expect ben gets alert\n"
+
+
+@pytest.mark.parametrize(("configuration", "outdated", "mistakes"), [
+    ("example", HANDED_OVER + "expect rui gets commitment", [
+        HANDED_OVER + "expect ben gets commitment", HANDED_OVER + "expect rui gets commitment\nexpect case 1 owner is ana",
+        START + "expect ana gets commitment", START + 'ana refers to ben note="a part" due="Fri 12:00"']),
+    ("example", SEVERE + "expect ana gets joined\nexpect case 1 policy is one-day 1", [
+        SEVERE + "expect ana gets joined\nexpect case 1 owner is ben", SEVERE + "expect ana gets alert\nexpect case 1 policy is one-day 1"]),
+    ("example", AWAY + 'expect it says "You stand in for Eva Brandt"', [
+        AWAY + 'expect it says "You stand in for Ana Lima"', AWAY + 'expect it says "You never cover"', START + 'expect it says "3 of 10"']),
+    ("example", START + 'expect the queue of ana is "later: call 1"', [
+        START + 'expect the queue of ben is "now: call 1"', START + "expect the queue of ana is empty"]),
+    ("example", NO, [CONTACTED + "ana closes as recovered\njoe reopens note=again"]),
+    ("resolution", FAR + "at 2026-12-22 12:00", [CONTACTED + "at 2026-12-22 12:00"]),
+    ("resolution", REOPENED + 'ana appoints due="2026-12-10 12:00"', [REOPENED + "ana escalates note=help"]),
+    ("growing", UNSETTLED + "the service is down until Mon 2026-11-23 10:00\nafter 2 minutes\nexpect case 1 mode is too-old", [
+        UNSETTLED + "anything may happen\nafter 1 hour\nexpect case 1 mode is too-old"]),
+], ids=["hand-over", "stricter policy", "wording", "queue", "customer's no", "resolution limit", "late appointment", "outage"])
+def test_a_change_excuses_only_what_it_explains(configuration: str, outdated: str, mistakes: list[str]) -> None:
+    version = subprocess.run([DAEMON, "--version"], capture_output=True, text=True, check=True).stdout.split()[1]
+    stories = [outdated, f"release 0.2.0\n{outdated}", f"release {version}\n{outdated}", *mistakes]
+    files = settings_of(recordings()["9ae739c9"][configuration]) | {f"stories.d/{i}.scn": text for i, text in enumerate(stories)}
+    results = list(play(RUNNER, files).values())
+    assert [result["passed"] for result in results] == [True, True] + [False] * (len(stories) - 2), results
+    assert results[0]["outdated"]
+
+
+def test_an_outdated_scenario_warns_and_still_guards_reloads(env: Env) -> None:
+    kafka = env.kafka()
+    people = [row | {"channels": "mail", "time_zone": "UTC", "delegate": "", "until": "2026-11-17" * (row["id"] == "ana")} for row in PEOPLE]
+    daemon = env.daemon(env.config(kafka, env.topic(kafka), None, {
+        "stories.d/leaver.scn": LEAVER, "people.csv": people,
+        "territories.csv": "territory,owner,from,until\nNorth,ana,,2026-11-17\nNorth,ben,2026-11-18,\n",
+        "channels.d/hooks.conf": {"channels": ({"name": "mail", "type": "email", "smtp": "smtp://127.0.0.1:1", "from": "loop@example.com",
+                                                "tls": "none", "private_network": True},)},
+        "policies.d/one-day.conf": {"policy.ladder": (
+            {"after": "0 minutes", "tell": ["owner"], "message": "alert", "at": "any time"},
+            {"after": "window", "tell": ["manager"], "message": "window-missed", "at": "any time", "repeat": "1 day"})}})).start()
+    folder = daemon.config.parent
+
+    def check(code: int, words: str) -> None:
+        reload = daemon.ask("reload")
+        checked = subprocess.run([DAEMON, "-t", "-c", folder], capture_output=True, text=True, check=False)
+        assert reload["exit"] == checked.returncode == code and words in reload["data"]["words"] and words in checked.stderr, (reload, checked)
+
+    tested = subprocess.run([CTL, "-s", daemon.socket, "test"], capture_output=True, text=True, check=True)
+    assert "warning: stories.d/leaver.scn:8: expected ben gets alert of case 1 (changed since" in tested.stdout
+    for name, edits, words in [
+            ("territories.csv", {"North,ben": "North,joe"}, "leaver.scn:8: expected ben gets alert of case 1, got"),
+            # A message to the manager after a hand-over looks like a change of 0.4.0, but it is new with this reload.
+            ("policies.d/one-day.conf", {"24 hours": "15 hours", "version = 1": "version = 2"}, "did not expect joe gets window-missed")]:
+        text = original = (folder / name).read_text()
+        for old, new in edits.items():
+            text = text.replace(old, new)
+        (folder / name).write_text(text)
+        check(78, words)
+        (folder / name).write_text(original)
+        check(0, "warning: stories.d/leaver.scn expects what an earlier release did")
+    assert "failing scenario tests" not in env.logs()
