@@ -181,6 +181,7 @@ static void gauges_set(Service *s)
         metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("cases_without_step"), TEXT_NONE,
                     (double)found->cases_without_step);
         metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("steps_overdue"), TEXT_NONE, (double)found->steps_overdue);
+        metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("steps_too_far"), TEXT_NONE, (double)found->too_far.count);
         metrics_set(s->metrics, METRIC_INCONSISTENCIES, TEXT("deliveries_without_attempt"), TEXT_NONE,
                     (double)found->deliveries_without_attempt);
         gauge_set(s, METRIC_CASES_OVERDUE, (double)counts->overdue);

@@ -1,4 +1,4 @@
-/* promise.c - the promises S1 to S5, L1, L2 and the manners, checked after each turn. */
+/* promise.c - the promises S1 to S5, L1, L2, L5 and the manners, checked after each turn. */
 #include "venue.h"
 
 #include "audit/consistency.h"
@@ -297,6 +297,8 @@ void promise_lists(World *w)
         Consistency consistency = consistency_check(w->stage.session, w->stage.now, (Consistency){ 0 });
         if (w->in_doubt || w->stage.is_busy)
                 consistency.found.steps_overdue = 0;
+        if (w->jumped.us < 0 && !w->is_synchronised) /* nothing is rescheduled by a clock that may be behind */
+                consistency.found.too_far = (CaseNumbers){ 0 };
         const Text stranded = consistency_text(&consistency.found, arena);
         if (stranded.len > 0)
                 fail(w, "the consistency check finds " TEXT_F, TEXT_ARG(stranded));
@@ -317,6 +319,41 @@ void promise_lists(World *w)
                 if (row->state == DELIVERY_ACCEPTED && is_owner_alert(row->message, row->why) &&
                     store_case_load(store, row->case_number, arena, &c) >= 0 && c.is_held && c.epoch == row->epoch)
                         fail(w, "L1: case %lld waits for a list that has arrived", (long long)c.number);
+        }
+}
+
+void do_expect_stranded(World *w, StoryLine *line)
+{
+        const Consistency consistency = consistency_check(w->stage.session, w->stage.now, (Consistency){ 0 });
+        const Text found = consistency_text(&consistency.found, w->arena);
+        if (!text_equal(found, line->stars[0]))
+                fail(w, "the consistency check finds \"" TEXT_F "\"", TEXT_ARG(found));
+}
+
+static bool awaits_staff(const Case *c)
+{
+        return c->mode == MODE_LIVE &&
+               (c->state == CASE_OPEN || (c->state == CASE_CONTACTED && wall_is_set(c->resolve_by)) ||
+                follow_up_last(c->follow_ups, FOLLOW_UP_REPLY));
+}
+
+/* Goes by what was accepted, not by any due time. */
+void do_expect_l5(World *w, StoryLine *line)
+{
+        const CaseList waiting = cases_read(w, w->arena);
+        int64_t last = 0;
+        check(w, store_delivery_last(session_store(w->stage.session), &last), "read the last delivery");
+        world_advance(w, wall_add(w->stage.now, span_read(w, words_join(w, line->rest, line->rest_count))), true);
+        for (const Case *c = waiting.cases; c < waiting.cases + waiting.count; c++) {
+                Delivery *rows;
+                const DeliveryFilter filter = { .case_number = c->number, .limit = 1000 };
+                bool is_escalated = false;
+                for (int i = store_deliveries(session_store(w->stage.session), &filter, w->arena, &rows); i-- > 0;)
+                        is_escalated |= rows[i].row > last && rows[i].state == DELIVERY_ACCEPTED &&
+                                        (rows[i].why == RECIPIENT_MANAGER || rows[i].why == RECIPIENT_DIRECTOR ||
+                                         rows[i].why == RECIPIENT_CATCH_ALL);
+                if (awaits_staff(c) && !is_escalated)
+                        fail(w, "L5: no manager has heard of case %lld", (long long)c->number);
         }
 }
 
@@ -350,6 +387,8 @@ static bool is_foreseeable(World *w, WallTime until)
                 late += rows[i].state == DELIVERY_PENDING && wall_is_set(rows[i].first_tried_at);
                 late += rows[i].state == DELIVERY_PENDING && rows[i].list > 0 &&
                         !roster_person(&w->stage.config->roster, rows[i].recipient, w->stage.now);
+                late += rows[i].message == MESSAGE_LIST && rows[i].state != DELIVERY_PENDING && /* by a wrong clock */
+                        wall_before(w->stage.now, rows[i].due_at) && wall_before(rows[i].due_at, rows[i].ended_at);
                 foreseen.last_queued = MAX_OF(foreseen.last_queued, rows[i].row);
         }
         ResponseRow waiting; /* has no case yet of which `when` could speak */
@@ -362,8 +401,12 @@ static bool is_foreseeable(World *w, WallTime until)
         for (size_t i = 0; i < w->behaviour_count; i++)
                 if (w->behaviours[i].fate != FATE_ACCEPTED || w->behaviours[i].takes.us > 0)
                         return false;
-        for (size_t i = 0; i < w->record_count; i++) /* a backlog is grouped, as by `quiet` */
-                late += w->records[i].has_waited;
+        const CaseList all = cases_read(w, arena);
+        for (const Case *c = all.cases; c < all.cases + all.count; c++) { /* a backlog is grouped, as by `quiet` */
+                const Source *source = config_source(w->stage.config, c->source);
+                late += source && c->measure.mode == MODE_LIVE && !c->measure.is_woken &&
+                        wall_since(c->opened_at, c->submitted_at).us > source->max_age.us;
+        }
         for (size_t i = 0; i < w->slow_count; i++)
                 late += w->slow[i].answer_at.us > w->stage.now.us;
         return late == 0 && !quiet_is_on(&w->stage.config->quiet) && !w->in_doubt && !w->clock_waits &&
@@ -471,9 +514,8 @@ void promise_message(World *w, const Delivery *d)
                 d->message == MESSAGE_CONTACTED || d->message == MESSAGE_CLOSED || d->message == MESSAGE_WIN_UNDONE;
         if (d->about->c && d->about->c->state == CASE_CONTACTED &&
             d->message == MESSAGE_JOINED) /* an answer from before the contact */
-                is_news = d->due_at.us >= d->about->c->contacted_at.us;
-        int64_t set_back = MAX_OF(-w->jumped.us, INT64_C(0)); /* decided by a clock that ran ahead */
-        if (d->due_at.us > w->stage.now.us + set_back)
+                is_news = d->due_at.us + w->set_back.us >= d->about->c->contacted_at.us;
+        if (d->due_at.us > w->stage.now.us + w->set_back.us) /* or decided by a clock that ran ahead */
                 fail(w, "L2: " TEXT_F " is told %s before its time", TEXT_ARG(d->recipient), message_text(d->message));
         if (!d->about->c)
                 return;

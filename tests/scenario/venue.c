@@ -163,6 +163,8 @@ static const StoryStatement STATEMENTS[] = {
         { "customer * is forgotten", do_forget },
         { "expect the disk has ...", do_expect_stored },
         { "expect no trace of ...", do_expect_erased },
+        { "expect L5 within ...", do_expect_l5 },
+        { "expect stranded *", do_expect_stranded },
         { "expect figure * is * of *", do_expect_figure },
         { "expect closedloopctl * says *", do_expect_verb },
         { "print closedloopctl *", do_print_reply },

@@ -28,3 +28,5 @@ void promise_message(World *w, const Delivery *p);
 void forecast_take(World *w, WallTime until);
 void forecast_check(World *w);
 void forecast_forget(void); /* of a story that has failed meanwhile */
+void do_expect_l5(World *w, StoryLine *line);
+void do_expect_stranded(World *w, StoryLine *line);

@@ -69,10 +69,12 @@ static void do_after(World *w, StoryLine *line)
 static Span jump_read(World *w, Text way, const StoryLine *line)
 {
         Span by = span_read(w, words_join(w, line->rest, line->rest_count));
-        if (text_is(way, "back"))
+        if (text_is(way, "back")) {
+                w->set_back.us += by.us;
                 by.us = -by.us;
-        else if (!text_is(way, "forward"))
+        } else if (!text_is(way, "forward")) {
                 fail(w, "expected forward or back");
+        }
         return by;
 }
 

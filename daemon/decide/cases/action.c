@@ -220,6 +220,8 @@ static int resolve_contact(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         WallTime again = WALL_NEVER; /* the first answer that this contact cannot have been about */
         WallTime after = wall_later(event->happened_at, wall_add(s->c.submitted_at, (Span){ 1 }));
         int r = wall_is_set(event->happened_at) ? store_response_after(tx->store, s->c.number, after, &again) : 0;
+        if (wall_since(again, tx->now).us > SPAN_HOUR.us) /* dated by a clock that was ahead */
+                again = WALL_NEVER;
         if (wall_is_set(event->happened_at) && wall_before(event->happened_at, s->c.submitted_at))
                 again = s->c.submitted_at;
         if (r >= 0 && again.us != WALL_NEVER.us)

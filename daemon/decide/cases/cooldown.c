@@ -69,7 +69,7 @@ static int case_resume(Txn *tx, Subject *s, WallTime since)
         r = cooldown_find_contact(tx, s->c.customer, s->c.severity, &reached_in);
         if (r < 0 || reached_in != 0)
                 return r;
-        return case_reopen(tx, s, TEXT("quarantine"), wall_later(s->c.submitted_at, spared->submitted_at));
+        return case_reopen(tx, s, TEXT("quarantine"), wall_later(s->c.submitted_at, wall_earlier(spared->submitted_at, tx->now)));
 }
 
 int cooldown_on_action(Txn *tx, const Act *act)

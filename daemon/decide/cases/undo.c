@@ -9,6 +9,7 @@
 #include "cases/events.h"
 #include "cases/inputs.h"
 #include "cases/owners.h"
+#include "cases/stranded.h"
 #include "outbox/state.h"
 #include "store/events.h"
 #include "store/outbox.h"
@@ -104,7 +105,7 @@ static int act_choose(const Txn *tx, const Past *p, Act *act, int32_t *ret)
 static bool is_left_out(const Past *p, int32_t sequence, int32_t undone)
 {
         const CaseEvent *e = past_event(p, sequence);
-        bool has_followed = e->kind == EVENT_DUE || e->kind == EVENT_UNDO || text_is(e->by, "roster");
+        bool has_followed = (e->kind == EVENT_DUE && !e->reschedules) || e->kind == EVENT_UNDO || text_is(e->by, "roster");
         return sequence == undone || undone_by(p, sequence) > undone || (sequence > undone && has_followed);
 }
 
@@ -143,6 +144,10 @@ static void case_without(const Txn *tx, const Past *p, int32_t undone, int64_t n
                         e.has_steps = case_starts_ladder(&c, EVENT_FLAGGED, e.mode, e.submitted_at);
                 else if (i > undone && e.kind == EVENT_ASSIGN)
                         e.follow_ups = moves_replay(&c, e.follow_ups, i, tx->arena);
+                if (i > undone && e.reschedules) { /* only its corrected times; the job does the rest again */
+                        e.has_steps &= c.mode == MODE_TOO_OLD;
+                        e.follow_ups = (FollowUpList){ 0 };
+                }
                 case_step(&c, &e, tx->arena, &outcome);
                 c = outcome.next;
         }
@@ -355,6 +360,11 @@ int resolve_undo(Txn *tx, Subject *s, Act *act, CaseEvent *event)
         const Messages m = { messages, (size_t)message_count };
         int r = act_choose(tx, &past, act, &event->undoes);
         if (r < 0 || act->reason)
+                return r;
+        for (int32_t i = event->undoes; i <= past.count && r >= 0; i++)
+                if (past_event(&past, i)->reschedules)
+                        r = stranded_request_job(tx, true);
+        if (r < 0)
                 return r;
         case_without(tx, &past, event->undoes, act->case_number, &before, back);
         const CaseEvent *undone = past_event(&past, event->undoes);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
+#include "cases/stranded.h"
 #include "cluster/cluster.h"
 #include "outbox/outbox.h"
 #include "store/meta.h"
@@ -15,6 +16,9 @@
  * ends; what the clock showed; whether operators were spared. Earlier versions wrote the first, in doubt also when it
  * ends. */
 static const char META_KEY[] = "clock", DATABASE_KEY[] = "clock of the database";
+
+/* The sum of the clock's steps since it was last known to be right, in microseconds. */
+static const char LEAD_KEY[] = "clock lead";
 
 enum {
         PAST_NUMBERS_MAX = 6
@@ -36,6 +40,8 @@ struct ClockGuard {
         Span shift;      /* still to be applied to pending rows */
         DoubtNews says;  /* still to be sent to operators */
         bool is_trusted; /* by an operator */
+        bool is_confirmed; /* likewise, also without a doubt, until that is committed */
+        Span gap;          /* across a reboot, which may be a step forward; still to be added to the lead */
         WallTime saved_at;
 };
 
@@ -111,6 +117,8 @@ static void clock_look(ClockGuard *guard, Batch *batch, ClockReading now)
         guard->is_trusted = false;
         guard->shift.us += guard->doubt.stepped.us;
         bool is_old = batch->result.clock_news == DOUBT_BEGAN && guard->doubt.is_resumed; /* told before the restart */
+        if (batch->result.clock_news == DOUBT_BEGAN && !is_old && guard->doubt.why == DOUBT_AHEAD)
+                guard->gap = guard->doubt.by;
         bool is_turn = batch->result.clock_news == DOUBT_BEGAN || batch->result.clock_news == DOUBT_ENDED;
         if (is_turn && !is_old && !guard->doubt.is_quiet)
                 guard->says = batch->result.clock_news;
@@ -129,6 +137,8 @@ void clock_guard_check(ClockGuard *guard, Batch *batch)
                 batch->is_synchronised = false; /* that is this machine's */
                 batch->result.clock = guard->doubt;
         } else if (batch->boot.us != 0) {
+                if (batch->is_synchronised && !guard->doubt.last.is_synchronised)
+                        guard->saved_at = WALL_NONE;
                 clock_look(guard, batch,
                            (ClockReading){ batch->now, batch->boot, batch->boot_id, batch->is_synchronised });
                 if (guard->doubt.stepped.us != 0)
@@ -222,7 +232,8 @@ static int database_look(Txn *tx, ClockGuard *guard)
 
 void clock_guard_committed(ClockGuard *guard)
 {
-        guard->shift = guard->database.unsaved = SPAN_ZERO;
+        guard->shift = guard->gap = guard->database.unsaved = SPAN_ZERO;
+        guard->is_confirmed = false;
         guard->says = DOUBT_SAME;
         guard->database.steps = steps_of(guard->doubt.last);
 }
@@ -232,6 +243,7 @@ void clock_guard_committed(ClockGuard *guard)
 bool clock_guard_trust(ClockGuard *guard)
 {
         guard->is_trusted = guard->doubt.is_open;
+        guard->is_confirmed = true;
         return guard->doubt.is_open;
 }
 
@@ -246,7 +258,7 @@ bool clock_guard_writes(const ClockGuard *guard, const Batch *batch)
 {
         if (batch->boot.us == 0)
                 return false;
-        if (guard->is_trusted || clock_guard_wake_at(guard, batch).us <= batch->now.us)
+        if (guard->is_confirmed || clock_guard_wake_at(guard, batch).us <= batch->now.us)
                 return true;
         return !wall_is_set(guard->saved_at) || guard->saved_at.us > batch->now.us ||
                wall_since(batch->now, guard->saved_at).us >= SPAN_MINUTE.us;
@@ -287,6 +299,25 @@ static int clock_tell(Txn *tx, ClockGuard *guard)
                                 whose, TEXT_ARG(words), is_shared ? "put back" : "synchronised", TEXT_ARG(hold)));
 }
 
+/* A step back is a correction if it undoes steps forward, or once the clock is confirmed. Otherwise the clock may be behind,
+ * and cases that were rescheduled by it would all be overdue when it is right again. */
+static int lead_update(Txn *tx, const ClockGuard *guard)
+{
+        const int64_t step = llabs(guard->shift.us) > tx->config->clock.step.us ? guard->shift.us : 0;
+        const bool is_right = guard->is_confirmed || tx->batch->is_synchronised;
+        int64_t before = 0;
+        int r = step != 0 || guard->gap.us != 0 || is_right ? txn_number_get(tx, LEAD_KEY, &before) : 0;
+        const int64_t lead = is_right ? 0 : before + step + guard->gap.us;
+        const bool was_behind = before < -SPAN_HOUR.us, is_behind = lead < -SPAN_HOUR.us;
+        if (r >= 0 && lead != before)
+                r = txn_number_set(tx, LEAD_KEY, lead);
+        /* Operators also confirm a clock just to end the hold. Steps that are a few hours late are the lesser risk then. */
+        const bool is_minor = guard->is_confirmed && was_behind && before > -SPAN_DAY.us;
+        if (r >= 0 && !is_minor && (step < 0 || was_behind != is_behind || guard->is_confirmed))
+                r = stranded_request_job(tx, !is_behind);
+        return r;
+}
+
 int clock_guard_save(ClockGuard *guard, Txn *tx)
 {
         const bool is_shared = tx->writer->cluster != NULL;
@@ -302,5 +333,6 @@ int clock_guard_save(ClockGuard *guard, Txn *tx)
                 return r;
         guard->saved_at = tx->now;
         ClockPast past = doubt_past(&guard->doubt);
-        return store_meta_set(tx->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, tx->arena));
+        r = lead_update(tx, guard);
+        return r < 0 ? r : store_meta_set(tx->store, is_shared ? DATABASE_KEY : META_KEY, past_text(&past, tx->arena));
 }

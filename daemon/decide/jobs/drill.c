@@ -194,7 +194,8 @@ static int drills_follow(Txn *tx, DrillJob *job)
         int count = store_drills(tx->store, 2, tx->arena, &rows), r = MIN_OF(count, 0);
         for (int i = 0; i < count && r >= 0; i++) {
                 DrillRow *d = &rows[i];
-                bool is_time_over = i > 0 || !wall_before(tx->now, d->until);
+                const bool is_in_future = wall_since(d->began_at, tx->now).us > tx->config->clock.step.us;
+                bool is_time_over = i > 0 || !wall_before(tx->now, d->until) || is_in_future;
                 if (is_under_way(d))
                         r = wall_is_set(d->read_at) ? alert_await(tx, d, is_time_over)
                                                     : record_await(tx, job, d, is_time_over);

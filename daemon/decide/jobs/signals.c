@@ -276,7 +276,7 @@ static int signals_next_due(Txn *tx UNUSED, void *state, WallTime *ret)
 const JobType SIGNALS_JOB = {
         .needs_clock = true,
         .state_bytes = sizeof(Round),
-        .resets_on = STALE_ROLLBACK | STALE_RELOAD,
+        .resets_on = STALE_ROLLBACK | STALE_RELOAD | STALE_TIME,
         .next_due = signals_next_due,
         .run = signals_run,
 };

@@ -1,5 +1,7 @@
 #include "outbox/customer_address.h"
 
+#include <stdlib.h>
+
 #include "cluster/cluster.h"
 #include "store/id.h"
 #include "text/phrase.h"
@@ -130,7 +132,7 @@ int customer_hash_state(const Txn *tx, Text address_hash, AddressState *ret)
         *ret = ADDRESS_WORKING;
         for (int i = 0; i < count; i++) {
                 *ret = MAX_OF(*ret, STATES[rows[i].kind]);
-                messages += wall_since(tx->now, rows[i].at).us < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
+                messages += llabs(wall_since(tx->now, rows[i].at).us) < CUSTOMER_LIMIT_DAYS * SPAN_DAY.us;
         }
         if (*ret == ADDRESS_WORKING && tx->config->customers.channel && messages >= tx->config->customers.per_address)
                 *ret = ADDRESS_AT_LIMIT;

@@ -1,5 +1,6 @@
 /* customer_send.c - a message to the customer that is due is checked against the case, the address and the limits. */
 #include <errno.h>
+#include <stdlib.h>
 
 #include "cluster/cluster.h"
 #include "deliver/about.h"
@@ -237,7 +238,7 @@ static int address_check(const Outgoing *o, const char **ret)
         const int count = store_customer_log_of_address(tx->store, o->hash, tx->arena, &entries);
         for (int i = 0; i < count; i++)
                 acknowledgements += entries[i].kind == CUSTOMER_LOG_ACKNOWLEDGEMENT &&
-                                    wall_since(tx->now, entries[i].at).us < SPAN_DAY.us;
+                                    llabs(wall_since(tx->now, entries[i].at).us) < SPAN_DAY.us;
         *ret = acknowledgements >= ACKNOWLEDGEMENTS_A_DAY ? address_state_problem(ADDRESS_AT_LIMIT) : NULL;
         return MIN_OF(count, 0);
 }

@@ -24,7 +24,7 @@ typedef enum Backlog {
 
 static Backlog backlog_of(const Txn *tx, const Case *c, const Delivery *row)
 {
-        if (!c || row->rung < 0 || c->measure.is_woken || txn_clock_in_doubt(tx))
+        if (!c || row->rung < 0 || c->measure.is_woken || txn_clock_in_doubt(tx) || wall_before(tx->now, c->opened_at))
                 return BACKLOG_NONE;
         const Span late = row->message == MESSAGE_ALERT ? row->late : wall_since(c->opened_at, c->submitted_at);
         const Source *source = late.us >= BACKLOG_TOGETHER.us ? config_source(tx->config, c->source) : NULL;
@@ -155,7 +155,7 @@ static WallTime morning_next(const Txn *tx, const GateRow *gate, const ListSight
         bool is_spent = last->first && last->first->due_at.us <= tx->now.us;
         WallTime had = wall_later(gate->passed_at, is_spent ? last->first->due_at : WALL_NONE);
         return list_morning(gate->kind, roster_person(&tx->config->roster, row->recipient, tx->now),
-                            wall_later(row->due_at, (WallTime){ had.us + 1 }));
+                            wall_later(wall_earlier(row->due_at, tx->now), (WallTime){ had.us + 1 }));
 }
 
 static int gate_ask(Txn *tx, GateRow *gate, Subject *s, const Case *c, Delivery *row, bool is_bulk, Span together)

@@ -4,6 +4,7 @@
 #include "case/delivery.h"
 #include "case/measure.h"
 #include "case/resolution_history.h"
+#include "case/time_limits.h"
 #include "case_tbl.h"
 
 StepList steps_copy(StepList list, size_t room, Arena *arena)
@@ -457,9 +458,24 @@ static void silence_follow(CaseWork *w)
                 n->due_at = e->at;
 }
 
+/* It notifies nobody, unless the case was too old only by the wrong clock. */
+static void steps_reschedule(CaseWork *w)
+{
+        if (w->c->mode == MODE_TOO_OLD && w->event->has_steps) {
+                w->next.mode = MODE_LIVE;
+                ladder_start(w);
+        } else {
+                steps_replace(w);
+        }
+}
+
 static void verb_climb(CaseWork *w)
 {
         const CaseEvent *e = w->event;
+        if (e->reschedules) {
+                steps_reschedule(w);
+                return;
+        }
         if (e->alert == ALERT_ACCEPTED)
                 w->next.told_at = e->told_at;
         tells_of_event(w);
@@ -474,7 +490,7 @@ static void verb_climb(CaseWork *w)
 static void verb_ask(CaseWork *w)
 {
         tells_of_event(w);
-        w->is_silent = w->event->follow_ups.count == 0;
+        w->is_silent = w->event->follow_ups.count == 0 && !w->event->reschedules;
 }
 
 static void verb_wait(CaseWork *w)
@@ -855,6 +871,12 @@ void case_step(const Case *c, const CaseEvent *event, Arena *arena, CaseOutcome 
 {
         must(c->state < CASE_STATE_MAX && event->kind < EVENT_KIND_MAX);
         const Cell *cell = case_is_forgotten(c) ? &cell_forgotten : &cells[c->state][event->kind];
+        Case corrected;
+        if (event->reschedules && cell->verb->act) {
+                corrected = *c;
+                (void)time_limits_apply(event, arena, &corrected);
+                c = &corrected;
+        }
         CaseWork w = { .c = c, .event = event, .arena = arena, .next = *c, .refusal = cell->reason };
         w.next.due_at = ladder_due_at(c);
         w.next.state = cell->next;

@@ -221,6 +221,43 @@ void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseE
                 }
 }
 
+/* The date of a call or a commitment is somebody's choice, and the customer may know it. */
+static FollowUp due_limit(const LadderScene *scene, const Case *c, const CaseEvent *event, FollowUp f)
+{
+        if (f.kind == FOLLOW_UP_RESOLUTION)
+                return resolution_limit(scene, c, event->resolve_by_policy, f);
+        if (f.kind == FOLLOW_UP_COMMITMENT && wall_before(scene->now, f.due_at))
+                f.asked = 0;
+        else if (f.kind != FOLLOW_UP_COMMITMENT && f.kind != FOLLOW_UP_CALL)
+                f.due_at = wall_earlier(f.due_at, f.kind == FOLLOW_UP_REPLY ? event->window_ends_at : scene->now);
+        return f;
+}
+
+/* When it would be asked about again, were it asked about now. */
+static WallTime next_limit(const LadderScene *scene, const Case *c, const FollowUp *f, Arena *arena)
+{
+        CaseEvent trial = { 0 };
+        if (f->kind == FOLLOW_UP_CALL)
+                return in_their_hours(keeper_of(scene, f), wall_add(wall_later(f->due_at, scene->now), CALL_TAKES));
+        if (f->kind == FOLLOW_UP_OUTCOME || f->kind == FOLLOW_UP_HELP)
+                return hours_add_days(party_hours(scene->owner), party_zone(scene->owner), scene->now, DAYS_UNTIL_OUTCOME);
+        follow_up_ask(scene, c, *f, arena, &trial);
+        return trial.follow_ups.count > 0 ? trial.follow_ups.items[0].next_at : f->next_at;
+}
+
+void follow_ups_limit(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event)
+{
+        for (size_t i = 0; i < c->follow_ups.count; i++) {
+                const FollowUp *old = &c->follow_ups.items[i];
+                FollowUp f = due_limit(scene, c, event, *old);
+                const bool repeats = f.kind == FOLLOW_UP_RESOLUTION || f.kind == FOLLOW_UP_REPLY;
+                f.next_at = wall_earlier(repeats && !wall_is_set(f.next_at) ? WALL_NEVER : f.next_at,
+                                         next_limit(scene, c, &f, arena));
+                if (f.due_at.us != old->due_at.us || f.next_at.us != old->next_at.us)
+                        follow_up_add(event, f, arena);
+        }
+}
+
 /* ---- lists ------------------------------------------------------------------------------------------------------- */
 
 void follow_ups_restore(FollowUpList from, FollowUpList to, Arena *arena, CaseEvent *event)

@@ -482,6 +482,36 @@ StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert
         return list;
 }
 
+static WallTime step_limit(const LadderScene *scene, const Case *c, const Step *s)
+{
+        const Hours *hours = party_hours(scene->owner);
+        const Zone *zone = party_zone(scene->owner);
+        if (s->rung >= scene->policy->rung_count) /* an update */
+                return wall_add(scene->now, SPAN_HOUR);
+        const Rung *rung = &scene->policy->ladder[s->rung];
+        WallTime t = wall_later(ladder_delay_from(scene, rung->after, scene->submitted_at), scene->now);
+        if (s->message == MESSAGE_ALERT && s->occurrence == 0)
+                return c->cover.why == COVER_BUDGET ? hours_next_open(hours, zone, wall_add(t, SPAN_DAY)) : t;
+        if (step_is_about_the_owner(s) || t.us == scene->now.us)
+                t = wall_later(t, ladder_delay_from(scene, scene->policy->least_notice, hours_next_open(hours, zone, scene->now)));
+        if (s->message == MESSAGE_REMINDER && follow_up_last(c->follow_ups, FOLLOW_UP_CALL))
+                t = wall_later(t, scene->window_ends_at);
+        const Person *reader = morning_reader(scene, s);
+        if (s->occurrence > 0 && rung->repeats)
+                t = wall_later(t, reader ? morning_again(scene, reader, rung->repeat) : ladder_delay_from(scene, rung->repeat, scene->now));
+        return wall_later(t, c->paused_until);
+}
+
+StepList ladder_limits(const LadderScene *scene, const Case *c, Arena *arena)
+{
+        StepList list = steps_copy(c->steps, 0, arena);
+        for (Step *s = list.items; s < list.items + list.count; s++)
+                s->due_at = reader_time(scene, s, step_limit(scene, c, s));
+        steps_wait_for_mornings(scene, &list);
+        steps_order_help(scene, &list);
+        return list;
+}
+
 void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until)
 {
         for (size_t i = 0; i < steps.count; i++) {

@@ -9,7 +9,7 @@ static Real worth_of(double number)
 bool measure_begins(const Case *c, const CaseEvent *event)
 {
         bool starts = event->kind == EVENT_REOPEN || event->kind == EVENT_REJECT ||
-                      ((event->kind == EVENT_FLAGGED || event->kind == EVENT_CHANGED) && event->has_steps);
+                      ((event->kind == EVENT_FLAGGED || event->kind == EVENT_CHANGED || event->reschedules) && event->has_steps);
         return c->state == CASE_NEW ||
                (starts && c->mode != MODE_LIVE && event->mode == MODE_LIVE && !wall_is_set(c->first_contact_at));
 }

@@ -27,6 +27,13 @@ static WallTime last_promised(const LadderScene *scene, const Case *c)
         return last;
 }
 
+static WallTime deadline_extended(const LadderScene *scene, const Case *c, WallTime began_at, WallTime by_policy)
+{
+        const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
+        return wall_later(by_policy,
+                          wall_earlier(last_promised(scene, c), ladder_delay_from(scene, at_most, began_at)));
+}
+
 /* The reminder. An owner who records the contact after the deadline still gets least_notice. */
 static WallTime first_ask_at(const LadderScene *scene, WallTime due_at)
 {
@@ -54,9 +61,7 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
                 : attempt && wall_is_set(attempt->first_due_at)
                         ? attempt->first_due_at
                         : ladder_delay_from(scene, scene->policy->resolve_within, next->contacted_at);
-        const Delay at_most = scene->policy->has_resolution ? scene->policy->resolve_at_most : AT_MOST_WITHOUT_POLICY;
-        const WallTime limit = ladder_delay_from(scene, at_most, began_at);
-        WallTime due_at = wall_later(by_policy, wall_earlier(last_promised(scene, next), limit));
+        WallTime due_at = deadline_extended(scene, next, began_at, by_policy);
         if (old) /* when a commitment ends early, the owner has time to close the case */
                 due_at = wall_later(due_at, wall_earlier(old->due_at, after_notice(scene, scene->now)));
         const bool has_moved = !old || old->due_at.us != due_at.us;
@@ -72,6 +77,29 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
         event->resolve_by_policy = by_policy;
         follow_up_add(event, f, arena);
         return true;
+}
+
+WallTime resolution_policy_limit(const LadderScene *scene, const Case *c)
+{
+        const Resolution *attempt = resolution_last(c->resolutions);
+        const Delay within = scene->policy->has_resolution ? scene->policy->resolve_within : AT_MOST_WITHOUT_POLICY;
+        const bool is_right =
+                attempt && wall_is_set(attempt->first_due_at) && !wall_before(scene->now, attempt->began_at);
+        const WallTime limit = is_right ? attempt->first_due_at : ladder_delay_from(scene, within, scene->now);
+        return wall_is_set(c->resolve_by_policy) ? wall_earlier(c->resolve_by_policy, limit) : limit;
+}
+
+FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_policy, FollowUp f)
+{
+        const Resolution *attempt = resolution_last(c->resolutions);
+        const WallTime extended = deadline_extended(scene, c, attempt ? attempt->began_at : c->contacted_at, by_policy);
+        const WallTime limit = wall_later(extended, after_notice(scene, scene->now));
+        if (wall_before(limit, f.due_at) || (f.asked > 0 && wall_before(scene->now, f.due_at))) {
+                f.due_at = wall_earlier(f.due_at, limit);
+                f.next_at = first_ask_at(scene, f.due_at);
+                f.asked = 0;
+        }
+        return f;
 }
 
 static bool event_notifies(const CaseEvent *event, Text recipient)

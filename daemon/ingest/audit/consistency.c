@@ -1,6 +1,7 @@
 #include "audit/consistency.h"
 
 #include "base/clock.h"
+#include "cases/stranded.h"
 #include "store/meta.h"
 
 #define FIRST_NOTIFICATION_WITHIN span_times(SPAN_DAY, 7)
@@ -8,6 +9,18 @@
 enum {
         OVERDUE_MINUTES = 2 /* longer than the largest backlog takes */
 };
+
+static int too_far_find(Session *session, WallTime now, CaseNumbers *ret)
+{
+        CLEANUP(arena_freep) Arena *arena = arena_new(4096);
+        Txn tx = txn_new(session, arena, now);
+        int64_t *numbers = NULL;
+        const int count = stranded_find(&tx, &numbers);
+        *ret = (CaseNumbers){ count };
+        for (int i = 0; i < MIN_OF(count, (int)CASE_NUMBERS_MAX); i++)
+                ret->numbers[i] = numbers[i];
+        return count;
+}
 
 Consistency consistency_check(Session *session, WallTime now, Consistency last)
 {
@@ -18,6 +31,7 @@ Consistency consistency_check(Session *session, WallTime now, Consistency last)
         if (mono_before(began, last.next_at) ||
             store_inconsistencies(session_store(session), overdue, routes->routes[routes->count - 1].owner,
                                   &next.found) < 0 ||
+            too_far_find(session, now, &next.found.too_far) < 0 ||
             shared_ids_find(session_store(session), &next.shared_ids) < 0)
                 return last;
         next.next_at = mono_add(began, span_times(mono_since(clock_mono(), began), 100));
@@ -50,6 +64,9 @@ Text consistency_text(const Inconsistencies *found, Arena *arena)
         finding_put(&b, found->steps_overdue, "case", "with an overdue step");
         if (found->cases_without_step + found->steps_overdue > 0)
                 numbers_put(&b, &found->cases);
+        finding_put(&b, found->too_far.count, "case",
+                    "with a next step that is missing or later than the policy allows");
+        numbers_put(&b, &found->too_far);
         finding_put(&b, found->deliveries_without_attempt, "pending notification", "with no next attempt");
         return buffer_text(&b);
 }

@@ -66,12 +66,12 @@ void case_write(JsonWriter *w, const Case *c, Text customer_name, WallTime now)
 /* What the ladder said then. */
 static void said_write(JsonWriter *w, const CaseEvent *e)
 {
-        json_members(w, J_BOOL("alert_given_up", e->alert == ALERT_GIVEN_UP),
-                     J_BOOL("awaits_alert", e->alert == ALERT_PENDING));
+        json_members(w, J_BOOL("alert_given_up", e->alert == ALERT_GIVEN_UP && !e->reschedules),
+                     J_BOOL("awaits_alert", e->alert == ALERT_PENDING && !e->reschedules));
         json_field_open(w, "said", '[');
         for (size_t i = 0; i < e->steps.count; i++) {
                 const Step *s = &e->steps.items[i];
-                if (s->due_at.us > e->at.us || e->silence != 0)
+                if (s->due_at.us > e->at.us || e->silence != 0 || e->reschedules)
                         continue;
                 json_object(w, J_WORD("message", message_text(s->message)), J_TEXT("recipient", s->recipient));
         }

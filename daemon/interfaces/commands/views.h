@@ -36,7 +36,7 @@
         "{?kind=changed}response {detail.response:log}, {?detail.rule}rule {detail.rule}{;}needs no call{/}{/}" \
         "{?kind=due}{?awaits_alert}waits: the owner's alert is not accepted yet{;}" \
                 "{?alert_given_up}the owner's alert could not be delivered; {/}" \
-                "{?said}{*said}" MESSAGE_LABEL("alert_given_up") " to {recipient}{,}{/}{;}rescheduled{/}{/}{/}" \
+                "{?said}{*said}" MESSAGE_LABEL("alert_given_up") " to {recipient}{,}{/}{;}rescheduled{?detail.reschedules} by the corrected clock{/}{/}{/}{/}" \
         "{?kind=attempt,contact}{detail.channel}{?detail.channel}{?detail.result}: {/}{/}{detail.result}{/}" \
         "{?kind=claim,assign,reopen}owner {detail.owner}{/}{?detail.choice}\n      {~}{detail.choice}{/}{/}" \
         "{?kind=close,amend}outcome {detail.outcome}{?detail.cause}, cause {detail.cause:log}{/}{/}" \
@@ -436,7 +436,8 @@ static const char DEAD_LETTERS[] =
 static const char PARTITION[] = "{*data}partition {partition} of \"{topic}\" resumes at offset {to}\n"
                                 "{?skipped>0}{skipped} records are skipped and recorded as a gap\n{/}{/}";
 static const char CLOCK_TRUST[] = "{?data.was_in_doubt}the clock is trusted, held reminders and escalations resume"
-                                  "{;}the clock is not in doubt, nothing is held{/}\n";
+                                  "{;}the clock is not in doubt, nothing is held{/}\n"
+                                  "steps that a wrong clock has put off are rescheduled\n";
 static const char DELIVERIES[] = "{?data}{*data}" DELIVERY_LINE "{/}{;}no such messages\n{/}";
 
 static const char REPLAY[] =

@@ -40,6 +40,7 @@ static int case_change(Store *store, const Case *before, const Case *c)
                 text_equal(before->policy_name, c->policy_name) && before->severity == c->severity &&
                 before->is_corrected == c->is_corrected && before->agreed_until.us == c->agreed_until.us &&
                 before->resolve_by.us == c->resolve_by.us && before->measure.value.number == c->measure.value.number &&
+                before->measure.asked_at.us == c->measure.asked_at.us &&
                 is_stored_alike(before->measure.unit, c->measure.unit) && is_stored_alike(before->cause, c->cause);
         return statement_change_one(store->db, is_in_place ? &SQL_CASE_SAVE_IN_PLACE : &SQL_CASE_SAVE, c,
                                     VALUES(V_INTEGER(before->number), V_INTEGER(before->sequence)));

@@ -34,6 +34,27 @@ int store_case_is_held(Store *store, int64_t number, bool *ret)
         return r;
 }
 
+STATEMENT(SQL_CASES_IN_FUTURE, KEYED,
+          "SELECT {number} FROM (SELECT DISTINCT case_number AS number FROM case_event "
+          "WHERE case_number > ?1 AND case_number <= ?2 AND at > ?3) AS found");
+
+int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena, int64_t **ret_numbers)
+{
+        return rows_find(store->db, &SQL_CASES_IN_FUTURE, VALUES(V_INTEGER(after), V_INTEGER(up_to), V_INTEGER(now.us)),
+                         arena, ret_numbers);
+}
+
+STATEMENT(SQL_CASES_DUE_LATE, SCAN,
+          "SELECT {number} FROM (SELECT number FROM cases WHERE due_at > ?1 AND +mode = 0 "
+          "UNION SELECT number FROM cases WHERE has_tasks = 1 AND +due_at IS NULL AND +mode = 0 "
+          "UNION SELECT number FROM cases WHERE state < 3 AND state = 2 AND mode = 0 AND resolve_by IS NOT NULL "
+          " AND +due_at IS NULL) AS late ORDER BY number");
+
+int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers)
+{
+        return rows_find(store->db, &SQL_CASES_DUE_LATE, VALUES(V_INTEGER(horizon.us)), arena, ret_numbers);
+}
+
 ROW_TYPE(CHANNEL_DUE, "channel_due", ChannelDue, { AS("text", ChannelDue, channel) }, { OF(ChannelDue, next_at) });
 STATEMENT(SQL_CHANNELS_DUE, KEYED,
           PENDING_CHANNELS "SELECT {channel_due} FROM (SELECT text, "

@@ -92,6 +92,7 @@ typedef struct World {
         Stage stage;
         const Zone *zone;
         Span jumped;   /* the wall clock, against the one that nobody sets */
+        Span set_back; /* all its steps back together */
         Span believed; /* so much of that nobody doubts any more */
         int64_t boot_id;
         WallTime booted_at;

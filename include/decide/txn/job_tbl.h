@@ -2,6 +2,7 @@
 #pragma once
 
 #define JOBS(X)                                 \
+        X(JOB_RESCHEDULE, RESCHEDULE_JOB)       \
         X(JOB_RETENTION, RETENTION_JOB)         \
         X(JOB_SWEEP, SWEEP_JOB)                 \
         X(JOB_RECHECK, RECHECK_JOB)             \

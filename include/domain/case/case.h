@@ -420,6 +420,8 @@ typedef struct CaseEvent {
         int32_t silence; /* the one that holds the whole ladder back from now on; 0: none */
         WallTime silenced_until;
 
+        bool reschedules; /* DUE: after a clock that was ahead; see reschedule.h */
+
         /* DUE; REOPEN: the owner is being told by the event itself */
         AlertState alert;
         WallTime told_at;

@@ -35,3 +35,6 @@ void follow_ups_ask(const LadderScene *scene, const Case *c, Arena *arena, CaseE
 
 /* What leads from one list to the other. What both have stays as it is in the first, unless it was rescheduled. */
 void follow_ups_restore(FollowUpList from, FollowUpList to, Arena *arena, CaseEvent *event);
+
+/* For reschedule.h: adds those to the event that are due or asked about later than they can be by now. */
+void follow_ups_limit(const LadderScene *scene, const Case *c, Arena *arena, CaseEvent *event);

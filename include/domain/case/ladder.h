@@ -82,6 +82,8 @@ StepList ladder_tell_channels(const LadderScene *scene, Message message, Arena *
 /* The waiting steps by today's holidays and rules of the zones. What a person's act or a failure has moved comes later
  * where its reader is not there then, but never sooner. */
 StepList ladder_retime(const LadderScene *scene, const Case *c, AlertState alert, Arena *arena);
+/* The waiting steps in their order, each at the latest time that the policy can have given it by now. */
+StepList ladder_limits(const LadderScene *scene, const Case *c, Arena *arena);
 /* The owner's alert does not go before this, nor outside the reader's hours. */
 void ladder_delay_alert(const LadderScene *scene, StepList steps, WallTime until);
 WallTime ladder_delay_from(const LadderScene *scene, Delay delay, WallTime from); /* by the owner's hours */

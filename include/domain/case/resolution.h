@@ -13,3 +13,8 @@ bool resolution_update(const LadderScene *scene, const Case *next, Arena *arena,
 
 /* The follow-up is due: who is notified, and when again. */
 void resolution_ask(const LadderScene *scene, FollowUp *f, Arena *arena, CaseEvent *event);
+
+/* For reschedule.h: the deadline by the policy alone, had the contact been no later than now. */
+WallTime resolution_policy_limit(const LadderScene *scene, const Case *c);
+/* Likewise, the follow-up with its extensions limited and its reminder still to come. */
+FollowUp resolution_limit(const LadderScene *scene, const Case *c, WallTime by_policy, FollowUp f);

@@ -1,4 +1,4 @@
-/* consistency.h - looks for stranded work with plain SQL on the reader's connection, independently of the scheduler. */
+/* consistency.h - looks for stranded work on the reader's connection, independently of the scheduler. */
 #pragma once
 
 #include "audit/shared_ids.h"

@@ -397,7 +397,7 @@
         X(MAIL, "mail", OPERATIONS, CLI, ADMINISTER, TASK, command_mail, MailArgs, , \
           "process an e-mail reply from standard input. For mail servers; see the inbox options", .view = "") \
         X(CLOCK_TRUST, "clock trust", OPERATIONS, CLI, ADMINISTER, WRITE, command_clock_trust, ClockTrustArgs, , \
-          "confirm the system clock and release held escalations", .view = CLOCK_TRUST) \
+          "confirm the system clock, release held escalations and reschedule those that a wrong clock put off", .view = CLOCK_TRUST) \
         X(TEST, "test", SETUP, CLI, ADMINISTER, TASK, command_test, TestArgs, ARG_CONFIG("DIR"), \
           "run the scenario tests in stories.d. Uses the files on disk; with -c it needs no daemon", \
           .view = TEST, .example = "-c /etc/closedloop") \

@@ -18,7 +18,7 @@
         X(CASES_OVERDUE, "cases_overdue", GAUGE, NULL, NULL, NULL, \
           "Open cases whose deadline has passed.") \
         X(INCONSISTENCIES, "inconsistencies", GAUGE, "kind", NULL, NULL, \
-          "Stranded work: cases_without_step, steps_overdue, deliveries_without_attempt.") \
+          "Stranded work: cases_without_step, steps_overdue, steps_too_far, deliveries_without_attempt.") \
         X(FIRST_CONTACT, "first_contact_seconds", HISTOGRAM, NULL, NULL, CONTACT, \
           "Time from response to first contact.") \
         X(FIGURE, "figure", GAUGE, "figure", "part", NULL,                                                             \

@@ -543,7 +543,8 @@
         X(INCONSISTENT, WARNING, "94c66276745d4ab99f941718ff2db00b", \
           "the consistency check found stranded work", \
           "These cases are not being escalated, or these notifications are not being sent.", \
-          "Overdue steps clear by themselves after an outage. Otherwise reassign the cases with closedloopctl " \
+          "Overdue steps clear by themselves after an outage. If a step is later than the policy allows, check the " \
+          "clock and run closedloopctl clock trust. Otherwise reassign the cases with closedloopctl " \
           "assign, which alerts the new owner and restarts their schedule.") \
         X(DRILL_FAILED, WARNING, "76c82a1dd72b4b6c865186606b19d5dd", \
           "a drill has failed", \

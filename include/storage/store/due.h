@@ -10,6 +10,12 @@ int store_cases_to_recheck(Store *store, WallTime now, WallTime horizon, size_t 
 int store_case_recheck_set(Store *store, int64_t number, WallTime at) MUST_CHECK;
 int store_case_is_held(Store *store, int64_t number, bool *ret) MUST_CHECK; /* false if there is no such case */
 
+/* Of the cases with a number in (after, up_to], those with an event later than now. */
+int store_cases_in_future(Store *store, int64_t after, int64_t up_to, WallTime now, Arena *arena,
+                          int64_t **ret_numbers) MUST_CHECK;
+/* The live cases that are next due after the horizon, or never although they have follow-ups. In order. */
+int store_cases_due_late(Store *store, WallTime horizon, Arena *arena, int64_t **ret_numbers) MUST_CHECK;
+
 typedef struct ChannelDue {
         Text channel;
         WallTime next_at;
@@ -30,6 +36,7 @@ typedef struct CaseNumbers {
 typedef struct Inconsistencies {
         int64_t cases_without_step, steps_overdue, deliveries_without_attempt;
         CaseNumbers cases; /* of the first two kinds */
+        CaseNumbers too_far; /* see stranded_find(); store_inconsistencies() leaves it alone */
 } Inconsistencies;
 
 /* catch_all: the owner of last resort, whose cases may have run out of steps. */

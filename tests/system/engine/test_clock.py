@@ -205,6 +205,32 @@ def test_clock_that_stays_wrong_holds_rungs_no_longer_than_said(env: Env):
     assert not scene.clock()["in_doubt"]
 
 
+def test_clock_that_was_a_year_ahead_beyond_the_hold_puts_nothing_off(env: Env):
+    def is_due_soon():
+        return datetime.fromisoformat(scene.daemon.ctl("case", 1)["case"]["due_at"]) < datetime.now(timezone.utc) + timedelta(days=2)
+
+    def go_ahead():
+        scene.faults.clock(365 * 24 * HOUR)
+        eventually(lambda: not is_due_soon(), "the steps have run, and the next is a year ahead")
+
+    scene = Scene(env, hold="1 second")
+    scene.daemon.start()
+    scene.answer()
+    scene.await_kinds("case.opened")
+    go_ahead()
+    scene.faults.clock(0)
+    eventually(is_due_soon, "the correction reschedules it")
+
+    go_ahead()
+    scene.daemon.ctl("clock", "trust")  # by mistake, so the step back is not known to be a correction
+    scene.turns_pass()
+    scene.faults.clock(0)
+    eventually(lambda: scene.daemon.metric("closedloop_inconsistencies") == 1, "the consistency check finds it")
+    assert "later than the policy allows (#1)" in json.dumps(scene.daemon.ask("status")["data"])
+    scene.daemon.ctl("clock", "trust")
+    eventually(lambda: is_due_soon() and scene.daemon.metric("closedloop_inconsistencies") == 0, "confirming the clock reschedules it")
+
+
 def test_clock_set_back_ten_hours_tells_nobody_twice_and_skips_nothing(env: Env):
     scene = Scene(env)
     scene.daemon.start()

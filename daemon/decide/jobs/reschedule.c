@@ -1,0 +1,65 @@
+/* reschedule.c - after the clock was corrected, goes once through all cases and takes back what it has put off. */
+#include "cases/stranded.h"
+#include "cluster/cluster.h"
+#include "store/cases.h"
+#include "store/due.h"
+#include "store/silences.h"
+#include "txn/scheduler.h"
+
+enum {
+        CASES_MAX = 512 /* per transaction */
+};
+
+static int reschedule_next_due(Txn *tx, void *state UNUSED, WallTime *ret)
+{
+        int64_t after = -1;
+        const int r = txn_number_get(tx, STRANDED_JOB_KEY, &after);
+        if (after >= 0)
+                *ret = WALL_NONE;
+        return r;
+}
+
+/* Ends those that last longer than any may. The silences job then notifies their authors and releases their cases. */
+static int silences_limit(Txn *tx)
+{
+        const SilenceList all = session_silences(tx->session);
+        for (size_t i = 0; i < all.count; i++) {
+                Silence s = all.items[i];
+                if (wall_since(s.until, tx->now).us <= SILENCE_DAYS_MAX * SPAN_DAY.us)
+                        continue;
+                s.until = s.remind_at = tx->now;
+                const int r = store_silence_save(tx->store, &s);
+                if (r < 0)
+                        return r;
+        }
+        scheduler_hint(tx->writer->scheduler, JOB_SILENCES, tx->now);
+        cluster_invalidate(tx->writer->cluster, STALE_SILENCES);
+        return session_reload(tx->session, STALE_SILENCES);
+}
+
+static int reschedule_run(Txn *tx, void *state UNUSED)
+{
+        int64_t after = -1, next = 0, *cases = NULL;
+        int r = txn_number_get(tx, STRANDED_JOB_KEY, &after);
+        if (r < 0 || after < 0)
+                return r;
+        r = after == 0 ? silences_limit(tx) : 0;
+        if (r >= 0)
+                r = store_case_next(tx->store, &next);
+        if (r < 0)
+                return r;
+
+        /* The last pass takes the cases that are stranded for another reason. */
+        const bool is_last = after >= next;
+        const int count =
+                is_last ? stranded_find(tx, &cases)
+                        : store_cases_in_future(tx->store, after, after + CASES_MAX, tx->now, tx->arena, &cases);
+        r = count;
+        for (int i = 0; i < count && r >= 0; i++)
+                r = stranded_reschedule(tx, cases[i], is_last);
+        return r < 0 ? r : txn_number_set(tx, STRANDED_JOB_KEY, is_last ? -1 : after + CASES_MAX);
+}
+
+const JobType RESCHEDULE_JOB = { .phase = JOB_PHASE_BEFORE_INPUTS,
+                                 .next_due = reschedule_next_due,
+                                 .run = reschedule_run };
